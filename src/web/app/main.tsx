@@ -30,7 +30,7 @@ function showLoadFailure(root: HTMLElement): void {
   const language = readPreferences(localPreferences()).language ?? languageFor(navigator.languages);
   document.documentElement.dataset['theme'] = PREFERS_DARK.matches ? 'dark' : 'light';
   whenLanguageReady(language, () =>
-    createRoot(root).render(<FailureMessage words={messagesFor(language).failedPart} />),
+    createRoot(root).render(<FailureMessage messages={messagesFor(language).failedPart} />),
   );
 }
 

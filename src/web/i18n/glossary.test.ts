@@ -36,14 +36,14 @@ describe('glossary', () => {
     );
   });
 
-  it.each([english, chinese])('covers the terms in the log legend ($languageName)', (words) => {
-    const text = `${words.log.explained} · ${words.log.leaderKnows('etcd-1')}`;
-    expect(found(text, words.glossary.of).map((each) => each.split(':')[0])).toEqual([
+  it.each([english, chinese])('covers the terms in the log legend ($languageName)', (messages) => {
+    const text = `${messages.log.explained} · ${messages.log.leaderKnows('etcd-1')}`;
+    expect(found(text, messages.glossary.of).map((each) => each.split(':')[0])).toEqual([
       'committed',
       'applied',
       'match',
       'next',
     ]);
-    for (const id of GLOSSARY_IDS) expect(words.glossary.of[id].means).toMatch(/[.。]$/u);
+    for (const id of GLOSSARY_IDS) expect(messages.glossary.of[id].means).toMatch(/[.。]$/u);
   });
 });

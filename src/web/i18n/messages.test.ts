@@ -167,15 +167,15 @@ const strings = (value: unknown): readonly string[] =>
 describe.each<readonly [string, LocaleMessages]>([
   ['English', english],
   ['Chinese', chinese],
-])('%s catalog', (_, words) => {
+])('%s catalog', (_, messages) => {
   it('has no empty messages', () => {
-    for (const text of strings(words)) expect(text.trim()).not.toBe('');
+    for (const text of strings(messages)) expect(text.trim()).not.toBe('');
   });
 
   it.each(VARIANTS.map((fact) => [fact.type, fact] as const))(
     'has a sentence for %s',
     (__, fact) => {
-      const sentence = words.fact(item(fact));
+      const sentence = messages.fact(item(fact));
       expect(sentence.actor).not.toBe('');
       expect(sentence.text.trim()).not.toBe('');
       expect(sentence.text).not.toMatch(/undefined|NaN|\[object/);
@@ -184,14 +184,14 @@ describe.each<readonly [string, LocaleMessages]>([
 
   it('has a hint for every situation', () => {
     for (const id of HINT_IDS) {
-      expect(words.hints[id].text('etcd-1', [])).not.toBe('');
-      expect(words.hints[id].action?.('etcd-1')).not.toBe('');
+      expect(messages.hints[id].text('etcd-1', [])).not.toBe('');
+      expect(messages.hints[id].action?.('etcd-1')).not.toBe('');
     }
   });
 
   it('has a headline and a notice for every case', () => {
     for (const headline of HEADLINES) {
-      const phrase = words.headline({
+      const phrase = messages.headline({
         headline,
         broken: undefined,
         claims: undefined,
@@ -202,7 +202,7 @@ describe.each<readonly [string, LocaleMessages]>([
       });
       expect(toPlainText(phrase)).not.toMatch(/^$|undefined/);
     }
-    for (const notice of NOTICES) expect(words.notices.text(notice)).not.toBe('');
+    for (const notice of NOTICES) expect(messages.notices.text(notice)).not.toBe('');
   });
 });
 
@@ -232,9 +232,9 @@ describe('English and Chinese catalogs', () => {
 describe('event and headline sentences', () => {
   it.each([english, chinese])(
     'caption every event in one short sentence ($languageName)',
-    (words) => {
+    (messages) => {
       for (const fact of Object.values(FACTS)) {
-        const text = words.told.fact(item(fact));
+        const text = messages.told.fact(item(fact));
         expect(text).toMatch(/^\S[^\n]*[^.。][.。]$/u);
         expect(text).not.toMatch(/undefined| {2}|\p{Script=Han} \p{Script=Han}/u);
       }

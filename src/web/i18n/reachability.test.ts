@@ -27,8 +27,8 @@ describe('explanation of an unreachable state', () => {
     if (answer.type !== 'impossible') throw new Error(`${text}: ${answer.type}`);
     expect(answer.breach.rule).toBe(rule);
     const name = answer.part[answer.breach.member]?.name ?? '?';
-    for (const words of [englishReachability, chineseReachability]) {
-      const told = words.breach(answer.part, answer.breach);
+    for (const messages of [englishReachability, chineseReachability]) {
+      const told = messages.breach(answer.part, answer.breach);
       expect(told).toContain(name);
       expect(told).not.toMatch(/undefined|NaN/);
     }

@@ -91,14 +91,14 @@ const decision = (does: DecisionName): ManualAction =>
 describe.each([
   ['English', englishTakeover, /^[A-Z“\d]|^etcd/],
   ['Chinese', chineseTakeover, /[\u4e00-\u9fff]/],
-] as const)('takeover messages in %s', (_, words, isSaid) => {
+] as const)('takeover messages in %s', (_, messages, isSaid) => {
   it.each(Object.entries(CHOICES))('%s', (name, choices) => {
     const kind = name as ManualPromptKind; // a key of `CHOICES`
     for (const question of [asked(kind), asked(kind, [{ index: 9, term: 3 }])]) {
-      expect(words.question(question)).toMatch(isSaid);
+      expect(messages.question(question)).toMatch(isSaid);
       for (const own of choices.map(decision)) {
-        expect(words.choice(question, own)).toMatch(isSaid);
-        expect(words.because(question, own)).toMatch(isSaid);
+        expect(messages.choice(question, own)).toMatch(isSaid);
+        expect(messages.because(question, own)).toMatch(isSaid);
         for (const risk of RISKS) {
           const verdict: VerdictView = {
             asked: question,
@@ -109,9 +109,9 @@ describe.each([
             risk,
           };
           for (const text of [
-            words.consequence(verdict),
-            words.wrong(verdict),
-            words.late(verdict),
+            messages.consequence(verdict),
+            messages.wrong(verdict),
+            messages.late(verdict),
           ])
             expect(text).toMatch(isSaid);
         }
@@ -129,7 +129,7 @@ describe.each([
         reason,
         risk: undefined,
       };
-      expect(words.reason(verdict)).toMatch(isSaid);
+      expect(messages.reason(verdict)).toMatch(isSaid);
     }
   });
 });

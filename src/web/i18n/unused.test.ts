@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { english } from '#web/i18n/en/messages.ts';
 
 /** Returns all keys in a catalog, including group keys. */
-const namesOf = (words: object): readonly string[] =>
-  Object.entries(words).flatMap(([name, value]) => [
+const namesOf = (messages: object): readonly string[] =>
+  Object.entries(messages).flatMap(([name, value]) => [
     name,
     ...(typeof value === 'object' && value !== null ? namesOf(value) : []),
   ]);

@@ -179,11 +179,11 @@ const QUESTIONS: readonly WhyQuestion[] = [
 describe.each([
   ['English', englishWhy],
   ['Chinese', chineseWhy],
-] as const)('Why panel messages in %s', (_, words) => {
+] as const)('Why panel messages in %s', (_, messages) => {
   it.each(Object.values(FACTS).map((fact) => [fact.type, fact] as const))(
     'explain %s',
     (__, fact) => {
-      const { text } = words.reason(fact);
+      const { text } = messages.reason(fact);
       expect(text.trim()).not.toBe('');
       expect(text).not.toMatch(/undefined|NaN|\[object/);
     },
@@ -191,7 +191,7 @@ describe.each([
 
   it('cover every question', () => {
     for (const question of QUESTIONS)
-      expect(words.question(question)).not.toMatch(/^$|undefined|NaN|\[object/);
+      expect(messages.question(question)).not.toMatch(/^$|undefined|NaN|\[object/);
   });
 });
 

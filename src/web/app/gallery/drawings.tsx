@@ -35,7 +35,10 @@ import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/
 
 export interface SampleDrawing {
   readonly name: string;
-  readonly draw: (words: LocaleMessages, incidentMessages?: typeof englishIncident) => JSX.Element;
+  readonly draw: (
+    messages: LocaleMessages,
+    incidentMessages?: typeof englishIncident,
+  ) => JSX.Element;
 }
 
 const SECOND = 1_000_000;
@@ -43,7 +46,7 @@ const nothing = (): void => undefined;
 
 const member = (name: string, changed: Partial<MemberView>, now?: number): SampleDrawing => ({
   name: `member, ${name}`,
-  draw: (words) => (
+  draw: (messages) => (
     <svg width={120} height={130} viewBox="-60 -70 120 130">
       <MemberDrawing
         shape={{
@@ -53,7 +56,7 @@ const member = (name: string, changed: Partial<MemberView>, now?: number): Sampl
           label: { x: 0, y: 0, anchor: 'middle' },
           crown: crownAbove(36),
         }}
-        termWord={words.stage.term}
+        termWord={messages.stage.term}
         now={now}
       />
     </svg>
@@ -77,7 +80,7 @@ const FORMS: readonly MessageForm[] = [
 /**
  * Renders members, links, partitions and messages as the cluster view does, without its buttons.
  */
-function ring(count: number, width: number, height: number, words: LocaleMessages): JSX.Element {
+function ring(count: number, width: number, height: number, messages: LocaleMessages): JSX.Element {
   const members = sampleMembers(count).map((each, at) => ({
     ...each,
     ...(at === 1 ? { role: 'leader' as const, term: 3 } : {}),
@@ -92,7 +95,7 @@ function ring(count: number, width: number, height: number, words: LocaleMessage
     width,
     height,
   );
-  const messages = [
+  const inFlight = [
     sampleMessage({ from: 'etcd-2', to: 'etcd-1' }),
     sampleMessage({
       id: 2,
@@ -102,7 +105,9 @@ function ring(count: number, width: number, height: number, words: LocaleMessage
       lost: { at: 0.4, reason: 'cut' },
     }),
   ];
-  const { shapes } = placeMessages(scene, { messages, crowd: [] }, 3000, { still: false });
+  const { shapes } = placeMessages(scene, { messages: inFlight, crowd: [] }, 3000, {
+    still: false,
+  });
   return (
     <svg width={width} height={height}>
       {scene.links.map((link) => (
@@ -123,7 +128,7 @@ function ring(count: number, width: number, height: number, words: LocaleMessage
       {scene.members.map((shape) => (
         <g key={shape.member.name}>
           <g transform={`translate(${shape.place.x} ${shape.place.y})`}>
-            <MemberDrawing shape={shape} termWord={words.stage.term} now={undefined} />
+            <MemberDrawing shape={shape} termWord={messages.stage.term} now={undefined} />
           </g>
           <text
             className="member-name"
@@ -144,7 +149,7 @@ function ring(count: number, width: number, height: number, words: LocaleMessage
 
 const rings: readonly SampleDrawing[] = [1, 3, 5, 7, 9].map((count) => ({
   name: `ring of ${count}`,
-  draw: (words) => ring(count, 720, 460, words),
+  draw: (messages) => ring(count, 720, 460, messages),
 }));
 
 const cell = (index: number, changed: Partial<LogCell> = {}): LogCell => ({
@@ -161,7 +166,7 @@ const open = { committed: false, applied: false };
 
 const log: SampleDrawing = {
   name: 'log: a conflict, match and next, a compacted prefix',
-  draw: (words) => {
+  draw: (messages) => {
     const peer = { state: 'replicate' as const, inflight: 0, paused: false, active: true };
     const leader = sampleMember(1, {
       role: 'leader',
@@ -198,7 +203,7 @@ const log: SampleDrawing = {
     return (
       <LogDrawing
         scene={scene}
-        words={words}
+        messages={messages}
         fallen={[]}
         onFallen={nothing}
         selected={{ member: 'etcd-2', index: 7, term: 2 }}
@@ -218,10 +223,10 @@ const timelineItems: readonly TimelineItem[] = [
 
 const tape: SampleDrawing = {
   name: 'tape: terms, marks, commands, the past',
-  draw: (words) => (
+  draw: (messages) => (
     <TimelineDrawing
       scene={timelineScene(timelineItems, 3 * SECOND, 720, 4 * SECOND)}
-      words={words}
+      messages={messages}
       time="3.000 s"
     />
   ),
@@ -229,10 +234,10 @@ const tape: SampleDrawing = {
 
 const forgottenTimeline: SampleDrawing = {
   name: 'tape: what came before has fallen away',
-  draw: (words) => (
+  draw: (messages) => (
     <TimelineDrawing
       scene={timelineScene(timelineItems, 4 * SECOND, 720, 4 * SECOND, 1.6 * SECOND)}
-      words={words}
+      messages={messages}
       time="4.000 s"
     />
   ),
@@ -278,10 +283,10 @@ const decided = decisionPointScene(
 
 const decidedTimeline: SampleDrawing = {
   name: 'tape: how likely an outcome was',
-  draw: (words) => (
+  draw: (messages) => (
     <TimelineDrawing
       scene={timelineScene(timelineItems, 4 * SECOND, 720)}
-      words={words}
+      messages={messages}
       time="4.000 s"
       decided={decided}
     />
@@ -303,7 +308,7 @@ const bookmarks: readonly BookmarkView[] = [
 
 const strip: SampleDrawing = {
   name: 'tape: bookmarks and branches',
-  draw: (words) => {
+  draw: (messages) => {
     const branches = [
       branch(1),
       branch(2, { current: true, forkedAt: 2 * SECOND }),
@@ -315,7 +320,12 @@ const strip: SampleDrawing = {
       width: 720,
     });
     return (
-      <TimelineStripDrawing strip={scene} words={words} onBookmark={nothing} onBranch={nothing} />
+      <TimelineStripDrawing
+        strip={scene}
+        messages={messages}
+        onBookmark={nothing}
+        onBranch={nothing}
+      />
     );
   },
 };
@@ -365,7 +375,7 @@ const history: SpaceTimeData = {
 
 const spaceTime: SampleDrawing = {
   name: 'space-time diagram: a put, a lost message, a death',
-  draw: (words) => {
+  draw: (messages) => {
     const scene = spaceTimeScene(history, {
       now: SECOND + 20_000,
       span: 40_000,
@@ -378,7 +388,7 @@ const spaceTime: SampleDrawing = {
     return (
       <SpaceTimeDrawing
         scene={scene}
-        words={words}
+        messages={messages}
         nameOf={(lane) => lane}
         chosen={2}
         related={related}
@@ -387,7 +397,7 @@ const spaceTime: SampleDrawing = {
   },
 };
 
-const messages: readonly SampleDrawing[] = [
+const messageSamples: readonly SampleDrawing[] = [
   ...FORMS.map((form): SampleDrawing => ({
     name: `message, ${form}`,
     draw: () => (
@@ -422,7 +432,7 @@ const incident: SampleDrawing = {
   draw: (_page, incidentMessages = englishIncident) => (
     <IncidentDrawing
       scene={incidentScene(sampleIncident(), 8, 720, 1)}
-      words={incidentMessages}
+      messages={incidentMessages}
       titleOf={String}
       onChoose={nothing}
     />
@@ -447,7 +457,7 @@ export const SAMPLE_DRAWINGS: readonly SampleDrawing[] = [
   member('down', { life: 'dead' }),
   member('not started yet', { life: 'dead', incarnation: 0 }),
   member('crashed', { life: 'crashed' }),
-  ...messages,
+  ...messageSamples,
   ...rings,
   log,
   tape,

@@ -130,7 +130,7 @@ function Takeover(): JSX.Element | undefined {
 
 /** The panels beside the cluster view and their splitters. */
 function Side(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const details = useAppState((state) => isPanelOpen(state, 'details'));
   const terminal = useAppState((state) => isPanelOpen(state, 'terminal'));
   const sizes = useAppState((state) => state.preferences.sizes);
@@ -155,7 +155,7 @@ function Side(): JSX.Element {
     >
       <Splitter
         panel="side"
-        label={words.controls.resize.side}
+        label={messages.controls.resize.side}
         axis="x"
         least={300}
         most={() => window.innerWidth * 0.6}
@@ -172,7 +172,7 @@ function Side(): JSX.Element {
         {both && (
           <Splitter
             panel="terminal"
-            label={words.controls.resize.terminal}
+            label={messages.controls.resize.terminal}
             axis="y"
             least={140}
             most={() => (ref.current?.clientHeight ?? 600) - 160}
@@ -211,7 +211,7 @@ function Footer(): JSX.Element {
 
 /** The log and the request form, below the cluster view. */
 function BottomPanels(): JSX.Element | undefined {
-  const words = useMessages();
+  const messages = useMessages();
   const log = useAppState((state) => isPanelOpen(state, 'log'));
   const request = useAppState((state) => state.preferences.request && state.mode === 'page');
   if (!log && !request) return undefined;
@@ -220,7 +220,7 @@ function BottomPanels(): JSX.Element | undefined {
       {log && (
         <Splitter
           panel="log"
-          label={words.controls.resize.log}
+          label={messages.controls.resize.log}
           axis="y"
           least={90}
           most={() => window.innerHeight * 0.5}

@@ -10,7 +10,7 @@ import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import { useLanguageButton } from '#web/shared/text/use-language-button.ts';
 
 function Headline(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const headline = useAppState((state) => state.frame?.headline);
   const members = useAppState((state) => state.frame?.members);
   const partition = useAppState((state) => state.frame?.partition);
@@ -21,9 +21,11 @@ function Headline(): JSX.Element {
     partition === undefined ||
     safety === undefined
   )
-    return <p className="headline">{words.loading}</p>;
+    return <p className="headline">{messages.loading}</p>;
   const situation = summarizeCluster({ headline, members, partition, safety });
-  return <Sentence phrase={words.headline(situation)} violated={situation.broken !== undefined} />;
+  return (
+    <Sentence phrase={messages.headline(situation)} violated={situation.broken !== undefined} />
+  );
 }
 
 function Sentence({
@@ -50,14 +52,14 @@ function Sentence({
 
 /** Embed mode buttons that reset to the author's view or open the full playground. */
 function EmbedTools(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { openAgain, openWhole } = useActions();
   return (
-    <nav className="embed-tools" aria-label={words.name}>
+    <nav className="embed-tools" aria-label={messages.name}>
       {(
         [
-          ['↺', words.header.openAgain, openAgain],
-          ['↗', words.header.openWhole, openWhole],
+          ['↺', messages.header.openAgain, openAgain],
+          ['↗', messages.header.openWhole, openWhole],
         ] as const
       ).map(([sign, name, act]) => (
         <button
@@ -76,7 +78,7 @@ function EmbedTools(): JSX.Element {
 }
 
 export function Header(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const run = useAppState((state) => state.frame?.run);
   const language = useLanguageButton();
   const theme = useAppState((state) => state.theme);
@@ -86,35 +88,38 @@ export function Header(): JSX.Element {
   return (
     <header className="page-header">
       <div className="one-row brand">
-        <h1>{words.name}</h1>
+        <h1>{messages.name}</h1>
         {run !== undefined && (
           <span className="run-summary">
-            {words.run(run.nodes, run.seed)}
+            {messages.run(run.nodes, run.seed)}
             <button
               type="button"
               className="run-release"
-              title={words.otherRelease}
+              title={messages.otherRelease}
               onClick={() => show('release')}
             >
-              {words.release(run.profile)}
+              {messages.release(run.profile)}
             </button>
           </span>
         )}
       </div>
       <Headline />
-      <nav className="page-tools" aria-label={words.name}>
-        <CommandButton id="course">{words.lesson.course}</CommandButton>
-        <CommandButton id="share">{words.header.share}</CommandButton>
+      <nav className="page-tools" aria-label={messages.name}>
+        <CommandButton id="course">{messages.lesson.course}</CommandButton>
+        <CommandButton id="share">{messages.header.share}</CommandButton>
         <CommandButton id="room" className="text-button present-button">
-          {words.header.present}
+          {messages.header.present}
         </CommandButton>
         <CommandButton id="language" lang={language.next.tag} aria-label={language.label}>
           {language.next.name}
         </CommandButton>
-        <CommandButton id="theme" aria-label={words.header.themeLabel(words.header.theme[other])}>
-          {words.header.theme[other]}
+        <CommandButton
+          id="theme"
+          aria-label={messages.header.themeLabel(messages.header.theme[other])}
+        >
+          {messages.header.theme[other]}
         </CommandButton>
-        <CommandButton id="help" aria-label={words.header.help}>
+        <CommandButton id="help" aria-label={messages.header.help}>
           ?
         </CommandButton>
       </nav>
@@ -123,7 +128,7 @@ export function Header(): JSX.Element {
         <CommandButton
           id="room"
           className="text-button presentation-leave"
-          aria-label={words.header.leaveRoom}
+          aria-label={messages.header.leaveRoom}
         >
           ×
         </CommandButton>

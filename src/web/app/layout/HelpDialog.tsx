@@ -39,7 +39,7 @@ const SAMPLES: readonly (readonly [SampleName, MemberView])[] = [
 ];
 
 function Samples(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
     <ul className="samples">
       {SAMPLES.map(([name, member]) => (
@@ -53,11 +53,11 @@ function Samples(): JSX.Element {
                 label: { x: 0, y: 0, anchor: 'middle' },
                 crown: crownAbove(24),
               }}
-              termWord={words.stage.term}
+              termWord={messages.stage.term}
               now={30}
             />
           </svg>
-          {words.legend[name]}
+          {messages.legend[name]}
         </li>
       ))}
     </ul>
@@ -65,7 +65,7 @@ function Samples(): JSX.Element {
 }
 
 function DeleteStored(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { deleteStored } = useActions();
   const storage = useAppState((state) => state.frame?.run.storage);
   const [sure, setSure] = useState(false);
@@ -79,39 +79,39 @@ function DeleteStored(): JSX.Element {
           else setSure(true);
         }}
       >
-        {sure ? words.help.deleteConfirm : words.help.deleteStored}
+        {sure ? messages.help.deleteConfirm : messages.help.deleteStored}
       </button>
       <span className="quiet">
-        {words.help.deleteExplained} {storage !== undefined && words.help.storage[storage]}
+        {messages.help.deleteExplained} {storage !== undefined && messages.help.storage[storage]}
       </span>
     </p>
   );
 }
 
 export function HelpDialog(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
-    <Dialog title={words.help.title}>
-      {words.help.about.map((paragraph) => (
+    <Dialog title={messages.help.title}>
+      {messages.help.about.map((paragraph) => (
         <p key={paragraph}>{paragraph}</p>
       ))}
       <p>
         <CommandButton id="scenarios" className="button">
-          {words.scenarios.more}
+          {messages.scenarios.more}
         </CommandButton>{' '}
         <CommandButton id="defects" className="button">
-          {words.controls.commands.defects}
+          {messages.controls.commands.defects}
         </CommandButton>{' '}
         <CommandButton id="possible" className="button">
-          {words.controls.commands.possible}
+          {messages.controls.commands.possible}
         </CommandButton>
       </p>
-      <h3>{words.help.legend}</h3>
+      <h3>{messages.help.legend}</h3>
       <Samples />
       <Legend all />
-      <h3>{words.glossary.title}</h3>
+      <h3>{messages.glossary.title}</h3>
       <GlossaryList />
-      <h3>{words.help.keysTitle}</h3>
+      <h3>{messages.help.keysTitle}</h3>
       <dl className="key-list">
         {PAGE_COMMANDS.map((id) => {
           const { key } = COMMANDS[id];
@@ -120,7 +120,7 @@ export function HelpDialog(): JSX.Element {
               <dt>
                 <kbd>{key}</kbd>
               </dt>
-              <dd>{words.controls.commands[id]}</dd>
+              <dd>{messages.controls.commands[id]}</dd>
             </div>
           );
         })}
@@ -132,7 +132,7 @@ export function HelpDialog(): JSX.Element {
           target="_blank"
           rel="noreferrer"
         >
-          {words.help.notices}
+          {messages.help.notices}
         </a>
       </p>
       <DeleteStored />

@@ -82,7 +82,7 @@ function useHintAction(): (hint: Hint) => void {
 }
 
 function HintText(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const members = useAppState((state) => state.frame?.members);
   const partition = useAppState((state) => state.frame?.partition);
   const headline = useAppState((state) => state.frame?.headline);
@@ -95,9 +95,9 @@ function HintText(): JSX.Element {
   if (needsTime) {
     return (
       <p className="told hint hint-asks" role="status">
-        <span>{words.transport.needsTime}</span>
+        <span>{messages.transport.needsTime}</span>
         <button type="button" className="button button-strong" onClick={play}>
-          {words.transport.run}
+          {messages.transport.run}
         </button>
       </p>
     );
@@ -105,7 +105,7 @@ function HintText(): JSX.Element {
   if (members === undefined || partition === undefined || headline === undefined)
     return <p className="told" />;
   const hint = chooseHint({ members, partition, headline, playing, waiting }, seen);
-  const text = words.hints[hint.id];
+  const text = messages.hints[hint.id];
   return (
     <p className="told hint">
       <span>
@@ -130,17 +130,17 @@ function HintText(): JSX.Element {
 }
 
 function PanelButton({ panel }: { readonly panel: Panel }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const isOpen = useAppState((state) => isPanelOpen(state, panel));
   return (
     <CommandButton id={panel} className="button" aria-pressed={isOpen} showsKey>
-      {words.panels[panel]}
+      {messages.panels[panel]}
     </CommandButton>
   );
 }
 
 export function HintRow(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const inLesson = useAppState(
     (state) => state.lesson !== undefined || state.takeover !== undefined,
   );
@@ -149,7 +149,7 @@ export function HintRow(): JSX.Element {
   );
   const notice = useNotice();
   return (
-    <section className="hint-row" aria-label={words.actions.next}>
+    <section className="hint-row" aria-label={messages.actions.next}>
       {notice ?? (invited ? <Invitation /> : !inLesson && <HintText />)}
       <div className="panel-buttons">
         <LessonButton />

@@ -32,18 +32,18 @@ const ANNOUNCED_EVENTS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type
 ]);
 
 /** Builds an announcement of a few sentences at most, including only the latest commit. */
-export function narration(items: readonly FeedItem[], words: LocaleMessages): string {
+export function narration(items: readonly FeedItem[], messages: LocaleMessages): string {
   const worth = items.filter(({ fact }) => ANNOUNCED_EVENTS.has(fact.type));
   const lastCommit = worth.findLast(({ fact }) => fact.type === 'committed');
   const sentences = worth
     .filter((item) => item.fact.type !== 'committed' || item === lastCommit)
     .slice(-SENTENCES_MAX)
     .map((item) => {
-      const { actor, text } = words.fact(item);
-      const name = clientName(actor, words);
-      return `${name}${words.space(name, text)}${text}`;
+      const { actor, text } = messages.fact(item);
+      const name = clientName(actor, messages);
+      return `${name}${messages.space(name, text)}${text}`;
     });
-  return words.spoken(sentences);
+  return messages.spoken(sentences);
 }
 
 /** The last announced event and its run. */
@@ -67,7 +67,7 @@ export function unannouncedEvents(
 }
 
 export function LiveAnnouncer(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { playground } = usePage();
   const heard = useRef<AnnouncementCursor>({ generation: -1, seq: -1 });
   const [text, setText] = useState('');
@@ -75,20 +75,20 @@ export function LiveAnnouncer(): JSX.Element {
     const timer = window.setInterval(() => {
       const { feed, frame } = playground.store.getState();
       const now = { generation: frame?.run.generation ?? -1, seq: feed.at(-1)?.seq ?? -1 };
-      const next = narration(unannouncedEvents(feed, now, heard.current), words);
+      const next = narration(unannouncedEvents(feed, now, heard.current), messages);
       heard.current = now;
       if (next !== '') setText(next);
     }, PAUSE);
     return () => {
       window.clearInterval(timer);
     };
-  }, [playground, words]);
+  }, [playground, messages]);
   return (
     <div
       className="visually-hidden"
       role="log"
       aria-live="polite"
-      aria-label={words.controls.narrator}
+      aria-label={messages.controls.narrator}
     >
       {text}
     </div>

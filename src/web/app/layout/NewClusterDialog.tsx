@@ -69,24 +69,24 @@ interface MoreProps {
 }
 
 function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
-  const words = useMessages().newCluster;
+  const messages = useMessages().newCluster;
   const release = useRef<HTMLSelectElement>(null);
   useEffect(() => {
     // Wait until the dialog has focused its first field.
     if (forRelease) requestAnimationFrame(() => release.current?.focus());
   }, [forRelease]);
   const checks: readonly (readonly ['preVote' | 'checkQuorum' | 'enableV2' | 'async', string])[] = [
-    ['preVote', words.preVote],
-    ['checkQuorum', words.checkQuorum],
-    ['enableV2', words.enableV2],
-    ['async', words.async],
+    ['preVote', messages.preVote],
+    ['checkQuorum', messages.checkQuorum],
+    ['enableV2', messages.enableV2],
+    ['async', messages.async],
   ];
   return (
     <details className="new-cluster-more" open={forRelease}>
-      <summary>{words.more}</summary>
+      <summary>{messages.more}</summary>
       <div className="new-cluster-fields">
         <label className="field field-small">
-          <span>{words.profile}</span>
+          <span>{messages.profile}</span>
           <select
             ref={release}
             value={more.profile}
@@ -105,17 +105,17 @@ function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
           </select>
         </label>
         <label className="field field-small">
-          <span>{words.snapshotCount}</span>
+          <span>{messages.snapshotCount}</span>
           <input
             className="mono"
             inputMode="numeric"
-            placeholder={words.snapshotDefault}
+            placeholder={messages.snapshotDefault}
             value={more.snapshotCount}
             onChange={(event) => change({ snapshotCount: event.target.value })}
           />
         </label>
         <label className="field field-small">
-          <span>{words.latency}</span>
+          <span>{messages.latency}</span>
           <input
             className="mono"
             placeholder="2ms..8ms"
@@ -142,7 +142,7 @@ function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
 }
 
 export function NewClusterDialog(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { newRun, show } = useActions();
   const run = useAppState((state) => state.frame?.run);
   const forRelease = useAppState((state) => state.dialog === 'release');
@@ -155,11 +155,11 @@ export function NewClusterDialog(): JSX.Element {
     newRun(input);
   };
   return (
-    <Dialog title={words.header.newCluster}>
+    <Dialog title={messages.header.newCluster}>
       <form className="new-cluster" onSubmit={submit}>
-        <p>{words.actions.newExplained}</p>
+        <p>{messages.actions.newExplained}</p>
         <fieldset>
-          <legend>{words.actions.membersLabel}</legend>
+          <legend>{messages.actions.membersLabel}</legend>
           {SIZES.map((size) => (
             <label key={size} className="check">
               <input
@@ -170,12 +170,12 @@ export function NewClusterDialog(): JSX.Element {
                   setNodes(size);
                 }}
               />
-              <span>{words.actions.size(size)}</span>
+              <span>{messages.actions.size(size)}</span>
             </label>
           ))}
         </fieldset>
         <label className="field field-small">
-          <span>{words.actions.seed}</span>
+          <span>{messages.actions.seed}</span>
           <input
             className="mono"
             inputMode="numeric"
@@ -198,10 +198,10 @@ export function NewClusterDialog(): JSX.Element {
           </code>
         </p>
         <button type="submit" className="button button-strong">
-          {words.actions.start}
+          {messages.actions.start}
         </button>
         <button type="button" className="link-button" onClick={() => show('attach')}>
-          {words.controls.commands.attach}
+          {messages.controls.commands.attach}
         </button>
       </form>
     </Dialog>

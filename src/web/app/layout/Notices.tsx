@@ -9,7 +9,7 @@ import type { BadParameter, NoticeState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function CopyReport({ report }: { readonly report: string }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { copy } = useActions();
   const [copied, setCopied] = useState(false);
   const isSensitive = useMemo(() => sensitiveInRunFile(report).length > 0, [report]);
@@ -22,10 +22,10 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
       }}
     >
       {copied
-        ? words.notices.copied
+        ? messages.notices.copied
         : isSensitive
-          ? words.notices.copySensitiveReport
-          : words.notices.copyReport}
+          ? messages.notices.copySensitiveReport
+          : messages.notices.copyReport}
     </button>
   );
 }
@@ -37,7 +37,7 @@ const isSevere = ({ notice: { type } }: NoticeState): boolean =>
   type === 'stored-run-broken' || type === 'engine-failed' || type === 'bad-link';
 
 function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { dismissNotice, startOver, goToBranch, bringBack } = useActions();
   const { notice, id } = entry;
   useEffect(() => {
@@ -53,7 +53,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
       className={grave ? 'told notice notice-grave' : 'told notice'}
       role={grave ? 'alert' : 'status'}
     >
-      <p>{words.notices.text(notice)}</p>
+      <p>{messages.notices.text(notice)}</p>
       {notice.type === 'stored-run-broken' && (
         <button
           type="button"
@@ -62,7 +62,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
             startOver(id);
           }}
         >
-          {words.notices.startOver}
+          {messages.notices.startOver}
         </button>
       )}
       {(notice.type === 'branched' || notice.type === 'undone') && (
@@ -75,7 +75,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
             goToBranch(notice.left, notice.type === 'branched' ? notice.at : undefined);
           }}
         >
-          {words.notices.goBackTo(notice.left)}
+          {messages.notices.goBackTo(notice.left)}
         </button>
       )}
       {notice.type === 'replaced' && (
@@ -87,7 +87,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
             bringBack(notice.left);
           }}
         >
-          {words.notices.bringBack(notice.back)}
+          {messages.notices.bringBack(notice.back)}
         </button>
       )}
       {notice.type === 'engine-failed' && <CopyReport report={notice.report} />}
@@ -99,7 +99,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
             dismissNotice(id);
           }}
         >
-          {words.notices.dismiss}
+          {messages.notices.dismiss}
         </button>
       )}
     </div>
@@ -115,28 +115,28 @@ function ReloadButton(): JSX.Element {
 }
 
 function UpdateBar(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { setUpdateReady } = useActions();
   return (
     <div className="told notice" role="status">
-      <p>{words.notices.update}</p>
+      <p>{messages.notices.update}</p>
       <ReloadButton />
       <button type="button" className="text-button" onClick={() => setUpdateReady(false)}>
-        {words.notices.dismiss}
+        {messages.notices.dismiss}
       </button>
     </div>
   );
 }
 
 function LoadFailureBar(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { setLoadFailed } = useActions();
   return (
     <div className="told notice notice-grave" role="alert">
-      <p>{words.failedPart.notLoaded}</p>
+      <p>{messages.failedPart.notLoaded}</p>
       <ReloadButton />
       <button type="button" className="text-button" onClick={() => setLoadFailed(false)}>
-        {words.notices.dismiss}
+        {messages.notices.dismiss}
       </button>
     </div>
   );
@@ -146,13 +146,16 @@ function LoadFailureBar(): JSX.Element {
 const QUOTED_MAX = 60;
 
 function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { setBadParameter, show } = useActions();
   const list = name.endsWith('scenario') ? 'scenarios' : 'course';
   return (
     <div className="told notice notice-grave" role="alert">
       <p>
-        {words.notices.badParameter[problem](name.slice(0, QUOTED_MAX), value.slice(0, QUOTED_MAX))}
+        {messages.notices.badParameter[problem](
+          name.slice(0, QUOTED_MAX),
+          value.slice(0, QUOTED_MAX),
+        )}
       </p>
       {problem !== 'port' && (
         <button
@@ -163,11 +166,11 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
             show(list);
           }}
         >
-          {words.notices.browse[list]}
+          {messages.notices.browse[list]}
         </button>
       )}
       <button type="button" className="text-button" onClick={() => setBadParameter(undefined)}>
-        {words.notices.dismiss}
+        {messages.notices.dismiss}
       </button>
     </div>
   );
@@ -188,12 +191,12 @@ function useLongStart(): boolean {
 }
 
 function SlowStart(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
     <div className="told notice" role="status">
-      <p>{words.slowStart}</p>
+      <p>{messages.slowStart}</p>
       <button type="button" className="button" onClick={() => window.location.reload()}>
-        {words.tryAgain}
+        {messages.tryAgain}
       </button>
     </div>
   );
@@ -201,7 +204,7 @@ function SlowStart(): JSX.Element {
 
 /** Returns the most severe notice, preferring the newest, or undefined if there is none. */
 export function useNotice(): JSX.Element | undefined {
-  const words = useMessages();
+  const messages = useMessages();
   const notices = useAppState((state) => state.notices);
   const updateReady = useAppState((state) => state.updateReady);
   const unopened = useAppState((state) => state.unopened);
@@ -213,7 +216,7 @@ export function useNotice(): JSX.Element | undefined {
   if (failure !== undefined)
     return (
       <div className="told notice notice-grave" role="alert">
-        <p>{words.notices.openFailed(failure)}</p>
+        <p>{messages.notices.openFailed(failure)}</p>
         <ReloadButton />
         <CopyReport report={failure} />
       </div>
@@ -222,9 +225,9 @@ export function useNotice(): JSX.Element | undefined {
   if (unopened !== undefined)
     return (
       <div className="told notice notice-grave" role="alert">
-        <p>{words.files.notOpened(unopened.name, unopened.reason)}</p>
+        <p>{messages.files.notOpened(unopened.name, unopened.reason)}</p>
         <button type="button" className="text-button" onClick={dismissUnopened}>
-          {words.notices.dismiss}
+          {messages.notices.dismiss}
         </button>
       </div>
     );

@@ -23,7 +23,7 @@ function TabBody({ tab }: { readonly tab: SidePanelTab }): JSX.Element {
 }
 
 export function SidePanel(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const tab = useAppState((state) => state.preferences.railTab);
   const { prefer } = useActions();
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
@@ -38,8 +38,13 @@ export function SidePanel(): JSX.Element {
     event.currentTarget.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
   };
   return (
-    <section className="card side-panel" aria-label={words.panels.details}>
-      <div className="tabs" role="tablist" aria-label={words.panels.details} onKeyDown={onKeyDown}>
+    <section className="card side-panel" aria-label={messages.panels.details}>
+      <div
+        className="tabs"
+        role="tablist"
+        aria-label={messages.panels.details}
+        onKeyDown={onKeyDown}
+      >
         {SIDE_PANEL_TABS.map((each) => (
           <button
             key={each}
@@ -54,7 +59,7 @@ export function SidePanel(): JSX.Element {
               prefer({ railTab: each });
             }}
           >
-            {words.panels[each]}
+            {messages.panels[each]}
           </button>
         ))}
       </div>

@@ -11,7 +11,7 @@ type Method = RequestInput['method'];
 const METHODS: readonly Method[] = ['put', 'get', 'del', 'watch'];
 
 function RequestResult({ request }: { readonly request: RequestState }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { stopRequest } = useActions();
   const { output, input } = request;
   const text = outputText(output);
@@ -30,7 +30,7 @@ function RequestResult({ request }: { readonly request: RequestState }): JSX.Ele
         <code>
           <CommandLine line={request.line} />
         </code>
-        <span className="answer-state">{words.request[state]}</span>
+        <span className="answer-state">{messages.request[state]}</span>
         {output.busy && (
           <button
             type="button"
@@ -39,7 +39,7 @@ function RequestResult({ request }: { readonly request: RequestState }): JSX.Ele
               stopRequest(request.id);
             }}
           >
-            {words.request.stop}
+            {messages.request.stop}
           </button>
         )}
       </div>
@@ -85,7 +85,7 @@ function TextField({ label, value, required, onChange }: TextFieldProps): JSX.El
 }
 
 function RequestForm(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { request, setEndpoint, prefer } = useActions();
   const covers = useAppState((state) => state.mode !== 'page');
   const [endpoint, names] = useEndpoint();
@@ -101,9 +101,9 @@ function RequestForm(): JSX.Element {
     if (covers) prefer({ request: false });
   };
   return (
-    <form className="request-form" onSubmit={submit} aria-label={words.request.title}>
+    <form className="request-form" onSubmit={submit} aria-label={messages.request.title}>
       <label className="field">
-        <span>{words.request.method}</span>
+        <span>{messages.request.method}</span>
         <select
           value={method}
           onChange={(event) => {
@@ -112,14 +112,19 @@ function RequestForm(): JSX.Element {
         >
           {METHODS.map((each) => (
             <option key={each} value={each}>
-              {words.request.methods[each]}
+              {messages.request.methods[each]}
             </option>
           ))}
         </select>
       </label>
-      <TextField label={words.request.key} value={key} required onChange={setKey} />
+      <TextField label={messages.request.key} value={key} required onChange={setKey} />
       {method === 'put' ? (
-        <TextField label={words.request.value} value={value} required={false} onChange={setValue} />
+        <TextField
+          label={messages.request.value}
+          value={value}
+          required={false}
+          onChange={setValue}
+        />
       ) : (
         <label className="check">
           <input
@@ -129,11 +134,11 @@ function RequestForm(): JSX.Element {
               setPrefix(event.target.checked);
             }}
           />
-          <span>{words.request.prefix}</span>
+          <span>{messages.request.prefix}</span>
         </label>
       )}
       <label className="field">
-        <span>{words.request.through}</span>
+        <span>{messages.request.through}</span>
         <select
           value={endpoint}
           onChange={(event) => {
@@ -146,14 +151,14 @@ function RequestForm(): JSX.Element {
         </select>
       </label>
       <button type="submit" className="button button-strong">
-        {words.request.send}
+        {messages.request.send}
       </button>
     </form>
   );
 }
 
 export function RequestBar(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const requests = useAppState((state) => state.requests);
   const ref = useRef<HTMLElement>(null);
   const asked = useRef(requests.length > 0);
@@ -163,10 +168,10 @@ export function RequestBar(): JSX.Element {
     if (!asked.current) ref.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
-    <section ref={ref} className="card request-bar" aria-label={words.actions.request}>
+    <section ref={ref} className="card request-bar" aria-label={messages.actions.request}>
       <RequestForm />
-      <ul className="answers" aria-label={words.request.answers} aria-live="polite">
-        {requests.length === 0 && <li className="quiet">{words.request.empty}</li>}
+      <ul className="answers" aria-label={messages.request.answers} aria-live="polite">
+        {requests.length === 0 && <li className="quiet">{messages.request.empty}</li>}
         {requests.toReversed().map((request) => (
           <RequestResult key={request.id} request={request} />
         ))}

@@ -57,15 +57,15 @@ function StrokeLine({
   readonly stroke: Stroke;
   readonly width: number;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { points, meaning } = stroke;
   const at = points.at(-1) ?? { x: 0, y: 0 };
   const text =
     meaning.type === 'partition'
-      ? words.controls.stroke.cut(...meaning.sides)
+      ? messages.controls.stroke.cut(...meaning.sides)
       : meaning.type === 'links'
         ? meaning.links.map(({ from, to }) => `${from} – ${to}`).join(', ')
-        : words.controls.stroke.nothing;
+        : messages.controls.stroke.nothing;
   const right = at.x > width - 260;
   return (
     <g className={`stroke stroke-${meaning.type}`}>
@@ -78,7 +78,7 @@ function StrokeLine({
 }
 
 export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { ring } = scene;
   const [stroke, handlers] = useStroke(scene);
   const menu = useMenu({ type: 'stage' });
@@ -88,7 +88,7 @@ export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JS
       width={ring.width}
       height={ring.height}
       role="group"
-      aria-label={words.stage.ring}
+      aria-label={messages.stage.ring}
       onContextMenu={menu.onContextMenu}
       {...handlers}
     >

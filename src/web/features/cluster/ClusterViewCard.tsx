@@ -26,7 +26,7 @@ const RingTable = lazy(async () => ({
 }));
 
 function Tools(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const request = useAppState((state) => state.preferences.request);
   const cut = useAppState(
     (state) =>
@@ -35,23 +35,23 @@ function Tools(): JSX.Element {
   );
   const several = useAppState((state) => (state.frame?.members.length ?? 0) > 1);
   return (
-    <div className="cluster-view-tools" role="toolbar" aria-label={words.stage.title}>
+    <div className="cluster-view-tools" role="toolbar" aria-label={messages.stage.title}>
       <CommandButton id="request" className="button" aria-pressed={request} showsKey>
-        {words.actions.request}
+        {messages.actions.request}
       </CommandButton>
       {cut ? (
         <CommandButton id="heal" className="button" showsKey>
-          {words.actions.heal}
+          {messages.actions.heal}
         </CommandButton>
       ) : (
         several && (
           <CommandButton id="sides" className="button" showsKey>
-            {words.actions.cutNetwork}
+            {messages.actions.cutNetwork}
           </CommandButton>
         )
       )}
       <CommandButton id="newCluster" className="button">
-        {words.header.newCluster}
+        {messages.header.newCluster}
       </CommandButton>
       <ClusterViewChoice />
       <MoreButton />
@@ -61,7 +61,7 @@ function Tools(): JSX.Element {
 
 /** Opens the actions menu for the selection, or for the cluster if nothing is selected. */
 function MoreButton(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { openMenu } = useActions();
   const selected = useAppState((state) => state.selected);
   return (
@@ -75,13 +75,13 @@ function MoreButton(): JSX.Element {
         openMenu(selected ?? { type: 'stage' }, box.left, box.bottom + 4);
       }}
     >
-      {words.controls.actions}
+      {messages.controls.actions}
     </CommandButton>
   );
 }
 
 function ClusterViewChoice(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const time = useAppState((state) => state.preferences.stage === 'time');
   const ref = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -90,23 +90,23 @@ function ClusterViewChoice(): JSX.Element {
   }, [time]);
   return (
     <CommandButton id="view" ref={ref} className="button" aria-pressed={time} showsKey>
-      {words.spaceTime.time}
+      {messages.spaceTime.time}
     </CommandButton>
   );
 }
 
 function ChoosingBar({ chosen }: { readonly chosen: readonly string[] }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { cut, letGo } = useActions();
   const count = useAppState((state) => state.frame?.members.length ?? 0);
   return (
     <div
       className="cluster-view-tools choosing"
       role="toolbar"
-      aria-label={words.actions.cutNetwork}
+      aria-label={messages.actions.cutNetwork}
     >
       <span className="choosing-text" role="status">
-        {words.actions.chosen(chosen)}
+        {messages.actions.chosen(chosen)}
       </span>
       <button
         type="button"
@@ -114,10 +114,10 @@ function ChoosingBar({ chosen }: { readonly chosen: readonly string[] }): JSX.El
         disabled={chosen.length === 0 || chosen.length === count}
         onClick={cut}
       >
-        {words.actions.cutHere} <kbd aria-hidden>↵</kbd>
+        {messages.actions.cutHere} <kbd aria-hidden>↵</kbd>
       </button>
       <button type="button" className="button" onClick={letGo}>
-        {words.actions.cancel}
+        {messages.actions.cancel}
       </button>
     </div>
   );
@@ -139,7 +139,7 @@ const SCALE_MAX = { page: undefined, room: 2, embed: 1 } as const;
 const SPACE_TIME_HEIGHT = 218;
 
 export function ClusterViewCard(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const bare = useIsToolbarHidden();
   const [ref, place] = useSize<HTMLDivElement>();
   const count = useAppState((state) => state.frame?.members.length ?? 0);
@@ -169,13 +169,13 @@ export function ClusterViewCard(): JSX.Element {
   return (
     <section
       className={`card cluster-view-card${choosing === undefined ? '' : ' cluster-view-choosing'}${bare ? ' cluster-view-bare' : ''}`}
-      aria-label={words.stage.title}
+      aria-label={messages.stage.title}
     >
       {/* A bare view reserves no space for a toolbar. */}
       {bare && choosing !== undefined ? <ChoosingBar chosen={choosing} /> : <EventCaption />}
       <div className="cluster-view-place" style={most === undefined ? { minHeight } : {}} ref={ref}>
         <div className="cluster-view-area" style={{ zoom }}>
-          {scene === undefined && <p className="cluster-view-empty">{words.loading}</p>}
+          {scene === undefined && <p className="cluster-view-empty">{messages.loading}</p>}
           {scene !== undefined && view === 'ring' && <ClusterView scene={scene} />}
           {scene !== undefined && view === 'table' && (
             <LazyPart>

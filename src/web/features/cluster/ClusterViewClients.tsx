@@ -19,7 +19,7 @@ const shortName = (name: string, most: number): string =>
   name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name;
 
 const Client = memo(function Client({ shape }: { readonly shape: ClientShape }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { select } = useActions();
   const { client, place, label, link, characters, nameCharacters } = shape;
   const selected = useAppState(
@@ -27,7 +27,7 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
   );
   const pointing = useHoverHighlight({ type: 'client', name: client.name });
   const menu = useMenu({ type: 'client', name: client.name });
-  const name = clientName(client.name, words);
+  const name = clientName(client.name, messages);
   const choose = (): void => {
     select(selected ? undefined : { type: 'client', name: client.name });
   };
@@ -46,7 +46,7 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
         role="button"
         tabIndex={0}
         data-hit="client"
-        aria-label={words.stage.clientLabel(name, client.activity)}
+        aria-label={messages.stage.clientLabel(name, client.activity)}
         aria-pressed={selected}
         className={`client-button${selected ? ' pressed' : ''}`}
         onClick={choose}

@@ -54,10 +54,10 @@ function OneWay({ link }: { readonly link: LinkShape }): JSX.Element | undefined
 
 const LinkHit = memo(function LinkHit({
   link,
-  words,
+  messages,
 }: {
   readonly link: LinkShape;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
 }): JSX.Element {
   const { openMenu, say } = useActions();
   const pointing = useHoverHighlight({ type: 'link', from: link.from, to: link.to });
@@ -117,7 +117,7 @@ const LinkHit = memo(function LinkHit({
       }}
     >
       <title>
-        {words.controls.menuOf.link(link.from, link.to) +
+        {messages.controls.menuOf.link(link.from, link.to) +
           (link.note === '' ? '' : `: ${link.note}`)}
       </title>
       <line
@@ -140,7 +140,7 @@ const LinkHit = memo(function LinkHit({
             d={`M${link.a.x} ${link.a.y}Q${2 * pull.at.x - (link.a.x + link.b.x) / 2} ${2 * pull.at.y - (link.a.y + link.b.y) / 2} ${link.b.x} ${link.b.y}`}
           />
           <text x={pull.at.x} y={pull.at.y - 12}>
-            {words.controls.stroke.latency(pulledLatency(distance))}
+            {messages.controls.stroke.latency(pulledLatency(distance))}
           </text>
         </g>
       )}
@@ -154,18 +154,18 @@ export const ClusterViewLinks = memo(function ClusterViewLinks({
 }: {
   readonly scene: ClusterViewScene;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { ring } = scene;
   return (
     <g aria-hidden>
       {scene.links.map((link) => (
-        <LinkHit key={`${link.from}-${link.to}`} link={link} words={words} />
+        <LinkHit key={`${link.from}-${link.to}`} link={link} messages={messages} />
       ))}
       {scene.cuts.map((cut) => (
         <g key={cut.path} className="cut">
           <path d={cut.path} />
           <text x={cut.label.x} y={cut.label.y} textAnchor={cut.label.anchor}>
-            {words.stage.cut}
+            {messages.stage.cut}
           </text>
         </g>
       ))}
@@ -174,13 +174,13 @@ export const ClusterViewLinks = memo(function ClusterViewLinks({
           {/* A narrow ring has room for only half the label per line. */}
           {ring.compact ? (
             <>
-              <tspan dy={-9}>{words.stage.everyLink('')}</tspan>
+              <tspan dy={-9}>{messages.stage.everyLink('')}</tspan>
               <tspan x={ring.centre.x} dy={18}>
                 {scene.everyLink}
               </tspan>
             </>
           ) : (
-            words.stage.everyLink(scene.everyLink)
+            messages.stage.everyLink(scene.everyLink)
           )}
         </text>
       )}

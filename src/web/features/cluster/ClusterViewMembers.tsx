@@ -42,15 +42,19 @@ const MemberButton = memo(function MemberButton({
   pressed,
   onOtherSide,
 }: MemberButtonProps): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { member, place, label, radius } = shape;
   const { pick, cut } = useActions();
   const pointing = useHoverHighlight({ type: 'member', name: member.name });
   const canCut = useAppState((state) => (state.choosing?.length ?? 0) > 0);
   const menu = useMenu({ type: 'member', name: member.name });
   const now = useNow(member.timer !== undefined);
-  const status = onOtherSide ? [words.stage.sideB] : crowded ? [] : memberLines(member, words);
-  const faults = crowded ? '' : formatMemberFaults(member, words);
+  const status = onOtherSide
+    ? [messages.stage.sideB]
+    : crowded
+      ? []
+      : memberLines(member, messages);
+  const faults = crowded ? '' : formatMemberFaults(member, messages);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (menu.openByKey(event) || (event.key !== 'Enter' && event.key !== ' ')) return;
     event.preventDefault();
@@ -64,7 +68,7 @@ const MemberButton = memo(function MemberButton({
       role="button"
       tabIndex={0}
       data-hit="member"
-      aria-label={memberLabel(member, words)}
+      aria-label={memberLabel(member, messages)}
       aria-pressed={pressed}
       className={`member-button${pressed ? ' pressed' : ''}${onOtherSide ? ' other-side' : ''}`}
       onClick={() => {
@@ -80,7 +84,7 @@ const MemberButton = memo(function MemberButton({
     >
       <g transform={`translate(${place.x} ${place.y})`}>
         <circle className="halo" r={radius + 15} />
-        <MemberDrawing shape={shape} termWord={words.stage.term} now={now} />
+        <MemberDrawing shape={shape} termWord={messages.stage.term} now={now} />
       </g>
       <text className="member-name" x={label.x} y={label.y} textAnchor={label.anchor}>
         {member.name}

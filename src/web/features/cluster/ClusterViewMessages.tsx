@@ -63,27 +63,31 @@ function MessageHit({
 }
 
 export function ClusterViewMessages({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
-  const words = useMessages();
-  const messages = useAppState((state) => state.frame?.messages) ?? NO_MESSAGES;
+  const messages = useMessages();
+  const inFlight = useAppState((state) => state.frame?.messages) ?? NO_MESSAGES;
   const crowd = useAppState((state) => state.frame?.crowd) ?? NO_CROWD;
   const { ticker } = usePage();
-  const now = useNow(messages.length > 0);
+  const now = useNow(inFlight.length > 0);
   const emphasis = useEmphasis();
-  const seen = useMemo(() => ({ messages, crowd }), [messages, crowd]);
+  const seen = useMemo(() => ({ messages: inFlight, crowd }), [inFlight, crowd]);
   const { shapes, bundles } = placeMessages(scene, seen, now, { still: ticker.still() });
   const keys = distinctKeys(shapes.map(({ message }) => message.id));
   const label = (kind: MessageView['kind'], from: string, to: string): string =>
-    words.stage.message(words.kinds[kind], clientName(from, words), clientName(to, words));
+    messages.stage.message(
+      messages.kinds[kind],
+      clientName(from, messages),
+      clientName(to, messages),
+    );
   return (
     <g className="messages" aria-hidden>
       {bundles.map((bundle) => (
         <BundleDrawing
           key={bundle.key}
           bundle={bundle}
-          label={words.stage.bundle(
+          label={messages.stage.bundle(
             bundle.count,
-            clientName(bundle.from, words),
-            clientName(bundle.to, words),
+            clientName(bundle.from, messages),
+            clientName(bundle.to, messages),
           )}
         />
       ))}

@@ -46,19 +46,19 @@ function useNewestEvent(): CaptionEvent | undefined {
   return event;
 }
 
-function sentence(event: CaptionEvent, words: LocaleMessages): string {
+function sentence(event: CaptionEvent, messages: LocaleMessages): string {
   return event.type === 'fact'
-    ? words.told.fact(event.item)
-    : words.told[event.type](event.message, words.kinds[event.message.kind]);
+    ? messages.told.fact(event.item)
+    : messages.told[event.type](event.message, messages.kinds[event.message.kind]);
 }
 
 export function EventCaption(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const event = useNewestEvent();
-  const text = event === undefined ? '' : sentence(event, words);
+  const text = event === undefined ? '' : sentence(event, messages);
   const ref = useShrinkToFit(text, 'what-happened-long');
   return (
-    <p ref={ref} className="what-happened" aria-label={words.told.label}>
+    <p ref={ref} className="what-happened" aria-label={messages.told.label}>
       {event !== undefined && (
         <>
           <GlossaryText text={text} />{' '}

@@ -16,25 +16,25 @@ const SHORT: readonly (readonly [
 
 /** The legend of message shapes. `all` includes the less common ones. */
 export function Legend({ all }: { readonly all: boolean }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const items = all
     ? [...SHORT, ['nack', 'nack'] as const, ['snapshot', 'snapshot'] as const]
     : SHORT;
   return (
-    <ul className="legend" aria-label={words.legend.title}>
+    <ul className="legend" aria-label={messages.legend.title}>
       {items.map(([form, name]) => (
         <li key={name}>
           <svg width={20} height={20} viewBox="-10 -10 20 20" aria-hidden>
             <MessageGlyph form={form} />
           </svg>
-          {words.legend[name]}
+          {messages.legend[name]}
         </li>
       ))}
       <li>
         <svg width={20} height={20} viewBox="-10 -10 20 20" aria-hidden>
           <path className="msg-cross" d="M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5" />
         </svg>
-        {words.legend.lost}
+        {messages.legend.lost}
       </li>
     </ul>
   );

@@ -20,27 +20,27 @@ function ActionsOf({
   readonly target: MenuTarget;
   readonly name: string;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { openMenu } = useActions();
   return (
     <button
       type="button"
       className="link-button"
       aria-haspopup="menu"
-      aria-label={words.controls.table.actionsOf(name)}
+      aria-label={messages.controls.table.actionsOf(name)}
       onClick={(event) => {
         const box = boxInWindow(event.currentTarget);
         openMenu(target, box.left, box.bottom);
       }}
     >
-      {words.controls.actions}…
+      {messages.controls.actions}…
     </button>
   );
 }
 
 function Members(): JSX.Element {
-  const words = useMessages();
-  const { table } = words.controls;
+  const messages = useMessages();
+  const { table } = messages.controls;
   const members = useAppState((state) => state.frame?.members) ?? [];
   return (
     <table className="table">
@@ -52,17 +52,17 @@ function Members(): JSX.Element {
           table.term,
           table.commit,
           table.faults,
-          words.controls.actions,
+          messages.controls.actions,
         ]}
       />
       <tbody>
         {members.map((member) => (
           <tr key={member.name}>
             <th scope="row">{member.name}</th>
-            <td>{memberStatus(member, words)}</td>
+            <td>{memberStatus(member, messages)}</td>
             <td className="mono">{member.term}</td>
             <td className="mono">{member.commit}</td>
-            <td>{formatMemberFaults(member, words) || table.none}</td>
+            <td>{formatMemberFaults(member, messages) || table.none}</td>
             <td>
               <ActionsOf target={{ type: 'member', name: member.name }} name={member.name} />
             </td>
@@ -74,15 +74,15 @@ function Members(): JSX.Element {
 }
 
 function Links(): JSX.Element {
-  const words = useMessages();
-  const { table } = words.controls;
+  const messages = useMessages();
+  const { table } = messages.controls;
   const links = useAppState((state) => state.frame?.links) ?? [];
   const partition = useAppState((state) => state.frame?.partition) ?? [];
   return (
     <>
       {partition.length > 1 && (
         <p>
-          {words.stage.cut}: {partition.map((side) => words.names(side)).join(' | ')}
+          {messages.stage.cut}: {partition.map((side) => messages.names(side)).join(' | ')}
         </p>
       )}
       {links.length === 0 ? (
@@ -90,14 +90,14 @@ function Links(): JSX.Element {
       ) : (
         <table className="table">
           <caption>{table.links}</caption>
-          <TableHead columns={[table.from, table.to, table.setting, words.controls.actions]} />
+          <TableHead columns={[table.from, table.to, table.setting, messages.controls.actions]} />
           <tbody>
             {links.map(({ from, to, cut, note }) => (
               <tr key={`${from}>${to}`}>
-                <th scope="row">{clientName(from, words)}</th>
-                <td>{clientName(to, words)}</td>
+                <th scope="row">{clientName(from, messages)}</th>
+                <td>{clientName(to, messages)}</td>
                 <td>
-                  {words.clauses([...(cut ? [table.cut] : []), ...(note === '' ? [] : [note])])}
+                  {messages.clauses([...(cut ? [table.cut] : []), ...(note === '' ? [] : [note])])}
                 </td>
                 <td>
                   <ActionsOf target={{ type: 'link', from, to }} name={`${from} – ${to}`} />
@@ -112,57 +112,57 @@ function Links(): JSX.Element {
 }
 
 function Messages(): JSX.Element {
-  const words = useMessages();
-  const { table } = words.controls;
-  const messages = useAppState((state) => state.frame?.messages) ?? [];
-  if (messages.length === 0) return <p className="quiet">{table.noMessages}</p>;
+  const messages = useMessages();
+  const { table } = messages.controls;
+  const inFlight = useAppState((state) => state.frame?.messages) ?? [];
+  if (inFlight.length === 0) return <p className="quiet">{table.noMessages}</p>;
   return (
     <>
       <table className="table">
         <caption>{table.messages}</caption>
         <TableHead
-          columns={[table.kind, table.from, table.to, table.arrives, words.controls.actions]}
+          columns={[table.kind, table.from, table.to, table.arrives, messages.controls.actions]}
         />
         <tbody>
-          {messages.slice(0, MESSAGES_MAX).map(({ id, kind, from, to, arrivesAt, lost }) => (
+          {inFlight.slice(0, MESSAGES_MAX).map(({ id, kind, from, to, arrivesAt, lost }) => (
             <tr key={`${id}${lost === undefined ? '' : '-lost'}`}>
-              <th scope="row">{words.kinds[kind]}</th>
-              <td>{clientName(from, words)}</td>
-              <td>{clientName(to, words)}</td>
+              <th scope="row">{messages.kinds[kind]}</th>
+              <td>{clientName(from, messages)}</td>
+              <td>{clientName(to, messages)}</td>
               <td className="mono">
-                {lost === undefined ? `${formatTime(arrivesAt)} s` : words.legend.lost}
+                {lost === undefined ? `${formatTime(arrivesAt)} s` : messages.legend.lost}
               </td>
               <td>
                 <ActionsOf
                   target={{ type: 'message', id }}
-                  name={words.stage.message(words.kinds[kind], from, to)}
+                  name={messages.stage.message(messages.kinds[kind], from, to)}
                 />
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {messages.length > MESSAGES_MAX && (
-        <p className="quiet">{table.more(messages.length - MESSAGES_MAX)}</p>
+      {inFlight.length > MESSAGES_MAX && (
+        <p className="quiet">{table.more(inFlight.length - MESSAGES_MAX)}</p>
       )}
     </>
   );
 }
 
 export function RingTable(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
     <div
       className="ring-table scroll"
       role="region"
       tabIndex={0}
-      aria-label={words.controls.table.title}
+      aria-label={messages.controls.table.title}
     >
       <Members />
       <Links />
       <Messages />
       <CommandButton id="table" className="button ring-table-close" showsKey>
-        {words.controls.table.close}
+        {messages.controls.table.close}
       </CommandButton>
     </div>
   );

@@ -7,26 +7,26 @@ import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts
 
 /** Shows what the user clicked and the correct answer. */
 function Clicked({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { chosen, right, click } = lesson;
   if (chosen === undefined || click === undefined) return undefined;
-  const name = (what: string): string => (click === 'entry' ? words.entry(what) : what);
+  const name = (what: string): string => (click === 'entry' ? messages.entry(what) : what);
   const state = right === undefined ? 'open' : right === chosen ? 'true' : 'false';
   return (
     <p className="lesson-clicked" data-state={state}>
-      {words.chosen(name(chosen))}{' '}
-      {right !== undefined && (right === chosen ? words.right : words.was(name(right)))}
+      {messages.chosen(name(chosen))}{' '}
+      {right !== undefined && (right === chosen ? messages.right : messages.was(name(right)))}
     </p>
   );
 }
 
 export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { answerLesson } = useActions();
   const { answers, chosen, phase } = lesson;
   if (answers.length === 0) return <Clicked lesson={lesson} />;
   return (
-    <ol className="lesson-answers" aria-label={words.answers}>
+    <ol className="lesson-answers" aria-label={messages.answers}>
       {answers.map(({ text, isTrue }, i) => {
         const isChosen = chosen === `${i + 1}`;
         // Wrong answers that were not chosen get no mark.
@@ -45,7 +45,7 @@ export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Elemen
                 <Sentence text={text} />
                 {state !== 'open' && (
                   <span className="lesson-verdict">
-                    {state === 'true' ? words.right : words.wrong}
+                    {state === 'true' ? messages.right : messages.wrong}
                   </span>
                 )}
               </span>

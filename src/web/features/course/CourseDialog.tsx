@@ -14,7 +14,7 @@ import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/lesson.css';
 
 function Lesson({ head }: { readonly head: LessonSummary }): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const progress = useAppState((state) => state.course.lessons[head.name]);
   const opening = useAppState((state) => state.lessonOpening);
   const { openLesson } = useActions();
@@ -27,9 +27,9 @@ function Lesson({ head }: { readonly head: LessonSummary }): JSX.Element {
       </span>
       <span className="quiet">
         {progress?.done === true
-          ? words.done
+          ? messages.done
           : isBegun
-            ? words.place(progress.beat + 1, head.beats)
+            ? messages.place(progress.beat + 1, head.beats)
             : ''}
       </span>
       <button
@@ -38,7 +38,7 @@ function Lesson({ head }: { readonly head: LessonSummary }): JSX.Element {
         disabled={opening !== undefined}
         onClick={() => openLesson(head.name)}
       >
-        {isBegun ? words.resume : words.open}
+        {isBegun ? messages.resume : messages.open}
       </button>
     </li>
   );
@@ -46,33 +46,33 @@ function Lesson({ head }: { readonly head: LessonSummary }): JSX.Element {
 
 /** Exports and imports course progress. */
 function Progress(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const course = useAppState((state) => state.course);
   const unopened = useAppState((state) => state.unopened);
   const input = useRef<HTMLInputElement>(null);
   return (
     <section className="course-progress">
-      <p className="quiet">{words.lesson.progress}</p>
+      <p className="quiet">{messages.lesson.progress}</p>
       <button
         type="button"
         className="button"
         onClick={() => saveFile('course.json', progressToFile(course), 'application/json')}
       >
-        {words.lesson.saveProgress}
+        {messages.lesson.saveProgress}
       </button>
       <button type="button" className="button" onClick={() => input.current?.click()}>
-        {words.lesson.readProgress}
+        {messages.lesson.readProgress}
       </button>
-      <FileInput input={input} label={words.lesson.readProgress} />
+      <FileInput input={input} label={messages.lesson.readProgress} />
       {unopened !== undefined && (
-        <p role="alert">{words.files.notOpened(unopened.name, unopened.reason)}</p>
+        <p role="alert">{messages.files.notOpened(unopened.name, unopened.reason)}</p>
       )}
     </section>
   );
 }
 
 export function CourseDialog(): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const localize = useLocalizeLessonText();
   const { showSheets } = useActions();
   const heads = useLessonSummaries();
@@ -81,9 +81,9 @@ export function CourseDialog(): JSX.Element {
     chapter === undefined ? '' : localize(chapter)[1];
   const chapters = [...new Set(heads?.map(chapterOf))];
   return (
-    <Dialog title={words.course} isTall>
-      <p>{words.about}</p>
-      {heads === undefined && !loadFailed && <p className="quiet">{words.listing}</p>}
+    <Dialog title={messages.course} isTall>
+      <p>{messages.about}</p>
+      {heads === undefined && !loadFailed && <p className="quiet">{messages.listing}</p>}
       <Progress />
       {chapters.map((chapter) => (
         <section key={chapter} className="course-chapter">
@@ -100,7 +100,7 @@ export function CourseDialog(): JSX.Element {
                 )
               }
             >
-              {words.paper}
+              {messages.paper}
             </button>
           </header>
           <ol>

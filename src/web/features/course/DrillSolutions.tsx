@@ -9,16 +9,16 @@ import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 export function DrillLoss({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const { lesson: words, names } = useMessages();
+  const { lesson: messages, names } = useMessages();
   const { openLesson } = useActions();
   const { lost, name, beat, phase } = lesson;
   if (lost.length === 0 || phase === 'standing') return undefined;
   return (
     <div className="lesson-loss" role="alert">
-      <p>{words.lost(names(lost))}</p>
+      <p>{messages.lost(names(lost))}</p>
       {name !== '' && (
         <button type="button" className="button" onClick={() => openLesson(name, beat)}>
-          {words.again}
+          {messages.again}
         </button>
       )}
     </div>
@@ -49,14 +49,14 @@ function Solution({
 }
 
 export function DrillSolutions({ ways }: Pick<LessonView, 'ways'>): JSX.Element | undefined {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   if (ways === undefined) return undefined;
   const { own, known } = ways;
   return (
     <div className="lesson-ways">
-      <Solution title={words.ownWay(own.length)} lines={own} />
+      <Solution title={messages.ownWay(own.length)} lines={own} />
       <Solution
-        title={words.knownWay(Math.min(own.length, known.length))}
+        title={messages.knownWay(Math.min(own.length, known.length))}
         lines={own.length < known.length ? own : known}
       />
     </div>

@@ -15,22 +15,22 @@ export const isInvited = ({ course, lesson, mode, preferences }: PlaygroundState
   preferences.seen.length === 0;
 
 export function Invitation(): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { declineCourse, openLesson } = useActions();
   const opening = useAppState((state) => state.lessonOpening !== undefined);
   return (
     <p className="told hint">
-      <span>{opening ? words.opening : words.invitation}</span>
+      <span>{opening ? messages.opening : messages.invitation}</span>
       <button
         type="button"
         className="button button-strong"
         disabled={opening}
         onClick={() => openLesson()}
       >
-        {words.begin}
+        {messages.begin}
       </button>
       <button type="button" className="text-button" disabled={opening} onClick={declineCourse}>
-        {words.decline}
+        {messages.decline}
       </button>
     </p>
   );
@@ -38,14 +38,14 @@ export function Invitation(): JSX.Element {
 
 /** Resumes the last lesson. */
 export function LessonButton(): JSX.Element | undefined {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { openLesson } = useActions();
   const last = useAppState((state) => (state.lesson === undefined ? state.course.last : undefined));
   const opening = useAppState((state) => state.lessonOpening !== undefined);
   if (last === undefined) return undefined;
   return (
     <button type="button" className="button" disabled={opening} onClick={() => openLesson(last)}>
-      {words.goOn(lessonNumber(last))}
+      {messages.goOn(lessonNumber(last))}
     </button>
   );
 }

@@ -18,12 +18,12 @@ function KnownIssueItem({
   readonly head: LessonSummary;
   readonly onSaid: (text: string) => void;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { copy, lessonLink, openLesson } = useActions();
   const opening = useAppState((state) => state.lessonOpening !== undefined);
   const number = head.name.replace('issue-', '');
   const copyLink = async (): Promise<void> => {
-    if (await copy(lessonLink(head.name, 0))) onSaid(words.share.copied);
+    if (await copy(lessonLink(head.name, 0))) onSaid(messages.share.copied);
   };
   return (
     <li className="scenario">
@@ -37,17 +37,17 @@ function KnownIssueItem({
           disabled={opening}
           onClick={() => openLesson(head.name, 0)}
         >
-          {words.scenarios.open}
+          {messages.scenarios.open}
         </button>
         <button type="button" className="button" onClick={() => void copyLink()}>
-          {words.scenarios.copyLink}
+          {messages.scenarios.copyLink}
         </button>
         <a
           href={`https://github.com/etcd-io/etcd/issues/${number}`}
           target="_blank"
           rel="noreferrer"
         >
-          {words.lesson.defects.issue(number)}
+          {messages.lesson.defects.issue(number)}
         </a>
       </div>
     </li>
@@ -55,14 +55,14 @@ function KnownIssueItem({
 }
 
 export function KnownIssuesDialog(): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const heads = useLessonSummaries(KNOWN_ISSUE_IDS);
   const [said, setSaid] = useState('');
   return (
-    <Dialog title={words.defects.title} isTall>
-      <p>{words.defects.about}</p>
+    <Dialog title={messages.defects.title} isTall>
+      <p>{messages.defects.about}</p>
       <p className="share-said" role="status">
-        {heads === undefined ? words.listing : said}
+        {heads === undefined ? messages.listing : said}
       </p>
       <ul className="scenarios">
         {heads?.map((head) => (

@@ -50,22 +50,22 @@ function LessonSteps({ beat, beats }: Pick<LessonView, 'beat' | 'beats'>): JSX.E
 
 /** Shows a short prompt for what to do next. */
 function Cue({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { phase, type, click } = lesson;
   const isTaken = useAppState((state) => state.takeover !== undefined);
   // The takeover controls have their own prompt.
   if (isTaken && phase === 'doing') return undefined;
   const text =
     phase === 'playing'
-      ? words.watch
+      ? messages.watch
       : phase === 'doing'
-        ? words.doing
+        ? messages.doing
         : phase === 'standing' && type === 'do'
-          ? words.reached
+          ? messages.reached
           : phase === 'asking' && click !== undefined
             ? click === 'member'
-              ? words.clickMember
-              : words.clickEntry
+              ? messages.clickMember
+              : messages.clickEntry
             : undefined;
   return text === undefined ? undefined : (
     <p className={phase === 'standing' ? 'lesson-cue lesson-reached' : 'lesson-cue'}>{text}</p>
@@ -73,7 +73,7 @@ function Cue({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefin
 }
 
 function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { showWay } = useActions();
   const [open, setOpen] = useState(false);
   return (
@@ -86,11 +86,11 @@ function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
       <div className="choice">
         {!open && lesson.hint !== undefined && (
           <button type="button" className="button" onClick={() => setOpen(true)}>
-            {words.hint}
+            {messages.hint}
           </button>
         )}
         <button type="button" className="button" onClick={showWay}>
-          {words.showWay}
+          {messages.showWay}
         </button>
       </div>
     </div>
@@ -112,7 +112,7 @@ function Source({ text }: { readonly text: LessonText }): JSX.Element {
 
 /** Explains the outcome. */
 function Explanation({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const ask = useMessages().controls.commands.possible;
   const { seek, drawText } = useActions();
   const { because, moment, source, idea, draw, decided } = lesson;
@@ -133,7 +133,7 @@ function Explanation({ lesson }: { readonly lesson: LessonView }): JSX.Element |
           <p className="lesson-source">
             {moment !== undefined && (
               <button type="button" className="link-button" onClick={() => seek(moment)}>
-                {words.moment}
+                {messages.moment}
               </button>
             )}
             {source !== undefined && <Source text={source} />}
@@ -152,10 +152,10 @@ function Explanation({ lesson }: { readonly lesson: LessonView }): JSX.Element |
 
 /** Shows the responses that clients received in this lesson step. */
 function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   if (heard.length === 0) return undefined;
   return (
-    <dl className="lesson-heard" aria-label={words.heard}>
+    <dl className="lesson-heard" aria-label={messages.heard}>
       {heard.map(({ client, line, answer, isError }, i) => (
         <div key={i}>
           <dt>
@@ -173,7 +173,7 @@ function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | un
 
 /** Buttons to continue or leave the lesson. */
 function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { leaveLesson, nextStep, revealAnswer, show } = useActions();
   const waits = useAppState((state) => state.mode === 'room' && state.lesson?.phase === 'asking');
   const opening = useAppState((state) => state.lessonOpening !== undefined);
@@ -184,23 +184,29 @@ function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element 
     name === '' || isCourseLesson(name) ? 'course' : isKnownIssue(name) ? 'defects' : 'scenarios';
   const next = useNextLesson(name, isLast);
   const on = !isLast
-    ? words.next
+    ? messages.next
     : next === undefined
-      ? words.end
-      : words.nextLesson(localize(next.title)[1]);
+      ? messages.end
+      : messages.nextLesson(localize(next.title)[1]);
   return (
     <footer>
       {isLast && (
         <button type="button" className="text-button" onClick={() => show(list)}>
-          {{ course: words.all, defects: words.defects.all, scenarios: words.allScenarios }[list]}
+          {
+            {
+              course: messages.all,
+              defects: messages.defects.all,
+              scenarios: messages.allScenarios,
+            }[list]
+          }
         </button>
       )}
       <button type="button" className="text-button" onClick={leaveLesson}>
-        {isLast ? words.keep : words.leave}
+        {isLast ? messages.keep : messages.leave}
       </button>
       {waits ? (
         <button type="button" className="button button-strong lesson-next" onClick={revealAnswer}>
-          <span>{words.reveal}</span> <kbd aria-hidden>↵</kbd>
+          <span>{messages.reveal}</span> <kbd aria-hidden>↵</kbd>
         </button>
       ) : (
         <button
@@ -209,7 +215,7 @@ function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element 
           disabled={phase !== 'standing' || opening}
           onClick={nextStep}
         >
-          <span>{opening ? words.opening : on}</span> <kbd aria-hidden>↵</kbd>
+          <span>{opening ? messages.opening : on}</span> <kbd aria-hidden>↵</kbd>
         </button>
       )}
     </footer>
@@ -217,7 +223,7 @@ function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element 
 }
 
 export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const opening = useAppState((state) => state.lessonOpening !== undefined);
   const isPresenting = useAppState((state) => state.mode === 'room');
   const body = useRef<HTMLDivElement>(null);
@@ -231,7 +237,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
       scrollToNew(body.current, body.current?.querySelector('.lesson-new') ?? null);
   }, [beat, type, phase]);
   return (
-    <section className="card lesson sheet" aria-label={words.region} data-phase={phase}>
+    <section className="card lesson sheet" aria-label={messages.region} data-phase={phase}>
       <header>
         <p>
           {chapter !== undefined && (
@@ -241,7 +247,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
           )}
           <Sentence text={title} />
         </p>
-        <span>{words.place(beat + 1, beats)}</span>
+        <span>{messages.place(beat + 1, beats)}</span>
       </header>
       <LessonSteps beat={beat} beats={beats} />
       <div className="lesson-body" ref={body} aria-live="polite" aria-busy={opening}>
@@ -261,7 +267,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
         <Explanation lesson={lesson} />
         <ClientResponses heard={lesson.heard} />
         {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
-        {lesson.isAnew && <p className="quiet">{words.isAnew}</p>}
+        {lesson.isAnew && <p className="quiet">{messages.isAnew}</p>}
       </div>
       <LessonFooter lesson={lesson} />
     </section>

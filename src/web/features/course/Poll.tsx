@@ -22,13 +22,13 @@ function focusNextOnEnter(event: KeyboardEvent<HTMLInputElement>): void {
 }
 
 export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { countHands } = useActions();
   const hands = useAppState((state) => state.hands);
   const { answers, phase } = lesson;
   const all = hands.reduce((sum, count) => sum + count, 0);
   return (
-    <ol className="lesson-answers lesson-poll" aria-label={words.answers}>
+    <ol className="lesson-answers lesson-poll" aria-label={messages.answers}>
       {answers.map(({ text, isTrue }, i) => {
         const count = hands[i] ?? 0;
         // CSSProperties lacks custom properties.
@@ -38,10 +38,10 @@ export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
             <kbd aria-hidden>{i + 1}</kbd>
             <span>
               <Sentence text={text} />
-              {isTrue === true && <span className="lesson-verdict">{words.right}</span>}
+              {isTrue === true && <span className="lesson-verdict">{messages.right}</span>}
             </span>
             <label className="lesson-hands">
-              <span className="visually-hidden">{words.hands(i + 1)}</span>
+              <span className="visually-hidden">{messages.hands(i + 1)}</span>
               <input
                 type="number"
                 min={0}

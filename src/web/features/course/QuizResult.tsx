@@ -11,7 +11,7 @@ import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { openLesson } = useActions();
   const answers = useAppState((state) => state.firstAnswers);
   const opening = useAppState((state) => state.lessonOpening !== undefined);
@@ -20,13 +20,13 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
     asked.filter(({ beat }) => answers[beat] === right);
   const answered = asked.length - of(undefined).length;
   const groups = [
-    { title: words.lookAgain, questions: of(false) },
-    { title: words.unasked, questions: of(undefined) },
-    { title: words.known, questions: of(true) },
+    { title: messages.lookAgain, questions: of(false) },
+    { title: messages.unasked, questions: of(undefined) },
+    { title: messages.known, questions: of(true) },
   ];
   return (
     <div className="quiz-result">
-      {answered > 0 && <p className="quiz-score">{words.score(of(true).length, answered)}</p>}
+      {answered > 0 && <p className="quiz-score">{messages.score(of(true).length, answered)}</p>}
       {groups
         .filter(({ questions }) => questions.length > 0)
         .map(({ title, questions }) => (

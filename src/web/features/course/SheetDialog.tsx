@@ -17,11 +17,11 @@ const minutesOf = (beats: readonly SheetStep[]): number =>
   Math.max(1, Math.round(beats.reduce((sum, { seconds }) => sum + seconds, 0) / 60));
 
 function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   return (
     <li>
       <p>
-        <b>{words.kinds[beat.type]}</b> <Sentence text={beat.text} />
+        <b>{messages.kinds[beat.type]}</b> <Sentence text={beat.text} />
       </p>
       {beat.answers.length > 0 && (
         <ol>
@@ -39,10 +39,10 @@ function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
           ))}
         </ol>
       )}
-      {beat.clicked !== undefined && <p>✓ {words.clickOn(beat.clicked)}</p>}
+      {beat.clicked !== undefined && <p>✓ {messages.clickOn(beat.clicked)}</p>}
       {beat.way.length > 0 && (
         <p>
-          {words.way}{' '}
+          {messages.way}{' '}
           <code>
             <CommandLine line={beat.way.join('; ')} />
           </code>
@@ -58,7 +58,7 @@ function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
 }
 
 function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { lessonLink } = useActions();
   const { name, title, belief, source, beats } = sheet;
   const link = lessonLink(name, 0);
@@ -69,10 +69,10 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
           <h3>
             {lessonNumber(name)} <Sentence text={title} />
           </h3>
-          <p>{words.minutes(minutesOf(beats))}</p>
+          <p>{messages.minutes(minutesOf(beats))}</p>
           {belief !== undefined && (
             <p>
-              {words.beliefOf} <Sentence text={belief} />
+              {messages.beliefOf} <Sentence text={belief} />
             </p>
           )}
           {source !== undefined && (
@@ -82,7 +82,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
           )}
           <p className="mono">{link}</p>
         </div>
-        <QrCodeSvg text={link} label={words.linkQr} />
+        <QrCodeSvg text={link} label={messages.linkQr} />
       </header>
       <ol className="sheet-steps">
         {beats.map((beat, i) => (
@@ -94,7 +94,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
 }
 
 export function SheetDialog(): JSX.Element {
-  const words = useMessages().lesson;
+  const messages = useMessages().lesson;
   const { lessonSheet } = useActions();
   const names = useAppState((state) => state.printed);
   const [sheets, setSheets] = useState<readonly LessonSheet[]>([]);
@@ -117,8 +117,8 @@ export function SheetDialog(): JSX.Element {
   }, [lessonSheet, names]);
   const isReady = done >= names.length;
   return (
-    <Dialog title={words.sheet} isTall>
-      <p>{words.sheetAbout}</p>
+    <Dialog title={messages.sheet} isTall>
+      <p>{messages.sheetAbout}</p>
       <p className="sheet-print">
         <button
           type="button"
@@ -126,9 +126,9 @@ export function SheetDialog(): JSX.Element {
           disabled={!isReady}
           onClick={() => window.print()}
         >
-          {words.print}
+          {messages.print}
         </button>
-        {!isReady && <span role="status">{words.sheetWorking(done, names.length)}</span>}
+        {!isReady && <span role="status">{messages.sheetWorking(done, names.length)}</span>}
       </p>
       <div className="sheets">
         {sheets.map((sheet) => (

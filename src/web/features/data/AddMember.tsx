@@ -13,7 +13,7 @@ const isVoter = ({ submitter }: globalThis.SubmitEvent): boolean =>
   submitter instanceof HTMLButtonElement && submitter.value === 'voter';
 
 export function AddMember({ voters }: { readonly voters: number }): JSX.Element {
-  const { members: words } = useDataMessages();
+  const { members: messages } = useDataMessages();
   const { etcdctl, run } = useViewCommands('members');
   const [name, setName] = useState('');
   const [url, setUrl] = useState('http://');
@@ -30,18 +30,18 @@ export function AddMember({ voters }: { readonly voters: number }): JSX.Element 
     run(line(...(isVoter(event.nativeEvent) ? [] : ['--learner'])));
   };
   return (
-    <form className="wizard" onSubmit={submit} aria-label={words.steps}>
+    <form className="wizard" onSubmit={submit} aria-label={messages.steps}>
       <div className="fields fields-wrap">
-        <TextField label={words.newName} value={name} onChange={setName} required />
-        <TextField label={words.newPeer} value={url} onChange={setUrl} required />
+        <TextField label={messages.newName} value={name} onChange={setName} required />
+        <TextField label={messages.newPeer} value={url} onChange={setUrl} required />
       </div>
-      <p className="quiet">{words.addExplained}</p>
+      <p className="quiet">{messages.addExplained}</p>
       <button type="submit" className="button button-strong" value="learner">
-        {words.asLearner}
+        {messages.asLearner}
       </button>
-      <p className="quiet">{words.addVoterExplained(Math.floor((voters + 1) / 2) + 1)}</p>
+      <p className="quiet">{messages.addVoterExplained(Math.floor((voters + 1) / 2) + 1)}</p>
       <button type="submit" className="button" value="voter">
-        {words.asVoter}
+        {messages.asVoter}
       </button>
     </form>
   );

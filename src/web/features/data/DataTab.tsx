@@ -9,10 +9,10 @@ const DataViews = lazy(async () => ({
 }));
 
 export function DataTab(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
     <>
-      <h2 className="visually-hidden">{words.panels.data}</h2>
+      <h2 className="visually-hidden">{messages.panels.data}</h2>
       <LazyPart fallback={<p className="empty scroll">…</p>}>
         <DataViews />
       </LazyPart>

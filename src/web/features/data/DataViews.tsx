@@ -69,7 +69,7 @@ function Body({ view }: { readonly view: DataView }): JSX.Element {
 }
 
 export function DataViews(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const wanted = useAppState((state) => state.data.view);
   const { showData } = useActions();
   const used = useUsed();
@@ -89,7 +89,7 @@ export function DataViews(): JSX.Element {
   }, [view]);
   return (
     <>
-      <nav ref={buttons} className="data-tabs" aria-label={words.title}>
+      <nav ref={buttons} className="data-tabs" aria-label={messages.title}>
         {shown.map((each) => (
           <button
             key={each}
@@ -99,7 +99,7 @@ export function DataViews(): JSX.Element {
               showData(each);
             }}
           >
-            {words.views[each]}
+            {messages.views[each]}
           </button>
         ))}
         {shown.length < able.length && (
@@ -109,7 +109,7 @@ export function DataViews(): JSX.Element {
               setAll(true);
             }}
           >
-            {words.more}
+            {messages.more}
           </button>
         )}
       </nav>

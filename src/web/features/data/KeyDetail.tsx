@@ -27,7 +27,7 @@ interface KeyDetailProps {
 }
 
 export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
   const { etcdctl, run } = useViewCommands('keys');
@@ -40,10 +40,10 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
   const format = chosen ?? (isJson ? 'json' : isText ? 'text' : 'hex');
   const name = showBytes(stored.key);
   const facts: readonly (readonly [string, string])[] = [
-    [words.keys.created, String(whole.createRevision)],
-    [words.keys.modified, String(whole.modRevision)],
-    [words.keys.version, String(whole.version)],
-    ...(whole.lease === '' ? [] : [[words.keys.leaseOf, whole.lease] as const]),
+    [messages.keys.created, String(whole.createRevision)],
+    [messages.keys.modified, String(whole.modRevision)],
+    [messages.keys.version, String(whole.version)],
+    ...(whole.lease === '' ? [] : [[messages.keys.leaseOf, whole.lease] as const]),
   ];
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -56,11 +56,11 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
     <section ref={section} className="key-detail" aria-label={name}>
       <div className="key-detail-head">
         <h3 className="mono">{name}</h3>
-        <button type="button" className="icon-button" aria-label={words.close} onClick={onClose}>
+        <button type="button" className="icon-button" aria-label={messages.close} onClick={onClose}>
           ×
         </button>
       </div>
-      {isGone && <p className="data-note">{words.keys.gone}</p>}
+      {isGone && <p className="data-note">{messages.keys.gone}</p>}
       <div className="choice">
         {writes && (
           <button
@@ -72,7 +72,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
               toggle('edit');
             }}
           >
-            {words.keys.edit}
+            {messages.keys.edit}
           </button>
         )}
         <button
@@ -83,7 +83,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
             toggle('history');
           }}
         >
-          {words.keys.history}
+          {messages.keys.history}
         </button>
         {shell && (
           <button
@@ -93,7 +93,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
               openInTerminal(watchLine(etcdctl, stored.key, ['--prev-kv']));
             }}
           >
-            {words.keys.watch}
+            {messages.keys.watch}
           </button>
         )}
         {writes && (
@@ -105,7 +105,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
               run(deleteLine(etcdctl, stored.key));
             }}
           >
-            {words.keys.remove}
+            {messages.keys.remove}
           </button>
         )}
       </div>
@@ -121,12 +121,12 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
       {part === 'history' && (
         <KeyHistory of={stored.key} modRevision={isGone ? 0 : stored.modRevision} />
       )}
-      {part === 'value' && !isLoaded && !isGone && <p className="empty">{words.loading}</p>}
+      {part === 'value' && !isLoaded && !isGone && <p className="empty">{messages.loading}</p>}
       {part === 'value' && isLoaded && (
         <>
           <div className="value-head">
-            <span className="quiet">{words.keys.bytes(whole.size)}</span>
-            <div className="choice" role="group" aria-label={words.keys.show}>
+            <span className="quiet">{messages.keys.bytes(whole.size)}</span>
+            <div className="choice" role="group" aria-label={messages.keys.show}>
               {(['text', 'json', 'hex'] as const).map((each) => (
                 <button
                   key={each}
@@ -138,15 +138,15 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
                     setChosen(each);
                   }}
                 >
-                  {words.keys.formats[each]}
+                  {messages.keys.formats[each]}
                 </button>
               ))}
             </div>
           </div>
-          <pre className="value" tabIndex={0} aria-label={words.keys.value}>
+          <pre className="value" tabIndex={0} aria-label={messages.keys.value}>
             {shown(whole.value, format)}
           </pre>
-          {whole.value.length < whole.size && <p className="quiet">{words.keys.cut}</p>}
+          {whole.value.length < whole.size && <p className="quiet">{messages.keys.cut}</p>}
           <DescriptionList facts={facts} tight />
         </>
       )}

@@ -28,7 +28,7 @@ export function KeyHistory({
   readonly of: Bytes;
   readonly modRevision: number;
 }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes } = useFlags();
   const member = useDataMember();
   const { etcdctl, run } = useViewCommands('keys');
@@ -41,13 +41,13 @@ export function KeyHistory({
     before === 0 ? modRevision : 0,
   );
   const name = showBytes(key);
-  if (answer === undefined) return <p className="empty">{words.loading}</p>;
+  if (answer === undefined) return <p className="empty">{messages.loading}</p>;
   if (answer.error !== undefined) return <p className="data-error">{answer.error}</p>;
   const newest = before === 0 ? answer.changes[0]?.modRevision : undefined;
   return (
     <>
-      {answer.changes.length === 0 && <p className="empty">{words.history.none}</p>}
-      <ol className="history" aria-label={words.history.title(name)}>
+      {answer.changes.length === 0 && <p className="empty">{messages.history.none}</p>}
+      <ol className="history" aria-label={messages.history.title(name)}>
         {answer.changes.map((change) => {
           const isNow = change.modRevision === newest;
           return (
@@ -59,21 +59,21 @@ export function KeyHistory({
                 <strong className="mono">{change.modRevision}</strong>
                 <span className="quiet">
                   {change.tombstone
-                    ? words.history.tombstone
-                    : words.history.version(change.version)}
-                  {!change.tombstone && change.version === 1 && ` · ${words.history.created}`}
-                  {isNow && ` · ${words.history.newest}`}
+                    ? messages.history.tombstone
+                    : messages.history.version(change.version)}
+                  {!change.tombstone && change.version === 1 && ` · ${messages.history.created}`}
+                  {isNow && ` · ${messages.history.newest}`}
                 </span>
                 {writes && !change.tombstone && !isNow && change.value.length === change.size && (
                   <button
                     type="button"
                     className="link-button"
-                    aria-label={words.history.backLabel(change.modRevision)}
+                    aria-label={messages.history.backLabel(change.modRevision)}
                     onClick={() => {
                       run(putLine(etcdctl, key, change.value));
                     }}
                   >
-                    {words.history.back}
+                    {messages.history.back}
                   </button>
                 )}
               </div>
@@ -90,7 +90,7 @@ export function KeyHistory({
         next={answer.more ? answer.changes.at(-1)?.modRevision : undefined}
       />
       {answer.compactRevision > 0 && (
-        <p className="data-note quiet">{words.history.compacted(answer.compactRevision)}</p>
+        <p className="data-note quiet">{messages.history.compacted(answer.compactRevision)}</p>
       )}
     </>
   );

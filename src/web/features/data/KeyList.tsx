@@ -74,7 +74,7 @@ function Row({
   style,
   onClick,
 }: RowProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes } = useFlags();
   const key = writes ? menuKey(row, stored) : undefined;
   const { openByKey: _byTree, ...menu } = useMenu({ type: 'key', key: key ?? '' });
@@ -92,7 +92,10 @@ function Row({
       aria-selected={selected}
       aria-label={
         isFolder
-          ? (row.isPartial ? words.keys.partialFolder : words.keys.folder)(row.name, row.count)
+          ? (row.isPartial ? messages.keys.partialFolder : messages.keys.folder)(
+              row.name,
+              row.count,
+            )
           : undefined
       }
       onClick={onClick}
@@ -110,8 +113,8 @@ function Row({
             <ValuePreview stored={stored} revision={revision} />
           </span>
           {stored.lease !== '' && (
-            <span className="key-lease" title={`${words.keys.leaseOf} ${stored.lease}`}>
-              {words.keys.leaseOf}
+            <span className="key-lease" title={`${messages.keys.leaseOf} ${stored.lease}`}>
+              {messages.keys.leaseOf}
             </span>
           )}
         </>
@@ -129,7 +132,7 @@ export function KeyList({
   onSelect,
   onToggle,
 }: KeyListProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes } = useFlags();
   const { openMenu } = useActions();
   const scroller = useRef<HTMLDivElement>(null);
@@ -200,7 +203,7 @@ export function KeyList({
       ref={scroller}
       className={`key-list-scroll${isShort ? ' key-list-short' : ''}`}
       role="tree"
-      aria-label={words.keys.names}
+      aria-label={messages.keys.names}
       tabIndex={0}
       aria-activedescendant={
         rows[at] === undefined || at < first || at >= last ? undefined : `key-row-${at}`

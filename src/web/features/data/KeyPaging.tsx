@@ -27,7 +27,7 @@ export const countText = (
     : keys.countFromHere(count, countedAt);
 
 export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { page, range, cursors, recount } = pages;
   const last = page?.keys.at(-1)?.key;
   // The folders that continue on the next page and end before the range does.
@@ -50,12 +50,12 @@ export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
             cursors.setTrail([...cursors.trail, prefixEnd(folder)]);
           }}
         >
-          {words.keys.skip(showBytes(folder))}
+          {messages.keys.skip(showBytes(folder))}
         </button>
       ))}
       {page !== undefined && page.error === undefined && page.countedAt !== page.readAt && (
         <button type="button" className="link-button" onClick={recount}>
-          {words.keys.recount}
+          {messages.keys.recount}
         </button>
       )}
     </Pager>
@@ -64,17 +64,17 @@ export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
 
 /** Explains why a restricted user sees only some keys, or none. */
 export function Permissions({ page }: { readonly page: KeyPage | undefined }): JSX.Element | null {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   if (page?.readable === undefined)
     return page?.error?.includes('permission denied') === true ? (
-      <p className="data-note">{words.keys.enterPrefix}</p>
+      <p className="data-note">{messages.keys.enterPrefix}</p>
     ) : null;
   const ranges = new Set(
-    page.readable.map(({ key, rangeEnd }) => formatKeyRange(key, rangeEnd, words)),
+    page.readable.map(({ key, rangeEnd }) => formatKeyRange(key, rangeEnd, messages)),
   );
   return (
     <p className="data-note key-permissions">
-      {ranges.size === 0 ? words.keys.noneReadable : words.keys.readable([...ranges])}
+      {ranges.size === 0 ? messages.keys.noneReadable : messages.keys.readable([...ranges])}
     </p>
   );
 }

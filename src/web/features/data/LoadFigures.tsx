@@ -20,7 +20,7 @@ const msText = (micros: number): string =>
 
 /** Live charts of throughput, latency and requests in flight. */
 export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const [box, { width }] = useSize<HTMLDivElement>();
   const slots = SLOTS.find((fits) => traffic.buckets.length <= fits) ?? 120;
   const room = { slots, width: Math.max(160, width), height: CHART_PX };
@@ -34,37 +34,37 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }
   });
   const latencies = lineChart({ ...room, values: whole.map((b) => [b.p50, b.p95, b.p99]) });
   const flights = lineChart({ ...room, values: whole.map((b) => [b.inFlight]) });
-  const rate = words.load.perSecond(String(Math.round((last?.ok ?? 0) * perSecond)));
+  const rate = messages.load.perSecond(String(Math.round((last?.ok ?? 0) * perSecond)));
   return (
-    <div className="charts" ref={box} role="group" aria-label={words.load.charts}>
+    <div className="charts" ref={box} role="group" aria-label={messages.load.charts}>
       <figure>
         <figcaption>
-          {words.load.throughput} <strong className="mono">{rate}</strong>
+          {messages.load.throughput} <strong className="mono">{rate}</strong>
           <span className="chart-key">
-            <i className="series-ok" /> {words.load.ok} <i className="series-failed" />{' '}
-            {words.load.failed} <i className="series-unknown" />{' '}
-            <span key="unknown" title={words.load.unknownExplained}>
-              {words.load.unknown}
+            <i className="series-ok" /> {messages.load.ok} <i className="series-failed" />{' '}
+            {messages.load.failed} <i className="series-unknown" />{' '}
+            <span key="unknown" title={messages.load.unknownExplained}>
+              {messages.load.unknown}
             </span>
           </span>
         </figcaption>
         <StackDrawing
           chart={rates}
           classes={['ok', 'failed', 'unknown']}
-          top={words.load.perSecond(String(rates.max))}
-          label={words.load.chartLabel(
-            words.load.throughput,
+          top={messages.load.perSecond(String(rates.max))}
+          label={messages.load.chartLabel(
+            messages.load.throughput,
             rate,
-            words.load.perSecond(String(rates.max)),
+            messages.load.perSecond(String(rates.max)),
           )}
         />
       </figure>
       <figure>
         <figcaption>
-          {words.load.latency}{' '}
+          {messages.load.latency}{' '}
           <strong className="mono">
             {msText(last?.p50 ?? 0)} / {msText(last?.p95 ?? 0)} /{' '}
-            {words.load.ms(msText(last?.p99 ?? 0))}
+            {messages.load.ms(msText(last?.p99 ?? 0))}
           </strong>
           <span className="chart-key">
             <i className="series-p50" /> p50 <i className="series-p95" /> p95{' '}
@@ -74,24 +74,24 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }
         <LinesDrawing
           chart={latencies}
           classes={['p50', 'p95', 'p99']}
-          top={words.load.ms(msText(latencies.max))}
-          label={words.load.chartLabel(
-            words.load.latency,
-            words.load.ms(msText(last?.p95 ?? 0)),
-            words.load.ms(msText(latencies.max)),
+          top={messages.load.ms(msText(latencies.max))}
+          label={messages.load.chartLabel(
+            messages.load.latency,
+            messages.load.ms(msText(last?.p95 ?? 0)),
+            messages.load.ms(msText(latencies.max)),
           )}
         />
       </figure>
       <figure>
         <figcaption>
-          {words.load.inFlight} <strong className="mono">{traffic.total.inFlight}</strong>
+          {messages.load.inFlight} <strong className="mono">{traffic.total.inFlight}</strong>
         </figcaption>
         <LinesDrawing
           chart={flights}
           classes={['flights']}
           top={String(flights.max)}
-          label={words.load.chartLabel(
-            words.load.inFlight,
+          label={messages.load.chartLabel(
+            messages.load.inFlight,
             String(traffic.total.inFlight),
             String(flights.max),
           )}
@@ -103,23 +103,23 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }
 
 /** Totals by request type. */
 export function LoadTotals({ traffic }: { readonly traffic: TrafficQueryResult }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { total } = traffic;
   return (
     <>
       <table className="table">
         <TableHead
           columns={[
-            words.load.kind,
-            words.load.ok,
-            words.load.failed,
-            <span key="unknown" title={words.load.unknownExplained}>
-              {words.load.unknown}
+            messages.load.kind,
+            messages.load.ok,
+            messages.load.failed,
+            <span key="unknown" title={messages.load.unknownExplained}>
+              {messages.load.unknown}
             </span>,
           ]}
         />
         <tbody>
-          {[...traffic.kinds, { kind: words.load.total, ...total }].map(
+          {[...traffic.kinds, { kind: messages.load.total, ...total }].map(
             ({ kind, ok, failed, unknown }) => (
               <tr key={kind}>
                 <th scope="row">{kind}</th>
@@ -132,10 +132,10 @@ export function LoadTotals({ traffic }: { readonly traffic: TrafficQueryResult }
         </tbody>
       </table>
       <p className="quiet mono">
-        p50 {words.load.ms(msText(total.p50))} · p95 {words.load.ms(msText(total.p95))} · p99{' '}
-        {words.load.ms(msText(total.p99))}
+        p50 {messages.load.ms(msText(total.p50))} · p95 {messages.load.ms(msText(total.p95))} · p99{' '}
+        {messages.load.ms(msText(total.p99))}
       </p>
-      {traffic.skipped > 0 && <p className="quiet">{words.load.skipped(traffic.skipped)}</p>}
+      {traffic.skipped > 0 && <p className="quiet">{messages.load.skipped(traffic.skipped)}</p>}
     </>
   );
 }

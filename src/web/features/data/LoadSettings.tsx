@@ -57,11 +57,11 @@ interface LoadFormProps {
 
 /** The form has the ID `load-form` because its submit button is outside it. */
 export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const members = useAppState((state) => state.frame?.members) ?? [];
   return (
-    <form className="data-form" id="load-form" onSubmit={onSubmit} aria-label={words.views.load}>
-      <div className="choice" role="group" aria-label={words.load.preset}>
+    <form className="data-form" id="load-form" onSubmit={onSubmit} aria-label={messages.views.load}>
+      <div className="choice" role="group" aria-label={messages.load.preset}>
         {(['gentle', 'mixed', 'heavy'] as const).map((preset) => (
           <button
             key={preset}
@@ -71,13 +71,13 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
               onChange(LOAD_PRESETS[preset]);
             }}
           >
-            {words.load.presets[preset]}
+            {messages.load.presets[preset]}
           </button>
         ))}
       </div>
       <div className="fields fields-wrap">
         <TextField
-          label={words.load.clients}
+          label={messages.load.clients}
           value={settings.clients}
           onChange={(clients) => {
             onChange({ clients });
@@ -87,7 +87,7 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           small
         />
         <TextField
-          label={words.load.rate}
+          label={messages.load.rate}
           value={settings.rate}
           onChange={(rate) => {
             onChange({ rate });
@@ -97,7 +97,7 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           small
         />
         <TextField
-          label={words.load.keys}
+          label={messages.load.keys}
           value={settings.keys}
           onChange={(keys) => {
             onChange({ keys });
@@ -107,7 +107,7 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           small
         />
         <TextField
-          label={words.load.size}
+          label={messages.load.size}
           value={settings.size}
           onChange={(size) => {
             onChange({ size });
@@ -117,10 +117,10 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           small
         />
         <ChoiceField
-          label={words.load.through}
+          label={messages.load.through}
           value={settings.through}
           choices={[
-            [ALL_MEMBERS, words.load.everybody] as const,
+            [ALL_MEMBERS, messages.load.everybody] as const,
             ...members.map(({ name }) => [name, name] as const),
           ]}
           onChange={(through) => {
@@ -128,7 +128,7 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           }}
         />
         <TextField
-          label={words.load.mix}
+          label={messages.load.mix}
           value={settings.mix}
           onChange={(mix) => {
             onChange({ mix });

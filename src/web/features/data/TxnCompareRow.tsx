@@ -22,31 +22,31 @@ export function TxnCompareRow({
   onChange,
   onRemove,
 }: TxnCompareRowProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   return (
     <li className="txn-row">
       <ChoiceField
-        label={words.txn.target}
+        label={messages.txn.target}
         value={compare.target}
-        choices={TXN_TARGETS.map((target) => [target, words.txn.targets[target]] as const)}
+        choices={TXN_TARGETS.map((target) => [target, messages.txn.targets[target]] as const)}
         onChange={(target) => {
           onChange({ ...compare, target });
         }}
       />
       <TextField
-        label={words.txn.key}
+        label={messages.txn.key}
         value={compare.key}
         onChange={(key) => {
           onChange({ ...compare, key });
         }}
       />
       <CheckField
-        label={words.txn.prefix}
+        label={messages.txn.prefix}
         checked={compare.prefix === true}
         onChange={(prefix) => onChange({ ...compare, prefix })}
       />
       <ChoiceField
-        label={words.txn.relation}
+        label={messages.txn.relation}
         value={compare.relation}
         choices={TXN_RELATIONS.map((relation) => [relation, relation] as const)}
         onChange={(relation) => {
@@ -54,7 +54,7 @@ export function TxnCompareRow({
         }}
       />
       <TextField
-        label={words.txn.operand}
+        label={messages.txn.operand}
         value={compare.operand}
         onChange={(operand) => {
           onChange({ ...compare, operand });
@@ -63,7 +63,7 @@ export function TxnCompareRow({
       <button
         type="button"
         className="icon-button"
-        aria-label={words.txn.removeCompare(number)}
+        aria-label={messages.txn.removeCompare(number)}
         onClick={onRemove}
       >
         ×

@@ -23,15 +23,15 @@ interface OpRowProps {
 }
 
 function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const kinds =
     depth < DEPTH_MAX ? (['put', 'get', 'del', 'txn'] as const) : (['put', 'get', 'del'] as const);
   return (
     <li className="txn-row">
       <ChoiceField<TxnOp['type']>
-        label={words.txn.op}
+        label={messages.txn.op}
         value={op.type}
-        choices={kinds.map((type) => [type, words.txn.ops[type]] as const)}
+        choices={kinds.map((type) => [type, messages.txn.ops[type]] as const)}
         onChange={(type) => {
           onChange(asKind(op, type));
         }}
@@ -40,13 +40,17 @@ function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): J
       <button
         type="button"
         className="icon-button"
-        aria-label={words.txn.removeOp(branch, number)}
+        aria-label={messages.txn.removeOp(branch, number)}
         onClick={onRemove}
       >
         ×
       </button>
       {op.type === 'txn' && (
-        <div className="txn txn-nested" role="group" aria-label={words.txn.nested(branch, number)}>
+        <div
+          className="txn txn-nested"
+          role="group"
+          aria-label={messages.txn.nested(branch, number)}
+        >
           <TxnLists
             txn={op.txn}
             result={undefined}
@@ -72,12 +76,12 @@ interface BranchProps {
 }
 
 function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     if (taken === true) section.current?.scrollIntoView({ block: 'nearest' });
   }, [taken]);
-  const mark = taken === undefined ? '' : taken ? words.txn.taken : words.txn.notTaken;
+  const mark = taken === undefined ? '' : taken ? messages.txn.taken : messages.txn.notTaken;
   return (
     <section
       ref={section}
@@ -96,15 +100,15 @@ function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JS
           type="button"
           className="link-button"
           disabled={ops.length >= OPS_MAX}
-          aria-label={`${title}: + ${words.txn.addOp}`}
+          aria-label={`${title}: + ${messages.txn.addOp}`}
           onClick={() => {
             onChange([...ops, EMPTY_OP]);
           }}
         >
-          + {words.txn.addOp}
+          + {messages.txn.addOp}
         </button>
       </div>
-      {ops.length === 0 && <p className="empty">{words.txn.noOps}</p>}
+      {ops.length === 0 && <p className="empty">{messages.txn.noOps}</p>}
       <ol>
         {ops.map((op, i) => (
           <OpRow
@@ -138,12 +142,12 @@ interface TxnListsProps {
 
 /** Renders the If, Then and Else sections. */
 export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   return (
     <>
-      <section className="txn-branch" aria-label={words.txn.ifTitle}>
+      <section className="txn-branch" aria-label={messages.txn.ifTitle}>
         <div className="watcher-head">
-          <h3>{words.txn.ifTitle}</h3>
+          <h3>{messages.txn.ifTitle}</h3>
           <button
             type="button"
             className="link-button"
@@ -157,10 +161,10 @@ export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.E
               });
             }}
           >
-            + {words.txn.addCompare}
+            + {messages.txn.addCompare}
           </button>
         </div>
-        {txn.compares.length === 0 && <p className="empty">{words.txn.noCompare}</p>}
+        {txn.compares.length === 0 && <p className="empty">{messages.txn.noCompare}</p>}
         <ol>
           {txn.compares.map((compare, i) => (
             <TxnCompareRow
@@ -178,7 +182,7 @@ export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.E
         </ol>
       </section>
       <Branch
-        title={words.txn.thenTitle}
+        title={messages.txn.thenTitle}
         depth={depth}
         ops={txn.success}
         taken={result === undefined ? undefined : result.branch === 'success'}
@@ -188,7 +192,7 @@ export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.E
         }}
       />
       <Branch
-        title={words.txn.elseTitle}
+        title={messages.txn.elseTitle}
         depth={depth}
         ops={txn.failure}
         taken={result === undefined ? undefined : result.branch === 'failure'}

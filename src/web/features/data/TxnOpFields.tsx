@@ -24,11 +24,11 @@ export function SimpleFields({
   readonly op: SimpleOp;
   readonly onChange: (op: SimpleOp) => void;
 }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   return (
     <>
       <TextField
-        label={words.txn.key}
+        label={messages.txn.key}
         value={op.key}
         onChange={(key) => {
           onChange({ ...op, key });
@@ -36,7 +36,7 @@ export function SimpleFields({
       />
       {op.type === 'put' ? (
         <TextField
-          label={words.keys.value}
+          label={messages.keys.value}
           value={op.value}
           onChange={(value) => {
             onChange({ ...op, value });
@@ -44,7 +44,7 @@ export function SimpleFields({
         />
       ) : (
         <CheckField
-          label={words.txn.prefix}
+          label={messages.txn.prefix}
           checked={op.prefix}
           onChange={(prefix) => onChange({ ...op, prefix })}
         />

@@ -6,17 +6,17 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 export function WatcherCounts(): JSX.Element {
-  const { watchers: words } = useDataMessages();
+  const { watchers: messages } = useDataMessages();
   const members = useAppState(({ frame }) => frame?.members) ?? [];
   const counts = useData({ type: 'watchers' }, 'time')?.counts;
   const nameOf = (id: string): string => members.find((member) => member.id === id)?.name ?? id;
   return (
     <div className="data-view scroll">
-      <p className="quiet">{words.countsExplained}</p>
-      {counts?.length === 0 && <p className="empty">{words.noCounts}</p>}
+      <p className="quiet">{messages.countsExplained}</p>
+      {counts?.length === 0 && <p className="empty">{messages.noCounts}</p>}
       {counts !== undefined && counts.length > 0 && (
         <table className="table">
-          <TableHead columns={Object.values(words.counts)} />
+          <TableHead columns={Object.values(messages.counts)} />
           <tbody>
             {counts.map(({ member, watchers, streams, slow, pending }) => (
               <tr key={member}>

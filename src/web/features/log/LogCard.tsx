@@ -122,7 +122,7 @@ interface MatrixProps {
 }
 
 const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { select, explain, openMenu, point } = useActions();
   const [seen, setSeen] = useState<Viewport>({ left: 0, width: 0 });
   const whole = useMemo(() => logRange(members, seen.width), [members, seen.width]);
@@ -213,7 +213,7 @@ const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Eleme
       ref={scroller}
       tabIndex={0}
       role="region"
-      aria-label={words.log.scroll}
+      aria-label={messages.log.scroll}
       onScroll={onScroll}
       onKeyDown={onKeyDown}
       onClick={(event) => {
@@ -238,7 +238,7 @@ const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Eleme
         <div className="log-part" style={{ left: part.left }}>
           <PartDrawing
             scene={scene}
-            words={words}
+            messages={messages}
             fallen={fallen}
             onFallen={forget}
             selected={chosen}
@@ -265,7 +265,7 @@ const PartDrawing = memo(function PartDrawing({
 });
 
 export function LogCard(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const members = useThrottledMembers(
     useDeferredWhilePaused(useAppState((state) => state.frame?.members) ?? NO_MEMBERS),
   );
@@ -277,21 +277,21 @@ export function LogCard(): JSX.Element {
   return (
     <section
       className="card log-card"
-      aria-label={words.log.title}
+      aria-label={messages.log.title}
       style={height > 0 ? { height, maxHeight: 'none' } : {}}
     >
       <header className="one-row">
-        <h2>{words.log.title}</h2>
+        <h2>{messages.log.title}</h2>
         <p className="quiet">
-          <GlossaryText text={words.log.explained} />
+          <GlossaryText text={messages.log.explained} />
         </p>
         {leader !== undefined && (
           <p className="quiet">
-            <GlossaryText text={words.log.leaderKnows(leader)} />
+            <GlossaryText text={messages.log.leaderKnows(leader)} />
           </p>
         )}
       </header>
-      {last < first && <p className="empty">{words.log.empty}</p>}
+      {last < first && <p className="empty">{messages.log.empty}</p>}
       <div className="log-body">
         <ul className="log-names" style={{ paddingTop: LOG.header }} aria-hidden>
           {members.map(({ name }) => (

@@ -43,7 +43,7 @@ interface MemberActionsProps {
 
 /** Buttons for the actions available on a member. */
 export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { clickMemberAction } = useActions();
   const alone = useAppState((state) => state.frame?.members.length === 1);
   return (
@@ -58,7 +58,7 @@ export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Eleme
             onDone?.();
           }}
         >
-          {words.actions[verb]}
+          {messages.actions[verb]}
           {MEMBER_VERBS[verb].key !== undefined && <kbd aria-hidden>{MEMBER_VERBS[verb].key}</kbd>}
         </button>
       ))}
@@ -73,17 +73,17 @@ export function MemberCard({
   readonly shape: MemberShape;
   readonly scene: ClusterViewScene;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { select, prefer, openMenu, takeOver } = useActions();
   const { member } = shape;
   const alone = useAppState((state) => state.frame?.members.length === 1);
   // If the card covers the ring, close it after an action so that the effect is visible.
   const covers = useAppState((state) => state.mode !== 'page') || scene.ring.compact;
   const facts: readonly (readonly [string, string])[] = [
-    [words.member.term, String(member.term)],
-    [words.member.commit, String(member.commit)],
-    [words.member.last, String(member.lastIndex)],
-    [words.member.revision, String(member.revision)],
+    [messages.member.term, String(member.term)],
+    [messages.member.commit, String(member.commit)],
+    [messages.member.last, String(member.lastIndex)],
+    [messages.member.revision, String(member.revision)],
   ];
   return (
     <section
@@ -93,11 +93,11 @@ export function MemberCard({
     >
       <header>
         <h2>{member.name}</h2>
-        <span className="quiet">{memberStatus(member, words)}</span>
+        <span className="quiet">{memberStatus(member, messages)}</span>
         <button
           type="button"
           className="icon-button"
-          aria-label={words.actions.close}
+          aria-label={messages.actions.close}
           onClick={() => {
             select(undefined);
           }}
@@ -117,11 +117,11 @@ export function MemberCard({
             openMenu({ type: 'member', name: member.name }, box.left, box.bottom);
           }}
         >
-          {words.controls.actions} …
+          {messages.controls.actions} …
         </button>
         {member.life === 'up' && !alone && (
           <button type="button" className="link-button" onClick={() => takeOver(member.name)}>
-            {words.controls.entries.takeOver}
+            {messages.controls.entries.takeOver}
           </button>
         )}
       </div>
@@ -132,7 +132,7 @@ export function MemberCard({
           prefer({ rail: true, railTab: 'member' });
         }}
       >
-        {words.actions.inspect} ›
+        {messages.actions.inspect} ›
       </button>
     </section>
   );

@@ -42,50 +42,55 @@ function useInspection(name: string): MemberInspection | undefined {
 }
 
 function State({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectMessages().member;
+  const messages = useInspectMessages().member;
   const { names } = useMessages();
   const found = useInspection(name);
-  if (found === undefined) return <p className="empty">{words.notRunning}</p>;
+  if (found === undefined) return <p className="empty">{messages.notRunning}</p>;
   const entries = found.saves.reduce((sum, save) => sum + save.entries, 0);
   return (
     <DescriptionList
       facts={[
-        [words.hard, words.hardText(found.term, found.vote, found.commit)],
-        [words.stable, String(found.stable)],
-        [words.timer, words.timerText(found.elapsedTicks, found.timeoutTicks, found.tickMicros)],
-        [words.queues, words.queuesText(found.proposals, found.reads, found.unapplied)],
-        [words.saves, words.savesText(found.saves.length, entries)],
-        [words.voters, names(found.voters)],
-        ...(found.learners.length > 0 ? [[words.learners, names(found.learners)] as const] : []),
-        ...(found.transferee !== undefined ? [[words.transferee, found.transferee] as const] : []),
-        [words.leaderChanges, String(found.leaderChanges)],
-        [words.clock, words.clockText(found.clockRate)],
+        [messages.hard, messages.hardText(found.term, found.vote, found.commit)],
+        [messages.stable, String(found.stable)],
+        [
+          messages.timer,
+          messages.timerText(found.elapsedTicks, found.timeoutTicks, found.tickMicros),
+        ],
+        [messages.queues, messages.queuesText(found.proposals, found.reads, found.unapplied)],
+        [messages.saves, messages.savesText(found.saves.length, entries)],
+        [messages.voters, names(found.voters)],
+        ...(found.learners.length > 0 ? [[messages.learners, names(found.learners)] as const] : []),
+        ...(found.transferee !== undefined
+          ? [[messages.transferee, found.transferee] as const]
+          : []),
+        [messages.leaderChanges, String(found.leaderChanges)],
+        [messages.clock, messages.clockText(found.clockRate)],
       ]}
     />
   );
 }
 
 function Disk({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectMessages().member;
+  const messages = useInspectMessages().member;
   const { names } = useMessages();
   const found = useInspection(name);
-  if (found === undefined) return <p className="empty">{words.notRunning}</p>;
+  if (found === undefined) return <p className="empty">{messages.notRunning}</p>;
   const { disk } = found;
   return (
     <>
       <DescriptionList
         facts={[
-          [words.wal, words.walText(disk.segments, disk.walBytes)],
-          [words.stable, String(found.stable)],
-          [words.snapshot, words.snapshotText(disk.snapshotIndex)],
-          [words.db, words.dbText(disk.dbBytes, disk.dbBytesInUse)],
-          [words.latency, words.latencyText(...disk.latency)],
-          [words.faults, disk.faults.length === 0 ? words.noFaults : names(disk.faults)],
+          [messages.wal, messages.walText(disk.segments, disk.walBytes)],
+          [messages.stable, String(found.stable)],
+          [messages.snapshot, messages.snapshotText(disk.snapshotIndex)],
+          [messages.db, messages.dbText(disk.dbBytes, disk.dbBytesInUse)],
+          [messages.latency, messages.latencyText(...disk.latency)],
+          [messages.faults, disk.faults.length === 0 ? messages.noFaults : names(disk.faults)],
         ]}
       />
       <table className="table">
-        <caption>{words.files}</caption>
-        <TableHead columns={[words.file, words.size]} />
+        <caption>{messages.files}</caption>
+        <TableHead columns={[messages.file, messages.size]} />
         <tbody>
           {disk.files.map((file) => (
             <tr key={file.name}>
@@ -104,7 +109,7 @@ function Disk({ name }: { readonly name: string }): JSX.Element {
 const LEVELS: readonly LogLevelName[] = ['debug', 'info', 'warn', 'error', 'fatal'];
 
 function LogConsole({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectMessages().member;
+  const messages = useInspectMessages().member;
   const { explainer, select, seek } = useActions();
   const [level, setLevel] = useState<LogLevelName>('info');
   const [text, setText] = useState('');
@@ -113,18 +118,18 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
   );
   return (
     <div className="log-console">
-      <div className="feed-filter" role="search" aria-label={words.log}>
+      <div className="feed-filter" role="search" aria-label={messages.log}>
         <input
           type="search"
-          aria-label={words.search}
-          placeholder={words.search}
+          aria-label={messages.search}
+          placeholder={messages.search}
           value={text}
           onChange={(event) => {
             setText(event.target.value);
           }}
         />
         <select
-          aria-label={words.level}
+          aria-label={messages.level}
           value={level}
           onChange={(event) => {
             setLevel(LEVELS.find((each) => each === event.target.value) ?? 'info');
@@ -132,13 +137,13 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
         >
           {LEVELS.map((each) => (
             <option key={each} value={each}>
-              {words.levels[each]}
+              {messages.levels[each]}
             </option>
           ))}
         </select>
       </div>
-      {lines?.length === 0 && <p className="empty">{words.noLines}</p>}
-      <ol className="log-lines mono" aria-label={words.log} tabIndex={0}>
+      {lines?.length === 0 && <p className="empty">{messages.noLines}</p>}
+      <ol className="log-lines mono" aria-label={messages.log} tabIndex={0}>
         {lines?.toReversed().map((line) => (
           <li key={line.event} className={`log-line log-line-${line.level}`}>
             <button
@@ -151,7 +156,7 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
             >
               {formatTime(line.at)}
             </button>{' '}
-            <b>{words.levels[line.level]}</b> {line.logger !== '' && `${line.logger}: `}
+            <b>{messages.levels[line.level]}</b> {line.logger !== '' && `${line.logger}: `}
             {line.text}
           </li>
         ))}
@@ -175,10 +180,10 @@ const FIRST_METRICS = [
 ];
 
 function Metrics({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectMessages().member;
+  const messages = useInspectMessages().member;
   const { explainer } = useActions();
   const text = useLiveQuery(`metrics/${name}`, () => explainer.memberMetrics(name));
-  if (text === undefined || text === '') return <p className="empty">{words.notRunning}</p>;
+  if (text === undefined || text === '') return <p className="empty">{messages.notRunning}</p>;
   const lines = text.split('\n');
   const first = FIRST_METRICS.flatMap((metric) => {
     const line = lines.find((each) => each.startsWith(`${metric} `));
@@ -190,8 +195,8 @@ function Metrics({ name }: { readonly name: string }): JSX.Element {
     <>
       <DescriptionList facts={first} />
       <details className="inspector-section">
-        <summary>{words.allMetrics}</summary>
-        <pre className="metrics" tabIndex={0} role="region" aria-label={words.allMetrics}>
+        <summary>{messages.allMetrics}</summary>
+        <pre className="metrics" tabIndex={0} role="region" aria-label={messages.allMetrics}>
           {text}
         </pre>
       </details>
@@ -200,13 +205,13 @@ function Metrics({ name }: { readonly name: string }): JSX.Element {
 }
 
 export function MemberInspector({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectMessages().member;
+  const messages = useInspectMessages().member;
   return (
     <div className="member-inspector">
-      <Section title={words.state}>{() => <State name={name} />}</Section>
-      <Section title={words.disk}>{() => <Disk name={name} />}</Section>
-      <Section title={words.log}>{() => <LogConsole name={name} />}</Section>
-      <Section title={words.metrics}>{() => <Metrics name={name} />}</Section>
+      <Section title={messages.state}>{() => <State name={name} />}</Section>
+      <Section title={messages.disk}>{() => <Disk name={name} />}</Section>
+      <Section title={messages.log}>{() => <LogConsole name={name} />}</Section>
+      <Section title={messages.metrics}>{() => <Metrics name={name} />}</Section>
     </div>
   );
 }

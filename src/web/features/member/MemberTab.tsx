@@ -15,46 +15,46 @@ import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
 function Timer({
   timer,
-  words,
+  messages,
 }: {
   readonly timer: NonNullable<MemberView['timer']>;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
 }): JSX.Element {
   const now = useNow(true);
-  return <>{words.member.timerText(timer.firesAt - now, timer.ticks)}</>;
+  return <>{messages.member.timerText(timer.firesAt - now, timer.ticks)}</>;
 }
 
 function MemberFacts({
   member,
-  words,
+  messages,
 }: {
   readonly member: MemberView;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
 }): JSX.Element {
-  const none = words.member.none;
+  const none = messages.member.none;
   const hostUrl = useActions().hostUrlOf(member.number);
   const isServed = hostUrl !== undefined && member.clientUrl.startsWith('http://');
   const facts: readonly (readonly [string, string])[] = [
-    [words.member.vote, member.vote ?? none],
-    [words.member.lead, member.lead ?? none],
-    [words.member.commit, String(member.commit)],
-    [words.member.applied, String(member.applied)],
-    [words.member.last, words.member.lastTerm(member.lastIndex, member.lastTerm)],
-    [words.member.revision, String(member.revision)],
-    [words.member.compacted, member.compactRevision > 0 ? String(member.compactRevision) : none],
-    [words.member.runs, String(member.incarnation)],
-    [words.member.id, member.id],
-    [words.member.client, member.clientUrl],
-    ...(isServed ? [[words.member.host, hostUrl] as const] : []),
-    [words.member.peer, member.peerUrl],
+    [messages.member.vote, member.vote ?? none],
+    [messages.member.lead, member.lead ?? none],
+    [messages.member.commit, String(member.commit)],
+    [messages.member.applied, String(member.applied)],
+    [messages.member.last, messages.member.lastTerm(member.lastIndex, member.lastTerm)],
+    [messages.member.revision, String(member.revision)],
+    [messages.member.compacted, member.compactRevision > 0 ? String(member.compactRevision) : none],
+    [messages.member.runs, String(member.incarnation)],
+    [messages.member.id, member.id],
+    [messages.member.client, member.clientUrl],
+    ...(isServed ? [[messages.member.host, hostUrl] as const] : []),
+    [messages.member.peer, member.peerUrl],
   ];
   return (
     <DescriptionList facts={facts}>
       {member.timer !== undefined && (
         <div>
-          <dt>{words.member.timer}</dt>
+          <dt>{messages.member.timer}</dt>
           <dd>
-            <Timer timer={member.timer} words={words} />
+            <Timer timer={member.timer} messages={messages} />
           </dd>
         </div>
       )}
@@ -64,21 +64,21 @@ function MemberFacts({
 
 function Progress({
   member,
-  words,
+  messages,
 }: {
   readonly member: MemberView;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
 }): JSX.Element {
   return (
     <table className="table">
-      <caption>{words.member.progress}</caption>
+      <caption>{messages.member.progress}</caption>
       <TableHead
         columns={[
-          words.member.peerName,
-          words.member.state,
-          words.member.match,
-          words.member.next,
-          words.member.inflight,
+          messages.member.peerName,
+          messages.member.state,
+          messages.member.match,
+          messages.member.next,
+          messages.member.inflight,
         ]}
       />
       <tbody>
@@ -86,8 +86,8 @@ function Progress({
           <tr key={peer.name}>
             <th scope="row">{peer.name}</th>
             <td>
-              {words.member.states[peer.state]}
-              {!peer.active && <span className="quiet"> · {words.member.inactive}</span>}
+              {messages.member.states[peer.state]}
+              {!peer.active && <span className="quiet"> · {messages.member.inactive}</span>}
             </td>
             <td className="mono">{peer.match}</td>
             <td className="mono">{peer.next}</td>
@@ -107,10 +107,10 @@ export function MemberChoice({
   readonly chosen: string | undefined;
   readonly onChoose: (name: string) => void;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const members = useAppState((state) => state.frame?.members);
   return (
-    <div className="choice" role="group" aria-label={words.panels.member}>
+    <div className="choice" role="group" aria-label={messages.panels.member}>
       {members?.map((member) => (
         <button
           key={member.name}
@@ -129,7 +129,7 @@ export function MemberChoice({
 }
 
 export function MemberTab(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { select } = useActions();
   const member = useAppState((state) =>
     state.frame?.members.find((each) => each.name === selectedMember(state.selected)),
@@ -143,7 +143,7 @@ export function MemberTab(): JSX.Element {
         }}
       />
       {member === undefined ? (
-        <p className="empty">{words.member.choose}</p>
+        <p className="empty">{messages.member.choose}</p>
       ) : (
         <>
           <h2 className="member-heading">
@@ -154,26 +154,26 @@ export function MemberTab(): JSX.Element {
             </span>
             {member.name}
             <span className="quiet">
-              {memberStatus(member, words)}
-              {member.saving && ` · ${words.member.saving}`}
+              {memberStatus(member, messages)}
+              {member.saving && ` · ${messages.member.saving}`}
             </span>
           </h2>
           {member.crash !== undefined && (
             <p className="crash">
-              <strong>{words.member.crash}</strong> {member.crash}
+              <strong>{messages.member.crash}</strong> {member.crash}
             </p>
           )}
           <MemberActions member={member} />
-          <MemberFacts member={member} words={words} />
+          <MemberFacts member={member} messages={messages} />
           {member.votes.length > 0 && (
             <p className="votes-line">
-              <strong>{words.member.votes}</strong>{' '}
+              <strong>{messages.member.votes}</strong>{' '}
               {member.votes
-                .map((vote) => `${vote.name}: ${words.member.voteStates[vote.vote]}`)
+                .map((vote) => `${vote.name}: ${messages.member.voteStates[vote.vote]}`)
                 .join(' · ')}
             </p>
           )}
-          {member.progress.length > 0 && <Progress member={member} words={words} />}
+          {member.progress.length > 0 && <Progress member={member} messages={messages} />}
           <MemberInspector key={member.name} name={member.name} />
         </>
       )}

@@ -3,17 +3,19 @@ import { formatShortDuration } from '#web/i18n/measure.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 /** Returns a short status for a member, shown under its name and read by screen readers. */
-export function memberStatus(member: MemberView, words: LocaleMessages): string {
-  if (member.life === 'dead' && member.incarnation === 0) return words.stage.notStarted;
-  if (member.life !== 'up') return words.lives[member.life];
-  if (member.role === 'leader' && member.leadsWithoutQuorum) return words.stage.withoutQuorum;
-  return member.learner ? words.stage.learner : words.roles[member.role];
+export function memberStatus(member: MemberView, messages: LocaleMessages): string {
+  if (member.life === 'dead' && member.incarnation === 0) return messages.stage.notStarted;
+  if (member.life !== 'up') return messages.lives[member.life];
+  if (member.role === 'leader' && member.leadsWithoutQuorum) return messages.stage.withoutQuorum;
+  return member.learner ? messages.stage.learner : messages.roles[member.role];
 }
 
 /** Returns the status split into short lines for the cluster view. */
-export function memberLines(member: MemberView, words: LocaleMessages): readonly string[] {
+export function memberLines(member: MemberView, messages: LocaleMessages): readonly string[] {
   const alone = member.life === 'up' && member.role === 'leader' && member.leadsWithoutQuorum;
-  return alone ? [words.roles.leader, words.stage.noQuorum] : [memberStatus(member, words)];
+  return alone
+    ? [messages.roles.leader, messages.stage.noQuorum]
+    : [memberStatus(member, messages)];
 }
 
 const latencyText = ({ minMicros, maxMicros }: LatencyView): string =>
@@ -22,9 +24,9 @@ const latencyText = ({ minMicros, maxMicros }: LatencyView): string =>
     : `${formatShortDuration(minMicros)}–${formatShortDuration(maxMicros)}`;
 
 /** Formats a member's active faults, such as `disk 20 ms · clock ×2`. Empty if there are none. */
-export function formatMemberFaults({ inForce }: MemberView, words: LocaleMessages): string {
+export function formatMemberFaults({ inForce }: MemberView, messages: LocaleMessages): string {
   if (inForce === undefined) return '';
-  const { faultOf } = words.stage;
+  const { faultOf } = messages.stage;
   const { walLatency, backendLatency, full, failFsync, tear, corrupt, armed, clock } = inForce;
   return [
     ...(walLatency === undefined ? [] : [`${faultOf.disk} ${latencyText(walLatency)}`]),
@@ -45,11 +47,11 @@ export function formatMemberFaults({ inForce }: MemberView, words: LocaleMessage
 }
 
 /** Describes a member in one phrase. */
-export function memberLabel(member: MemberView, words: LocaleMessages): string {
-  const faults = formatMemberFaults(member, words);
+export function memberLabel(member: MemberView, messages: LocaleMessages): string {
+  const faults = formatMemberFaults(member, messages);
   const rest = faults === '' ? '' : `, ${faults}`;
   if (member.life === 'dead' || member.life === 'crashed')
-    return words.stage.down(member.name, memberStatus(member, words)) + rest;
-  const role = memberStatus({ ...member, life: 'up' }, words);
-  return words.stage.member(member.name, role, member.term, words.lives[member.life]) + rest;
+    return messages.stage.down(member.name, memberStatus(member, messages)) + rest;
+  const role = memberStatus({ ...member, life: 'up' }, messages);
+  return messages.stage.member(member.name, role, member.term, messages.lives[member.life]) + rest;
 }

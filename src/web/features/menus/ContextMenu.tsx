@@ -55,7 +55,7 @@ function Entries({
 }
 
 function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { copy } = useActions();
   const [copied, setCopied] = useState('');
   const line = entry !== undefined && 'line' in entry ? entry.line : '';
@@ -66,7 +66,7 @@ function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Eleme
         type="button"
         className="link-button"
         disabled={line === ''}
-        aria-label={words.controls.copyLine}
+        aria-label={messages.controls.copyLine}
         onClick={() => {
           void copy(line).then((done) => {
             setCopied(done ? line : '');
@@ -98,14 +98,14 @@ function useRestoreFocus(): void {
 }
 
 function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
-  const words = useMessages();
+  const messages = useMessages();
   const frame = useAppState((state) => state.frame);
   const { closeMenu, openMenu, say } = useActions();
   const { playground } = usePage();
   const ref = useRef<HTMLElement>(null);
   const [place, setPlace] = useState({ left: menu.x, top: menu.y });
   const [focused, setFocused] = useState<MenuEntry>();
-  const content = frame === undefined ? undefined : menuContent(menu.target, frame, words);
+  const content = frame === undefined ? undefined : menuContent(menu.target, frame, messages);
   const gone = content === undefined;
   useRestoreFocus();
   useEffect(() => {
@@ -139,14 +139,14 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
       ref={ref}
       className="context-menu"
       style={place}
-      aria-label={`${words.controls.actions}: ${content.title}`}
+      aria-label={`${messages.controls.actions}: ${content.title}`}
     >
       <header>
         {content.parent !== undefined && (
           <button
             type="button"
             className="icon-button"
-            aria-label={words.controls.back}
+            aria-label={messages.controls.back}
             onClick={back}
           >
             ‹

@@ -35,7 +35,7 @@ function useRun(): (item: PaletteItem) => void {
 }
 
 export function Palette(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { playground } = usePage();
   const run = useRun();
   const [query, setQuery] = useState('');
@@ -47,8 +47,8 @@ export function Palette(): JSX.Element {
     input.current?.focus();
   }, []);
   // Compute the items once, so the list does not change while the palette is open.
-  const [items] = useState(() => paletteItems(playground.store.getState(), words));
-  const found = useMemo(() => findItems(items, query, words), [items, query, words]);
+  const [items] = useState(() => paletteItems(playground.store.getState(), messages));
+  const found = useMemo(() => findItems(items, query, messages), [items, query, messages]);
   const chosen = found[Math.min(at, found.length - 1)];
   const move = (to: number): void => {
     const next = Math.max(0, Math.min(found.length - 1, to));
@@ -69,17 +69,17 @@ export function Palette(): JSX.Element {
     event.preventDefault();
   };
   return (
-    <Dialog title={words.controls.palette.title}>
+    <Dialog title={messages.controls.palette.title}>
       <input
         ref={input}
         className="palette-input"
         role="combobox"
-        aria-label={words.controls.palette.title}
+        aria-label={messages.controls.palette.title}
         aria-expanded
         aria-controls="palette-list"
         aria-autocomplete="list"
         aria-activedescendant={chosen === undefined ? undefined : `palette-${chosen.id}`}
-        placeholder={words.controls.palette.placeholder}
+        placeholder={messages.controls.palette.placeholder}
         value={query}
         spellCheck={false}
         autoCapitalize="off"
@@ -90,13 +90,13 @@ export function Palette(): JSX.Element {
         }}
         onKeyDown={onKeyDown}
       />
-      {found.length === 0 && <p className="empty">{words.controls.palette.none}</p>}
+      {found.length === 0 && <p className="empty">{messages.controls.palette.none}</p>}
       <ul
         ref={list}
         id="palette-list"
         className="palette-list"
         role="listbox"
-        aria-label={words.controls.palette.results}
+        aria-label={messages.controls.palette.results}
       >
         {found.map((item, index) => (
           <li

@@ -21,29 +21,29 @@ function sidesOf(line: string): string {
     .join(' | ');
 }
 
-export function presetEntries(frame: Frame, words: LocaleMessages): readonly MenuEntry[] {
+export function presetEntries(frame: Frame, messages: LocaleMessages): readonly MenuEntry[] {
   return PRESETS.flatMap((preset) => {
     const lines = presetLines(preset, frame.members);
     const [first] = lines;
     if (first === undefined) return [];
     const text =
       preset === 'split'
-        ? words.controls.splitInto(sidesOf(first))
-        : words.controls.presets[preset];
+        ? messages.controls.splitInto(sidesOf(first))
+        : messages.controls.presets[preset];
     return [shellMenuItem(preset, text, lines.join('; '))];
   });
 }
 
-export function clusterViewGroups(frame: Frame, words: LocaleMessages): MenuGroups {
-  const { entries } = words.controls;
+export function clusterViewGroups(frame: Frame, messages: LocaleMessages): MenuGroups {
+  const { entries } = messages.controls;
   const several = frame.members.length > 1;
   return [
     [
-      commandMenuItem('request', words),
+      commandMenuItem('request', messages),
       ...(several
         ? [
-            commandMenuItem('sides', words),
-            shellMenuItem('heal', words.controls.commands.heal, 'play heal', COMMANDS.heal.key),
+            commandMenuItem('sides', messages),
+            shellMenuItem('heal', messages.controls.commands.heal, 'play heal', COMMANDS.heal.key),
             shellMenuItem('align', entries.alignTimers, 'play timers align'),
             shellMenuItem('spread', entries.spreadTimers, 'play timers spread'),
             submenuItem('presets', entries.presets, { type: 'presets' }),
@@ -51,7 +51,7 @@ export function clusterViewGroups(frame: Frame, words: LocaleMessages): MenuGrou
         : []),
     ],
     (['undo', 'bookmark', 'breakpoints', 'table', 'newCluster', 'share'] as const).map((id) =>
-      commandMenuItem(id, words),
+      commandMenuItem(id, messages),
     ),
   ];
 }

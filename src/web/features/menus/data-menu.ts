@@ -24,23 +24,23 @@ export function keyOfLabel(label: string): string | undefined {
 export function entryGroups(
   target: Extract<Selection, { readonly type: 'entry' }>,
   frame: Frame,
-  words: LocaleMessages,
+  messages: LocaleMessages,
 ): MenuGroups {
   const view = frame.members.find(({ name }) => name === target.member);
   const label = view?.log.cells.find(({ index }) => index === target.index)?.label ?? '';
   const key = keyOfLabel(label);
   return [
-    [whyMenuItem(target, words)],
-    ...(key === undefined ? [] : [keyEntries(key, view, words)]),
+    [whyMenuItem(target, messages)],
+    ...(key === undefined ? [] : [keyEntries(key, view, messages)]),
   ];
 }
 
 export function keyEntries(
   key: string,
   member: MemberView | undefined,
-  words: LocaleMessages,
+  messages: LocaleMessages,
 ): readonly MenuEntry[] {
-  const { entries } = words.controls;
+  const { entries } = messages.controls;
   const at =
     member === undefined || member.number === 1
       ? 'etcdctl'

@@ -15,8 +15,8 @@ import {
   type MenuGroups,
 } from '#web/shared/menu/menu-entry.ts';
 
-export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessages): MenuGroups {
-  const { entries } = words.controls;
+export function memberGroups(view: MemberView, frame: Frame, messages: LocaleMessages): MenuGroups {
+  const { entries } = messages.controls;
   const { name } = view;
   const down = view.life === 'dead' || view.life === 'crashed';
   const alone = frame.members.length === 1;
@@ -53,7 +53,7 @@ export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessag
     ],
     parts.map((type) => submenuItem(type, entries[type], { type, member: name })),
     [
-      whyMenuItem({ type: 'member', name }, words),
+      whyMenuItem({ type: 'member', name }, messages),
       ...(down || alone
         ? []
         : [
@@ -110,9 +110,9 @@ export function partGroups(
   type: MemberPart,
   { name }: MemberView,
   frame: Frame,
-  words: LocaleMessages,
+  messages: LocaleMessages,
 ): MenuGroups {
-  const { entries } = words.controls;
+  const { entries } = messages.controls;
   switch (type) {
     case 'disk':
       return [

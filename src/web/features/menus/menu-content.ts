@@ -24,9 +24,9 @@ export interface MenuContent {
 export function menuContent(
   target: MenuTarget,
   frame: Frame,
-  words: LocaleMessages,
+  messages: LocaleMessages,
 ): MenuContent | undefined {
-  const { controls } = words;
+  const { controls } = messages;
   const member = (name: string): MemberView | undefined =>
     frame.members.find((each) => each.name === name);
   switch (target.type) {
@@ -34,7 +34,7 @@ export function menuContent(
       const view = member(target.name);
       return view === undefined
         ? undefined
-        : { title: view.name, groups: memberGroups(view, frame, words), parent: undefined };
+        : { title: view.name, groups: memberGroups(view, frame, messages), parent: undefined };
     }
     case 'disk':
     case 'clock':
@@ -46,63 +46,67 @@ export function menuContent(
         ? undefined
         : {
             title: controls.menuOf[target.type](view.name),
-            groups: partGroups(target.type, view, frame, words),
+            groups: partGroups(target.type, view, frame, messages),
             parent,
           };
     }
     case 'link': {
       const { from, to } = target;
-      const title = controls.menuOf.link(clientName(from, words), clientName(to, words));
+      const title = controls.menuOf.link(clientName(from, messages), clientName(to, messages));
       const parent: MenuTarget | undefined =
         member(from) === undefined ? undefined : { type: 'links', member: from };
-      return { title, groups: linkGroups(from, to, words), parent };
+      return { title, groups: linkGroups(from, to, messages), parent };
     }
     case 'message': {
       const message = frame.messages.find(({ id }) => id === target.id);
       if (message === undefined)
         return {
           title: controls.menuOf.gone,
-          groups: [[whyMenuItem(target, words)]],
+          groups: [[whyMenuItem(target, messages)]],
           parent: undefined,
         };
       const title = controls.menuOf.message(
-        words.kinds[message.kind],
-        clientName(message.from, words),
-        clientName(message.to, words),
+        messages.kinds[message.kind],
+        clientName(message.from, messages),
+        clientName(message.to, messages),
       );
-      return { title, groups: messageGroups(message, words), parent: undefined };
+      return { title, groups: messageGroups(message, messages), parent: undefined };
     }
     case 'entry':
       return {
         title: controls.menuOf.entry(target.index, target.member),
-        groups: entryGroups(target, frame, words),
+        groups: entryGroups(target, frame, messages),
         parent: undefined,
       };
     case 'client':
       return {
-        title: clientName(target.name, words),
-        groups: clientGroups(target.name, frame, words),
+        title: clientName(target.name, messages),
+        groups: clientGroups(target.name, frame, messages),
         parent: undefined,
       };
     case 'key':
       return {
         title: controls.menuOf.key(target.key),
-        groups: [keyEntries(target.key, undefined, words), [whyMenuItem(target, words)]],
+        groups: [keyEntries(target.key, undefined, messages), [whyMenuItem(target, messages)]],
         parent: undefined,
       };
     case 'presets':
       return {
         title: controls.menuOf.presets,
-        groups: [presetEntries(frame, words)],
+        groups: [presetEntries(frame, messages)],
         parent: { type: 'stage' },
       };
     case 'stage':
       return {
         title: controls.menuOf.stage,
-        groups: clusterViewGroups(frame, words),
+        groups: clusterViewGroups(frame, messages),
         parent: undefined,
       };
     default:
-      return { title: controls.actions, groups: [[whyMenuItem(target, words)]], parent: undefined };
+      return {
+        title: controls.actions,
+        groups: [[whyMenuItem(target, messages)]],
+        parent: undefined,
+      };
   }
 }

@@ -15,9 +15,9 @@ import {
   type MenuGroups,
 } from '#web/shared/menu/menu-entry.ts';
 
-export function linkGroups(from: string, to: string, words: LocaleMessages): MenuGroups {
-  const { entries } = words.controls;
-  const [a, b] = [clientName(from, words), clientName(to, words)];
+export function linkGroups(from: string, to: string, messages: LocaleMessages): MenuGroups {
+  const { entries } = messages.controls;
+  const [a, b] = [clientName(from, messages), clientName(to, messages)];
   return [
     [
       shellMenuItem('cut', entries.cutBoth, linkLine(from, to, 'both', '--cut')),
@@ -48,7 +48,7 @@ export function linkGroups(from: string, to: string, words: LocaleMessages): Men
       shellMenuItem('bandwidth', entries.bandwidth, linkLine(from, to, 'both', '--bandwidth 10KB')),
       shellMenuItem('reorder', entries.reorder(10), linkLine(from, to, 'both', '--reorder 10%')),
     ],
-    [whyMenuItem({ type: 'link', from, to }, words)],
+    [whyMenuItem({ type: 'link', from, to }, messages)],
   ];
 }
 
@@ -58,10 +58,10 @@ const CLIENT_KINDS: ReadonlySet<MessageView['kind']> = new Set(['call', 'reply',
 /** Returns the faults that can be injected into an in-flight message. */
 export function messageFaults(
   { id, kind, lost }: MessageView,
-  words: LocaleMessages,
+  messages: LocaleMessages,
 ): readonly LineEntry[] {
   if (CLIENT_KINDS.has(kind) || lost !== undefined) return [];
-  const { entries } = words.controls;
+  const { entries } = messages.controls;
   const line = (action: string): string => `play message ${id} --${action}`;
   return [
     shellMenuItem('drop', entries.drop, line('drop')),
@@ -72,14 +72,17 @@ export function messageFaults(
   ];
 }
 
-export function messageGroups(message: MessageView, words: LocaleMessages): MenuGroups {
+export function messageGroups(message: MessageView, messages: LocaleMessages): MenuGroups {
   return [
-    messageFaults(message, words),
+    messageFaults(message, messages),
     [
-      whyMenuItem({ type: 'message', id: message.id }, words),
+      whyMenuItem({ type: 'message', id: message.id }, messages),
       submenuItem(
         'link',
-        words.controls.menuOf.link(clientName(message.from, words), clientName(message.to, words)),
+        messages.controls.menuOf.link(
+          clientName(message.from, messages),
+          clientName(message.to, messages),
+        ),
         {
           type: 'link',
           from: message.from,
@@ -90,8 +93,8 @@ export function messageGroups(message: MessageView, words: LocaleMessages): Menu
   ].filter((group) => group.length > 0);
 }
 
-export function clientGroups(name: string, frame: Frame, words: LocaleMessages): MenuGroups {
-  const { entries } = words.controls;
+export function clientGroups(name: string, frame: Frame, messages: LocaleMessages): MenuGroups {
+  const { entries } = messages.controls;
   const client = frame.clients.find((each) => each.name === name);
   const process: readonly MenuEntry[] =
     client === undefined
@@ -115,6 +118,6 @@ export function clientGroups(name: string, frame: Frame, words: LocaleMessages):
   return [
     process,
     links,
-    [commandMenuItem('request', words), whyMenuItem({ type: 'client', name }, words)],
+    [commandMenuItem('request', messages), whyMenuItem({ type: 'client', name }, messages)],
   ].filter((group) => group.length > 0);
 }

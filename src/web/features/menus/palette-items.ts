@@ -53,11 +53,11 @@ const lines = (
 /** Returns all items in the order shown for an empty query. */
 export function paletteItems(
   state: PlaygroundState,
-  words: LocaleMessages,
+  messages: LocaleMessages,
 ): readonly PaletteItem[] {
   const { frame } = state;
   if (frame === undefined) return [];
-  const { commands, palette } = words.controls;
+  const { commands, palette } = messages.controls;
   const own = PAGE_COMMANDS.filter((id) => id !== 'palette' && isCommandAvailable(id, state)).map(
     (command): PaletteItem => ({
       type: 'command',
@@ -70,25 +70,25 @@ export function paletteItems(
   const steps = STEP_CHOICES.map((step): PaletteItem => ({
     type: 'step',
     id: `step/${step}`,
-    text: palette.stepSize(words.transport.stepSizes[step]),
+    text: palette.stepSize(messages.transport.stepSizes[step]),
     keys: undefined,
     step,
   }));
-  const presets = menuContent({ type: 'presets' }, frame, words)?.groups ?? [];
+  const presets = menuContent({ type: 'presets' }, frame, messages)?.groups ?? [];
   const members = frame.members.flatMap(({ name }) =>
     [
       { type: 'member' as const, name },
       { type: 'disk' as const, member: name },
       { type: 'clock' as const, member: name },
     ].flatMap((target) =>
-      lines(`${target.type}/${name}`, menuContent(target, frame, words)?.groups ?? [], (text) =>
+      lines(`${target.type}/${name}`, menuContent(target, frame, messages)?.groups ?? [], (text) =>
         palette.ofMember(text, name),
       ),
     ),
   );
   const links = frame.members.flatMap((a, at) =>
     frame.members.slice(at + 1).map((b): PaletteItem => {
-      const text = `${words.controls.menuOf.link(a.name, b.name)}: ${words.controls.entries.cutBoth}`;
+      const text = `${messages.controls.menuOf.link(a.name, b.name)}: ${messages.controls.entries.cutBoth}`;
       return {
         type: 'line',
         id: `link/${a.name}/${b.name}`,
@@ -113,7 +113,7 @@ const isLine = (query: string): boolean =>
 export function findItems(
   items: readonly PaletteItem[],
   query: string,
-  words: LocaleMessages,
+  messages: LocaleMessages,
 ): readonly PaletteItem[] {
   const asked = query.trim().toLowerCase();
   const wanted = asked.split(/\s+/).filter((word) => word !== '');
@@ -134,7 +134,7 @@ export function findItems(
         {
           type: 'line',
           id: 'typed',
-          text: words.controls.palette.run(line),
+          text: messages.controls.palette.run(line),
           keys: undefined,
           line,
           typed: true,

@@ -14,24 +14,24 @@ import '#web/shared/styles/forms.css';
 const PAGE = './real.html';
 
 export function AttachDialog(): JSX.Element {
-  const { attach: words } = useNamespace('remote', englishRemote);
+  const { attach: messages } = useNamespace('remote', englishRemote);
   const { attach } = useActions();
   return (
-    <Dialog title={words.title}>
+    <Dialog title={messages.title}>
       {attach === undefined ? (
         <>
-          <p>{words.elsewhere}</p>
+          <p>{messages.elsewhere}</p>
           <p>
             <a className="button button-strong" href={PAGE}>
-              {words.open}
+              {messages.open}
             </a>
           </p>
-          <p className="quiet">{words.command}</p>
+          <p className="quiet">{messages.command}</p>
         </>
       ) : (
         <>
-          <p className="quiet">{words.explained}</p>
-          <AttachForm attach={attach} hasFiles words={words} />
+          <p className="quiet">{messages.explained}</p>
+          <AttachForm attach={attach} hasFiles messages={messages} />
         </>
       )}
     </Dialog>

@@ -21,10 +21,10 @@ interface AttachFormProps {
   readonly attach: (query: AttachQuery) => Promise<AttachResponse>;
   /** Whether to offer certificate files; a browser that connects directly uses its own. */
   readonly hasFiles: boolean;
-  readonly words: RemoteMessages['attach'];
+  readonly messages: RemoteMessages['attach'];
 }
 
-export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.Element {
+export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX.Element {
   const [query, setQuery] = useState(EMPTY_QUERY);
   const [answer, setAnswer] = useState<AttachResponse>();
   const set = (part: Partial<AttachQuery>): void => setQuery((before) => ({ ...before, ...part }));
@@ -33,25 +33,25 @@ export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.El
     void attach(query).then(setAnswer);
   };
   return (
-    <form className="attach-form" onSubmit={submit} aria-label={words.title}>
+    <form className="attach-form" onSubmit={submit} aria-label={messages.title}>
       <TextField
-        label={words.endpoints}
+        label={messages.endpoints}
         value={query.endpoints}
         onChange={(endpoints) => set({ endpoints })}
         required
         placeholder="http://127.0.0.1:2379,http://127.0.0.1:2479"
       />
       <details>
-        <summary>{hasFiles ? words.more : words.user}</summary>
+        <summary>{hasFiles ? messages.more : messages.user}</summary>
         <div className="fields fields-wrap">
           <TextField
-            label={words.user}
+            label={messages.user}
             value={query.user}
             onChange={(user) => set({ user })}
             required={query.password !== ''}
           />
           <label className="field field-grow">
-            <span>{words.password}</span>
+            <span>{messages.password}</span>
             <input
               type="password"
               autoComplete="off"
@@ -63,7 +63,7 @@ export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.El
         {hasFiles &&
           FILES.map((name) => (
             <label key={name} className="field">
-              <span>{words.files[name]}</span>
+              <span>{messages.files[name]}</span>
               <input
                 type="file"
                 accept=".pem,.crt,.cer,.key"
@@ -79,11 +79,11 @@ export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.El
           ))}
       </details>
       <button type="submit" className="button button-strong">
-        {words.show}
+        {messages.show}
       </button>
       {answer?.type === 'error' && (
         <p className="data-error" role="alert">
-          {words.problems[answer.problem]}{' '}
+          {messages.problems[answer.problem]}{' '}
           {answer.detail !== '' && <small className="quiet">({answer.detail})</small>}
         </p>
       )}

@@ -13,25 +13,25 @@ export interface PendingConfirmations {
 
 export function ConfirmCommand({
   agreement,
-  words,
+  messages,
 }: {
   readonly agreement: PendingConfirmations;
-  readonly words: RemoteMessages['confirm'];
+  readonly messages: RemoteMessages['confirm'];
 }): JSX.Element | null {
   const line = useSyncExternalStore(agreement.subscribe, agreement.line);
   return line === undefined ? null : (
-    <ConfirmCommandDialog key={line} line={line} answer={agreement.answer} words={words} />
+    <ConfirmCommandDialog key={line} line={line} answer={agreement.answer} messages={messages} />
   );
 }
 
 function ConfirmCommandDialog({
   line,
   answer,
-  words,
+  messages,
 }: {
   readonly line: string;
   readonly answer: (agreed: boolean) => void;
-  readonly words: RemoteMessages['confirm'];
+  readonly messages: RemoteMessages['confirm'];
 }): JSX.Element {
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
@@ -41,23 +41,23 @@ function ConfirmCommandDialog({
     <dialog
       ref={ref}
       className="dialog"
-      aria-label={words.title}
+      aria-label={messages.title}
       onCancel={(event) => {
         event.preventDefault();
         answer(false);
       }}
     >
       <div className="dialog-body">
-        <h2>{words.title}</h2>
-        <p>{words.explained}</p>
+        <h2>{messages.title}</h2>
+        <p>{messages.explained}</p>
         <pre className="value">{line}</pre>
         <div className="choice">
           {/* Cancel comes first and gets the initial focus, so a key that is still held down cannot confirm. */}
           <button type="button" className="button" onClick={() => answer(false)}>
-            {words.cancel}
+            {messages.cancel}
           </button>
           <button type="button" className="button button-danger" onClick={() => answer(true)}>
-            {words.send}
+            {messages.send}
           </button>
         </div>
       </div>

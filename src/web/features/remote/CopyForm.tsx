@@ -21,15 +21,15 @@ export interface CopyActions {
 export function CopyForm({
   copy,
   openCopy,
-  words,
-}: CopyActions & { readonly words: RemoteMessages }): JSX.Element {
+  messages,
+}: CopyActions & { readonly messages: RemoteMessages }): JSX.Element {
   const member = useDataMember();
   const [prefix, setPrefix] = useState('');
   const [isBusy, setBusy] = useState(false);
   const [answer, setAnswer] = useState<CopyResponse>();
   const [failure, setFailure] = useState<string>();
   const open = (text: string): void => {
-    if (!openCopy(text)) setFailure(words.copy.notKept);
+    if (!openCopy(text)) setFailure(messages.copy.notKept);
   };
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -43,28 +43,30 @@ export function CopyForm({
         else if (found.copied < found.count) setAnswer(found);
         else open(found.text);
       })
-      .catch(() => setFailure(words.lost))
+      .catch(() => setFailure(messages.lost))
       .finally(() => setBusy(false));
   };
   return (
-    <form className="card attached-copy" onSubmit={submit} aria-label={words.copy.title}>
-      <h2>{words.copy.title}</h2>
-      <p className="quiet">{words.copy.explained(COPY_KEYS_MAX, formatByteSize(COPY_BYTES_MAX))}</p>
+    <form className="card attached-copy" onSubmit={submit} aria-label={messages.copy.title}>
+      <h2>{messages.copy.title}</h2>
+      <p className="quiet">
+        {messages.copy.explained(COPY_KEYS_MAX, formatByteSize(COPY_BYTES_MAX))}
+      </p>
       <div className="fields">
-        <TextField label={words.copy.prefix} value={prefix} onChange={setPrefix} />
+        <TextField label={messages.copy.prefix} value={prefix} onChange={setPrefix} />
         <button
           type="submit"
           className="button button-strong"
           disabled={isBusy || member === undefined}
         >
-          {words.copy.take}
+          {messages.copy.take}
         </button>
       </div>
       {answer !== undefined && (
         <p role="status">
-          {words.copy.cut(answer.copied, answer.count)}{' '}
+          {messages.copy.cut(answer.copied, answer.count)}{' '}
           <button type="button" className="link-button" onClick={() => open(answer.text)}>
-            {words.copy.open}
+            {messages.copy.open}
           </button>
         </p>
       )}

@@ -16,7 +16,7 @@ interface DirectPageProps {
 }
 
 export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
-  const { attach: words } = useNamespace('remote', englishRemote);
+  const { attach: messages } = useNamespace('remote', englishRemote);
   const { name } = useMessages();
   return (
     <div className="attached">
@@ -25,13 +25,13 @@ export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
         <PageTools />
       </header>
       <main className="card attached-direct">
-        <h2>{words.title}</h2>
-        <p>{words.direct(origin)}</p>
-        {origin.startsWith('https:') && <p>{words.secure}</p>}
-        <AttachForm attach={attach} hasFiles={false} words={words} />
-        <p className="quiet">{words.command}</p>
+        <h2>{messages.title}</h2>
+        <p>{messages.direct(origin)}</p>
+        {origin.startsWith('https:') && <p>{messages.secure}</p>}
+        <AttachForm attach={attach} hasFiles={false} messages={messages} />
+        <p className="quiet">{messages.command}</p>
         <p>
-          <a href="./">{words.back}</a>
+          <a href="./">{messages.back}</a>
         </p>
       </main>
     </div>

@@ -116,7 +116,7 @@ export function RemoteClusterPage({
   agreement,
   ...copying
 }: RemoteClusterPageProps): JSX.Element {
-  const words = useNamespace('remote', englishRemote);
+  const messages = useNamespace('remote', englishRemote);
   const { name } = useMessages();
   const { tape, isServerDown } = useCluster(look, kept);
   const [at, setAt] = useState<number>();
@@ -128,56 +128,56 @@ export function RemoteClusterPage({
   const isAnswered = cluster?.members.some(({ status }) => status !== undefined) === true;
   const headline =
     cluster === undefined
-      ? words.looking
+      ? messages.looking
       : !isAnswered
-        ? words.nobody
+        ? messages.nobody
         : leader === undefined
-          ? words.noLeader
-          : words.leads(leader.name, leader.term);
+          ? messages.noLeader
+          : messages.leads(leader.name, leader.term);
   const kind = newest?.mayWrite === true ? 'write' : 'read';
   return (
     <div className="attached">
       <header className="attached-header">
         <h1>{name}</h1>
-        <strong className="attached-kind">{words.title[kind]}</strong>
+        <strong className="attached-kind">{messages.title[kind]}</strong>
         <p className="headline" role="status">
           {headline}
         </p>
         <PageTools />
       </header>
       <main>
-        <p className="quiet">{words.explained[kind]}</p>
+        <p className="quiet">{messages.explained[kind]}</p>
         {isServerDown && (
           <p className="data-error" role="alert">
-            {words.lost}
+            {messages.lost}
           </p>
         )}
-        {cluster !== undefined && <Warnings cluster={cluster} words={words} />}
-        {cluster !== undefined && <EndpointErrors cluster={cluster} words={words} />}
+        {cluster !== undefined && <Warnings cluster={cluster} messages={messages} />}
+        {cluster !== undefined && <EndpointErrors cluster={cluster} messages={messages} />}
         <div className="attached-parts">
           <div className="attached-data">
             {cluster !== undefined && cluster.members.length > 0 && (
               <div className="card">
-                <RemoteRing cluster={cluster} words={words} />
-                <RemoteMembers cluster={cluster} words={words} />
+                <RemoteRing cluster={cluster} messages={messages} />
+                <RemoteMembers cluster={cluster} messages={messages} />
               </div>
             )}
-            <SampleTimeline tape={tape} shown={at} onShow={setAt} words={words.tape} />
+            <SampleTimeline tape={tape} shown={at} onShow={setAt} messages={messages.tape} />
           </div>
-          {past !== undefined && <p className="card quiet">{words.past}</p>}
+          {past !== undefined && <p className="card quiet">{messages.past}</p>}
           {newest !== undefined && newest.members.length > 0 && (
             <div className="attached-data" hidden={past !== undefined}>
-              <section className="card attached-views" aria-label={words.data}>
+              <section className="card attached-views" aria-label={messages.data}>
                 <ErrorBoundary>
                   <RemoteDataViews sourceOf={sourceOf} mayWrite={newest.mayWrite} />
                 </ErrorBoundary>
               </section>
-              <CopyForm {...copying} words={words} />
+              <CopyForm {...copying} messages={messages} />
             </div>
           )}
         </div>
       </main>
-      <ConfirmCommand agreement={agreement} words={words.confirm} />
+      <ConfirmCommand agreement={agreement} messages={messages.confirm} />
     </div>
   );
 }

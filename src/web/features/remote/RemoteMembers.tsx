@@ -9,13 +9,13 @@ import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 interface Props {
   readonly cluster: RemoteClusterView;
-  readonly words: RemoteMessages;
+  readonly messages: RemoteMessages;
 }
 
 function Row({
   cluster,
   member,
-  words,
+  messages,
 }: Props & { readonly member: RemoteMemberView }): JSX.Element {
   const { status } = member;
   const state = stateOf(member);
@@ -27,7 +27,7 @@ function Row({
           status.index,
           status.applied,
           status.revision,
-          words.size(
+          messages.size(
             formatByteSize(status.dbSizeInUse),
             formatByteSize(status.dbSize),
             status.quota === undefined || status.quota <= 0
@@ -46,8 +46,8 @@ function Row({
           </small>
         ))}
       </th>
-      <td title={state === 'unasked' ? words.unaskedExplained : undefined}>
-        {words.states[state]}
+      <td title={state === 'unasked' ? messages.unaskedExplained : undefined}>
+        {messages.states[state]}
       </td>
       <td className={member.alarms.length > 0 ? 'data-error' : undefined}>
         {member.alarms.join(', ')}
@@ -59,14 +59,14 @@ function Row({
   );
 }
 
-export function RemoteMembers({ cluster, words }: Props): JSX.Element {
+export function RemoteMembers({ cluster, messages }: Props): JSX.Element {
   return (
-    <div className="scroll real-table" role="region" tabIndex={0} aria-label={words.members}>
+    <div className="scroll real-table" role="region" tabIndex={0} aria-label={messages.members}>
       <table className="table">
-        <TableHead columns={Object.values(words.columns)} />
+        <TableHead columns={Object.values(messages.columns)} />
         <tbody>
           {cluster.members.map((member) => (
-            <Row key={member.id} cluster={cluster} member={member} words={words} />
+            <Row key={member.id} cluster={cluster} member={member} messages={messages} />
           ))}
         </tbody>
       </table>
@@ -75,37 +75,37 @@ export function RemoteMembers({ cluster, words }: Props): JSX.Element {
 }
 
 /** Warns about a missing quorum, and about information that could not be read. */
-export function Warnings({ cluster, words }: Props): JSX.Element {
+export function Warnings({ cluster, messages }: Props): JSX.Element {
   const missing = missingQuorum(cluster);
   return (
     <>
       {missing !== undefined && (
         <p className="data-error">
-          {words.noQuorum(missing.answering, missing.voters, missing.quorum)}
+          {messages.noQuorum(missing.answering, missing.voters, missing.quorum)}
         </p>
       )}
-      {cluster.isSignInBlocked === true && <p className="data-error">{words.signInBlocked}</p>}
+      {cluster.isSignInBlocked === true && <p className="data-error">{messages.signInBlocked}</p>}
       {cluster.memberListError !== undefined && (
         <p className="data-error">
-          {words.noMemberList} <small className="quiet">({cluster.memberListError})</small>
+          {messages.noMemberList} <small className="quiet">({cluster.memberListError})</small>
         </p>
       )}
     </>
   );
 }
 
-export function EndpointErrors({ cluster, words }: Props): JSX.Element | null {
+export function EndpointErrors({ cluster, messages }: Props): JSX.Element | null {
   const silent = cluster.endpoints.flatMap(({ url, trouble }) =>
     trouble === undefined ? [] : [{ url, ...trouble }],
   );
   if (silent.length === 0) return null;
   return (
-    <section className="real-troubles" aria-label={words.troubles}>
-      <h2>{words.troubles}</h2>
+    <section className="real-troubles" aria-label={messages.troubles}>
+      <h2>{messages.troubles}</h2>
       <ul>
         {silent.map(({ url, kind, detail }) => (
           <li key={url}>
-            <b className="mono">{url}</b> {words.trouble[kind]}{' '}
+            <b className="mono">{url}</b> {messages.trouble[kind]}{' '}
             <small className="quiet">({detail})</small>
           </li>
         ))}

@@ -17,10 +17,10 @@ const FEW = 5;
 
 export function RemoteRing({
   cluster,
-  words,
+  messages,
 }: {
   readonly cluster: RemoteClusterView;
-  readonly words: RemoteMessages;
+  readonly messages: RemoteMessages;
 }): JSX.Element {
   const { stage } = useMessages();
   const { members } = cluster;
@@ -33,7 +33,7 @@ export function RemoteRing({
       className="real-ring"
       viewBox={`0 0 ${width} ${HEIGHT}`}
       role="img"
-      aria-label={words.ring}
+      aria-label={messages.ring}
     >
       {members.length > 1 && (
         <ellipse
@@ -62,7 +62,7 @@ export function RemoteRing({
               {memberDisplayName(cluster, member)}
             </text>
             <text className="member-role" y={label.y + 18} textAnchor="middle">
-              {words.states[stateOf(member)]}
+              {messages.states[stateOf(member)]}
             </text>
           </g>
         );

@@ -15,18 +15,18 @@ function timeText(at: number): string {
   return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}`;
 }
 
-function changeText(change: Change, words: RemoteMessages['tape']): string {
+function changeText(change: Change, messages: RemoteMessages['tape']): string {
   switch (change.type) {
     case 'leader':
-      return words.leader(change.member, change.term);
+      return messages.leader(change.member, change.term);
     case 'alarm':
-      return words.alarm(change.member, change.alarm);
+      return messages.alarm(change.member, change.alarm);
     case 'alarm-over':
-      return words.alarmOver(change.member, change.alarm);
+      return messages.alarmOver(change.member, change.alarm);
     case 'version':
-      return words.version(change.member, change.version);
+      return messages.version(change.member, change.version);
     default:
-      return words.changes[change.type](change.member);
+      return messages.changes[change.type](change.member);
   }
 }
 
@@ -35,14 +35,14 @@ interface SampleTimelineProps {
   /** Timestamp of the displayed sample, or undefined to follow the latest. */
   readonly shown: number | undefined;
   readonly onShow: (at: number | undefined) => void;
-  readonly words: RemoteMessages['tape'];
+  readonly messages: RemoteMessages['tape'];
 }
 
 export function SampleTimeline({
   tape: { samples, changes },
   shown,
   onShow,
-  words,
+  messages,
 }: SampleTimelineProps): JSX.Element | null {
   const last = samples.length - 1;
   const found = shown === undefined ? -1 : samples.findIndex(({ at }) => at === shown);
@@ -54,11 +54,11 @@ export function SampleTimeline({
   const show = (next: number): void => onShow(next >= last ? undefined : samples[next]?.at);
   const place = new Map(samples.map(({ at }, each) => [at, each]));
   return (
-    <section className="card seen-timeline" aria-label={words.title}>
+    <section className="card seen-timeline" aria-label={messages.title}>
       <div className="watcher-head">
-        <h2>{words.title}</h2>
+        <h2>{messages.title}</h2>
         <output className="mono">
-          {words.sample(timeText(sample.at), index + 1, samples.length)}
+          {messages.sample(timeText(sample.at), index + 1, samples.length)}
         </output>
         <button
           type="button"
@@ -66,7 +66,7 @@ export function SampleTimeline({
           disabled={shown === undefined}
           onClick={() => onShow(undefined)}
         >
-          {words.now}
+          {messages.now}
         </button>
       </div>
       <div className="seen-marks" aria-hidden="true">
@@ -80,15 +80,15 @@ export function SampleTimeline({
         max={Math.max(1, last)}
         value={index}
         disabled={last < 1}
-        aria-label={words.slider}
+        aria-label={messages.slider}
         aria-valuetext={timeText(sample.at)}
         onChange={(event) => show(Number(event.target.value))}
       />
       <p className="quiet">
-        {gap > GAP_MILLIS_MIN ? words.gap(Math.round(gap / 1000)) : words.explained}
+        {gap > GAP_MILLIS_MIN ? messages.gap(Math.round(gap / 1000)) : messages.explained}
       </p>
       {changes.length > 0 && (
-        <ol className="seen-changes scroll" aria-label={words.list} tabIndex={0}>
+        <ol className="seen-changes scroll" aria-label={messages.list} tabIndex={0}>
           {changes
             .slice(-LISTED_MAX)
             .toReversed()
@@ -99,7 +99,7 @@ export function SampleTimeline({
                   className="link-button"
                   onClick={() => show(place.get(at) ?? last)}
                 >
-                  <span className="mono">{timeText(at)}</span> {changeText(change, words)}
+                  <span className="mono">{timeText(at)}</span> {changeText(change, messages)}
                 </button>
               </li>
             ))}

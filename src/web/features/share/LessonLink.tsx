@@ -11,7 +11,7 @@ export function LessonLink({
 }: {
   readonly copy: (text: string) => void;
 }): JSX.Element | undefined {
-  const words = useMessages();
+  const messages = useMessages();
   const { lessonLink, showSheets } = useActions();
   const lesson = useAppState((state) => state.lesson);
   const [qr, setQr] = useState(false);
@@ -19,19 +19,19 @@ export function LessonLink({
   const address = lessonLink(lesson.name, lesson.beat);
   return (
     <section>
-      <h3>{words.lesson.link}</h3>
-      <p>{words.lesson.linkExplained}</p>
+      <h3>{messages.lesson.link}</h3>
+      <p>{messages.lesson.linkExplained}</p>
       <div className="share-row">
-        <AddressField value={address} label={words.lesson.link} />
+        <AddressField value={address} label={messages.lesson.link} />
         <button type="button" className="button button-strong" onClick={() => copy(address)}>
-          {words.share.copyLink}
+          {messages.share.copyLink}
         </button>
-        <QrButton name={words.share.showQr} shown={qr} onShown={setQr} />
+        <QrButton name={messages.share.showQr} shown={qr} onShown={setQr} />
         <button type="button" className="button" onClick={() => showSheets([lesson.name])}>
-          {words.lesson.paper}
+          {messages.lesson.paper}
         </button>
       </div>
-      {qr && <QrCode text={address} label={words.lesson.linkQr} onClose={() => setQr(false)} />}
+      {qr && <QrCode text={address} label={messages.lesson.linkQr} onClose={() => setQr(false)} />}
     </section>
   );
 }

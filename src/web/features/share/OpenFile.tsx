@@ -5,14 +5,14 @@ import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 
 export function OpenFileButton(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
       <button type="button" className="button" onClick={() => input.current?.click()}>
-        {words.share.openFile}
+        {messages.share.openFile}
       </button>
-      <FileInput input={input} label={words.share.openFile} />
+      <FileInput input={input} label={messages.share.openFile} />
     </>
   );
 }
@@ -22,7 +22,7 @@ const holdsFile = (event: DragEvent): boolean =>
 
 /** Covers the page while a file is dragged over it. */
 export function FileDropZone(): JSX.Element | undefined {
-  const words = useMessages();
+  const messages = useMessages();
   const { openFile } = useActions();
   const [over, setOver] = useState(false);
   useEffect(() => {
@@ -51,5 +51,5 @@ export function FileDropZone(): JSX.Element | undefined {
     };
   }, [openFile]);
   if (!over) return undefined;
-  return <div className="drop-place">{words.share.dropHere}</div>;
+  return <div className="drop-place">{messages.share.dropHere}</div>;
 }

@@ -15,12 +15,12 @@ function Scenario({
   readonly id: ScenarioId;
   readonly onSaid: (text: string) => void;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { copy, lessonLink, openLesson } = useActions();
   const opening = useAppState((state) => state.lessonOpening !== undefined);
   const [qr, setQr] = useState(false);
   const link = lessonLink(id, 0);
-  const { name, shows } = words.scenarios.of[id];
+  const { name, shows } = messages.scenarios.of[id];
   return (
     <li className="scenario" aria-label={name}>
       <h3>{name}</h3>
@@ -32,34 +32,34 @@ function Scenario({
           disabled={opening}
           onClick={() => openLesson(id, 0)}
         >
-          {words.scenarios.open}
+          {messages.scenarios.open}
         </button>
         <button
           type="button"
           className="button"
           onClick={() => {
             void copy(link).then((done) => {
-              if (done) onSaid(words.share.copied);
+              if (done) onSaid(messages.share.copied);
             });
           }}
         >
-          {words.scenarios.copyLink}
+          {messages.scenarios.copyLink}
         </button>
-        <QrButton name={words.scenarios.qr} shown={qr} onShown={setQr} />
+        <QrButton name={messages.scenarios.qr} shown={qr} onShown={setQr} />
       </div>
       {qr && (
-        <QrCode text={link} label={words.scenarios.qrLabel(name)} onClose={() => setQr(false)} />
+        <QrCode text={link} label={messages.scenarios.qrLabel(name)} onClose={() => setQr(false)} />
       )}
     </li>
   );
 }
 
 export function ScenariosDialog(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const [said, setSaid] = useState('');
   return (
-    <Dialog title={words.scenarios.title}>
-      <p>{words.scenarios.about}</p>
+    <Dialog title={messages.scenarios.title}>
+      <p>{messages.scenarios.about}</p>
       <p className="share-said" role="status">
         {said}
       </p>

@@ -4,15 +4,15 @@ import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Warns if the run in `file` contains credentials or the data of a real cluster. */
 export function SensitiveWarning({ file }: { readonly file: string }): JSX.Element | undefined {
-  const words = useMessages().share;
+  const messages = useMessages().share;
   const kinds = useMemo(() => sensitiveInRunFile(file), [file]);
   if (kinds.length === 0) return undefined;
   return (
     <div className="share-warning" role="alert">
       {kinds.map((kind) => (
-        <strong key={kind}>{words.sensitive[kind]} </strong>
+        <strong key={kind}>{messages.sensitive[kind]} </strong>
       ))}
-      {words.notEncrypted}
+      {messages.notEncrypted}
     </div>
   );
 }

@@ -44,14 +44,14 @@ interface LinkPartProps {
 }
 
 function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const [qr, setQr] = useState(false);
   return (
     <section>
-      <h3>{words.share.link}</h3>
-      <p>{words.share.linkExplained}</p>
+      <h3>{messages.share.link}</h3>
+      <p>{messages.share.linkExplained}</p>
       <fieldset className="share-row">
-        <legend className="visually-hidden">{words.share.opens}</legend>
+        <legend className="visually-hidden">{messages.share.opens}</legend>
         {([false, true] as const).map((runs) => (
           <label key={String(runs)} className="check">
             <input
@@ -60,22 +60,22 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
               checked={playing === runs}
               onChange={() => onPlaying(runs)}
             />
-            <span>{runs ? words.share.running : words.share.paused}</span>
+            <span>{runs ? messages.share.running : messages.share.paused}</span>
           </label>
         ))}
       </fieldset>
       <div className="share-row">
-        <AddressField value={address} label={words.share.link} />
+        <AddressField value={address} label={messages.share.link} />
         <button type="button" className="button button-strong" onClick={() => copy(address)}>
-          {words.share.copyLink}
+          {messages.share.copyLink}
         </button>
-        <QrButton name={words.share.showQr} shown={qr} onShown={setQr} />
+        <QrButton name={messages.share.showQr} shown={qr} onShown={setQr} />
       </div>
       {qr && address.length <= QR_TEXT_MAX && (
-        <QrCode text={address} label={words.share.qrLabel} onClose={() => setQr(false)} />
+        <QrCode text={address} label={messages.share.qrLabel} onClose={() => setQr(false)} />
       )}
       {qr && address.length > QR_TEXT_MAX && (
-        <p className="share-note">{words.share.qrTooLong(address.length)}</p>
+        <p className="share-note">{messages.share.qrTooLong(address.length)}</p>
       )}
     </section>
   );
@@ -88,24 +88,24 @@ function FilesPart({
   readonly shared: SharedRun;
   readonly onSaveTrace: () => void;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
     <section>
-      <h3>{words.share.files}</h3>
+      <h3>{messages.share.files}</h3>
       <div className="share-row">
         <button
           type="button"
           className="button"
           onClick={() => saveFile('run.json', shared.file, 'application/json')}
         >
-          {words.share.saveRun}
+          {messages.share.saveRun}
         </button>
         <button type="button" className="button" onClick={onSaveTrace}>
-          {words.share.saveTrace}
+          {messages.share.saveTrace}
         </button>
         <OpenFileButton />
       </div>
-      <p>{words.share.dropExplained}</p>
+      <p>{messages.share.dropExplained}</p>
     </section>
   );
 }
@@ -118,10 +118,10 @@ function ToolsPart({
   readonly copy: (text: string) => void;
   readonly act: (work: () => Promise<void>) => void;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { history } = useActions();
   const { playground } = usePage();
-  const nameOf = (lane: string): string => clientName(lane, words);
+  const nameOf = (lane: string): string => clientName(lane, messages);
   const selected = useAppState((state) => state.selected);
   const related = useAppState((state) => state.related);
   const only = selectionFilter(selected, related);
@@ -132,25 +132,25 @@ function ToolsPart({
       to: now,
       heartbeats: false,
     });
-    if (found.members.length === 0) throw new Error(words.share.noHistory);
+    if (found.members.length === 0) throw new Error(messages.share.noHistory);
     return { found, now };
   };
   const svg = async (): Promise<string> => {
     const { found, now } = await known();
     const { diagramSvg } = await import('#web/features/share/diagram-picture.tsx');
-    return diagramSvg({ history: found, now, busy: BUSY, words, nameOf });
+    return diagramSvg({ history: found, now, busy: BUSY, messages, nameOf });
   };
   const exports: readonly (readonly [string, () => Promise<void>])[] = [
-    [words.share.svg, async () => saveFile('space-time.svg', await svg(), 'image/svg+xml')],
+    [messages.share.svg, async () => saveFile('space-time.svg', await svg(), 'image/svg+xml')],
     [
-      words.share.png,
+      messages.share.png,
       async () => {
         const { svgToPng } = await import('#web/features/share/diagram-picture.tsx');
         saveFile('space-time.png', await svgToPng(await svg()));
       },
     ],
     [
-      only === undefined ? words.share.mermaid : words.share.mermaidOfSelection,
+      only === undefined ? messages.share.mermaid : messages.share.mermaidOfSelection,
       async () => {
         const { found, now } = await known();
         copy(
@@ -158,21 +158,21 @@ function ToolsPart({
             from: Math.max(0, now - EXPORT_RANGE_MICROS),
             to: now,
             only,
-            words,
+            messages,
             nameOf,
           }),
         );
       },
     ],
     [
-      words.share.shiviz,
-      async () => saveFile('shiviz.log', formatShiviz((await known()).found, words)),
+      messages.share.shiviz,
+      async () => saveFile('shiviz.log', formatShiviz((await known()).found, messages)),
     ],
   ];
   return (
     <section>
-      <h3>{words.share.tools}</h3>
-      <p>{words.share.stretch}</p>
+      <h3>{messages.share.tools}</h3>
+      <p>{messages.share.stretch}</p>
       <div className="share-row">
         {exports.map(([name, work]) => (
           <button key={name} type="button" className="button" onClick={() => act(work)}>
@@ -191,16 +191,16 @@ function EmbedPart({
   readonly address: string;
   readonly copy: (text: string) => void;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const html = `<iframe src="${address.replace('#', '?embed#')}" title="etcd playground" width="800" height="520"></iframe>`;
   return (
     <section>
-      <h3>{words.share.embed}</h3>
-      <p>{words.share.embedExplained}</p>
+      <h3>{messages.share.embed}</h3>
+      <p>{messages.share.embedExplained}</p>
       <div className="share-row">
-        <AddressField value={html} label={words.share.embed} />
+        <AddressField value={html} label={messages.share.embed} />
         <button type="button" className="button" onClick={() => copy(html)}>
-          {words.share.copyEmbed}
+          {messages.share.copyEmbed}
         </button>
       </div>
     </section>
@@ -208,7 +208,7 @@ function EmbedPart({
 }
 
 export function ShareDialog(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { copy: copyText, sharedRun, show, traceJson, setLoadFailed } = useActions();
   const generation = useAppState((state) => state.frame?.run.generation);
   const [shared, setShared] = useState<SharedRun>();
@@ -256,7 +256,7 @@ export function ShareDialog(): JSX.Element {
     };
   }, [sharedRun, generation, playing]);
   return (
-    <Dialog title={words.share.title}>
+    <Dialog title={messages.share.title}>
       <div className="share">
         {shared !== undefined && <SensitiveWarning file={shared.file} />}
         <LessonLink copy={copy} />
@@ -264,14 +264,14 @@ export function ShareDialog(): JSX.Element {
           <LinkPart address={shared.address} playing={playing} onPlaying={setPlaying} copy={copy} />
         )}
         {shared !== undefined && shared.address === undefined && (
-          <p className="share-note">{words.share.linkTooLong(shared.length)}</p>
+          <p className="share-note">{messages.share.linkTooLong(shared.length)}</p>
         )}
         {shared !== undefined && (
           <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />
         )}
         <p>
           <button type="button" className="button" onClick={() => show('scenarios')}>
-            {words.scenarios.more}
+            {messages.scenarios.more}
           </button>
         </p>
         <ToolsPart copy={copy} act={act} />
@@ -280,9 +280,9 @@ export function ShareDialog(): JSX.Element {
           className={said.type === 'failed' ? 'share-said share-failed' : 'share-said'}
           role="status"
         >
-          {said.type === 'copied' && words.share.copied}
-          {said.type === 'working' && words.share.working}
-          {said.type === 'failed' && words.share.failed(said.reason)}
+          {said.type === 'copied' && messages.share.copied}
+          {said.type === 'working' && messages.share.working}
+          {said.type === 'failed' && messages.share.failed(said.reason)}
         </p>
       </div>
     </Dialog>

@@ -18,22 +18,24 @@ export function SnapshotDialog({
 }: {
   readonly snapshot: SnapshotState;
 }): JSX.Element {
-  const words = useNamespace('snapshot', englishSnapshot);
+  const messages = useNamespace('snapshot', englishSnapshot);
   const { readSnapshot, openCopy } = useActions();
   const [typed, setTyped] = useState(prefix);
   return (
-    <Dialog title={words.title(file.name)}>
+    <Dialog title={messages.title(file.name)}>
       <p role="status" className={answer?.type === 'error' ? 'data-error' : undefined}>
-        {answer === undefined && words.working}
+        {answer === undefined && messages.working}
         {answer?.type === 'error' &&
-          words.problem(answer.problem, formatByteSize(SNAPSHOT_BYTES_MAX))}
+          messages.problem(answer.problem, formatByteSize(SNAPSHOT_BYTES_MAX))}
         {answer?.type === 'ok' &&
-          `${words.found(answer.version, answer.revision)} ${words.count(answer.count, prefix)}`}
-        {answer?.type === 'ok' && answer.copied < answer.count && ` ${words.cut(answer.copied)}`}
+          `${messages.found(answer.version, answer.revision)} ${messages.count(answer.count, prefix)}`}
+        {answer?.type === 'ok' && answer.copied < answer.count && ` ${messages.cut(answer.copied)}`}
       </p>
       {answer?.type !== 'error' && (
         <>
-          <p className="quiet">{words.explained(COPY_KEYS_MAX, formatByteSize(COPY_BYTES_MAX))}</p>
+          <p className="quiet">
+            {messages.explained(COPY_KEYS_MAX, formatByteSize(COPY_BYTES_MAX))}
+          </p>
           <form
             className="fields"
             onSubmit={(event) => {
@@ -41,9 +43,9 @@ export function SnapshotDialog({
               readSnapshot(typed);
             }}
           >
-            <TextField label={words.prefix} value={typed} onChange={setTyped} />
+            <TextField label={messages.prefix} value={typed} onChange={setTyped} />
             <button type="submit" className="button" disabled={typed === prefix}>
-              {words.choose}
+              {messages.choose}
             </button>
           </form>
           <div>
@@ -55,7 +57,7 @@ export function SnapshotDialog({
                 if (answer !== undefined) openCopy(file.name, answer.text);
               }}
             >
-              {words.begin}
+              {messages.begin}
             </button>
           </div>
         </>

@@ -36,7 +36,7 @@ export interface DiagramExportOptions {
   readonly now: number;
   /** Time span to show, excluding idle periods, in µs. */
   readonly busy: number;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
   readonly nameOf: (lane: string) => string;
 }
 
@@ -67,7 +67,7 @@ function standAlone(svg: SVGSVGElement): string {
 }
 
 /** Returns the diagram as SVG source, using the current theme's colors. */
-export function diagramSvg({ history, now, busy, words, nameOf }: DiagramExportOptions): string {
+export function diagramSvg({ history, now, busy, messages, nameOf }: DiagramExportOptions): string {
   const lanes = history.members.length + history.clients.length;
   const scene = spaceTimeScene(history, {
     now,
@@ -83,7 +83,7 @@ export function diagramSvg({ history, now, busy, words, nameOf }: DiagramExportO
   const root = createRoot(place);
   try {
     flushSync(() => {
-      root.render(<SpaceTimeDrawing scene={scene} words={words} nameOf={nameOf} />);
+      root.render(<SpaceTimeDrawing scene={scene} messages={messages} nameOf={nameOf} />);
     });
     const svg = place.querySelector('svg');
     if (svg === null) throw new Error('the diagram was not drawn');

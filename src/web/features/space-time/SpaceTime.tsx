@@ -34,12 +34,12 @@ interface FilterProps {
 }
 
 function Filters({ filter, onFilter }: FilterProps): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
     <>
       <select
         className="small-select"
-        aria-label={words.views.messages}
+        aria-label={messages.views.messages}
         value={filter.group}
         onChange={(event) => {
           onFilter({
@@ -50,15 +50,15 @@ function Filters({ filter, onFilter }: FilterProps): JSX.Element {
       >
         {FLIGHT_GROUPS.map((group: FlightGroup) => (
           <option key={group} value={group}>
-            {words.views.groups[group]}
+            {messages.views.groups[group]}
           </option>
         ))}
       </select>
       <input
         className="space-time-search"
         type="search"
-        aria-label={words.views.search}
-        placeholder={words.views.search}
+        aria-label={messages.views.search}
+        placeholder={messages.views.search}
         value={filter.text}
         spellCheck={false}
         onChange={(event) => {
@@ -70,7 +70,7 @@ function Filters({ filter, onFilter }: FilterProps): JSX.Element {
 }
 
 export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { select, point, openMenu, seek } = useActions();
   const only = useAppState(
     (state) =>
@@ -151,12 +151,12 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
   };
   return (
     <div className={narrow ? 'space-time-view space-time-narrow' : 'space-time-view'}>
-      <div className="space-time-tools" role="toolbar" aria-label={words.spaceTime.title}>
+      <div className="space-time-tools" role="toolbar" aria-label={messages.spaceTime.title}>
         <Filters filter={asked} onFilter={setAsked} />
         <button
           type="button"
           className="icon-button"
-          aria-label={words.spaceTime.zoomOut}
+          aria-label={messages.spaceTime.zoomOut}
           onClick={() => {
             gestures.by(ZOOM);
           }}
@@ -166,7 +166,7 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
         <button
           type="button"
           className="icon-button"
-          aria-label={words.spaceTime.zoomIn}
+          aria-label={messages.spaceTime.zoomIn}
           onClick={() => {
             gestures.by(1 / ZOOM);
           }}
@@ -179,7 +179,7 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
           disabled={shownTime.endAt === undefined}
           onClick={gestures.toPresent}
         >
-          {words.views.follow}
+          {messages.views.follow}
         </button>
       </div>
       {scene !== undefined && (
@@ -187,7 +187,7 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
           className="space-time-ground"
           role="region"
           tabIndex={0}
-          aria-label={words.views.panned}
+          aria-label={messages.views.panned}
           onKeyDown={onKeyDown}
           onClick={(event) => {
             const id = flightOf(event.target);
@@ -210,8 +210,8 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
         >
           <SpaceTimeDrawing
             scene={scene}
-            words={words}
-            nameOf={(lane) => clientName(lane, words)}
+            messages={messages}
+            nameOf={(lane) => clientName(lane, messages)}
             drawingRef={gestures.ref}
             chosen={chosen}
             related={related}

@@ -9,7 +9,7 @@ import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 
 function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const { decide } = useActions();
   const [text, setText] = useState('');
   const { commit, last } = asked.self;
@@ -25,7 +25,7 @@ function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element
       }}
     >
       <label>
-        {words.upTo}{' '}
+        {messages.upTo}{' '}
         <input
           type="number"
           inputMode="numeric"
@@ -36,26 +36,28 @@ function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element
         />
       </label>
       <button type="submit" className="button button-strong" disabled={!isPossible}>
-        {words.decide}
+        {messages.decide}
       </button>
     </form>
   );
 }
 
 export function Choices({ asked }: { readonly asked: DecisionPrompt }): JSX.Element {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const { decide } = useActions();
   const isHelped = useAppState((state) => state.game.grade === 'help');
   if (asked.kind === 'commit' && !isHelped) return <CommitIndex asked={asked} />;
   return (
-    <ol className="lesson-answers" aria-label={words.choices}>
+    <ol className="lesson-answers" aria-label={messages.choices}>
       {asked.choices.map((choice, i) => (
         <li key={i}>
           <button type="button" onClick={() => decide(choice)}>
             <kbd aria-hidden>{i + 1}</kbd>
             <span>
-              {words.choice(asked, choice)}
-              {isHelped && <span className="lesson-verdict">{words.because(asked, choice)}</span>}
+              {messages.choice(asked, choice)}
+              {isHelped && (
+                <span className="lesson-verdict">{messages.because(asked, choice)}</span>
+              )}
             </span>
           </button>
         </li>

@@ -8,7 +8,7 @@ import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts
 const SECOND = 1000;
 
 export function Clock(): JSX.Element {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const { decide } = useActions();
   const [left, setLeft] = useState(CLOCK_MILLIS / SECOND);
   useEffect(() => {
@@ -21,7 +21,7 @@ export function Clock(): JSX.Element {
   return (
     <span className="takeover-clock" role="timer">
       <progress max={CLOCK_MILLIS / SECOND} value={left} aria-hidden />
-      {words.left(left)}
+      {messages.left(left)}
     </span>
   );
 }

@@ -9,21 +9,21 @@ const NAME_MAX = 30;
 
 /** Lists the players and their scores, and marks whose turn is next. */
 function Players(): JSX.Element {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const { namePlayer } = useActions();
   const { players, next } = useAppState((state) => state.game);
   return (
-    <ol className="takeover-players" aria-label={words.players}>
+    <ol className="takeover-players" aria-label={messages.players}>
       {players.map(({ name, right, answers }, i) => (
         <li key={i} aria-current={i === next}>
           <input
-            aria-label={words.nameOf(i + 1)}
+            aria-label={messages.nameOf(i + 1)}
             value={name}
-            placeholder={words.player(i + 1)}
+            placeholder={messages.player(i + 1)}
             maxLength={NAME_MAX}
             onChange={({ target }) => namePlayer(i, target.value)}
           />
-          <span>{words.score(right, answers)}</span>
+          <span>{messages.score(right, answers)}</span>
         </li>
       ))}
     </ol>
@@ -31,13 +31,13 @@ function Players(): JSX.Element {
 }
 
 export function Game(): JSX.Element {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const { setGrade, setPlayers } = useActions();
   const { grade, players } = useAppState((state) => state.game);
   const [only] = players;
   return (
     <div className="takeover-game">
-      <div className="choice" role="group" aria-label={words.grade}>
+      <div className="choice" role="group" aria-label={messages.grade}>
         {TAKEOVER_DIFFICULTIES.map((each) => (
           <button
             key={each}
@@ -46,13 +46,13 @@ export function Game(): JSX.Element {
             aria-pressed={each === grade}
             onClick={() => setGrade(each)}
           >
-            {words.grades[each]}
+            {messages.grades[each]}
           </button>
         ))}
       </div>
       <p className="takeover-count">
         <label>
-          {words.players}{' '}
+          {messages.players}{' '}
           <select
             value={players.length}
             onChange={({ target }) => setPlayers(Number(target.value))}
@@ -63,7 +63,7 @@ export function Game(): JSX.Element {
           </select>
         </label>
         {players.length === 1 && only !== undefined && only.answers > 0 && (
-          <span>{words.score(only.right, only.answers)}</span>
+          <span>{messages.score(only.right, only.answers)}</span>
         )}
       </p>
       {players.length > 1 && <Players />}

@@ -10,7 +10,7 @@ import { termClass } from '#web/shared/drawing/term-color.ts';
 const COLUMNS_MAX = 8;
 
 export function LogRows({ asked }: { readonly asked: DecisionPrompt }): JSX.Element | undefined {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const member = useAppState((state) => state.takeover?.member);
   const cells =
     useAppState((state) => state.frame?.members.find(({ name }) => name === member)?.log.cells) ??
@@ -27,7 +27,7 @@ export function LogRows({ asked }: { readonly asked: DecisionPrompt }): JSX.Elem
   const columns = Array.from({ length: last - first + 1 }, (_, i) => first + i);
   const rows = [
     { name: asked.from, entries: sent },
-    { name: words.yours, entries: cells },
+    { name: messages.yours, entries: cells },
   ];
   return (
     <table className="takeover-log">

@@ -9,16 +9,16 @@ import '#web/shared/styles/prompt-panel.css';
 import '#web/features/takeover/takeover.css';
 
 export function TakeoverPanel(): JSX.Element | undefined {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const { handBack } = useActions();
   const takeover = useAppState((state) => state.takeover);
   if (takeover === undefined) return undefined;
   return (
-    <section className="card lesson takeover sheet" aria-label={words.region}>
+    <section className="card lesson takeover sheet" aria-label={messages.region}>
       <header>
-        <h2>{words.title(takeover.member)}</h2>
+        <h2>{messages.title(takeover.member)}</h2>
         <button type="button" className="text-button" onClick={handBack}>
-          {words.handBack}
+          {messages.handBack}
         </button>
       </header>
       <div className="lesson-body">

@@ -23,21 +23,21 @@ function DecisionPromptView({
   readonly asked: DecisionPrompt;
   readonly round: number;
 }): JSX.Element {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const { grade, players, next } = useAppState((state) => state.game);
   const isAlone = useAppState((state) => state.lesson !== undefined) || players.length === 1;
   return (
     <>
       <div className="takeover-round">
         <span>
-          {words.round(round)}
-          {!isAlone && <strong> · {players[next]?.name || words.player(next + 1)}</strong>}
+          {messages.round(round)}
+          {!isAlone && <strong> · {players[next]?.name || messages.player(next + 1)}</strong>}
         </span>
         {grade === 'clock' && <Clock key={asked.event} />}
       </div>
-      <p className="takeover-question">{words.question(asked)}</p>
+      <p className="takeover-question">{messages.question(asked)}</p>
       <dl className="takeover-self">
-        {words.self(asked).map(([name, value]) => (
+        {messages.self(asked).map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{value}</dd>
@@ -52,18 +52,22 @@ function DecisionPromptView({
 
 /** Shows feedback on the last answer. */
 function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const { isRight, chosen } = last;
-  const head = isRight ? words.right : chosen === undefined ? words.late(last) : words.wrong(last);
+  const head = isRight
+    ? messages.right
+    : chosen === undefined
+      ? messages.late(last)
+      : messages.wrong(last);
   return (
     <div className="takeover-verdict" data-state={isRight ? 'right' : 'wrong'}>
       <p className="takeover-said">
-        {chosen === undefined ? words.question(last.asked) : words.chosen(last.asked, chosen)}
+        {chosen === undefined ? messages.question(last.asked) : messages.chosen(last.asked, chosen)}
       </p>
       <p>
-        <strong>{head}</strong> {words.reason(last)}
+        <strong>{head}</strong> {messages.reason(last)}
       </p>
-      {!isRight && chosen !== undefined && <p>{words.consequence(last)}</p>}
+      {!isRight && chosen !== undefined && <p>{messages.consequence(last)}</p>}
     </div>
   );
 }
@@ -100,18 +104,18 @@ function RetryButton(): JSX.Element | undefined {
 }
 
 function ContinueButton(): JSX.Element {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const { goOn } = useActions();
   return (
     <button type="button" className="button button-strong" onClick={goOn}>
-      {words.goOn} <kbd aria-hidden>↵</kbd>
+      {messages.goOn} <kbd aria-hidden>↵</kbd>
     </button>
   );
 }
 
 /** Shown while no decision is pending. */
 function Waiting({ member }: { readonly member: string }): JSX.Element | undefined {
-  const words = useTakeoverMessages();
+  const messages = useTakeoverMessages();
   const life = useAppState(
     (state) => state.frame?.members.find(({ name }) => name === member)?.life,
   );
@@ -122,7 +126,13 @@ function Waiting({ member }: { readonly member: string }): JSX.Element | undefin
   if (isOver) return undefined;
   return (
     <p className="takeover-waits">
-      {isPast ? words.past : isDown ? words.down(member) : isPlaying ? words.waits : words.paused}
+      {isPast
+        ? messages.past
+        : isDown
+          ? messages.down(member)
+          : isPlaying
+            ? messages.waits
+            : messages.paused}
     </p>
   );
 }

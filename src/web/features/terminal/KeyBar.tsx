@@ -15,15 +15,15 @@ const KEYS: readonly (readonly [key: BarKey, text: string])[] = [
 
 /** Toolbar of extra keys. The command line keeps focus so the touch keyboard stays open. */
 export function KeyBar({ onPress }: { readonly onPress: (key: BarKey) => void }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
-    <div className="key-bar" role="toolbar" aria-label={words.terminal.keyBar}>
+    <div className="key-bar" role="toolbar" aria-label={messages.terminal.keyBar}>
       {KEYS.map(([key, text]) => (
         <button
           key={key}
           type="button"
           className="button"
-          aria-label={words.terminal.keys[key]}
+          aria-label={messages.terminal.keys[key]}
           onPointerDown={(event) => {
             event.preventDefault();
           }}

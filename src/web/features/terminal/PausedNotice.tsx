@@ -8,7 +8,7 @@ import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function PausedNotice({ name }: { readonly name: string }): JSX.Element | undefined {
-  const words = useMessages().transport;
+  const messages = useMessages().transport;
   const { play } = useActions();
   const waits = useAppState(
     ({ terminals, frame }) =>
@@ -21,14 +21,14 @@ export function PausedNotice({ name }: { readonly name: string }): JSX.Element |
   if (member !== undefined)
     return (
       <div className="tline quiet terminal-waits" role="status">
-        {words.needsDecision(member)}
+        {messages.needsDecision(member)}
       </div>
     );
   return (
     <div className="tline quiet terminal-waits" role="status">
-      {words.needsTime}{' '}
+      {messages.needsTime}{' '}
       <button type="button" className="text-button" onClick={play}>
-        {words.run}
+        {messages.run}
       </button>
     </div>
   );

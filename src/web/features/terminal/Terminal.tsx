@@ -11,11 +11,11 @@ const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 }
 
 /** Renders a heading for a single terminal, or tabs for several. */
 function Tabs(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { showTerminal } = useActions();
   const tabs = useAppState((state) => state.terminals.tabs);
   const active = useAppState((state) => state.terminals.active);
-  if (tabs.length === 1) return <h2>{words.terminal.title}</h2>;
+  if (tabs.length === 1) return <h2>{messages.terminal.title}</h2>;
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const step = STEPS[event.key];
     if (step === undefined) return;
@@ -27,11 +27,11 @@ function Tabs(): JSX.Element {
   };
   return (
     <>
-      <h2 className="visually-hidden">{words.terminal.title}</h2>
+      <h2 className="visually-hidden">{messages.terminal.title}</h2>
       <div
         className="terminal-tabs"
         role="tablist"
-        aria-label={words.terminal.tabs}
+        aria-label={messages.terminal.tabs}
         onKeyDown={onKeyDown}
       >
         {tabs.map(({ name, screen }, at) => (
@@ -41,7 +41,7 @@ function Tabs(): JSX.Element {
             role="tab"
             aria-selected={name === active}
             tabIndex={name === active ? 0 : -1}
-            aria-label={`${words.terminal.numbered(at + 1)}${screen.busy ? `, ${words.terminal.running}` : ''}`}
+            aria-label={`${messages.terminal.numbered(at + 1)}${screen.busy ? `, ${messages.terminal.running}` : ''}`}
             onClick={() => {
               showTerminal(name);
             }}
@@ -57,7 +57,7 @@ function Tabs(): JSX.Element {
 
 /** Selects the terminal's etcdctl endpoints by running an ordinary shell command. */
 function EndpointChoice(): JSX.Element | undefined {
-  const words = useMessages();
+  const messages = useMessages();
   const { type } = useActions();
   const active = useAppState((state) => state.terminals.active);
   const busy = useAppState((state) => screenOf(state.terminals, active).busy);
@@ -66,41 +66,41 @@ function EndpointChoice(): JSX.Element | undefined {
   return (
     <select
       className="small-select"
-      aria-label={words.terminal.endpoint}
+      aria-label={messages.terminal.endpoint}
       value=""
       disabled={busy}
       onChange={(event) => {
         if (event.target.value !== '') type(active, event.target.value);
       }}
     >
-      <option value="">{words.terminal.talksTo}</option>
+      <option value="">{messages.terminal.talksTo}</option>
       {members.map(({ name, clientUrl }) => (
         <option key={name} value={endpointsLine([clientUrl])}>
           {name}
         </option>
       ))}
       <option value={endpointsLine(members.map(({ clientUrl }) => clientUrl))}>
-        {words.terminal.allMembers}
+        {messages.terminal.allMembers}
       </option>
     </select>
   );
 }
 
 export function Terminal(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { interrupt, openTerminal } = useActions();
   const { tabs, active, split } = useAppState((state) => state.terminals);
   const busy = useAppState((state) => screenOf(state.terminals, active).busy);
   const shown = split ? tabs : tabs.filter((tab) => tab.name === active);
   return (
-    <section className="card terminal" aria-label={words.terminal.title}>
+    <section className="card terminal" aria-label={messages.terminal.title}>
       <header className="card-header terminal-header">
         <Tabs />
         {tabs.length < TABS_MAX && (
           <button
             type="button"
             className="icon-button"
-            aria-label={words.terminal.open}
+            aria-label={messages.terminal.open}
             onClick={openTerminal}
           >
             +
@@ -116,7 +116,7 @@ export function Terminal(): JSX.Element {
               interrupt(active);
             }}
           >
-            {words.terminal.interrupt}
+            {messages.terminal.interrupt}
           </button>
         )}
         <EndpointChoice />
@@ -129,7 +129,7 @@ export function Terminal(): JSX.Element {
             name={name}
             title={
               tabs.length > 1
-                ? words.terminal.numbered(tabs.findIndex((tab) => tab.name === name) + 1)
+                ? messages.terminal.numbered(tabs.findIndex((tab) => tab.name === name) + 1)
                 : undefined
             }
             focused={name === active}

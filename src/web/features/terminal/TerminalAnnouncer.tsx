@@ -25,18 +25,18 @@ function linesSince({ blocks }: TerminalState, id: number): readonly TerminalLin
 }
 
 /** Returns short output in full, and otherwise its line count and last line. */
-function announcement(lines: readonly TerminalLine[], words: LocaleMessages): string {
+function announcement(lines: readonly TerminalLine[], messages: LocaleMessages): string {
   const printed = lines.filter(
     ({ kind, text }) => (kind === 'output' || kind === 'error') && text.trim() !== '',
   );
   const last = printed.at(-1)?.text ?? '';
   const text = printed.map((line) => line.text).join('\n');
   if (printed.length <= LINES_MAX && text.length <= CHARACTERS_MAX) return text;
-  return words.terminal.manyLines(printed.length, last.slice(0, CHARACTERS_MAX));
+  return messages.terminal.manyLines(printed.length, last.slice(0, CHARACTERS_MAX));
 }
 
 export function TerminalAnnouncer({ name }: { readonly name: string }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { playground } = usePage();
   const told = useRef<number | undefined>(undefined);
   const [said, setSaid] = useState({ number: 0, text: '' });
@@ -45,16 +45,16 @@ export function TerminalAnnouncer({ name }: { readonly name: string }): JSX.Elem
     told.current ??= screen().nextId;
     const timer = window.setInterval(() => {
       const now = screen();
-      const next = announcement(linesSince(now, told.current ?? 0), words);
+      const next = announcement(linesSince(now, told.current ?? 0), messages);
       told.current = now.nextId;
       if (next !== '') setSaid(({ number }) => ({ number: number + 1, text: next }));
     }, PAUSE);
     return () => {
       window.clearInterval(timer);
     };
-  }, [playground, words, name]);
+  }, [playground, messages, name]);
   return (
-    <div className="visually-hidden" role="status" aria-label={words.terminal.voice}>
+    <div className="visually-hidden" role="status" aria-label={messages.terminal.voice}>
       <p key={said.number}>{said.text}</p>
     </div>
   );

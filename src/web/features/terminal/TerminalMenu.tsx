@@ -22,25 +22,29 @@ interface Entry {
  * @param chooseFile opens the scenario file picker
  */
 function useEntries(chooseFile: () => void): readonly Entry[] {
-  const words = useMessages().terminal;
+  const messages = useMessages().terminal;
   const { clearTerminal, closeTerminal, splitTerminals, transcript } = useActions();
   const { tabs, active, split } = useAppState((state) => state.terminals);
   const { blocks } = useAppState((state) => screenOf(state.terminals, active));
   const empty = blocks.length === 0;
-  const several: Entry = { text: words.split, checked: split, act: () => splitTerminals(!split) };
+  const several: Entry = {
+    text: messages.split,
+    checked: split,
+    act: () => splitTerminals(!split),
+  };
   const at = tabs.findIndex((tab) => tab.name === active) + 1;
   return [
     ...(tabs.length > 1 ? [several] : []),
-    { text: words.load, act: chooseFile },
+    { text: messages.load, act: chooseFile },
     {
-      text: words.save,
+      text: messages.save,
       disabled: empty,
       act: () => saveFile('terminal.txt', `${transcript(active)}\n`),
     },
-    { text: words.clear, key: 'Ctrl-L', disabled: empty, act: () => clearTerminal(active) },
+    { text: messages.clear, key: 'Ctrl-L', disabled: empty, act: () => clearTerminal(active) },
     ...(active === MAIN_TERMINAL
       ? []
-      : [{ text: words.close(at), act: () => closeTerminal(active) }]),
+      : [{ text: messages.close(at), act: () => closeTerminal(active) }]),
   ];
 }
 
@@ -53,9 +57,14 @@ function Entries({
   readonly menu: RefObject<HTMLElement | null>;
   readonly onClose: (back: boolean) => void;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
-    <MenuList className="terminal-menu" label={words.terminal.more} menu={menu} onClose={onClose}>
+    <MenuList
+      className="terminal-menu"
+      label={messages.terminal.more}
+      menu={menu}
+      onClose={onClose}
+    >
       {entries.map(({ text, key, checked, disabled = false, act }) => (
         <button
           key={text}
@@ -81,7 +90,7 @@ function Entries({
 }
 
 export function TerminalMenu(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const input = useRef<HTMLInputElement>(null);
   const menu = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
@@ -97,7 +106,7 @@ export function TerminalMenu(): JSX.Element {
         ref={button}
         type="button"
         className="icon-button"
-        aria-label={words.terminal.more}
+        aria-label={messages.terminal.more}
         aria-haspopup="menu"
         aria-expanded={open}
         onClick={() => {
@@ -107,7 +116,7 @@ export function TerminalMenu(): JSX.Element {
         …
       </button>
       {open && <Entries entries={entries} menu={menu} onClose={close} />}
-      <FileInput input={input} label={words.terminal.load} />
+      <FileInput input={input} label={messages.terminal.load} />
     </div>
   );
 }

@@ -64,13 +64,13 @@ const Scrollback = memo(function Scrollback({
   readonly blocks: readonly TerminalBlock[];
   readonly label: string;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
     <>
-      {blocks.length === 0 && <p className="tline quiet">{words.terminal.welcome}</p>}
+      {blocks.length === 0 && <p className="tline quiet">{messages.terminal.welcome}</p>}
       <div role="log" aria-label={label} aria-live="off">
         {blocks.map((block) => (
-          <Block key={block.id} block={block} clicked={words.terminal.fromPage} />
+          <Block key={block.id} block={block} clicked={messages.terminal.fromPage} />
         ))}
       </div>
     </>
@@ -114,7 +114,7 @@ interface PromptLineInput {
 }
 
 function PromptLine({ name, focused, label, typing, input }: PromptLineInput): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const busy = useAppState((state) => screenOf(state.terminals, name).busy);
   const prompt = useAppState((state) =>
     screenOf(state.terminals, name).goesOn ? '>' : screenOf(state.terminals, name).prompt,
@@ -133,7 +133,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
       )}
       {typing.searching !== undefined && (
         <div className="tline quiet" role="status">
-          {words.terminal.searching(typing.searching)}
+          {messages.terminal.searching(typing.searching)}
         </div>
       )}
       <label className="terminal-line">
@@ -169,7 +169,7 @@ export function TerminalPane({
   readonly title: string | undefined;
   readonly focused: boolean;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { showTerminal } = useActions();
   const blocks = useAppState((state) => screenOf(state.terminals, name).blocks);
   const scroller = useFollow(blocks);
@@ -192,13 +192,13 @@ export function TerminalPane({
             input.current?.focus({ preventScroll: true });
         }}
       >
-        <Scrollback blocks={blocks} label={named(words.terminal.output)} />
+        <Scrollback blocks={blocks} label={named(messages.terminal.output)} />
         <UnresponsiveMemberNotice name={name} />
         <PausedNotice name={name} />
         <PromptLine
           name={name}
           focused={focused}
-          label={named(words.terminal.input)}
+          label={named(messages.terminal.input)}
           typing={typing}
           input={input}
         />

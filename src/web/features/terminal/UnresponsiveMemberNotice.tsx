@@ -16,7 +16,7 @@ export function UnresponsiveMemberNotice({
 }: {
   readonly name: string;
 }): JSX.Element | undefined {
-  const words = useMessages().terminal;
+  const messages = useMessages().terminal;
   const { type } = useActions();
   const busy = useAppState((state) => screenOf(state.terminals, name).busy);
   const prompt = useAppState((state) => screenOf(state.terminals, name).prompt);
@@ -26,7 +26,7 @@ export function UnresponsiveMemberNotice({
   const other = members.find((member) => answers(member) && member.clientUrl !== '');
   return (
     <div className="tline quiet terminal-silent" role="status">
-      {words.silent(silent.name)}
+      {messages.silent(silent.name)}
       {other !== undefined && !busy && (
         <button
           type="button"
@@ -35,7 +35,7 @@ export function UnresponsiveMemberNotice({
             type(name, endpointsLine([other.clientUrl]));
           }}
         >
-          {words.talkTo(other.name)}
+          {messages.talkTo(other.name)}
         </button>
       )}
     </div>

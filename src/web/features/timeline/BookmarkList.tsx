@@ -7,19 +7,20 @@ import { NameField } from '#web/features/timeline/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { seek, renameBookmark, deleteBookmark, show } = useActions();
   return (
     <li className="branch">
       <div>
         <strong>{bookmark.name}</strong>{' '}
         <span className="quiet">
-          {formatTime(bookmark.at)} s{!bookmark.here && ` · ${words.controls.bookmark.elsewhere}`}
+          {formatTime(bookmark.at)} s
+          {!bookmark.here && ` · ${messages.controls.bookmark.elsewhere}`}
         </span>
       </div>
       <div className="branch-actions">
         <NameField
-          label={words.controls.bookmark.rename}
+          label={messages.controls.bookmark.rename}
           name={bookmark.name}
           onName={(name) => {
             if (name !== '') renameBookmark(bookmark.id, name);
@@ -34,18 +35,18 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
               seek(bookmark.at);
             }}
           >
-            {words.controls.bookmark.go(bookmark.name)}
+            {messages.controls.bookmark.go(bookmark.name)}
           </button>
         )}
         <button
           type="button"
           className="text-button"
-          aria-label={words.controls.bookmark.remove(bookmark.name)}
+          aria-label={messages.controls.bookmark.remove(bookmark.name)}
           onClick={() => {
             deleteBookmark(bookmark.id);
           }}
         >
-          {words.branches.delete}
+          {messages.branches.delete}
         </button>
       </div>
     </li>
@@ -53,13 +54,13 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
 }
 
 export function BookmarkList(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const bookmarks = useAppState((state) => state.bookmarks);
   return (
     <>
-      <h3>{words.controls.bookmark.title}</h3>
-      {bookmarks.length === 0 && <p className="quiet">{words.controls.bookmark.empty}</p>}
-      <ul className="branch-list" aria-label={words.controls.bookmark.title}>
+      <h3>{messages.controls.bookmark.title}</h3>
+      {bookmarks.length === 0 && <p className="quiet">{messages.controls.bookmark.empty}</p>}
+      <ul className="branch-list" aria-label={messages.controls.bookmark.title}>
         {bookmarks.map((bookmark) => (
           <BookmarkRow key={bookmark.id} bookmark={bookmark} />
         ))}

@@ -26,9 +26,9 @@ function BranchRow({
   readonly branch: BranchView;
   readonly depth: number;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { goToBranch, renameBranch, deleteBranch, showComparison } = useActions();
-  const title = words.branches.name(branch.id, branch.name);
+  const title = messages.branches.name(branch.id, branch.name);
   return (
     <li
       className="branch"
@@ -37,41 +37,41 @@ function BranchRow({
     >
       <div>
         <strong>{title}</strong>{' '}
-        <span className="quiet">{words.branches.span(branch.forkedAt, branch.head)}</span>
+        <span className="quiet">{messages.branches.span(branch.forkedAt, branch.head)}</span>
       </div>
       <div className="branch-actions">
         <NameField
-          label={words.branches.rename}
+          label={messages.branches.rename}
           name={branch.name}
           onName={(name) => renameBranch(branch.id, name)}
         />
         {branch.current ? (
-          <span className="here">{words.branches.here}</span>
+          <span className="here">{messages.branches.here}</span>
         ) : (
           <>
             <button
               type="button"
               className="button"
-              aria-label={`${words.branches.go}: ${title}`}
+              aria-label={`${messages.branches.go}: ${title}`}
               onClick={() => goToBranch(branch.id)}
             >
-              {words.branches.go}
+              {messages.branches.go}
             </button>
             <button
               type="button"
               className="button"
-              aria-label={`${words.compare.compare}: ${title}`}
+              aria-label={`${messages.compare.compare}: ${title}`}
               onClick={() => showComparison(branch.id)}
             >
-              {words.compare.compare}
+              {messages.compare.compare}
             </button>
             <button
               type="button"
               className="text-button"
-              aria-label={`${words.branches.delete}: ${title}`}
+              aria-label={`${messages.branches.delete}: ${title}`}
               onClick={() => deleteBranch(branch.id)}
             >
-              {words.branches.delete}
+              {messages.branches.delete}
             </button>
           </>
         )}
@@ -81,11 +81,11 @@ function BranchRow({
 }
 
 export function BranchesDialog(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const branches = useAppState((state) => state.branches);
   return (
-    <Dialog title={words.branches.title}>
-      <p>{words.branches.explained}</p>
+    <Dialog title={messages.branches.title}>
+      <p>{messages.branches.explained}</p>
       <ul className="branch-list">
         {inTreeOrder(branches).map(({ branch, depth }) => (
           <BranchRow key={branch.id} branch={branch} depth={depth} />

@@ -17,7 +17,7 @@ const SUGGESTED_CONDITIONS = [
 ] as const;
 
 function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { removeBreakpoint, enableBreakpoint } = useActions();
   const { id, condition, enabled, hits, lastHitAt, problem } = breakpoint;
   return (
@@ -35,18 +35,18 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }):
         </code>
       </label>
       <span className="quiet">
-        {words.views.hits(hits)}
-        {lastHitAt !== undefined && ` · ${words.views.lastHit(`${formatTime(lastHitAt)} s`)}`}
+        {messages.views.hits(hits)}
+        {lastHitAt !== undefined && ` · ${messages.views.lastHit(`${formatTime(lastHitAt)} s`)}`}
       </span>
       <button
         type="button"
         className="text-button"
-        aria-label={words.views.removeBreakpoint(condition)}
+        aria-label={messages.views.removeBreakpoint(condition)}
         onClick={() => {
           removeBreakpoint(id);
         }}
       >
-        {words.branches.delete}
+        {messages.branches.delete}
       </button>
       {problem !== undefined && <span className="breakpoint-problem">{problem}</span>}
     </li>
@@ -54,7 +54,7 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }):
 }
 
 export function BreakpointsDialog(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { addBreakpoint } = useActions();
   const breakpoints = useAppState((state) => state.breakpoints);
   const [condition, setCondition] = useState('');
@@ -71,11 +71,11 @@ export function BreakpointsDialog(): JSX.Element {
     add(condition);
   };
   return (
-    <Dialog title={words.views.breakpoints}>
-      <p>{words.views.breakpointsExplained}</p>
+    <Dialog title={messages.views.breakpoints}>
+      <p>{messages.views.breakpointsExplained}</p>
       <form className="request-form" onSubmit={submit}>
         <label className="field field-grow">
-          <span>{words.views.condition}</span>
+          <span>{messages.views.condition}</span>
           <input
             className="mono"
             value={condition}
@@ -89,7 +89,7 @@ export function BreakpointsDialog(): JSX.Element {
           />
         </label>
         <button type="submit" className="button button-strong">
-          {words.views.addBreakpoint}
+          {messages.views.addBreakpoint}
         </button>
       </form>
       {problem !== '' && (
@@ -97,7 +97,7 @@ export function BreakpointsDialog(): JSX.Element {
           {problem}
         </p>
       )}
-      <p className="choice" role="group" aria-label={words.views.ideas}>
+      <p className="choice" role="group" aria-label={messages.views.ideas}>
         {SUGGESTED_CONDITIONS.map((idea) => (
           <button
             key={idea}
@@ -111,8 +111,8 @@ export function BreakpointsDialog(): JSX.Element {
           </button>
         ))}
       </p>
-      {breakpoints.length === 0 && <p className="quiet">{words.views.noBreakpoints}</p>}
-      <ul className="branch-list" aria-label={words.views.breakpoints}>
+      {breakpoints.length === 0 && <p className="quiet">{messages.views.noBreakpoints}</p>}
+      <ul className="branch-list" aria-label={messages.views.breakpoints}>
         {breakpoints.map((breakpoint) => (
           <BreakpointRow key={breakpoint.id} breakpoint={breakpoint} />
         ))}

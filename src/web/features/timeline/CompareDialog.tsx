@@ -27,7 +27,7 @@ function Lanes({
   readonly pair: readonly [BranchView, BranchView];
   readonly comparison: BranchComparison;
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const [a, b] = pair;
   const { divergence } = comparison;
   const parting =
@@ -47,7 +47,7 @@ function Lanes({
       className="branch-lanes"
       viewBox={`0 0 ${scene.width} ${scene.height}`}
       role="img"
-      aria-label={words.compare.drawing}
+      aria-label={messages.compare.drawing}
     >
       <path className="lane-common" d={`M${scene.left} ${scene.common.y}H${scene.common.x}`} />
       {scene.lanes.map((lane, at) => (
@@ -55,7 +55,7 @@ function Lanes({
           <path className={at === 0 ? 'lane-a' : 'lane-b'} d={lane.path} />
           <circle className={at === 0 ? 'lane-a' : 'lane-b'} cx={lane.to} cy={lane.y} r={4} />
           <text x={Math.min(lane.to, WIDTH - 120)} y={lane.y + (at === 0 ? -9 : 18)}>
-            {words.branches.name(pair[at]?.id ?? 0, pair[at]?.name ?? '')}
+            {messages.branches.name(pair[at]?.id ?? 0, pair[at]?.name ?? '')}
           </text>
         </g>
       ))}
@@ -67,11 +67,11 @@ function Lanes({
 }
 
 function Event({ line }: { readonly line: TraceLine | undefined }): JSX.Element {
-  const words = useMessages();
-  if (line === undefined) return <p className="quiet">{words.compare.nothing}</p>;
+  const messages = useMessages();
+  if (line === undefined) return <p className="quiet">{messages.compare.nothing}</p>;
   return (
     <p className="mono compare-event">
-      {words.transport.now(line.at)} {line.actor} <strong>{line.kind}</strong>{' '}
+      {messages.transport.now(line.at)} {line.actor} <strong>{line.kind}</strong>{' '}
       {line.fields.map(([name, value]) => `${name}=${value}`).join(' ')}
     </p>
   );
@@ -86,7 +86,7 @@ function Differences({
   readonly title: string;
   readonly list: readonly Difference[];
 }): JSX.Element | undefined {
-  const words = useMessages();
+  const messages = useMessages();
   if (list.length === 0) return undefined;
   return (
     <details open={list.length <= 6}>
@@ -96,8 +96,8 @@ function Differences({
           {list.map((difference) => (
             <tr key={difference.name}>
               <th scope="row">{difference.name}</th>
-              <td>{difference.a ?? <span className="quiet">{words.compare.none}</span>}</td>
-              <td>{difference.b ?? <span className="quiet">{words.compare.none}</span>}</td>
+              <td>{difference.a ?? <span className="quiet">{messages.compare.none}</span>}</td>
+              <td>{difference.b ?? <span className="quiet">{messages.compare.none}</span>}</td>
             </tr>
           ))}
         </tbody>
@@ -117,31 +117,31 @@ function MemberPart({
   readonly compared: MemberComparison;
   readonly names: readonly [string, string];
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const text = (member: ComparedMember | undefined, row: (typeof ROWS)[number]): string => {
-    if (member === undefined) return words.compare.none;
+    if (member === undefined) return messages.compare.none;
     const value = member[row];
     if (row === 'role')
-      return Object.entries(words.roles).find(([role]) => role === value)?.[1] ?? String(value);
+      return Object.entries(messages.roles).find(([role]) => role === value)?.[1] ?? String(value);
     return typeof value === 'boolean'
       ? value
-        ? words.compare.yes
-        : words.compare.no
+        ? messages.compare.yes
+        : messages.compare.no
       : String(value);
   };
   return (
     <section>
       <table className="table compare-table">
         <caption>{compared.member}</caption>
-        <TableHead columns={[words.compare.what, names[0], names[1]]} />
+        <TableHead columns={[messages.compare.what, names[0], names[1]]} />
         <tbody>
           {ROWS.map((row) => {
             const [a, b] = [text(compared.a, row), text(compared.b, row)];
             return (
               <tr key={row} className={a === b ? undefined : 'compare-differs'}>
                 <th scope="row">
-                  {words.compare.rows[row]}{' '}
-                  {a !== b && <span title={words.compare.differs}>≠</span>}
+                  {messages.compare.rows[row]}{' '}
+                  {a !== b && <span title={messages.compare.differs}>≠</span>}
                 </th>
                 <td>{a}</td>
                 <td>{b}</td>
@@ -150,8 +150,11 @@ function MemberPart({
           })}
         </tbody>
       </table>
-      <Differences title={words.compare.entries(compared.entriesCount)} list={compared.entries} />
-      <Differences title={words.compare.keys(compared.keysCount)} list={compared.keys} />
+      <Differences
+        title={messages.compare.entries(compared.entriesCount)}
+        list={compared.entries}
+      />
+      <Differences title={messages.compare.keys(compared.keysCount)} list={compared.keys} />
     </section>
   );
 }
@@ -163,23 +166,23 @@ function ComparisonResult({
   readonly comparison: BranchComparison;
   readonly pair: readonly [BranchView, BranchView];
 }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { divergence, at, members } = comparison;
   const alike = members.filter(isEqual);
   const differing = members.filter((compared) => !isEqual(compared));
   const names = [
-    words.branches.name(pair[0].id, pair[0].name),
-    words.branches.name(pair[1].id, pair[1].name),
+    messages.branches.name(pair[0].id, pair[0].name),
+    messages.branches.name(pair[1].id, pair[1].name),
   ] as const;
   return (
     <>
       <Lanes pair={pair} comparison={comparison} />
       {divergence === undefined ? (
-        <p>{words.compare.same(at)}</p>
+        <p>{messages.compare.same(at)}</p>
       ) : (
         <section>
           <p>
-            {words.compare.parted(
+            {messages.compare.parted(
               Math.min(divergence.a?.at ?? Infinity, divergence.b?.at ?? Infinity),
             )}
           </p>
@@ -195,20 +198,20 @@ function ComparisonResult({
           </div>
         </section>
       )}
-      <h3>{words.compare.membersAt(at)}</h3>
-      {differing.length === 0 && <p>{words.compare.equal}</p>}
+      <h3>{messages.compare.membersAt(at)}</h3>
+      {differing.length === 0 && <p>{messages.compare.equal}</p>}
       {differing.map((compared) => (
         <MemberPart key={compared.member} compared={compared} names={names} />
       ))}
       {differing.length > 0 && alike.length > 0 && (
-        <p>{words.compare.alike(alike.map(({ member }) => member))}</p>
+        <p>{messages.compare.alike(alike.map(({ member }) => member))}</p>
       )}
     </>
   );
 }
 
 export function CompareDialog({ branch }: { readonly branch: number }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { compareBranches } = useActions();
   const branches = useAppState((state) => state.branches);
   const [comparison, setComparison] = useState<BranchComparison | 'working' | 'gone'>('working');
@@ -227,10 +230,10 @@ export function CompareDialog({ branch }: { readonly branch: number }): JSX.Elem
     };
   }, [branch, present, compareBranches]);
   return (
-    <Dialog title={words.compare.title}>
+    <Dialog title={messages.compare.title}>
       <div className="compare" aria-busy={comparison === 'working'}>
-        {comparison === 'working' && <p role="status">{words.compare.working}</p>}
-        {comparison === 'gone' && <p role="status">{words.compare.gone}</p>}
+        {comparison === 'working' && <p role="status">{messages.compare.working}</p>}
+        {comparison === 'gone' && <p role="status">{messages.compare.gone}</p>}
         {typeof comparison === 'object' && chosen !== undefined && current !== undefined && (
           <ComparisonResult comparison={comparison} pair={[chosen, current]} />
         )}

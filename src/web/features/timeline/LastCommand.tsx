@@ -5,13 +5,13 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 /** Shows the command equivalent to the last click, and its error if it failed. */
 export function LastCommand(): JSX.Element | undefined {
-  const words = useMessages();
+  const messages = useMessages();
   const last = useAppState((state) => state.lastCommand);
   const { copy } = useActions();
   const [copied, setCopied] = useState('');
   if (last === undefined) return undefined;
   return (
-    <p className="last-command" title={words.actions.lastCommand}>
+    <p className="last-command" title={messages.actions.lastCommand}>
       <span className="prompt" aria-hidden>
         ${' '}
       </span>
@@ -22,7 +22,7 @@ export function LastCommand(): JSX.Element | undefined {
       <button
         type="button"
         className="link-button"
-        aria-label={words.controls.copyLine}
+        aria-label={messages.controls.copyLine}
         onClick={() => {
           void copy(last.line).then((done) => {
             setCopied(done ? last.line : '');

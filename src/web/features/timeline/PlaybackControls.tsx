@@ -17,7 +17,7 @@ function speedOf(value: string): PlaybackSpeed {
 }
 
 function Buttons(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const playing = useAppState((state) => state.frame?.playing ?? false);
   const ready = useAppState((state) => state.frame !== undefined);
   const step = useAppState(stepOf);
@@ -28,7 +28,7 @@ function Buttons(): JSX.Element {
       <CommandButton
         id="stepBack"
         className="round"
-        aria-label={words.transport.stepBack}
+        aria-label={messages.transport.stepBack}
         disabled={!ready}
       >
         <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
@@ -38,7 +38,7 @@ function Buttons(): JSX.Element {
       <CommandButton
         id="play"
         className="round round-strong"
-        aria-label={playing ? words.transport.pause : words.transport.play}
+        aria-label={playing ? messages.transport.pause : messages.transport.play}
         disabled={!ready}
       >
         <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
@@ -48,7 +48,7 @@ function Buttons(): JSX.Element {
       <CommandButton
         id="step"
         className="round"
-        aria-label={words.transport.step}
+        aria-label={messages.transport.step}
         disabled={!ready}
       >
         <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
@@ -57,7 +57,7 @@ function Buttons(): JSX.Element {
       </CommandButton>
       <select
         className="small-select"
-        aria-label={words.transport.stepSize}
+        aria-label={messages.transport.stepSize}
         value={step}
         onChange={(event) => {
           const chosen = STEP_CHOICES.find((each) => each === event.target.value) ?? 'event';
@@ -66,7 +66,7 @@ function Buttons(): JSX.Element {
       >
         {STEP_CHOICES.map((each) => (
           <option key={each} value={each}>
-            {words.transport.stepSizes[each]}
+            {messages.transport.stepSizes[each]}
           </option>
         ))}
       </select>
@@ -75,7 +75,7 @@ function Buttons(): JSX.Element {
 }
 
 function SpeedChoice(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const pace = useAppState((state) => state.frame?.pace);
   const { setSpeed } = useActions();
   const value = speedValue(pace ?? { type: 'adaptive' });
@@ -83,23 +83,23 @@ function SpeedChoice(): JSX.Element {
     value === 'adaptive' || value === 'fastest' || RATES.some((rate) => String(rate) === value);
   return (
     <label className="speed">
-      <span>{words.transport.pace}</span>
+      <span>{messages.transport.pace}</span>
       <select
         className="small-select"
-        aria-label={words.transport.pace}
+        aria-label={messages.transport.pace}
         value={value}
         onChange={(event) => {
           setSpeed(speedOf(event.target.value));
         }}
       >
-        <option value="adaptive">{words.transport.adaptive}</option>
+        <option value="adaptive">{messages.transport.adaptive}</option>
         {RATES.map((rate) => (
           <option key={rate} value={String(rate)}>
-            {words.transport.rate(rate)}
+            {messages.transport.rate(rate)}
           </option>
         ))}
-        {!known && <option value={value}>{words.transport.rate(Number(value))}</option>}
-        <option value="fastest">{words.transport.fastest}</option>
+        {!known && <option value={value}>{messages.transport.rate(Number(value))}</option>}
+        <option value="fastest">{messages.transport.fastest}</option>
       </select>
     </label>
   );

@@ -21,7 +21,7 @@ const PAGE_MICROS = 1_000_000;
  * follows virtual time in coarse steps, because finer ones would not be visible.
  */
 export function Timeline({ width }: { readonly width: number }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const tape = useAppState((state) => state.tape);
   // Track the head only while viewing the past. Otherwise the timeline would render twice per
   // frame.
@@ -78,11 +78,11 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
       className="timeline-slider"
       role="slider"
       tabIndex={0}
-      aria-label={words.transport.scrub}
+      aria-label={messages.transport.scrub}
       aria-valuemin={Math.round(since / 1000)}
       aria-valuemax={Math.round(head / 1000)}
       aria-valuenow={Math.round(now / 1000)}
-      aria-valuetext={words.transport.now(now)}
+      aria-valuetext={messages.transport.now(now)}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
@@ -100,8 +100,8 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
     >
       <TimelineDrawing
         scene={scene}
-        words={words}
-        time={words.transport.now(now)}
+        messages={messages}
+        time={messages.transport.now(now)}
         lit={lit}
         decided={decided}
       />

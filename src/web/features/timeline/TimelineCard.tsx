@@ -14,7 +14,7 @@ const STRIP_MICROS = 100_000;
 
 /** Renders bookmarks and branches below the timeline, if there are any. */
 function Strip({ width }: { readonly width: number }): JSX.Element | undefined {
-  const words = useMessages();
+  const messages = useMessages();
   const branches = useAppState((state) => state.branches);
   const bookmarks = useAppState((state) => state.bookmarks);
   const now = useAppState(
@@ -30,15 +30,20 @@ function Strip({ width }: { readonly width: number }): JSX.Element | undefined {
   );
   if (strip.height === 0) return undefined;
   return (
-    <TimelineStripDrawing strip={strip} words={words} onBookmark={seek} onBranch={goToBranch} />
+    <TimelineStripDrawing
+      strip={strip}
+      messages={messages}
+      onBookmark={seek}
+      onBranch={goToBranch}
+    />
   );
 }
 
 export function TimelineCard(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const [ref, size] = useSize<HTMLDivElement>();
   return (
-    <section className="card timeline-card" aria-label={words.transport.title}>
+    <section className="card timeline-card" aria-label={messages.transport.title}>
       <PlaybackControls />
       <div className="timeline-area">
         <TimelineStatusBar />

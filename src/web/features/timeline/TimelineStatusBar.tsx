@@ -11,13 +11,13 @@ import { LastCommand } from '#web/features/timeline/LastCommand.tsx';
 import { isPast } from '#web/features/timeline/is-past.ts';
 
 function Clock(): JSX.Element {
-  const words = useMessages();
-  return <output className="clock">{words.transport.now(useNow(true))}</output>;
+  const messages = useMessages();
+  return <output className="clock">{messages.transport.now(useNow(true))}</output>;
 }
 
 /** Shows the current time and the last command, or a hint if no command has run yet. */
 function PresentLine(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const acted = useAppState((state) => state.lastCommand !== undefined);
   return (
     <>
@@ -26,7 +26,7 @@ function PresentLine(): JSX.Element {
         <LastCommand />
       ) : (
         <p className="one-row">
-          <span className="past-hint">{words.transport.scrubHint}</span>
+          <span className="past-hint">{messages.transport.scrubHint}</span>
         </p>
       )}
     </>
@@ -35,7 +35,7 @@ function PresentLine(): JSX.Element {
 
 /** Indicates when the past is displayed, and links to the present and to any other branches. */
 export function TimelineStatusBar(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const branches = useAppState((state) => state.branches.length);
   const bookmarks = useAppState((state) => state.bookmarks.length);
   const breakpoints = useAppState((state) => state.breakpoints.length);
@@ -49,11 +49,11 @@ export function TimelineStatusBar(): JSX.Element {
       {past ? (
         <>
           <CommandButton id="present" className="text-button past-back">
-            {words.transport.present}
+            {messages.transport.present}
           </CommandButton>
           <p className="one-row">
-            <strong>{words.transport.past(now, head)}</strong>
-            {looking && <span>{words.transport.pastHint}</span>}
+            <strong>{messages.transport.past(now, head)}</strong>
+            {looking && <span>{messages.transport.pastHint}</span>}
           </p>
         </>
       ) : (
@@ -61,21 +61,21 @@ export function TimelineStatusBar(): JSX.Element {
       )}
       {stopped !== undefined && (
         <p className="one-row stopped" role="status">
-          {words.views.stoppedAt(stopped.condition, words.transport.now(stopped.at))}
+          {messages.views.stoppedAt(stopped.condition, messages.transport.now(stopped.at))}
         </p>
       )}
       {(branches > 1 || bookmarks > 0) && (
         <CommandButton id="branches" className="text-button branches-button">
-          {words.branches.open(branches)}
-          {bookmarks > 0 && ` · ${words.controls.bookmark.count(bookmarks)}`}
+          {messages.branches.open(branches)}
+          {bookmarks > 0 && ` · ${messages.controls.bookmark.count(bookmarks)}`}
         </CommandButton>
       )}
       <CommandButton id="breakpoints" className="text-button wide-only">
-        {words.views.breakpoints}
+        {messages.views.breakpoints}
         {breakpoints > 0 && ` · ${breakpoints}`}
       </CommandButton>
       <CommandButton id="bookmark" className="text-button wide-only" showsKey>
-        {words.controls.commands.bookmark}
+        {messages.controls.commands.bookmark}
       </CommandButton>
     </div>
   );

@@ -21,7 +21,7 @@ export function Dialog({
   isWide = false,
   children,
 }: DialogProps): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { show } = useActions();
   // The page's own notice is out of reach behind a modal dialog.
   const loadFailed = useAppState((state) => state.loadFailed);
@@ -59,7 +59,7 @@ export function Dialog({
           <button
             type="button"
             className="icon-button"
-            aria-label={words.help.close}
+            aria-label={messages.help.close}
             onClick={() => {
               show(undefined);
             }}
@@ -67,7 +67,7 @@ export function Dialog({
             ×
           </button>
         </header>
-        {loadFailed && <FailureMessage words={words.failedPart} />}
+        {loadFailed && <FailureMessage messages={messages.failedPart} />}
         {children}
       </div>
     </dialog>

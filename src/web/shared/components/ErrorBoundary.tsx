@@ -8,7 +8,7 @@ import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface FailureProps {
-  readonly words: LocaleMessages['failedPart'];
+  readonly messages: LocaleMessages['failedPart'];
   /**
    * Undefined if a file failed to load: browsers do not retry an import, and a new deployment may
    * have removed it.
@@ -17,24 +17,24 @@ interface FailureProps {
   readonly className?: string | undefined;
 }
 
-export function FailureMessage({ words, retry, className = '' }: FailureProps): JSX.Element {
+export function FailureMessage({ messages, retry, className = '' }: FailureProps): JSX.Element {
   return (
     <div className={`failed-part ${className}`} role="alert">
-      <p>{retry === undefined ? words.notLoaded : words.notRendered}</p>
+      <p>{retry === undefined ? messages.notLoaded : messages.notRendered}</p>
       {retry !== undefined && (
         <button type="button" className="button" onClick={retry}>
-          {words.retry}
+          {messages.retry}
         </button>
       )}
       <button type="button" className="button" onClick={() => location.reload()}>
-        {words.reload}
+        {messages.reload}
       </button>
     </div>
   );
 }
 
-function Failure(props: Omit<FailureProps, 'words'>): JSX.Element {
-  return <FailureMessage words={useMessages().failedPart} {...props} />;
+function Failure(props: Omit<FailureProps, 'messages'>): JSX.Element {
+  return <FailureMessage messages={useMessages().failedPart} {...props} />;
 }
 
 interface BoundaryProps {

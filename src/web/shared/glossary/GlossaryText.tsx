@@ -5,10 +5,10 @@ import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 
 /** Renders text whose glossary terms show their definitions on hover, focus or tap. */
 export function GlossaryText({ text }: { readonly text: string }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   return (
     <>
-      {glossaryParts(text, words.glossary.of).map(({ text: part, id }, at) =>
+      {glossaryParts(text, messages.glossary.of).map(({ text: part, id }, at) =>
         id === undefined ? (
           <NonBreakingNames key={at} text={part} />
         ) : (

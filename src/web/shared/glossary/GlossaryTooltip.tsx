@@ -36,7 +36,7 @@ function wordAt(target: EventTarget | null): TooltipState | undefined {
 }
 
 export function GlossaryTooltip(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const [shown, setShown] = useState<TooltipState>();
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -63,7 +63,7 @@ export function GlossaryTooltip(): JSX.Element {
     if (shown === undefined) ref.current?.hidePopover();
     else ref.current?.showPopover();
   }, [shown]);
-  const entry = shown === undefined ? undefined : words.glossary.of[shown.id];
+  const entry = shown === undefined ? undefined : messages.glossary.of[shown.id];
   return (
     <div
       ref={ref}

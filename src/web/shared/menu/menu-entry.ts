@@ -39,17 +39,17 @@ export const submenuItem = (id: string, text: string, menu: MenuTarget): MenuEnt
 });
 
 /** Creates an item that runs a page command. */
-export const commandMenuItem = (id: PageCommand, words: LocaleMessages): MenuEntry => ({
+export const commandMenuItem = (id: PageCommand, messages: LocaleMessages): MenuEntry => ({
   id,
-  text: words.controls.commands[id],
+  text: messages.controls.commands[id],
   key: COMMANDS[id].key,
   run: (playground) => void runCommand(id, playground),
 });
 
 /** Creates the "Why?" item. */
-export const whyMenuItem = (selection: Selection, words: LocaleMessages): MenuEntry => ({
+export const whyMenuItem = (selection: Selection, messages: LocaleMessages): MenuEntry => ({
   id: 'why',
-  text: words.controls.entries.why,
+  text: messages.controls.entries.why,
   run: ({ actions }) => actions.explain(selection),
 });
 

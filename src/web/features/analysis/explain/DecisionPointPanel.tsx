@@ -39,7 +39,7 @@ export function DecisionPointButton({
   readonly asked: QueriedOutcome;
   readonly at: number;
 }): JSX.Element {
-  const words = useDecisionPointMessages();
+  const messages = useDecisionPointMessages();
   const { queryDecisionPoint } = useActions();
   return (
     <button
@@ -47,14 +47,14 @@ export function DecisionPointButton({
       className="button ask-decided"
       onClick={() => queryDecisionPoint(asked, at)}
     >
-      {words.ask}
+      {messages.ask}
     </button>
   );
 }
 
 /** Describes a decision point by its commands or, if there are none, by its feed events. */
 function Step({ step }: { readonly step: DecisionPointView }): JSX.Element {
-  const words = useDecisionPointMessages();
+  const messages = useDecisionPointMessages();
   const all = useMessages();
   const { seek } = useActions();
   const feed = useAppState((state) => state.feed);
@@ -66,7 +66,7 @@ function Step({ step }: { readonly step: DecisionPointView }): JSX.Element {
   return (
     <li>
       <p>
-        <strong>{commands.length > 0 ? words.byCommand(at) : words.byChance(at)}</strong>{' '}
+        <strong>{commands.length > 0 ? messages.byCommand(at) : messages.byChance(at)}</strong>{' '}
         {commands.map((line) => (
           <code key={line}>
             <CommandLine line={line} />
@@ -79,17 +79,17 @@ function Step({ step }: { readonly step: DecisionPointView }): JSX.Element {
           }),
         )}
       </p>
-      <p>{words.likely(from, to)}</p>
-      {commands.length === 0 && <p className="quiet">{words.drawn}</p>}
+      <p>{messages.likely(from, to)}</p>
+      {commands.length === 0 && <p className="quiet">{messages.drawn}</p>}
       <button type="button" className="button" onClick={() => seek(before)}>
-        {words.before} <span className="quiet">{formatTime(before)} s</span>
+        {messages.before} <span className="quiet">{formatTime(before)} s</span>
       </button>
     </li>
   );
 }
 
 function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
-  const words = useDecisionPointMessages();
+  const messages = useDecisionPointMessages();
   return (
     <>
       <ul className="decided-key">
@@ -98,15 +98,15 @@ function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
             <svg width={26} height={8} aria-hidden>
               <path className={`decided-line decided-${line}`} d="M1 4H25" />
             </svg>{' '}
-            {words.lines[line]}
+            {messages.lines[line]}
           </li>
         ))}
       </ul>
       {curves.map(({ line, points }) => (
         <div key={line} className="visually-hidden">
           <table>
-            <caption>{words.lines[line]}</caption>
-            <TableHead columns={[words.columns.at, words.columns.share]} />
+            <caption>{messages.lines[line]}</caption>
+            <TableHead columns={[messages.columns.at, messages.columns.share]} />
             <tbody>
               {points.map(({ at, yes, of }) => (
                 <tr key={at}>
@@ -125,19 +125,19 @@ function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
 }
 
 function Found({ answer }: { readonly answer: Decided }): JSX.Element {
-  const words = useDecisionPointMessages();
+  const messages = useDecisionPointMessages();
   const { curves, steps, replays } = answer;
   const [first] = curves[0]?.points ?? [];
   const isOld = first !== undefined && first.yes / first.of >= NEARLY_ALL;
   return (
     <>
-      {steps.length === 0 && <p>{isOld ? words.beginning(first.at) : words.gradually}</p>}
+      {steps.length === 0 && <p>{isOld ? messages.beginning(first.at) : messages.gradually}</p>}
       <ol className="decided-steps">
         {steps.map((step) => (
           <Step key={step.at} step={step} />
         ))}
       </ol>
-      <p className="quiet">{words.replays(replays)}</p>
+      <p className="quiet">{messages.replays(replays)}</p>
       <Curves curves={curves} />
     </>
   );
@@ -153,7 +153,7 @@ export function DecisionPointPanel({
 }: {
   readonly isOfLesson?: boolean;
 }): JSX.Element | undefined {
-  const words = useDecisionPointMessages();
+  const messages = useDecisionPointMessages();
   const { property } = useInspectMessages().safety;
   const { leaveDecided } = useActions();
   const decided = useAppState((state) => state.decided);
@@ -168,15 +168,20 @@ export function DecisionPointPanel({
   if (decided === undefined || !isHere) return undefined;
   const { asked, part, answer } = decided;
   return (
-    <section ref={ref} className="decided" aria-label={words.ask} aria-busy={answer === undefined}>
+    <section
+      ref={ref}
+      className="decided"
+      aria-label={messages.ask}
+      aria-busy={answer === undefined}
+    >
       <header>
-        <h2>{words.outcome(asked, (name) => property(name).name)}</h2>
+        <h2>{messages.outcome(asked, (name) => property(name).name)}</h2>
         {answer !== undefined && (
           <button
             type="button"
             className="icon-button"
-            aria-label={words.close}
-            title={words.close}
+            aria-label={messages.close}
+            title={messages.close}
             onClick={leaveDecided}
           >
             ×
@@ -184,16 +189,16 @@ export function DecisionPointPanel({
         )}
       </header>
       <div role="status">
-        {answer === undefined && <p>{words.working}</p>}
+        {answer === undefined && <p>{messages.working}</p>}
         {answer?.type === 'decided' && <Found answer={answer} />}
-        {answer?.type === 'absent' && <p>{words.absent}</p>}
-        {answer?.type === 'failed' && <p>{words.failed(answer.detail)}</p>}
+        {answer?.type === 'absent' && <p>{messages.absent}</p>}
+        {answer?.type === 'failed' && <p>{messages.failed(answer.detail)}</p>}
       </div>
       {answer === undefined && (
         <div className="decided-wait">
-          <progress value={part} aria-label={words.working} />
+          <progress value={part} aria-label={messages.working} />
           <button type="button" className="button" onClick={leaveDecided}>
-            {words.cancel}
+            {messages.cancel}
           </button>
         </div>
       )}

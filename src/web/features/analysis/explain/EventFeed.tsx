@@ -31,18 +31,18 @@ type Mark = 'selected' | 'cause' | 'effect' | undefined;
 
 interface SentenceProps {
   readonly item: FeedItem;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
   readonly mark: Mark;
 }
 
-const Sentence = memo(function Sentence({ item, words, mark }: SentenceProps): JSX.Element {
+const Sentence = memo(function Sentence({ item, messages, mark }: SentenceProps): JSX.Element {
   const { select } = useActions();
-  const { actor, text, rule } = words.fact(item);
-  const name = clientName(actor, words);
+  const { actor, text, rule } = messages.fact(item);
+  const name = clientName(actor, messages);
   const selection: Selection | undefined =
     item.id === 0 ? undefined : { type: 'event', id: item.id, at: item.at };
   const pointing = useHoverHighlight(selection);
-  const related = mark === 'cause' || mark === 'effect' ? words.events[mark] : undefined;
+  const related = mark === 'cause' || mark === 'effect' ? messages.events[mark] : undefined;
   const body = (
     <>
       <span className="event-time">{formatTime(item.at)}</span>
@@ -53,7 +53,7 @@ const Sentence = memo(function Sentence({ item, words, mark }: SentenceProps): J
       )}
       <span className="event-text">
         <strong>{name}</strong>
-        {words.space(name, text)}
+        {messages.space(name, text)}
         {item.fact.type === 'command' ? (
           <code>
             <CommandLine line={text} />
@@ -95,23 +95,23 @@ interface FilterRowProps {
 }
 
 function FilterRow({ filter, onFilter }: FilterRowProps): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const members = useAppState((state) => state.frame?.members);
   const all = useAppState((state) => state.preferences.everyEvent);
   const { prefer } = useActions();
   return (
-    <div className="feed-filter" role="search" aria-label={words.events.filter}>
+    <div className="feed-filter" role="search" aria-label={messages.events.filter}>
       <input
         type="search"
-        aria-label={words.events.search}
-        placeholder={words.events.search}
+        aria-label={messages.events.search}
+        placeholder={messages.events.search}
         value={filter.text}
         onChange={(event) => {
           onFilter({ ...filter, text: event.target.value });
         }}
       />
       <select
-        aria-label={words.panels.member}
+        aria-label={messages.panels.member}
         value={filter.member ?? ''}
         onChange={(event) => {
           onFilter({
@@ -120,7 +120,7 @@ function FilterRow({ filter, onFilter }: FilterRowProps): JSX.Element {
           });
         }}
       >
-        <option value="">{words.events.everyone}</option>
+        <option value="">{messages.events.everyone}</option>
         {members?.map(({ name }) => (
           <option key={name} value={name}>
             {name}
@@ -128,20 +128,20 @@ function FilterRow({ filter, onFilter }: FilterRowProps): JSX.Element {
         ))}
       </select>
       <select
-        aria-label={words.events.about}
+        aria-label={messages.events.about}
         value={filter.group ?? ''}
         onChange={(event) => {
           onFilter({ ...filter, group: FEED_GROUPS.find((group) => group === event.target.value) });
         }}
       >
-        <option value="">{words.events.groups.all}</option>
+        <option value="">{messages.events.groups.all}</option>
         {FEED_GROUPS.map((group) => (
           <option key={group} value={group}>
-            {words.events.groups[group]}
+            {messages.events.groups[group]}
           </option>
         ))}
       </select>
-      <label className="check" title={words.events.quietExplained}>
+      <label className="check" title={messages.events.quietExplained}>
         <input
           type="checkbox"
           checked={all}
@@ -149,7 +149,7 @@ function FilterRow({ filter, onFilter }: FilterRowProps): JSX.Element {
             prefer({ everyEvent: event.target.checked });
           }}
         />
-        <span>{words.events.quiet}</span>
+        <span>{messages.events.quiet}</span>
       </label>
     </div>
   );
@@ -174,7 +174,7 @@ function useMarks(): (id: number) => Mark {
 }
 
 export function EventFeed(): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const feed = useDeferredWhilePaused(useAppState((state) => state.feed));
   const all = useAppState((state) => state.preferences.everyEvent);
   const [filter, setFilter] = useState(NO_FILTER);
@@ -182,8 +182,8 @@ export function EventFeed(): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
   const [heldAt, setHeldAt] = useState<number>();
   const wanted = useMemo(
-    () => filterFeed(all ? feed : notableEvents(feed), filter, words),
-    [all, feed, filter, words],
+    () => filterFeed(all ? feed : notableEvents(feed), filter, messages),
+    [all, feed, filter, messages],
   );
   const upTo = heldAt === undefined ? wanted : wanted.filter((item) => item.seq <= heldAt);
   const newer = wanted.length - upTo.length;
@@ -200,17 +200,19 @@ export function EventFeed(): JSX.Element {
             list.current?.scrollTo({ top: 0 });
           }}
         >
-          ↑ {words.events.newer(newer)}
+          ↑ {messages.events.newer(newer)}
         </button>
       )}
       {shown.length === 0 && (
-        <p className="empty">{isFiltering(filter) ? words.events.noMatch : words.events.empty}</p>
+        <p className="empty">
+          {isFiltering(filter) ? messages.events.noMatch : messages.events.empty}
+        </p>
       )}
       <ol
         ref={list}
         className="event-list"
         tabIndex={0}
-        aria-label={words.panels.events}
+        aria-label={messages.panels.events}
         onScroll={(event) => {
           const down = event.currentTarget.scrollTop > 12;
           if (!down) setHeldAt(undefined);
@@ -218,7 +220,7 @@ export function EventFeed(): JSX.Element {
         }}
       >
         {shown.map((item) => (
-          <Sentence key={item.seq} item={item} words={words} mark={markOf(item.id)} />
+          <Sentence key={item.seq} item={item} messages={messages} mark={markOf(item.id)} />
         ))}
       </ol>
     </div>

@@ -10,7 +10,7 @@ import { messageFaults } from '#web/features/menus/network-menu.ts';
 
 export function MessageInspector(): JSX.Element | undefined {
   const all = useMessages();
-  const words = useInspectMessages().message;
+  const messages = useInspectMessages().message;
   const { say } = useActions();
   const message = useAppState((state) => {
     const { selected } = state;
@@ -21,18 +21,18 @@ export function MessageInspector(): JSX.Element | undefined {
   if (message === undefined) return undefined;
   const faults = messageFaults(message, all);
   return (
-    <section className="inspector" aria-label={words.title}>
-      <p className="quiet">{words.sent(message.sentAt, message.arrivesAt)}</p>
+    <section className="inspector" aria-label={messages.title}>
+      <p className="quiet">{messages.sent(message.sentAt, message.arrivesAt)}</p>
       <dl className="facts">
         {message.fields.map(([name, value]) => (
           <div key={name}>
-            <dt title={name}>{words.field(name)}</dt>
+            <dt title={name}>{messages.field(name)}</dt>
             <dd className="mono">{value}</dd>
           </div>
         ))}
       </dl>
       {faults.length > 0 && (
-        <div className="member-actions" role="group" aria-label={words.actions}>
+        <div className="member-actions" role="group" aria-label={messages.actions}>
           {faults.map(({ id, text, line }) => (
             <button
               key={id}

@@ -18,7 +18,7 @@ import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 function Waterfall({ life }: { readonly life: Life }): JSX.Element {
-  const words = useInspectMessages().life;
+  const messages = useInspectMessages().life;
   const { select, seek } = useActions();
   const [ref, size] = useSize<HTMLDivElement>();
   const now = useAppState((state) => state.frame?.now ?? 0);
@@ -66,21 +66,23 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
   return (
     <div ref={ref} className="life">
       <p className="quiet">
-        {life.client} · {words.outcome(life.outcome, life.micros)}
+        {life.client} · {messages.outcome(life.outcome, life.micros)}
         {life.error !== '' && ` · ${life.error}`}
       </p>
       <RequestLifeDrawing
         scene={scene}
-        nameOf={words.stage}
+        nameOf={messages.stage}
         markOf={markOf}
         focused={focused}
         onChoose={choose}
       />
-      <p className="quiet life-legend">{words.decisive}</p>
+      <p className="quiet life-legend">{messages.decisive}</p>
       <div className="visually-hidden">
         <table>
-          <caption>{words.title}</caption>
-          <TableHead columns={[words.columns.stage, words.columns.time, words.columns.took]} />
+          <caption>{messages.title}</caption>
+          <TableHead
+            columns={[messages.columns.stage, messages.columns.time, messages.columns.took]}
+          />
           <tbody ref={body} onKeyDown={onKeyDown}>
             {life.stages.map((stage, place) => (
               <tr key={place}>
@@ -100,13 +102,13 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
                       choose(stage);
                     }}
                   >
-                    {words.stage(stage)}
+                    {messages.stage(stage)}
                   </button>
                 </th>
-                <td>{words.stageTime(stage.from, stage.to)}</td>
+                <td>{messages.stageTime(stage.from, stage.to)}</td>
                 <td>
                   {stage.lost
-                    ? words.lost
+                    ? messages.lost
                     : stage.to === undefined
                       ? '…'
                       : formatShortDuration(stage.to - stage.from)}
@@ -142,7 +144,7 @@ function useWholeLife(id: number | undefined, life: Life | undefined): Life | un
  * while one of its events is selected.
  */
 export function RequestLife(): JSX.Element {
-  const words = useInspectMessages().life;
+  const messages = useInspectMessages().life;
   const { explainer, select } = useActions();
   const chosen = useAppState((state) =>
     state.selected?.type === 'request' ? state.selected.id : undefined,
@@ -167,21 +169,21 @@ export function RequestLife(): JSX.Element {
         setOpened(event.currentTarget.open);
       }}
     >
-      <summary>{words.title}</summary>
-      {requests !== undefined && requests.length === 0 && <p className="empty">{words.empty}</p>}
+      <summary>{messages.title}</summary>
+      {requests !== undefined && requests.length === 0 && <p className="empty">{messages.empty}</p>}
       {requests !== undefined && requests.length > 0 && (
         <select
-          aria-label={words.choose}
+          aria-label={messages.choose}
           value={id ?? ''}
           onChange={(event) => {
             const chosen = requests.find((request) => String(request.id) === event.target.value);
             if (chosen !== undefined) select({ type: 'request', id: chosen.id });
           }}
         >
-          <option value="">{words.newest}</option>
+          <option value="">{messages.newest}</option>
           {requests.map((request) => (
             <option key={request.id} value={request.id}>
-              {words.option(request.label, request.at, request.outcome)}
+              {messages.option(request.label, request.at, request.outcome)}
             </option>
           ))}
         </select>

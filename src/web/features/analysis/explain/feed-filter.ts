@@ -53,7 +53,7 @@ export const isFiltering = ({ member, group, text }: FeedFilter): boolean =>
 export function filterFeed(
   feed: readonly FeedItem[],
   { member, group, text }: FeedFilter,
-  words: LocaleMessages,
+  messages: LocaleMessages,
 ): readonly FeedItem[] {
   const wanted = text
     .toLowerCase()
@@ -63,8 +63,8 @@ export function filterFeed(
     if (member !== undefined && item.member !== member) return false;
     if (group !== undefined && (GROUP[item.fact.type] ?? 'fault') !== group) return false;
     if (wanted.length === 0) return true;
-    const { actor, text: said } = words.fact(item);
-    const sentence = `${actor}${words.space(actor, said)}${said}`.toLowerCase();
+    const { actor, text: said } = messages.fact(item);
+    const sentence = `${actor}${messages.space(actor, said)}${said}`.toLowerCase();
     return wanted.every((word) => sentence.includes(word));
   });
 }

@@ -10,7 +10,7 @@ import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
 interface EventListProps {
   readonly incident: Incident;
   readonly quotes: Quotes;
-  readonly words: typeof englishIncident;
+  readonly messages: typeof englishIncident;
   /** Index of the expanded event. */
   readonly chosen: number | undefined;
   readonly onChoose: (event: number | undefined) => void;
@@ -22,7 +22,7 @@ interface EntryProps extends Omit<EventListProps, 'chosen' | 'onChoose'> {
   readonly onToggle: (isOpen: boolean) => void;
 }
 
-function Entry({ event, incident, quotes, words, isOpen, onToggle }: EntryProps): JSX.Element {
+function Entry({ event, incident, quotes, messages, isOpen, onToggle }: EntryProps): JSX.Element {
   const ref = useRef<HTMLDetailsElement>(null);
   useEffect(() => {
     // It may have been selected in the drawing.
@@ -45,11 +45,11 @@ function Entry({ event, incident, quotes, words, isOpen, onToggle }: EntryProps)
         >
           <time>{time.replace('T', ' ')}</time>
           <span>
-            {isSuggested && <em>{words.page.suggested}</em>} {words.event(event)}
-            {from === -Infinity && <small> ({words.page.earlier})</small>}
+            {isSuggested && <em>{messages.page.suggested}</em>} {messages.event(event)}
+            {from === -Infinity && <small> ({messages.page.earlier})</small>}
           </span>
           <small className="incident-count">
-            {lines.length === 0 ? words.page.noLines : words.page.lines(lines.length)}
+            {lines.length === 0 ? messages.page.noLines : messages.page.lines(lines.length)}
           </small>
         </summary>
         {isOpen && <QuotedLines lines={lines} incident={incident} quotes={quotes} />}
@@ -61,7 +61,7 @@ function Entry({ event, incident, quotes, words, isOpen, onToggle }: EntryProps)
 export function EventList({ chosen, onChoose, ...all }: EventListProps): JSX.Element {
   return (
     <section className="incident-events">
-      <h3>{all.words.page.events}</h3>
+      <h3>{all.messages.page.events}</h3>
       <ol>
         {all.incident.events.map((event, at) => (
           <Entry

@@ -30,51 +30,51 @@ function Sentence({ text }: { readonly text: string }): JSX.Element {
 interface ExplanationProps {
   readonly incident: Incident;
   readonly quotes: Quotes;
-  readonly words: typeof englishIncident;
+  readonly messages: typeof englishIncident;
 }
 
 function Proof({
-  words,
+  messages,
   ...quoted
 }: ExplanationProps & { readonly lines: readonly LineRef[] }): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary className="quiet">{words.page.lines(quoted.lines.length)}</summary>
+      <summary className="quiet">{messages.page.lines(quoted.lines.length)}</summary>
       {isOpen && <QuotedLines {...quoted} />}
     </details>
   );
 }
 
-export function Explanation({ incident, quotes, words }: ExplanationProps): JSX.Element {
+export function Explanation({ incident, quotes, messages }: ExplanationProps): JSX.Element {
   const toldAt = (event: IncidentEvent): string =>
-    `${formatLogTime(event.at).slice(11, 23)} ${words.event(event)}`;
+    `${formatLogTime(event.at).slice(11, 23)} ${messages.event(event)}`;
   const doubts = [
     ...incident.events
       .filter(({ isSuggested }) => isSuggested)
-      .map((event) => words.page.onlySuggested(toldAt(event))),
-    ...formatUncertainties(incident, words, toldAt),
+      .map((event) => messages.page.onlySuggested(toldAt(event))),
+    ...formatUncertainties(incident, messages, toldAt),
   ];
   const lost = incident.elections.filter(({ outcome }) => outcome !== 'won');
   const told = [
     ...incident.successions.map(({ at, leader, term, cause, isSuggested, lines }) => ({
       at,
       lines,
-      head: words.succession(leader, term),
-      why: `${isSuggested ? words.likely : ''}${words.cause(cause)}`,
-      advice: words.advice(cause.type),
+      head: messages.succession(leader, term),
+      why: `${isSuggested ? messages.likely : ''}${messages.cause(cause)}`,
+      advice: messages.advice(cause.type),
     })),
     ...lost.map((election) => ({
       at: election.from,
       lines: election.lines,
-      head: formatElection(election, words),
+      head: formatElection(election, messages),
       why: undefined,
       advice: undefined,
     })),
   ].toSorted((a, b) => a.at - b.at);
   return (
     <section className="incident-why">
-      <h3>{words.page.why}</h3>
+      <h3>{messages.page.why}</h3>
       <ol>
         {told.map(({ at, head, why, advice, lines }) => (
           <li key={`${at} ${head}`}>
@@ -89,16 +89,16 @@ export function Explanation({ incident, quotes, words }: ExplanationProps): JSX.
             )}
             {advice !== undefined && (
               <p className="quiet">
-                <Sentence text={words.advised + advice} />
+                <Sentence text={messages.advised + advice} />
               </p>
             )}
-            <Proof lines={lines} incident={incident} quotes={quotes} words={words} />
+            <Proof lines={lines} incident={incident} quotes={quotes} messages={messages} />
           </li>
         ))}
       </ol>
-      <h3>{words.page.doubts}</h3>
+      <h3>{messages.page.doubts}</h3>
       {doubts.length === 0 ? (
-        <p>{words.page.noDoubts}</p>
+        <p>{messages.page.noDoubts}</p>
       ) : (
         <ul>
           {doubts.map((text) => (

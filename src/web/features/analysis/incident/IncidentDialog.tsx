@@ -24,16 +24,16 @@ type Words = typeof englishIncident;
  * Yields a scenario per seed, because a different member may win an election by chance. The first
  * one that reproduces the incident is opened.
  */
-function* scenariosOf(incident: Incident, words: Words): Generator<string> {
+function* scenariosOf(incident: Incident, messages: Words): Generator<string> {
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const written = writeScenario(incident, seed, words.notes);
+    const written = writeScenario(incident, seed, messages.notes);
     if (written.type === 'ok') yield written.text;
   }
 }
 
 interface PartProps {
   readonly incident: Incident;
-  readonly words: Words;
+  readonly messages: Words;
 }
 
 interface LanesProps extends PartProps {
@@ -41,7 +41,7 @@ interface LanesProps extends PartProps {
   readonly onChoose: (event: number) => void;
 }
 
-function Lanes({ incident, words, chosen, onChoose }: LanesProps): JSX.Element {
+function Lanes({ incident, messages, chosen, onChoose }: LanesProps): JSX.Element {
   const [ref, size] = useSize<HTMLDivElement>();
   const scene = useMemo(
     () => incidentScene(incident, 8, Math.max(240, size.width), chosen),
@@ -51,7 +51,7 @@ function Lanes({ incident, words, chosen, onChoose }: LanesProps): JSX.Element {
     const event = incident.events[at];
     return event === undefined
       ? ''
-      : `${formatLogTime(event.at).slice(11, 23)} ${words.event(event)}`;
+      : `${formatLogTime(event.at).slice(11, 23)} ${messages.event(event)}`;
   };
   return (
     <>
@@ -60,37 +60,44 @@ function Lanes({ incident, words, chosen, onChoose }: LanesProps): JSX.Element {
           {scene.lanes.map(({ member, hasLog }) => (
             <li key={member} style={{ height: INCIDENT.lane }}>
               <span title={member}>{member}</span>
-              {!hasLog && <small>{words.page.noLog}</small>}
+              {!hasLog && <small>{messages.page.noLog}</small>}
             </li>
           ))}
         </ul>
         <div ref={ref} className="incident-scroll">
-          <IncidentDrawing scene={scene} words={words} titleOf={titleOf} onChoose={onChoose} />
+          <IncidentDrawing
+            scene={scene}
+            messages={messages}
+            titleOf={titleOf}
+            onChoose={onChoose}
+          />
         </div>
       </div>
       {size.width > 0 && scene.width > size.width + 1 && (
-        <p className="quiet">{words.page.scrolls}</p>
+        <p className="quiet">{messages.page.scrolls}</p>
       )}
       {scene.lanes.some(({ ranges }) => ranges.length > 0) && (
-        <p className="quiet">{words.page.rangeMeans}</p>
+        <p className="quiet">{messages.page.rangeMeans}</p>
       )}
     </>
   );
 }
 
-function Play({ incident, words }: PartProps): JSX.Element {
+function Play({ incident, messages }: PartProps): JSX.Element {
   const { playFirst } = useActions();
   const [said, setSaid] = useState('');
   const play = async (): Promise<void> => {
-    const first = writeScenario(incident, 1, words.notes);
+    const first = writeScenario(incident, 1, messages.notes);
     if (first.type === 'error')
-      return setSaid(words.page.notPlayed(words.noScenario(first.reason)));
-    setSaid(words.page.playing);
-    const failure = await playFirst('incident.play', scenariosOf(incident, words));
+      return setSaid(messages.page.notPlayed(messages.noScenario(first.reason)));
+    setSaid(messages.page.playing);
+    const failure = await playFirst('incident.play', scenariosOf(incident, messages));
     setSaid(
       failure === undefined
         ? ''
-        : words.page.notPlayed(words.noScenario({ type: 'otherwise', seeds: SEEDS, failure })),
+        : messages.page.notPlayed(
+            messages.noScenario({ type: 'otherwise', seeds: SEEDS, failure }),
+          ),
     );
   };
   return (
@@ -98,10 +105,10 @@ function Play({ incident, words }: PartProps): JSX.Element {
       <button
         type="button"
         className="button button-strong"
-        disabled={said === words.page.playing}
+        disabled={said === messages.page.playing}
         onClick={() => void play()}
       >
-        {words.page.play}
+        {messages.page.play}
       </button>
       <span className="incident-said" role="status">
         {said}
@@ -112,14 +119,14 @@ function Play({ incident, words }: PartProps): JSX.Element {
 
 function PartChoice({
   incident,
-  words,
+  messages,
   onChoose,
 }: PartProps & { readonly onChoose: (part: number) => void }): JSX.Element | undefined {
   const begins = useMemo(() => partStartTimes(incident), [incident]);
   if (begins.length < 2) return undefined;
   return (
     <label className="field-row">
-      {words.page.parts(incident.events.length)}{' '}
+      {messages.page.parts(incident.events.length)}{' '}
       <select onChange={({ target }) => onChoose(target.selectedIndex)}>
         {begins.map((at) => (
           <option key={at}>{formatLogTime(at).slice(0, 19).replace('T', ' ')}</option>
@@ -131,10 +138,10 @@ function PartChoice({
 
 function IncidentReport({
   answer,
-  words,
+  messages,
 }: {
   readonly answer: NonNullable<IncidentState['answer']>;
-  readonly words: Words;
+  readonly messages: Words;
 }): JSX.Element {
   const page = useMessages();
   const { incident: whole, quotes, passedOver } = answer;
@@ -148,39 +155,39 @@ function IncidentReport({
   return (
     <>
       <p className="quiet">
-        {words.page.span(formatLogTime(incident.from).slice(0, 10), incident.lanes.length)}
+        {messages.page.span(formatLogTime(incident.from).slice(0, 10), incident.lanes.length)}
       </p>
       <PartChoice
         incident={whole}
-        words={words}
+        messages={messages}
         onChoose={(next) => {
           setPart(next);
           setChosen(undefined);
         }}
       />
-      <Lanes incident={incident} words={words} chosen={chosen} onChoose={setChosen} />
-      {isDoubted && <p className="quiet">{words.page.suggestedMeans}</p>}
-      {passedOver.length > 0 && <p className="quiet">{words.page.passedOver(passedOver)}</p>}
+      <Lanes incident={incident} messages={messages} chosen={chosen} onChoose={setChosen} />
+      {isDoubted && <p className="quiet">{messages.page.suggestedMeans}</p>}
+      {passedOver.length > 0 && <p className="quiet">{messages.page.passedOver(passedOver)}</p>}
       <div className="share-row">
-        <Play key={part} incident={played} words={words} />
+        <Play key={part} incident={played} messages={messages} />
         <button
           type="button"
           className="button"
           aria-expanded={isExplained}
           onClick={() => setExplained(!isExplained)}
         >
-          {words.page.explain}
+          {messages.page.explain}
         </button>
         <button type="button" className="button" onClick={() => input.current?.click()}>
-          {words.page.add}
+          {messages.page.add}
         </button>
         <FileInput input={input} label={page.share.openFile} />
       </div>
-      {isExplained && <Explanation incident={incident} quotes={quotes} words={words} />}
+      {isExplained && <Explanation incident={incident} quotes={quotes} messages={messages} />}
       <EventList
         incident={incident}
         quotes={quotes}
-        words={words}
+        messages={messages}
         chosen={chosen}
         onChoose={setChosen}
       />
@@ -189,22 +196,22 @@ function IncidentReport({
 }
 
 export function IncidentDialog({ incident }: { readonly incident: IncidentState }): JSX.Element {
-  const words = useNamespace('incident', englishIncident);
+  const messages = useNamespace('incident', englishIncident);
   const { show } = useActions();
   const { files, part, answer } = incident;
   return (
-    <Dialog title={words.page.title(files.map(({ name }) => name))} isTall isWide>
-      <p className="quiet">{words.page.private}</p>
+    <Dialog title={messages.page.title(files.map(({ name }) => name))} isTall isWide>
+      <p className="quiet">{messages.page.private}</p>
       {answer === undefined ? (
         <div className="share-row">
-          <span role="status">{words.page.reading}</span>
-          <progress value={part} aria-label={words.page.reading} />
+          <span role="status">{messages.page.reading}</span>
+          <progress value={part} aria-label={messages.page.reading} />
           <button type="button" className="button" onClick={() => show(undefined)}>
-            {words.page.cancel}
+            {messages.page.cancel}
           </button>
         </div>
       ) : (
-        <IncidentReport answer={answer} words={words} />
+        <IncidentReport answer={answer} messages={messages} />
       )}
     </Dialog>
   );

@@ -23,16 +23,16 @@ import '#web/features/analysis/reachability/reachability.css';
 interface ToolsProps {
   readonly drawing: StateSketch;
   readonly chosen: Cell | undefined;
-  readonly words: typeof englishReachability;
+  readonly messages: typeof englishReachability;
 }
 
 /** Buttons that edit the selected entry, for users without a keyboard. */
-function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
+function EntryTools({ drawing, chosen, messages }: ToolsProps): JSX.Element {
   const { draw } = useActions();
   const member = drawing[chosen?.member ?? 0];
   const term = member?.log?.[chosen?.entry ?? 0];
   if (chosen === undefined || member === undefined || term === undefined)
-    return <p className="quiet state-tools">{words.noneChosen}</p>;
+    return <p className="quiet state-tools">{messages.noneChosen}</p>;
   const tool = (
     text: string,
     label: string,
@@ -53,25 +53,25 @@ function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
     <div
       className="share-row state-tools"
       role="group"
-      aria-label={words.chosen(member.name, chosen.entry + 1)}
+      aria-label={messages.chosen(member.name, chosen.entry + 1)}
     >
-      <span>{words.chosen(member.name, chosen.entry + 1)}</span>
-      {tool('−', words.lower, withTerm(drawing, chosen, Math.max(1, term - 1)))}
-      {tool('+', words.higher, withTerm(drawing, chosen, term + 1))}
+      <span>{messages.chosen(member.name, chosen.entry + 1)}</span>
+      {tool('−', messages.lower, withTerm(drawing, chosen, Math.max(1, term - 1)))}
+      {tool('+', messages.higher, withTerm(drawing, chosen, term + 1))}
       {tool(
-        words.commit,
-        words.commit,
+        messages.commit,
+        messages.commit,
         withCommitted(drawing, chosen),
         member.committed === chosen.entry + 1,
       )}
-      {tool(words.hole, words.hole, withTerm(drawing, chosen, HOLE), term === HOLE)}
-      {tool(words.remove, words.remove, withoutEntry(drawing, chosen))}
+      {tool(messages.hole, messages.hole, withTerm(drawing, chosen, HOLE), term === HOLE)}
+      {tool(messages.remove, messages.remove, withoutEntry(drawing, chosen))}
     </div>
   );
 }
 
 export function ReachabilityDialog(): JSX.Element {
-  const words = useNamespace('reachability', englishReachability);
+  const messages = useNamespace('reachability', englishReachability);
   const { drawing, about, answer } = useAppState((state) => state.possible);
   const { draw, drawPresent, checkSketchReachability } = useActions();
   const [chosen, setChosen] = useState<Cell>();
@@ -84,29 +84,29 @@ export function ReachabilityDialog(): JSX.Element {
   );
   const taken =
     about === 'too-much'
-      ? words.tooMuch
+      ? messages.tooMuch
       : about === undefined
         ? ''
-        : words.fromCluster(about.leftOut, about.lower);
+        : messages.fromCluster(about.leftOut, about.lower);
   return (
-    <Dialog title={words.title}>
-      <p className="quiet">{words.about}</p>
+    <Dialog title={messages.title}>
+      <p className="quiet">{messages.about}</p>
       <div className="share-row state-from">
         <button type="button" className="button" onClick={drawPresent}>
-          {words.present}
+          {messages.present}
         </button>
         <select
-          aria-label={words.example}
+          aria-label={messages.example}
           value=""
           onChange={({ target }) => {
             const name = EXAMPLE_NAMES.find((one) => one === target.value);
             if (name !== undefined) draw(sketchFromText(EXAMPLES[name]));
           }}
         >
-          <option value="">{words.example}</option>
+          <option value="">{messages.example}</option>
           {EXAMPLE_NAMES.map((name) => (
             <option key={name} value={name}>
-              {words.examples[name]}
+              {messages.examples[name]}
             </option>
           ))}
         </select>
@@ -114,14 +114,14 @@ export function ReachabilityDialog(): JSX.Element {
       {taken !== '' && <p className="quiet">{taken}</p>}
       <StateGrid
         drawing={drawing}
-        words={words}
+        messages={messages}
         broken={broken}
         chosen={chosen}
         onChoose={setChosen}
         onChange={draw}
       />
-      <EntryTools drawing={drawing} chosen={chosen} words={words} />
-      <p className="quiet state-keys">{words.keys}</p>
+      <EntryTools drawing={drawing} chosen={chosen} messages={messages} />
+      <p className="quiet state-keys">{messages.keys}</p>
       <div className="share-row">
         <button
           type="button"
@@ -129,18 +129,18 @@ export function ReachabilityDialog(): JSX.Element {
           disabled={answer === 'asked'}
           onClick={checkSketchReachability}
         >
-          {words.ask}
+          {messages.ask}
         </button>
         {answer === 'asked' && (
           <>
-            <span role="status">{words.working}</span>
+            <span role="status">{messages.working}</span>
             <button type="button" className="button" onClick={() => draw(drawing, about)}>
-              {words.cancel}
+              {messages.cancel}
             </button>
           </>
         )}
       </div>
-      {typeof answer === 'object' && <ReachabilityResultView answer={answer} words={words} />}
+      {typeof answer === 'object' && <ReachabilityResultView answer={answer} messages={messages} />}
     </Dialog>
   );
 }

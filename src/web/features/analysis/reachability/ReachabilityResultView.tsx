@@ -17,11 +17,11 @@ type Impossible = Extract<ReachabilityResult, { readonly type: 'impossible' }>;
 function TermSummary({
   led,
   names,
-  words,
+  messages,
 }: {
   readonly led: LeaderTermPlan;
   readonly names: readonly string[];
-  readonly words: Words;
+  readonly messages: Words;
 }): JSX.Element {
   const nameOf = (members: readonly number[]): readonly string[] =>
     members.map((member) => names[member] ?? '');
@@ -29,12 +29,12 @@ function TermSummary({
   return (
     <li>
       <strong>
-        {words.elected(term, names[leader] ?? '', nameOf(voters.toSorted((a, b) => a - b)))}
+        {messages.elected(term, names[leader] ?? '', nameOf(voters.toSorted((a, b) => a - b)))}
       </strong>{' '}
-      {words.writes(before + 1, log.length)}{' '}
+      {messages.writes(before + 1, log.length)}{' '}
       {reaches
         .filter(({ members }) => members.length > 0)
-        .map((reach) => words.reaches(nameOf(reach.members), reach))
+        .map((reach) => messages.reaches(nameOf(reach.members), reach))
         .join(' ')}
     </li>
   );
@@ -42,42 +42,42 @@ function TermSummary({
 
 function ReachableResult({
   answer,
-  words,
+  messages,
 }: {
   readonly answer: Possible;
-  readonly words: Words;
+  readonly messages: Words;
 }): JSX.Element {
   const { playFirst, prefer } = useActions();
   const [said, setSaid] = useState('');
   const names = answer.drawing.map(({ name }) => name);
   const dead = answer.drawing.filter(({ isDead }) => isDead).map(({ name }) => name);
   const play = async (): Promise<void> => {
-    setSaid(words.playing);
+    setSaid(messages.playing);
     const failure = await playFirst('possible.play', [answer.lines.join('\n')], true);
     // The sketch describes logs, so open the log panel.
     if (failure === undefined) prefer({ log: true });
-    setSaid(failure === undefined ? '' : `${words.notPlayed} ${failure}`);
+    setSaid(failure === undefined ? '' : `${messages.notPlayed} ${failure}`);
   };
   return (
     <>
-      <p>{words.possible}</p>
+      <p>{messages.possible}</p>
       <ol className="state-way">
         {answer.run.map((led) => (
-          <TermSummary key={led.term} led={led} names={names} words={words} />
+          <TermSummary key={led.term} led={led} names={names} messages={messages} />
         ))}
         {loneTermBumps(answer.drawing, answer.run).map(({ member, term }) => (
-          <li key={names[member]}>{words.comesAlone(names[member] ?? '', term)}</li>
+          <li key={names[member]}>{messages.comesAlone(names[member] ?? '', term)}</li>
         ))}
-        {dead.length > 0 && <li>{words.die(dead)}</li>}
+        {dead.length > 0 && <li>{messages.die(dead)}</li>}
       </ol>
       <div className="share-row">
         <button
           type="button"
           className="button button-strong"
-          disabled={said === words.playing}
+          disabled={said === messages.playing}
           onClick={() => void play()}
         >
-          {words.play}
+          {messages.play}
         </button>
         <span role="status">{said}</span>
       </div>
@@ -87,10 +87,10 @@ function ReachableResult({
 
 function UnreachableResult({
   answer,
-  words,
+  messages,
 }: {
   readonly answer: Impossible;
-  readonly words: Words;
+  readonly messages: Words;
 }): JSX.Element {
   const { part, breach } = answer;
   const isBroken = (member: number, entry: number): boolean =>
@@ -99,25 +99,25 @@ function UnreachableResult({
     <>
       <p>
         <strong>
-          {words.impossible} {words.rules[breach.rule]}
+          {messages.impossible} {messages.rules[breach.rule]}
         </strong>{' '}
-        {words.breach(part, breach)}
+        {messages.breach(part, breach)}
       </p>
-      <p className="quiet">{words.part}</p>
+      <p className="quiet">{messages.part}</p>
       <div className="state-grid state-part">
         {part.map((member, at) => (
           <div key={member.name} className={member.isDead ? 'state-row state-dead' : 'state-row'}>
             <strong className={isBroken(at, 0) ? 'state-name state-broken' : 'state-name'}>
               {member.name}
             </strong>
-            {member.leads !== undefined && <span>{words.leads(member.leads)}</span>}
-            {member.term !== undefined && <span>{words.inTerm(member.term)}</span>}
-            {member.isDead && <span>{words.dead}</span>}
+            {member.leads !== undefined && <span>{messages.leads(member.leads)}</span>}
+            {member.term !== undefined && <span>{messages.inTerm(member.term)}</span>}
+            {member.isDead && <span>{messages.dead}</span>}
             <span className="state-entries">
               <Entries
                 member={member}
                 at={at}
-                words={words}
+                messages={messages}
                 isBroken={(entry) => isBroken(at, entry)}
               />
             </span>
@@ -130,10 +130,10 @@ function UnreachableResult({
 
 export function ReachabilityResultView({
   answer,
-  words,
+  messages,
 }: {
   readonly answer: ReachabilityResult;
-  readonly words: Words;
+  readonly messages: Words;
 }): JSX.Element {
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -142,9 +142,9 @@ export function ReachabilityResultView({
   }, [answer]);
   return (
     <section ref={ref} className="state-answer" aria-live="polite">
-      {answer.type === 'possible' && <ReachableResult answer={answer} words={words} />}
-      {answer.type === 'impossible' && <UnreachableResult answer={answer} words={words} />}
-      {answer.type === 'not-found' && <p>{words.notFound(answer.steps)}</p>}
+      {answer.type === 'possible' && <ReachableResult answer={answer} messages={messages} />}
+      {answer.type === 'impossible' && <UnreachableResult answer={answer} messages={messages} />}
+      {answer.type === 'not-found' && <p>{messages.notFound(answer.steps)}</p>}
     </section>
   );
 }

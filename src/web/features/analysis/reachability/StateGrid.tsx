@@ -25,7 +25,7 @@ import {
 
 interface GridProps {
   readonly drawing: StateSketch;
-  readonly words: typeof englishReachability;
+  readonly messages: typeof englishReachability;
   /** Cells that violate a rule, by member name. Entry 0 refers to the member's leadership. */
   readonly broken: readonly { readonly name: string; readonly entry: number }[];
   readonly chosen: Cell | undefined;
@@ -58,9 +58,9 @@ function Role({
   member,
   at,
   drawing,
-  words,
+  messages,
   onChange,
-}: Pick<GridProps, 'drawing' | 'words' | 'onChange'> & {
+}: Pick<GridProps, 'drawing' | 'messages' | 'onChange'> & {
   readonly member: SketchMember;
   readonly at: number;
 }): JSX.Element {
@@ -78,22 +78,22 @@ function Role({
   };
   return (
     <select
-      aria-label={words.role(member.name)}
+      aria-label={messages.role(member.name)}
       value={leads ?? (term === undefined ? (log === undefined ? 'unknown' : 'any') : `in ${term}`)}
       onChange={({ target }) => onChange(choose(target.value))}
     >
-      <option value="any">{words.anyRole}</option>
+      <option value="any">{messages.anyRole}</option>
       {Array.from({ length: most }, (_, i) => (
         <option key={i} value={i + 1}>
-          {words.leads(i + 1)}
+          {messages.leads(i + 1)}
         </option>
       ))}
       {Array.from({ length: most + 1 }, (_, i) => (
         <option key={i} value={`in ${i}`}>
-          {words.inTerm(i)}
+          {messages.inTerm(i)}
         </option>
       ))}
-      <option value="unknown">{words.anyLog}</option>
+      <option value="unknown">{messages.anyLog}</option>
     </select>
   );
 }
@@ -102,14 +102,14 @@ function Role({
 export function Entries({
   member,
   at,
-  words,
+  messages,
   isBroken,
   chosen,
   onChoose,
 }: {
   readonly member: SketchMember;
   readonly at: number;
-  readonly words: typeof englishReachability;
+  readonly messages: typeof englishReachability;
   readonly isBroken: (entry: number) => boolean;
   readonly chosen?: Cell | undefined;
   readonly onChoose?: (cell: Cell) => void;
@@ -120,7 +120,7 @@ export function Entries({
       {(log ?? []).map((term, entry) => {
         const isCommitted = entry < committed;
         const className = `state-cell ${termClass(term)}${isCommitted ? ' state-committed' : ''}${isBroken(entry + 1) ? ' state-broken' : ''}`;
-        const label = words.entry(name, entry + 1, term, isCommitted);
+        const label = messages.entry(name, entry + 1, term, isCommitted);
         const text = term === HOLE ? '–' : term;
         return onChoose === undefined ? (
           <span key={entry} className={className} role="img" aria-label={label}>
@@ -141,14 +141,14 @@ export function Entries({
           </button>
         );
       })}
-      {log === undefined && <span className="quiet">{words.anyLog}</span>}
+      {log === undefined && <span className="quiet">{messages.anyLog}</span>}
     </>
   );
 }
 
 export function StateGrid({
   drawing,
-  words,
+  messages,
   broken,
   chosen,
   onChoose,
@@ -185,21 +185,21 @@ export function StateGrid({
           <strong className={isBroken(member.name, 0) ? 'state-name state-broken' : 'state-name'}>
             {member.name}
           </strong>
-          <Role member={member} at={at} drawing={drawing} words={words} onChange={onChange} />
+          <Role member={member} at={at} drawing={drawing} messages={messages} onChange={onChange} />
           <label className="check state-life">
             <input
               type="checkbox"
-              aria-label={words.isDead(member.name)}
+              aria-label={messages.isDead(member.name)}
               checked={member.isDead}
               onChange={() => onChange(withDeath(drawing, at, !member.isDead))}
             />
-            {words.dead}
+            {messages.dead}
           </label>
           <span className="state-entries">
             <Entries
               member={member}
               at={at}
-              words={words}
+              messages={messages}
               isBroken={(entry) => isBroken(member.name, entry)}
               chosen={chosen}
               onChoose={onChoose}
@@ -208,7 +208,7 @@ export function StateGrid({
               <button
                 type="button"
                 className="state-cell state-add"
-                aria-label={words.addEntry(member.name)}
+                aria-label={messages.addEntry(member.name)}
                 onClick={() => {
                   onChange(withEntry(drawing, at));
                   onChoose({ member: at, entry: member.log?.length ?? 0 });
@@ -221,7 +221,7 @@ export function StateGrid({
           <button
             type="button"
             className="icon-button state-remove"
-            aria-label={words.removeMember(member.name)}
+            aria-label={messages.removeMember(member.name)}
             disabled={drawing.length === 1}
             onClick={() => onChange(withoutMember(drawing, at))}
           >
@@ -235,7 +235,7 @@ export function StateGrid({
         disabled={withMember(drawing) === drawing}
         onClick={() => onChange(withMember(drawing))}
       >
-        + {words.addMember}
+        + {messages.addMember}
       </button>
     </div>
   );

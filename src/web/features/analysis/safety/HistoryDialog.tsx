@@ -18,7 +18,7 @@ type CheckedHistory = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
 const noTime = (): string => '';
 
 function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const [ref, size] = useSize<HTMLDivElement>();
   const { operations, verdict, count, initial } = judged;
   const scene = useMemo(() => {
@@ -29,22 +29,22 @@ function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Elemen
   }, [operations, size.width]);
   return (
     <div ref={ref} className="history">
-      <p className="quiet">{words.history.explained[verdict]}</p>
+      <p className="quiet">{messages.history.explained[verdict]}</p>
       {verdict !== 'not linearizable' && operations.length < count && (
-        <p className="quiet">{words.history.shown(operations.length, count)}</p>
+        <p className="quiet">{messages.history.shown(operations.length, count)}</p>
       )}
-      {verdict === 'not linearizable' && <p>{words.history.begins(initial)}</p>}
+      {verdict === 'not linearizable' && <p>{messages.history.begins(initial)}</p>}
       <OperationsDrawing
         scene={scene}
-        clientOf={words.history.process}
+        clientOf={messages.history.process}
         titleOf={({ text }) => text}
         timeOf={noTime}
       />
       <ol className="history-list">
         {operations.map(({ client, call, text, place, isStuck }) => (
           <li key={call} className={isStuck === true ? 'history-stuck' : undefined}>
-            {words.history.process(client)} <code>{text}</code>{' '}
-            <span className="quiet">{words.history.place(place)}</span>
+            {messages.history.process(client)} <code>{text}</code>{' '}
+            <span className="quiet">{messages.history.place(place)}</span>
           </li>
         ))}
       </ol>
@@ -53,19 +53,19 @@ function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Elemen
 }
 
 export function HistoryDialog({ history }: { readonly history: HistoryState }): JSX.Element {
-  const words = useMessages();
+  const messages = useMessages();
   const { recheckHistory } = useActions();
   const { name, options, answer } = history;
   const { model, initial = '' } = options;
   return (
-    <Dialog title={words.history.title(name)} isTall>
+    <Dialog title={messages.history.title(name)} isTall>
       <p role="status">
-        {answer === undefined && words.history.working}
-        {answer?.type === 'error' && words.history.failed(answer.line, answer.message)}
-        {answer?.type === 'judged' && <strong>{words.history.verdict(answer)}</strong>}
+        {answer === undefined && messages.history.working}
+        {answer?.type === 'error' && messages.history.failed(answer.line, answer.message)}
+        {answer?.type === 'judged' && <strong>{messages.history.verdict(answer)}</strong>}
       </p>
       <label className="field-row">
-        {words.history.model}{' '}
+        {messages.history.model}{' '}
         <select
           value={model ?? ''}
           onChange={({ target }) =>
@@ -73,24 +73,24 @@ export function HistoryDialog({ history }: { readonly history: HistoryState }): 
           }
         >
           <option value="">
-            {words.history.guessed}
+            {messages.history.guessed}
             {model === undefined &&
               answer?.type === 'judged' &&
-              `: ${words.history.models[answer.model]}`}
+              `: ${messages.history.models[answer.model]}`}
           </option>
           {HISTORY_MODELS.map((each) => (
             <option key={each} value={each}>
-              {words.history.models[each]}
+              {messages.history.models[each]}
             </option>
           ))}
         </select>
       </label>
       <label className="field-row">
-        {words.history.initial}{' '}
+        {messages.history.initial}{' '}
         <input
           type="text"
           value={initial}
-          placeholder={words.history.initialHint}
+          placeholder={messages.history.initialHint}
           onChange={({ target }) =>
             recheckHistory({ initial: target.value === '' ? undefined : target.value })
           }

@@ -26,16 +26,16 @@ const MARKS = { holds: '✓', violated: '✕', unchecked: '·' } as const;
 const REACH = 60_000_000;
 
 function Property({ view }: { readonly view: SafetyView }): JSX.Element {
-  const words = useInspectMessages().safety;
+  const messages = useInspectMessages().safety;
   const { clauses } = useMessages();
   const { seek } = useActions();
-  const { name, meaning, source } = words.property(view.property);
+  const { name, meaning, source } = messages.property(view.property);
   const { violation } = view;
   // Comparing entire stores is too expensive in the browser.
   const state =
     view.group === 'stores' && view.state === 'unchecked'
-      ? words.commandLineOnly
-      : words.states[view.state];
+      ? messages.commandLineOnly
+      : messages.states[view.state];
   return (
     <li className={`property property-${view.state}`}>
       <span className="property-mark" aria-hidden>
@@ -45,7 +45,7 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
         <p className="property-name">
           <strong>{name}</strong>{' '}
           <span className="quiet">
-            {clauses([state, ...(view.state === 'holds' ? [words.times(view.checks)] : [])])}
+            {clauses([state, ...(view.state === 'holds' ? [messages.times(view.checks)] : [])])}
           </span>
         </p>
         <p className="property-meaning">
@@ -53,10 +53,10 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
         </p>
         {violation !== undefined && (
           <div className="violation">
-            <p>{words.found(violation.members, violation.index, violation.detail)}</p>
+            <p>{messages.found(violation.members, violation.index, violation.detail)}</p>
             {violation.events.length > 0 && (
               <details>
-                <summary>{words.shows}</summary>
+                <summary>{messages.shows}</summary>
                 <ol>
                   {violation.events.map((event, place) => (
                     <li key={place} className="mono">
@@ -73,7 +73,7 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
                 seek(violation.at);
               }}
             >
-              {words.goTo(violation.at)}
+              {messages.goTo(violation.at)}
             </button>
             <DecisionPointButton
               asked={{ type: 'guarantee', property: view.property }}
@@ -88,7 +88,7 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
 
 function History(): JSX.Element {
   const inspect = useInspectMessages().safety;
-  const words = useMessages();
+  const messages = useMessages();
   const { explainer } = useActions();
   const [ref, size] = useSize<HTMLDivElement>();
   const now = useAppState((state) => state.frame?.now ?? 0);
@@ -115,7 +115,7 @@ function History(): JSX.Element {
           <p className="quiet">{inspect.explained}</p>
           <OperationsDrawing
             scene={scene}
-            clientOf={(client) => clientName(client, words)}
+            clientOf={(client) => clientName(client, messages)}
             titleOf={inspect.operation}
           />
           <div className="visually-hidden">
@@ -127,7 +127,7 @@ function History(): JSX.Element {
               <tbody>
                 {operations.map((operation) => (
                   <tr key={`${operation.client}#${operation.call}`}>
-                    <th scope="row">{clientName(operation.client, words)}</th>
+                    <th scope="row">{clientName(operation.client, messages)}</th>
                     <td>{inspect.operation(operation)}</td>
                     <td>{inspect.interval(operation.invokedAt, operation.returnedAt)}</td>
                   </tr>
@@ -148,7 +148,7 @@ function History(): JSX.Element {
 const NONE: readonly SafetyView[] = [];
 
 export function SafetyTab(): JSX.Element {
-  const words = useInspectMessages().safety;
+  const messages = useInspectMessages().safety;
   const { say } = useActions();
   const safety = useAppState((state) => state.frame?.safety) ?? NONE;
   const broken = safety.filter((view) => view.state === 'violated');
@@ -156,11 +156,13 @@ export function SafetyTab(): JSX.Element {
   return (
     <div className="scroll safety">
       <p role="status" className={broken.length > 0 ? 'safety-broken' : 'safety-kept'}>
-        <strong>{broken.length > 0 ? words.broken(broken.length) : words.kept(checks)}</strong>
+        <strong>
+          {broken.length > 0 ? messages.broken(broken.length) : messages.kept(checks)}
+        </strong>
       </p>
       <DecisionPointPanel />
       {broken.length > 0 && (
-        <ul className="properties" aria-label={words.states.violated}>
+        <ul className="properties" aria-label={messages.states.violated}>
           {broken.map((view) => (
             <Property key={view.property} view={view} />
           ))}
@@ -172,7 +174,7 @@ export function SafetyTab(): JSX.Element {
         return views.length === 0 ? undefined : (
           <details key={group} className="inspector-section" open={group === 'raft'}>
             <summary>
-              {words.group(group)}{' '}
+              {messages.group(group)}{' '}
               <span className="quiet">
                 {views.filter((view) => view.state === 'holds').length}/
                 {SAFETY_GROUPS[group].length}
@@ -186,18 +188,18 @@ export function SafetyTab(): JSX.Element {
           </details>
         );
       })}
-      <p className="quiet">{words.scope}</p>
+      <p className="quiet">{messages.scope}</p>
       {broken.length === 0 && (
         <p className="quiet">
-          {words.breakHint}{' '}
+          {messages.breakHint}{' '}
           <button
             type="button"
             className="link-button mono"
             onClick={() => {
-              say(words.breakLine);
+              say(messages.breakLine);
             }}
           >
-            {words.breakLine}
+            {messages.breakLine}
           </button>
         </p>
       )}

@@ -174,8 +174,8 @@ const ROOMS = [
 describe.each([
   ['English', english],
   ['Chinese', chinese],
-] as const)('labels in %s', (_, words) => {
-  const lines = [words.roles.leader, words.stage.noQuorum];
+] as const)('labels in %s', (_, messages) => {
+  const lines = [messages.roles.leader, messages.stage.noQuorum];
 
   it.each(
     [1, 2, 3, 4, 5, 6, 7, 9].flatMap((count) =>

@@ -5,14 +5,14 @@ import { useDataMember, useDataMessages } from '#web/features/data/parts/use-dat
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function MemberSelect(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { lives, roles } = useMessages();
   const { askMember } = useActions();
   const chosen = useDataMember();
   const members = useAppState((state) => state.frame?.members) ?? [];
   return (
-    <label className="field" title={words.askExplained}>
-      <span>{words.ask}</span>
+    <label className="field" title={messages.askExplained}>
+      <span>{messages.ask}</span>
       <select
         value={chosen?.name ?? ''}
         onChange={(event) => {
@@ -24,7 +24,7 @@ export function MemberSelect(): JSX.Element {
             {member.name} ·{' '}
             {member.life === 'up'
               ? member.learner
-                ? words.members.learner
+                ? messages.members.learner
                 : roles[member.role]
               : lives[member.life]}
           </option>

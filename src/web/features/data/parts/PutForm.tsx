@@ -34,7 +34,7 @@ export function PutForm({
   lease: firstLease = known?.lease ?? '',
   onDone,
 }: PutFormProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { shell } = useFlags();
   const member = useDataMember();
   const { etcdctl, run } = useViewCommands(view);
@@ -59,13 +59,13 @@ export function PutForm({
     <form
       className="data-form"
       onSubmit={submit}
-      aria-label={known === undefined ? words.keys.newKey : words.keys.edit}
+      aria-label={known === undefined ? messages.keys.newKey : messages.keys.edit}
     >
       {known === undefined && (
-        <TextField label={words.keys.key} value={key} onChange={setKey} required />
+        <TextField label={messages.keys.key} value={key} onChange={setKey} required />
       )}
       <label className="field">
-        <span>{words.keys.value}</span>
+        <span>{messages.keys.value}</span>
         <textarea
           className="mono"
           rows={known === undefined ? 2 : 5}
@@ -79,12 +79,12 @@ export function PutForm({
       </label>
       <div className="fields fields-wrap">
         <ChoiceField
-          label={words.keys.lease}
+          label={messages.keys.lease}
           value={lease}
           choices={[
-            ['', words.keys.noLease],
+            ['', messages.keys.noLease],
             // This needs a shell to pass the first command's output to the second.
-            ...(shell ? [[NEW, words.keys.newLease] as const] : []),
+            ...(shell ? [[NEW, messages.keys.newLease] as const] : []),
             ...[...new Set([...(firstLease === '' ? [] : [firstLease]), ...known16])].map(
               (id) => [id, id] as const,
             ),
@@ -92,10 +92,17 @@ export function PutForm({
           onChange={setLease}
         />
         {lease === NEW && (
-          <TextField label={words.keys.ttl} value={ttl} onChange={setTtl} numeric required small />
+          <TextField
+            label={messages.keys.ttl}
+            value={ttl}
+            onChange={setTtl}
+            numeric
+            required
+            small
+          />
         )}
         <button type="submit" className="button button-strong">
-          {words.keys.put}
+          {messages.keys.put}
         </button>
       </div>
       <code className="line-preview">

@@ -17,20 +17,20 @@ export function RunLine({
   readonly run: RunState | undefined;
   readonly quiet?: boolean;
 }): JSX.Element | null {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { stopRun } = useActions();
   if (run === undefined) return null;
   const { busy, code = 0 } = run.output;
   const state = busy ? 'busy' : code === 0 ? 'ok' : 'failed';
   const text = quiet && state === 'ok' ? '' : outputText(run.output).slice(0, SHOWN_MAX);
   return (
-    <section className={`run run-${state}`} aria-label={words.lastLine}>
+    <section className={`run run-${state}`} aria-label={messages.lastLine}>
       <div className="run-line">
         <code>
           <CommandLine line={run.line} />
         </code>
         <span className="run-state" role="status">
-          {state === 'failed' ? words.run.failed(code) : words.run[state]}
+          {state === 'failed' ? messages.run.failed(code) : messages.run[state]}
         </span>
         {busy && (
           <button
@@ -40,7 +40,7 @@ export function RunLine({
               stopRun(run.id);
             }}
           >
-            {words.stop}
+            {messages.stop}
           </button>
         )}
       </div>

@@ -19,7 +19,7 @@ export function ValueDiff({
   readonly before: Uint8Array | undefined;
   readonly after: Uint8Array | undefined;
 }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const parts = useMemo(() => {
     const [old, now] = [before ?? new Uint8Array(0), after ?? new Uint8Array(0)];
     const isJson = prettyJson(old) !== undefined && prettyJson(now) !== undefined;
@@ -35,12 +35,12 @@ export function ValueDiff({
       {parts.map((part, i) =>
         part.added ? (
           <ins key={i}>
-            <span className="visually-hidden">{words.history.added} </span>
+            <span className="visually-hidden">{messages.history.added} </span>
             {part.value}
           </ins>
         ) : part.removed ? (
           <del key={i}>
-            <span className="visually-hidden">{words.history.removed} </span>
+            <span className="visually-hidden">{messages.history.removed} </span>
             {part.value}
           </del>
         ) : (

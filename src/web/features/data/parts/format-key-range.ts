@@ -4,8 +4,8 @@ import type { Bytes } from '#base/bytes.ts';
 import { isPrefix, showBytes } from '#protocol/data/byte-text.ts';
 import type { DataMessages } from '#web/i18n/en/cluster/data.ts';
 
-export function formatKeyRange(key: Bytes, rangeEnd: Bytes, words: DataMessages): string {
-  const { range } = words.watchers;
+export function formatKeyRange(key: Bytes, rangeEnd: Bytes, messages: DataMessages): string {
+  const { range } = messages.watchers;
   if (rangeEnd.length === 0) return showBytes(key);
   const isOpen = rangeEnd.length === 1 && rangeEnd[0] === 0;
   if (isOpen)

@@ -77,13 +77,13 @@ function LayoutSwitch({
   readonly isTree: boolean;
   readonly onChange: (isTree: boolean) => void;
 }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   return (
     <div
       className="segment"
       role="group"
-      aria-label={words.keys.names}
-      title={words.keys.treeExplained}
+      aria-label={messages.keys.names}
+      title={messages.keys.treeExplained}
     >
       {[true, false].map((tree) => (
         <button
@@ -95,7 +95,7 @@ function LayoutSwitch({
             onChange(tree);
           }}
         >
-          {tree ? words.keys.tree : words.keys.list}
+          {tree ? messages.keys.tree : messages.keys.list}
         </button>
       ))}
     </div>
@@ -103,7 +103,7 @@ function LayoutSwitch({
 }
 
 export function KeysView(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes, internals } = useFlags();
   const { etcdctl, run, last } = useViewCommands('keys');
   const [reading, setReading] = useState<Reading>('serializable');
@@ -166,18 +166,18 @@ export function KeysView(): JSX.Element {
   const shownRun = last !== undefined && last.id === asked.id ? undefined : last;
   const isStoreEmpty = listed?.length === 0 && !isNarrowed && !isPartial;
   const emptyText =
-    isNarrowed && !hasPrevious && !hasNext ? words.keys.noMatch : words.keys.emptyPage;
+    isNarrowed && !hasPrevious && !hasNext ? messages.keys.noMatch : messages.keys.emptyPage;
   return (
     <div className="data-view">
       <div className="fields fields-wrap fields-asked">
         <MemberSelect />
         {writes && (
           <ChoiceField
-            label={words.keys.read}
+            label={messages.keys.read}
             value={reading}
             choices={[
-              ['serializable', words.keys.serializable],
-              ['linearizable', words.keys.linearizable],
+              ['serializable', messages.keys.serializable],
+              ['linearizable', messages.keys.linearizable],
             ]}
             onChange={(next) => {
               setReading(next);
@@ -188,13 +188,13 @@ export function KeysView(): JSX.Element {
       </div>
       {isQuorum && (
         <div className="data-note">
-          <p className="quiet">{words.keys.linearizableExplained}</p>
+          <p className="quiet">{messages.keys.linearizableExplained}</p>
           <p role="status">
-            {quorumRun?.output.busy === true && words.keys.quorumWaits}
-            {confirmed !== undefined && words.keys.quorumSaid(confirmed.revision)}
+            {quorumRun?.output.busy === true && messages.keys.quorumWaits}
+            {confirmed !== undefined && messages.keys.quorumSaid(confirmed.revision)}
             {quorumRun !== undefined && !quorumRun.output.busy && confirmed === undefined && (
               <span className="data-error">
-                {words.keys.quorumFailed} {outputText(quorumRun.output)}
+                {messages.keys.quorumFailed} {outputText(quorumRun.output)}
               </span>
             )}
           </p>
@@ -204,17 +204,17 @@ export function KeysView(): JSX.Element {
             disabled={quorumRun?.output.busy === true}
             onClick={askQuorum}
           >
-            {words.keys.readAgain}
+            {messages.keys.readAgain}
           </button>
         </div>
       )}
       {(!internals || isPartial || typedPrefix !== '') && (
         <div className="fields">
-          <TextField label={words.keys.prefix} value={typedPrefix} onChange={setPrefix} />
+          <TextField label={messages.keys.prefix} value={typedPrefix} onChange={setPrefix} />
         </div>
       )}
       <div className="fields">
-        <TextField label={words.keys.search} value={typedSearch} onChange={setSearch} />
+        <TextField label={messages.keys.search} value={typedSearch} onChange={setSearch} />
         <LayoutSwitch isTree={isTree} onChange={setTree} />
         {writes && (
           <button
@@ -225,7 +225,7 @@ export function KeysView(): JSX.Element {
               setNew(!isNew);
             }}
           >
-            {words.keys.newKey}
+            {messages.keys.newKey}
           </button>
         )}
       </div>
@@ -243,8 +243,8 @@ export function KeysView(): JSX.Element {
       {!isQuorum && page !== undefined && page.error === undefined && (
         <p className="quiet" role="status">
           {search === '' || (searchesServer && (hasPrevious || hasNext))
-            ? countText(page, pages, words)
-            : words.keys.found(keys.length)}
+            ? countText(page, pages, messages)
+            : messages.keys.found(keys.length)}
         </p>
       )}
       {scan === undefined && <KeyPager pages={pages} />}
@@ -267,7 +267,7 @@ export function KeysView(): JSX.Element {
         listed !== undefined &&
         scan === undefined && (
           <p className="empty">
-            {isStoreEmpty ? (writes ? words.keys.empty : words.keys.none) : emptyText}
+            {isStoreEmpty ? (writes ? messages.keys.empty : messages.keys.none) : emptyText}
           </p>
         )
       )}
@@ -279,7 +279,7 @@ export function KeysView(): JSX.Element {
             setNew(true);
           }}
         >
-          {words.keys.newKey}
+          {messages.keys.newKey}
         </button>
       )}
       {chosen !== undefined && (

@@ -31,19 +31,19 @@ function Countdown({
 }: {
   readonly lease: LeaseRow & { readonly expiresAt: number };
 }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const now = useNow(true);
   const left = Math.max(0, lease.expiresAt - now);
   const text =
     left === 0
-      ? words.leases.due
-      : `${words.leases.left((left / MICROS).toFixed(1))} ${words.leases.ofTtl(lease.ttl)}`;
+      ? messages.leases.due
+      : `${messages.leases.left((left / MICROS).toFixed(1))} ${messages.leases.ofTtl(lease.ttl)}`;
   return (
     <div className="countdown">
       <meter
         value={Math.min(left, lease.ttl * MICROS)}
         max={lease.ttl * MICROS}
-        aria-label={`${words.leases.id} ${lease.id}`}
+        aria-label={`${messages.leases.id} ${lease.id}`}
       />
       <span className="mono">{text}</span>
     </div>
@@ -57,7 +57,7 @@ function Lease({
   readonly lease: LeaseRow;
   readonly onPut: () => void;
 }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
   const { etcdctl, run } = useViewCommands('leases');
@@ -69,7 +69,7 @@ function Lease({
     <button
       type="button"
       className="button"
-      aria-label={words.leases.label(text, lease.id)}
+      aria-label={messages.leases.label(text, lease.id)}
       title={line}
       onClick={() => {
         what(line);
@@ -84,12 +84,12 @@ function Lease({
         <strong className="mono">{lease.id}</strong>
         <span className="quiet">
           {lease.keyCount === undefined
-            ? words.leases.keysUnknown
-            : words.leases.keys(lease.keyCount)}
+            ? messages.leases.keysUnknown
+            : messages.leases.keys(lease.keyCount)}
         </span>
       </div>
       {lease.expiresAt === undefined ? (
-        <p className="quiet">{words.leases.granted(lease.ttl)}</p>
+        <p className="quiet">{messages.leases.granted(lease.ttl)}</p>
       ) : (
         <Countdown lease={{ ...lease, expiresAt: lease.expiresAt }} />
       )}
@@ -97,22 +97,22 @@ function Lease({
         <p className="mono lease-keys">{lease.keys.map(showBytes).join('  ')}</p>
       )}
       {(lease.keyCount ?? 0) > lease.keys.length && (
-        <p className="quiet">{words.leases.someKeys(lease.keys.length)}</p>
+        <p className="quiet">{messages.leases.someKeys(lease.keys.length)}</p>
       )}
       {writes && (
         <div className="choice">
-          {button(words.leases.once, etcdctl('lease', 'keep-alive', '--once', lease.id))}
+          {button(messages.leases.once, etcdctl('lease', 'keep-alive', '--once', lease.id))}
           {shell &&
-            button(words.leases.alive, etcdctl('lease', 'keep-alive', lease.id), openInTerminal)}
-          {button(words.leases.ask, etcdctl('lease', 'timetolive', lease.id, '--keys'))}
-          {button(words.leases.revoke, etcdctl('lease', 'revoke', lease.id))}
+            button(messages.leases.alive, etcdctl('lease', 'keep-alive', lease.id), openInTerminal)}
+          {button(messages.leases.ask, etcdctl('lease', 'timetolive', lease.id, '--keys'))}
+          {button(messages.leases.revoke, etcdctl('lease', 'revoke', lease.id))}
           <button
             type="button"
             className="button"
-            aria-label={words.leases.label(words.leases.putKey, lease.id)}
+            aria-label={messages.leases.label(messages.leases.putKey, lease.id)}
             onClick={onPut}
           >
-            {words.leases.putKey}
+            {messages.leases.putKey}
           </button>
         </div>
       )}
@@ -121,7 +121,7 @@ function Lease({
 }
 
 export function LeasesView(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes } = useFlags();
   const member = useDataMember();
   const { etcdctl, run, last } = useViewCommands('leases');
@@ -145,7 +145,7 @@ export function LeasesView(): JSX.Element {
   };
   return (
     <div className="data-view scroll">
-      <p className="quiet">{words.leases.explained}</p>
+      <p className="quiet">{messages.leases.explained}</p>
       <div className="fields">
         <MemberSelect />
       </div>
@@ -153,19 +153,19 @@ export function LeasesView(): JSX.Element {
       {answer !== undefined && answer.error === undefined && (
         <p className="data-note">
           {answer.isPrimary
-            ? words.leases.counting(answer.member)
-            : words.leases.notCounting(answer.member, leader === answer.member ? '' : leader)}
+            ? messages.leases.counting(answer.member)
+            : messages.leases.notCounting(answer.member, leader === answer.member ? '' : leader)}
         </p>
       )}
       {answer?.error === undefined && answer?.count === 0 && (
-        <p className="empty">{writes ? words.leases.none : words.leases.noneThere}</p>
+        <p className="empty">{writes ? messages.leases.none : messages.leases.noneThere}</p>
       )}
       {answer?.count !== undefined && answer.count > answer.leases.length && (
-        <p className="quiet">{words.leases.some(answer.leases.length, answer.count)}</p>
+        <p className="quiet">{messages.leases.some(answer.leases.length, answer.count)}</p>
       )}
       {answer?.isCached === true && (
         <p className="quiet">
-          {words.leases.cached}{' '}
+          {messages.leases.cached}{' '}
           <button
             type="button"
             className="link-button"
@@ -173,12 +173,12 @@ export function LeasesView(): JSX.Element {
               setAsked(Date.now());
             }}
           >
-            {words.keys.readAgain}
+            {messages.keys.readAgain}
           </button>
         </p>
       )}
       <Pager cursors={cursors} next={answer?.next} />
-      <ul className="watchers" aria-label={words.views.leases}>
+      <ul className="watchers" aria-label={messages.views.leases}>
         {answer?.leases.map((lease) => (
           <Lease
             key={lease.id}
@@ -200,11 +200,11 @@ export function LeasesView(): JSX.Element {
         />
       )}
       {writes && (
-        <Collapsible title={words.leases.add} open={answer?.leases.length === 0}>
-          <form className="data-form" onSubmit={submit} aria-label={words.leases.grant}>
+        <Collapsible title={messages.leases.add} open={answer?.leases.length === 0}>
+          <form className="data-form" onSubmit={submit} aria-label={messages.leases.grant}>
             <div className="fields fields-wrap">
               <TextField
-                label={words.leases.ttl}
+                label={messages.leases.ttl}
                 value={ttl}
                 onChange={setTtl}
                 numeric
@@ -212,7 +212,7 @@ export function LeasesView(): JSX.Element {
                 small
               />
               <button type="submit" className="button button-strong">
-                {words.leases.grant}
+                {messages.leases.grant}
               </button>
             </div>
             <code className="line-preview">

@@ -16,7 +16,7 @@ import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
 const useSettings = createPageStateHook<LoadSettings>(LOAD_PRESETS.mixed);
 
 export function LoadView(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { run, last } = useViewCommands('load');
   const [settings, setSettings] = useSettings();
   const set = (changed: Partial<LoadSettings>): void => setSettings({ ...settings, ...changed });
@@ -27,10 +27,10 @@ export function LoadView(): JSX.Element {
   };
   return (
     <div className="data-view scroll">
-      <p className="quiet">{words.load.explained}</p>
+      <p className="quiet">{messages.load.explained}</p>
       <div className="choice">
         <button type="submit" form="load-form" className="button button-strong">
-          {traffic?.state === 'running' ? words.load.restart : words.load.start}
+          {traffic?.state === 'running' ? messages.load.restart : messages.load.start}
         </button>
         <button
           type="button"
@@ -40,26 +40,26 @@ export function LoadView(): JSX.Element {
             run('play traffic stop');
           }}
         >
-          {words.load.stop}
+          {messages.load.stop}
         </button>
         <span role="status" className="quiet">
           {traffic?.state === 'running'
-            ? words.load.running
+            ? messages.load.running
             : traffic?.state === 'stopped'
-              ? words.load.stopped
+              ? messages.load.stopped
               : ''}
         </span>
       </div>
       {last !== undefined && last.output.code !== 0 && <RunLine run={last} />}
       {traffic === undefined || traffic.state === 'none' ? (
-        <p className="empty">{words.load.none}</p>
+        <p className="empty">{messages.load.none}</p>
       ) : (
         <>
           <LoadCharts traffic={traffic} />
           <LoadTotals traffic={traffic} />
         </>
       )}
-      <Collapsible title={words.load.settings} open={traffic?.state === 'none'} kept>
+      <Collapsible title={messages.load.settings} open={traffic?.state === 'none'} kept>
         <LoadForm settings={settings} onChange={set} onSubmit={submit} />
       </Collapsible>
     </div>

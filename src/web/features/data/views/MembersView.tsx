@@ -41,9 +41,9 @@ function Badge({
   readonly row: ClusterRow;
   readonly leader: string;
 }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { internals } = useFlags();
-  const { members } = words;
+  const { members } = messages;
   const silent = internals ? members.down : members.silent;
   const isLeader = row.name !== '' && row.name === leader;
   const text = !row.isMember
@@ -72,7 +72,7 @@ interface RowProps {
 }
 
 function MemberRow({ row, cluster }: RowProps): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes, internals } = useFlags();
   const { etcdctl, run } = useViewCommands('members');
   const leaderUrl = useAppState(
@@ -91,8 +91,8 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
       </div>
       {status !== undefined && (
         <p className="quiet mono member-figures">
-          {words.members.term} {status.term} · {words.members.index} {status.lastIndex} ·{' '}
-          {words.members.db} {formatByteSize(status.dbSize)} · {status.version}
+          {messages.members.term} {status.term} · {messages.members.index} {status.lastIndex} ·{' '}
+          {messages.members.db} {formatByteSize(status.dbSize)} · {status.version}
         </p>
       )}
       <p className="quiet mono member-figures">
@@ -109,32 +109,34 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
               <button
                 type="button"
                 className="button"
-                aria-label={words.members.leadLabel(name)}
+                aria-label={messages.members.leadLabel(name)}
                 onClick={() => {
                   run(etcdctlLine(leaderUrl, ['move-leader', row.id]));
                 }}
               >
-                {words.members.lead}
+                {messages.members.lead}
               </button>
             )}
           <button
             type="button"
             className="button"
-            aria-label={isDead ? words.members.replaceLabel(name) : words.members.removeLabel(name)}
+            aria-label={
+              isDead ? messages.members.replaceLabel(name) : messages.members.removeLabel(name)
+            }
             aria-expanded={sure}
             onClick={() => {
               setSure(!sure);
             }}
           >
-            {isDead ? words.members.replace : words.members.remove}
+            {isDead ? messages.members.replace : messages.members.remove}
           </button>
         </div>
       )}
       {sure && (
         <div className="data-note">
           <p>
-            {isDead && `${words.members.replaceExplained} `}
-            {words.members.removeSure(name)} {words.members.removeExplained(quorumWithout)}
+            {isDead && `${messages.members.replaceExplained} `}
+            {messages.members.removeSure(name)} {messages.members.removeExplained(quorumWithout)}
           </p>
           <button
             type="button"
@@ -144,7 +146,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
               run(etcdctl('member', 'remove', row.id));
             }}
           >
-            {words.members.removeLabel(name)}
+            {messages.members.removeLabel(name)}
           </button>
         </div>
       )}
@@ -158,7 +160,7 @@ export function AddMemberWizard({
 }: {
   readonly cluster: ClusterQueryResult;
 }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { etcdctl, run } = useViewCommands('members');
   const { faults, internals } = useFlags();
   const unstarted = cluster.rows.find((row) => row.isMember && row.name === '');
@@ -172,7 +174,7 @@ export function AddMemberWizard({
     const name = nameOf(unstarted);
     return (
       <div className="wizard">
-        <p className="quiet">{words.members.startExplained}</p>
+        <p className="quiet">{messages.members.startExplained}</p>
         {faults && (
           <button
             type="button"
@@ -181,7 +183,7 @@ export function AddMemberWizard({
               run(`play start ${name}`);
             }}
           >
-            {words.members.start(name)}
+            {messages.members.start(name)}
           </button>
         )}
       </div>
@@ -195,17 +197,17 @@ export function AddMemberWizard({
         {internals && (
           <>
             <label className="field">
-              <span>{words.members.progress}</span>
+              <span>{messages.members.progress}</span>
               <progress value={match} max={Math.max(1, cluster.lastIndex)} />
             </label>
             <p role="status">
               {isCaughtUp
-                ? words.members.caughtUp
-                : words.members.catching(match, cluster.lastIndex)}
+                ? messages.members.caughtUp
+                : messages.members.catching(match, cluster.lastIndex)}
             </p>
           </>
         )}
-        <p className="quiet">{words.members.promoteExplained}</p>
+        <p className="quiet">{messages.members.promoteExplained}</p>
         <button
           type="button"
           className="button button-strong"
@@ -213,7 +215,7 @@ export function AddMemberWizard({
             run(etcdctl('member', 'promote', learner.id));
           }}
         >
-          {words.members.promote(nameOf(learner))}
+          {messages.members.promote(nameOf(learner))}
         </button>
       </div>
     );
@@ -221,7 +223,7 @@ export function AddMemberWizard({
   if (!faults) return <AddMember voters={cluster.voters} />;
   return (
     <div className="wizard">
-      <p className="quiet">{words.members.addExplained}</p>
+      <p className="quiet">{messages.members.addExplained}</p>
       <button
         type="button"
         className="button button-strong"
@@ -229,10 +231,10 @@ export function AddMemberWizard({
           add(['--learner']);
         }}
       >
-        {words.members.add(next)}
+        {messages.members.add(next)}
       </button>
       <p className="quiet">
-        {words.members.addVoterExplained(Math.floor((cluster.voters + 1) / 2) + 1)}
+        {messages.members.addVoterExplained(Math.floor((cluster.voters + 1) / 2) + 1)}
       </p>
       <button
         type="button"
@@ -241,14 +243,14 @@ export function AddMemberWizard({
           add([]);
         }}
       >
-        {words.members.addVoter(next)}
+        {messages.members.addVoter(next)}
       </button>
     </div>
   );
 }
 
 export function MembersView(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes, faults } = useFlags();
   const member = useDataMember();
   const { last } = useViewCommands('members');
@@ -265,17 +267,17 @@ export function MembersView(): JSX.Element {
       {cluster !== undefined && cluster.error === undefined && (
         <>
           <p>
-            {words.members.explained(cluster.voters, cluster.quorum)}{' '}
-            <span className="quiet">{words.members.asked(cluster.member)}</span>
+            {messages.members.explained(cluster.voters, cluster.quorum)}{' '}
+            <span className="quiet">{messages.members.asked(cluster.member)}</span>
           </p>
           <RunLine run={last} quiet={faults} />
           {writes && (
             <>
-              <h3>{words.members.steps}</h3>
+              <h3>{messages.members.steps}</h3>
               <AddMemberWizard cluster={cluster} />
             </>
           )}
-          <ul className="watchers" aria-label={words.views.members}>
+          <ul className="watchers" aria-label={messages.views.members}>
             {cluster.rows.map((row) => (
               <MemberRow key={`${row.name} ${row.id}`} row={row} cluster={cluster} />
             ))}

@@ -81,14 +81,14 @@ function useMarks(member: string | undefined): Marks | undefined {
 }
 
 function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   return (
     <>
       <ul className="changes">
         {changes.slice(0, CHANGES_MAX).map((change, i) => (
           <li key={i}>
             <span className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}>
-              {change.tombstone ? `− ${words.revisions.deleted}` : `+ ${words.revisions.put}`}
+              {change.tombstone ? `− ${messages.revisions.deleted}` : `+ ${messages.revisions.put}`}
             </span>
             <strong className="mono">{showBytes(change.key)}</strong>
             <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
@@ -96,14 +96,14 @@ function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }):
         ))}
       </ul>
       {changes.length > CHANGES_MAX && (
-        <p className="quiet">{words.revisions.someChanges(CHANGES_MAX)}</p>
+        <p className="quiet">{messages.revisions.someChanges(CHANGES_MAX)}</p>
       )}
     </>
   );
 }
 
 export function RevisionsView(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const member = useDataMember();
   const { writes, internals } = useFlags();
   const { etcdctl, run, last } = useViewCommands('revisions');
@@ -150,7 +150,7 @@ export function RevisionsView(): JSX.Element {
   const isGone = compact > 0 && revision < compact;
   return (
     <div className="data-view scroll">
-      <p className="quiet">{words.revisions.explained}</p>
+      <p className="quiet">{messages.revisions.explained}</p>
       <div className="fields">
         <MemberSelect />
         <form
@@ -162,7 +162,7 @@ export function RevisionsView(): JSX.Element {
           }}
         >
           <TextField
-            label={words.revisions.go}
+            label={messages.revisions.go}
             value={typed}
             onChange={setTyped}
             numeric
@@ -172,14 +172,14 @@ export function RevisionsView(): JSX.Element {
         </form>
       </div>
       <div className="revision-slider" ref={box}>
-        <RevisionTrackDrawing track={track} label={words.revisions.marks} />
+        <RevisionTrackDrawing track={track} label={messages.revisions.marks} />
         <input
           type="range"
           min={1}
           max={Math.max(newest, 1)}
           value={Math.min(revision, newest)}
-          aria-label={words.revisions.slider}
-          aria-valuetext={words.revisions.of(revision, newest)}
+          aria-label={messages.revisions.slider}
+          aria-valuetext={messages.revisions.of(revision, newest)}
           onChange={(event) => {
             go(Number(event.target.value));
           }}
@@ -188,7 +188,7 @@ export function RevisionsView(): JSX.Element {
           <button
             type="button"
             className="button"
-            aria-label={words.revisions.older}
+            aria-label={messages.revisions.older}
             disabled={revision <= 1}
             onClick={() => {
               go(revision - 1);
@@ -196,11 +196,11 @@ export function RevisionsView(): JSX.Element {
           >
             ‹
           </button>
-          <output className="mono revision-now">{words.revisions.of(revision, newest)}</output>
+          <output className="mono revision-now">{messages.revisions.of(revision, newest)}</output>
           <button
             type="button"
             className="button"
-            aria-label={words.revisions.newer}
+            aria-label={messages.revisions.newer}
             disabled={revision >= newest}
             onClick={() => {
               go(revision + 1);
@@ -216,25 +216,27 @@ export function RevisionsView(): JSX.Element {
               setWanted(undefined);
             }}
           >
-            {words.revisions.now}
+            {messages.revisions.now}
           </button>
           {compact > 1 && (
-            <span className="quiet compacted-note">{words.revisions.compactedPart(compact)}</span>
+            <span className="quiet compacted-note">
+              {messages.revisions.compactedPart(compact)}
+            </span>
           )}
         </div>
       </div>
       {store?.error !== undefined && (
         <div className="data-note" role="alert">
           <p className="data-error">{store.error}</p>
-          {isGone && <p className="quiet">{words.revisions.compactedExplained}</p>}
+          {isGone && <p className="quiet">{messages.revisions.compactedExplained}</p>}
         </div>
       )}
       {store !== undefined && store.error === undefined && (
         <>
-          <h3>{words.revisions.changes(revision)}</h3>
+          <h3>{messages.revisions.changes(revision)}</h3>
           {isCostly && (
             <div className="data-note">
-              <p>{words.revisions.costly}</p>
+              <p>{messages.revisions.costly}</p>
               <button
                 type="button"
                 className="button"
@@ -242,27 +244,29 @@ export function RevisionsView(): JSX.Element {
                   setRequested(revision);
                 }}
               >
-                {words.revisions.readChanges}
+                {messages.revisions.readChanges}
               </button>
             </div>
           )}
           {changed?.error !== undefined && <p className="data-error">{changed.error}</p>}
           {changed !== undefined && changed.error === undefined && here.length === 0 && (
-            <p className="empty">{words.revisions.noChanges}</p>
+            <p className="empty">{messages.revisions.noChanges}</p>
           )}
           <ChangeList changes={here} />
-          <h3>{words.revisions.whole(revision)}</h3>
+          <h3>{messages.revisions.whole(revision)}</h3>
           <Permissions page={store} />
           {store.keys.length === 0 ? (
             <p className="empty">
               {store.next === undefined && pages.cursors.current === undefined
-                ? words.revisions.empty
-                : words.keys.emptyPage}
+                ? messages.revisions.empty
+                : messages.keys.emptyPage}
             </p>
           ) : (
             <table className="table">
-              <caption>{countText(store, pages, words)}</caption>
-              <TableHead columns={[words.keys.key, words.keys.value, words.keys.modified]} />
+              <caption>{countText(store, pages, messages)}</caption>
+              <TableHead
+                columns={[messages.keys.key, messages.keys.value, messages.keys.modified]}
+              />
               <tbody>
                 {store.keys.map((kv) => (
                   <tr
@@ -293,7 +297,7 @@ export function RevisionsView(): JSX.Element {
                   run(etcdctl('compact', String(revision)));
                 }}
               >
-                {words.revisions.compact}
+                {messages.revisions.compact}
               </button>
             </div>
           )}

@@ -21,17 +21,17 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 function Busy({ until }: { readonly until: number }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const now = useNow(true);
   return (
     <p className="data-error" role="status">
-      {words.storage.defragging((Math.max(0, until - now) / 1_000_000).toFixed(1))}
+      {messages.storage.defragging((Math.max(0, until - now) / 1_000_000).toFixed(1))}
     </p>
   );
 }
 
 function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes, internals } = useFlags();
   const { run } = useViewCommands('storage');
   const { status } = row;
@@ -40,7 +40,7 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
     return (
       <li className="member-row">
         <strong>{row.name}</strong>{' '}
-        <span className="quiet">{internals ? words.storage.down : words.members.silent}</span>
+        <span className="quiet">{internals ? messages.storage.down : messages.members.silent}</span>
       </li>
     );
   const { quota = 0 } = status;
@@ -60,12 +60,12 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
           <button
             type="button"
             className="button"
-            aria-label={words.storage.defrag(row.name)}
+            aria-label={messages.storage.defrag(row.name)}
             onClick={() => {
               run(etcdctlLine(url, ['defrag']));
             }}
           >
-            {words.storage.defragShort}
+            {messages.storage.defragShort}
           </button>
         )}
       </div>
@@ -77,13 +77,13 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
         />
       </div>
       <p className="quiet mono">
-        {words.storage.of(
+        {messages.storage.of(
           formatByteSize(status.dbSizeInUse),
           formatByteSize(status.dbSize),
           status.quota === undefined
-            ? words.storage.untoldQuota
+            ? messages.storage.untoldQuota
             : quota < 0
-              ? words.storage.noQuota
+              ? messages.storage.noQuota
               : formatByteSize(quota),
         )}
       </p>
@@ -93,7 +93,7 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
 }
 
 export function StorageView(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes, shell } = useFlags();
   const member = useDataMember();
   const { etcdctl, run, last } = useViewCommands('storage');
@@ -113,23 +113,23 @@ export function StorageView(): JSX.Element {
   };
   return (
     <div className="data-view scroll">
-      <p className="quiet">{words.storage.explained}</p>
+      <p className="quiet">{messages.storage.explained}</p>
       {cluster?.error !== undefined && <p className="data-error">{cluster.error}</p>}
       {alarms.length === 0 ? (
-        cluster !== undefined && <p className="data-note">{words.storage.noAlarm}</p>
+        cluster !== undefined && <p className="data-note">{messages.storage.noAlarm}</p>
       ) : (
         <div className="alarm" role="alert">
           <ul>
             {alarms.map(({ alarm, name }) => (
               <li key={`${name} ${alarm}`}>
-                <strong>! {words.storage.alarm(name, alarm)}</strong>
+                <strong>! {messages.storage.alarm(name, alarm)}</strong>
               </li>
             ))}
           </ul>
           <p>
             {alarms.some(({ alarm }) => alarm === 'CORRUPT')
-              ? words.storage.corrupt
-              : words.storage.noSpace}
+              ? messages.storage.corrupt
+              : messages.storage.noSpace}
           </p>
           {writes && (
             <button
@@ -139,12 +139,12 @@ export function StorageView(): JSX.Element {
                 run(etcdctl('alarm', 'disarm'));
               }}
             >
-              {words.storage.disarm}
+              {messages.storage.disarm}
             </button>
           )}
         </div>
       )}
-      <ul className="watchers" aria-label={words.views.storage}>
+      <ul className="watchers" aria-label={messages.views.storage}>
         {cluster?.rows
           .filter(({ isMember }) => isMember)
           .map((row) => (
@@ -152,24 +152,28 @@ export function StorageView(): JSX.Element {
           ))}
       </ul>
       <p className="quiet legend-line">
-        <span className="db-used db-key" aria-hidden="true" /> {words.storage.inUse}{' '}
-        <span className="db-free db-key" aria-hidden="true" /> {words.storage.free}
+        <span className="db-used db-key" aria-hidden="true" /> {messages.storage.inUse}{' '}
+        <span className="db-free db-key" aria-hidden="true" /> {messages.storage.free}
       </p>
       {writes && (
-        <form className="data-form" onSubmit={submit} aria-label={words.storage.compact}>
+        <form className="data-form" onSubmit={submit} aria-label={messages.storage.compact}>
           <div className="fields fields-wrap">
             <MemberSelect />
             <TextField
-              label={words.storage.compactTo}
+              label={messages.storage.compactTo}
               value={to}
               onChange={setTo}
               numeric
               small
               placeholder={String(member?.revision ?? 1)}
             />
-            <CheckField label={words.storage.physical} checked={physical} onChange={setPhysical} />
+            <CheckField
+              label={messages.storage.physical}
+              checked={physical}
+              onChange={setPhysical}
+            />
             <button type="submit" className="button button-strong">
-              {words.storage.compact}
+              {messages.storage.compact}
             </button>
           </div>
           <code className="line-preview">
@@ -186,7 +190,7 @@ export function StorageView(): JSX.Element {
               run(etcdctl('snapshot', 'save', 'snapshot.db'));
             }}
           >
-            {words.storage.snapshot}
+            {messages.storage.snapshot}
           </button>
         </div>
       )}

@@ -35,7 +35,7 @@ const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
 const useTxn = createPageStateHook(PRESETS.create);
 
 export function TxnView(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { clearRuns } = useActions();
   const { etcdctl, run, last } = useViewCommands('txn');
   const [txn, setTxnState] = useTxn();
@@ -51,11 +51,11 @@ export function TxnView(): JSX.Element {
   const line = throughGateway ? gatewayLine(url, txn) : txnLine(etcdctl('txn'), txn);
   return (
     <div className="data-view scroll">
-      <p className="quiet">{words.txn.explained}</p>
+      <p className="quiet">{messages.txn.explained}</p>
       <div className="fields fields-wrap">
         <MemberSelect />
         <div className="field">
-          <span>{words.txn.presets}</span>
+          <span>{messages.txn.presets}</span>
           <div className="choice">
             {(['create', 'cas', 'guard'] as const).map((preset) => (
               <button
@@ -66,7 +66,7 @@ export function TxnView(): JSX.Element {
                   setTxn(PRESETS[preset]);
                 }}
               >
-                {words.txn.presetNames[preset]}
+                {messages.txn.presetNames[preset]}
               </button>
             ))}
           </div>
@@ -74,7 +74,7 @@ export function TxnView(): JSX.Element {
       </div>
       <form
         className="txn"
-        aria-label={words.views.txn}
+        aria-label={messages.views.txn}
         onSubmit={(event) => {
           event.preventDefault();
           run(line);
@@ -83,26 +83,26 @@ export function TxnView(): JSX.Element {
         <TxnLists txn={txn} result={result} depth={1} onChange={setTxn} />
         <div className="fields">
           <button type="submit" className="button button-strong">
-            {words.txn.run}
+            {messages.txn.run}
           </button>
           <p role="status" className="txn-said">
-            {last?.output.busy === true && words.txn.waiting}
+            {last?.output.busy === true && messages.txn.waiting}
             {result !== undefined &&
-              (result.branch === 'success' ? words.txn.succeeded : words.txn.failed)}
+              (result.branch === 'success' ? messages.txn.succeeded : messages.txn.failed)}
             {result === undefined && output !== '' && (
               <span className="data-error">
-                {words.txn.refused} {output}
+                {messages.txn.refused} {output}
               </span>
             )}
           </p>
         </div>
       </form>
-      <h3>{throughGateway ? words.txn.gateway : words.txn.input}</h3>
-      {throughGateway && <p className="quiet">{words.txn.gatewayExplained}</p>}
+      <h3>{throughGateway ? messages.txn.gateway : messages.txn.input}</h3>
+      {throughGateway && <p className="quiet">{messages.txn.gatewayExplained}</p>}
       <pre
         className="value"
         tabIndex={0}
-        aria-label={throughGateway ? words.txn.gateway : words.txn.input}
+        aria-label={throughGateway ? messages.txn.gateway : messages.txn.input}
       >
         {throughGateway ? line : `${etcdctl('txn')}\n${txnInput(txn)}`}
       </pre>

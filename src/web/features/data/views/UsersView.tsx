@@ -36,7 +36,7 @@ function useAuthLines(as: string): { readonly run: (...words: readonly string[])
 }
 
 function Role({ role, as }: { readonly role: RoleView; readonly as: string }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes } = useFlags();
   const { run } = useAuthLines(as);
   const [key, setKey] = useState('');
@@ -59,24 +59,24 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
           <button
             type="button"
             className="link-button"
-            aria-label={words.users.removeRole(role.name)}
+            aria-label={messages.users.removeRole(role.name)}
             onClick={() => {
               run('role', 'delete', ...operands(role.name));
             }}
           >
-            {words.keys.remove}
+            {messages.keys.remove}
           </button>
         )}
       </div>
       {role.permissions.length === 0 ? (
-        <p className="quiet">{words.users.mayNothing}</p>
+        <p className="quiet">{messages.users.mayNothing}</p>
       ) : (
         <ul className="changes">
           {role.permissions.map((permission, i) => (
             <li key={i}>
-              {words.users.may(
-                words.users.kinds[permission.kind],
-                formatKeyRange(permission.key, permission.rangeEnd, words),
+              {messages.users.may(
+                messages.users.kinds[permission.kind],
+                formatKeyRange(permission.key, permission.rangeEnd, messages),
               )}
             </li>
           ))}
@@ -86,21 +86,21 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
         <form
           className="fields fields-wrap"
           onSubmit={submit}
-          aria-label={`${words.users.grant} ${role.name}`}
+          aria-label={`${messages.users.grant} ${role.name}`}
         >
           <ChoiceField
-            label={words.users.kind}
+            label={messages.users.kind}
             value={kind}
             choices={(['read', 'write', 'readwrite'] as const).map(
-              (each) => [each, words.users.kinds[each]] as const,
+              (each) => [each, messages.users.kinds[each]] as const,
             )}
             onChange={setKind}
             small
           />
-          <TextField label={words.users.key} value={key} onChange={setKey} required />
-          <CheckField label={words.users.prefix} checked={prefix} onChange={setPrefix} />
+          <TextField label={messages.users.key} value={key} onChange={setKey} required />
+          <CheckField label={messages.users.prefix} checked={prefix} onChange={setPrefix} />
           <button type="submit" className="button">
-            {words.users.grant}
+            {messages.users.grant}
           </button>
         </form>
       )}
@@ -109,7 +109,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
 }
 
 function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: string }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes } = useFlags();
   const { run } = useAuthLines(as);
   const [name, setName] = useState('');
@@ -117,24 +117,24 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
   const [role, setRole] = useState('');
   return (
     <>
-      <h3>{words.users.users}</h3>
-      {auth.users.length === 0 && <p className="empty">{words.users.noUsers}</p>}
-      <ul className="watchers" aria-label={words.users.users}>
+      <h3>{messages.users.users}</h3>
+      {auth.users.length === 0 && <p className="empty">{messages.users.noUsers}</p>}
+      <ul className="watchers" aria-label={messages.users.users}>
         {auth.users.map((user) => (
           <li key={user.name} className="member-row" aria-label={user.name}>
             <div className="watcher-head">
               <strong>{user.name}</strong>{' '}
-              <span className="quiet">{words.users.rolesOf(user.roles)}</span>
+              <span className="quiet">{messages.users.rolesOf(user.roles)}</span>
               {writes && (
                 <button
                   type="button"
                   className="link-button"
-                  aria-label={words.users.removeUser(user.name)}
+                  aria-label={messages.users.removeUser(user.name)}
                   onClick={() => {
                     run('user', 'delete', ...operands(user.name));
                   }}
                 >
-                  {words.keys.remove}
+                  {messages.keys.remove}
                 </button>
               )}
             </div>
@@ -142,7 +142,7 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
               <div
                 className="choice"
                 role="group"
-                aria-label={`${words.users.giveRole} ${user.name}`}
+                aria-label={`${messages.users.giveRole} ${user.name}`}
               >
                 {auth.roles
                   .map((each) => each.name)
@@ -172,7 +172,7 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
       {writes && (
         <form
           className="fields fields-wrap"
-          aria-label={words.users.addUser}
+          aria-label={messages.users.addUser}
           onSubmit={(event) => {
             event.preventDefault();
             run('user', 'add', ...operands(`${name}:${password}`));
@@ -180,21 +180,21 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
             setPassword('');
           }}
         >
-          <TextField label={words.users.name} value={name} onChange={setName} required />
+          <TextField label={messages.users.name} value={name} onChange={setName} required />
           <TextField
-            label={words.users.password}
+            label={messages.users.password}
             value={password}
             onChange={setPassword}
             required
           />
           <button type="submit" className="button">
-            {words.users.addUser}
+            {messages.users.addUser}
           </button>
         </form>
       )}
-      <h3>{words.users.roles}</h3>
-      {auth.roles.length === 0 && <p className="empty">{words.users.noRoles}</p>}
-      <ul className="watchers" aria-label={words.users.roles}>
+      <h3>{messages.users.roles}</h3>
+      {auth.roles.length === 0 && <p className="empty">{messages.users.noRoles}</p>}
+      <ul className="watchers" aria-label={messages.users.roles}>
         {auth.roles.map((each) => (
           <Role key={each.name} role={each} as={as} />
         ))}
@@ -202,16 +202,16 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
       {writes && (
         <form
           className="fields fields-wrap"
-          aria-label={words.users.addRole}
+          aria-label={messages.users.addRole}
           onSubmit={(event) => {
             event.preventDefault();
             run('role', 'add', ...operands(role));
             setRole('');
           }}
         >
-          <TextField label={words.users.role} value={role} onChange={setRole} required />
+          <TextField label={messages.users.role} value={role} onChange={setRole} required />
           <button type="submit" className="button">
-            {words.users.addRole}
+            {messages.users.addRole}
           </button>
         </form>
       )}
@@ -245,7 +245,7 @@ function useQuery(): {
 }
 
 export function UsersView(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { writes, shell } = useFlags();
   const query = useQuery();
   const [as, setAs] = useState('');
@@ -255,12 +255,12 @@ export function UsersView(): JSX.Element {
   const auth = useData(query.query && { ...query.query, offset: cursors.current ?? 0 }, 'time');
   return (
     <div className="data-view scroll">
-      <p className="quiet">{words.users.explained}</p>
+      <p className="quiet">{messages.users.explained}</p>
       <div className="fields fields-wrap">
         <MemberSelect />
         {shell && (auth?.enabled === true || as !== '') && (
           <TextField
-            label={words.users.as}
+            label={messages.users.as}
             value={as}
             onChange={setAs}
             placeholder="root:password"
@@ -269,9 +269,9 @@ export function UsersView(): JSX.Element {
       </div>
       {query.again !== undefined && (
         <div className="data-note">
-          <p>{words.users.logged}</p>
+          <p>{messages.users.logged}</p>
           <button type="button" className="button" onClick={query.again}>
-            {auth === undefined ? words.users.askNow : words.users.askAgain}
+            {auth === undefined ? messages.users.askNow : messages.users.askAgain}
           </button>
         </div>
       )}
@@ -279,7 +279,7 @@ export function UsersView(): JSX.Element {
       {auth !== undefined && auth.error === undefined && (
         <>
           <div className="data-note watcher-head">
-            <strong role="status">{auth.enabled ? words.users.on : words.users.off}</strong>
+            <strong role="status">{auth.enabled ? messages.users.on : messages.users.off}</strong>
             {writes && (
               <button
                 type="button"
@@ -288,7 +288,7 @@ export function UsersView(): JSX.Element {
                   run('auth', auth.enabled ? 'disable' : 'enable');
                 }}
               >
-                {auth.enabled ? words.users.disable : words.users.enable}
+                {auth.enabled ? messages.users.disable : messages.users.enable}
               </button>
             )}
           </div>

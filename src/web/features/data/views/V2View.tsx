@@ -20,7 +20,7 @@ const word = (text: string): string => shellWord(utf8(text));
 const INDENT_PX = 16;
 
 export function V2View(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const member = useDataMember();
   const { run, last } = useViewCommands('v2');
   const [path, setPath] = useState('/message');
@@ -43,8 +43,8 @@ export function V2View(): JSX.Element {
   if (answer !== undefined && answer.error === undefined && !answer.enabled) {
     return (
       <div className="data-view scroll">
-        <p className="quiet">{words.v2.explained}</p>
-        <p className="empty">{words.v2.off}</p>
+        <p className="quiet">{messages.v2.explained}</p>
+        <p className="empty">{messages.v2.off}</p>
         {faults && (
           <div>
             <button
@@ -55,7 +55,7 @@ export function V2View(): JSX.Element {
                 run('play new --nodes 3 --enable-v2');
               }}
             >
-              {words.v2.newRun}
+              {messages.v2.newRun}
             </button>
           </div>
         )}
@@ -64,14 +64,14 @@ export function V2View(): JSX.Element {
   }
   return (
     <div className="data-view scroll">
-      <p className="quiet">{words.v2.explained}</p>
-      <form className="data-form" onSubmit={submit} aria-label={words.v2.put}>
+      <p className="quiet">{messages.v2.explained}</p>
+      <form className="data-form" onSubmit={submit} aria-label={messages.v2.put}>
         <div className="fields fields-wrap">
           <MemberSelect />
-          <TextField label={words.v2.key} value={path} onChange={setPath} required />
-          <TextField label={words.v2.value} value={value} onChange={setValue} />
+          <TextField label={messages.v2.key} value={path} onChange={setPath} required />
+          <TextField label={messages.v2.value} value={value} onChange={setValue} />
           <button type="submit" className="button button-strong">
-            {words.v2.put}
+            {messages.v2.put}
           </button>
         </div>
         <code className="line-preview">
@@ -82,11 +82,11 @@ export function V2View(): JSX.Element {
       {answer !== undefined && answer.error === undefined && (
         <>
           <p className="quiet" role="status">
-            {words.v2.index(answer.index)}
+            {messages.v2.index(answer.index)}
           </p>
-          {answer.nodes.length === 0 && <p className="empty">{words.v2.none}</p>}
-          {answer.more && <p className="quiet">{words.v2.truncated(answer.nodes.length)}</p>}
-          <ul className="watchers" aria-label={words.views.v2}>
+          {answer.nodes.length === 0 && <p className="empty">{messages.v2.none}</p>}
+          {answer.more && <p className="quiet">{messages.v2.truncated(answer.nodes.length)}</p>}
+          <ul className="watchers" aria-label={messages.views.v2}>
             {answer.nodes.map((node) => (
               <li
                 key={node.key}
@@ -98,19 +98,19 @@ export function V2View(): JSX.Element {
                   {node.dir && '/'}
                 </strong>
                 <span className="mono key-value">{node.value}</span>
-                {node.ttl > 0 && <span className="badge">{words.v2.ttl(node.ttl)}</span>}
+                {node.ttl > 0 && <span className="badge">{messages.v2.ttl(node.ttl)}</span>}
                 <span className="quiet mono">{node.modifiedIndex}</span>
                 <button
                   type="button"
                   className="link-button"
-                  aria-label={words.v2.removeLabel(node.key)}
+                  aria-label={messages.v2.removeLabel(node.key)}
                   onClick={() => {
                     run(
                       `curl -XDELETE ${word(`${url}/v2/keys${node.key.split('/').map(encodeUriBytes).join('/')}${node.dir ? '?recursive=true' : ''}`)}`,
                     );
                   }}
                 >
-                  {words.v2.remove}
+                  {messages.v2.remove}
                 </button>
               </li>
             ))}

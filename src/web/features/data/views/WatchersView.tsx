@@ -23,7 +23,7 @@ const ENDED_MAX = 5;
 const MARKS = { synced: '●', unsynced: '◐', victim: '■' } as const;
 
 function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { member, key, rangeEnd, nextRevision, since } = watcher;
   const answer = useData({
     type: 'changes',
@@ -34,9 +34,9 @@ function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Elem
     limit: EVENTS_MAX,
   });
   const told = (answer?.changes ?? []).filter(({ modRevision }) => modRevision >= since);
-  if (told.length === 0) return <p className="empty">{words.watchers.noEvents}</p>;
+  if (told.length === 0) return <p className="empty">{messages.watchers.noEvents}</p>;
   return (
-    <ol className="changes" aria-label={words.watchers.events}>
+    <ol className="changes" aria-label={messages.watchers.events}>
       {told.map((change) => (
         <li key={`${change.modRevision} ${byteId(change.key)}`}>
           <span className="mono quiet">{change.modRevision}</span>
@@ -52,11 +52,11 @@ function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Elem
 }
 
 function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { you } = useMessages();
   const { interrupt } = useActions();
   const client = watcher.client === 'you' ? you : watcher.client;
-  const range = formatKeyRange(watcher.key, watcher.rangeEnd, words);
+  const range = formatKeyRange(watcher.key, watcher.rangeEnd, messages);
   const done = Math.max(0, Math.min(watcher.revision, watcher.nextRevision - 1));
   return (
     <li className="watcher">
@@ -64,34 +64,34 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
         <strong className="mono">{range}</strong>
         <span
           className={`badge badge-${watcher.state}`}
-          title={words.watchers.stateExplained[watcher.state]}
+          title={messages.watchers.stateExplained[watcher.state]}
         >
           <span aria-hidden="true">{MARKS[watcher.state]} </span>
-          {words.watchers.states[watcher.state]}
+          {messages.watchers.states[watcher.state]}
         </span>
         {watcher.terminal !== '' && (
           <button
             type="button"
             className="link-button"
-            aria-label={words.watchers.stopLabel(client, range)}
+            aria-label={messages.watchers.stopLabel(client, range)}
             onClick={() => {
               interrupt(watcher.terminal);
             }}
           >
-            {words.watchers.stop}
+            {messages.watchers.stop}
           </button>
         )}
       </div>
       <p className="quiet">
-        {client} · {words.watchers.at(watcher.member)} · {words.watchers.since(watcher.since)} ·{' '}
-        {words.watchers.position(watcher.nextRevision, watcher.revision)}
+        {client} · {messages.watchers.at(watcher.member)} · {messages.watchers.since(watcher.since)}{' '}
+        · {messages.watchers.position(watcher.nextRevision, watcher.revision)}
       </p>
       {watcher.state !== 'synced' && (
         <progress
           className="watcher-progress"
           value={done}
           max={Math.max(1, watcher.revision)}
-          aria-label={words.watchers.states[watcher.state]}
+          aria-label={messages.watchers.states[watcher.state]}
         />
       )}
       {watcher.line !== '' && (
@@ -105,17 +105,17 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
 }
 
 function Ended(): JSX.Element | null {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const feed = useAppState((state) => state.feed);
   const ended = feed.filter(({ fact }) => fact.type === 'watch-cancelled').slice(-ENDED_MAX);
   if (ended.length === 0) return null;
   return (
     <>
-      <h3>{words.watchers.ended}</h3>
+      <h3>{messages.watchers.ended}</h3>
       <ul className="changes">
         {ended.map(({ seq, fact }) =>
           fact.type === 'watch-cancelled' ? (
-            <li key={seq}>{words.watchers.endedWhy(fact.client, fact.reason)}</li>
+            <li key={seq}>{messages.watchers.endedWhy(fact.client, fact.reason)}</li>
           ) : null,
         )}
       </ul>
@@ -124,7 +124,7 @@ function Ended(): JSX.Element | null {
 }
 
 function WatchForm(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const { openInTerminal } = useActions();
   const { etcdctl } = useViewCommands('watchers');
   const [key, setKey] = useState('');
@@ -141,24 +141,24 @@ function WatchForm(): JSX.Element {
     openInTerminal(line);
   };
   return (
-    <form className="data-form" onSubmit={submit} aria-label={words.watchers.start}>
+    <form className="data-form" onSubmit={submit} aria-label={messages.watchers.start}>
       <div className="fields fields-wrap">
         <MemberSelect />
-        <TextField label={words.watchers.key} value={key} onChange={setKey} required={!prefix} />
+        <TextField label={messages.watchers.key} value={key} onChange={setKey} required={!prefix} />
         <TextField
-          label={words.watchers.from}
+          label={messages.watchers.from}
           value={from}
           onChange={setFrom}
           numeric
           small
-          placeholder={words.watchers.fromNow}
+          placeholder={messages.watchers.fromNow}
         />
       </div>
       <div className="fields fields-wrap">
-        <CheckField label={words.watchers.prefix} checked={prefix} onChange={setPrefix} />
-        <CheckField label={words.watchers.prevKv} checked={prevKv} onChange={setPrevKv} />
+        <CheckField label={messages.watchers.prefix} checked={prefix} onChange={setPrefix} />
+        <CheckField label={messages.watchers.prevKv} checked={prevKv} onChange={setPrevKv} />
         <button type="submit" className="button button-strong">
-          {words.watchers.start}
+          {messages.watchers.start}
         </button>
       </div>
       <code className="line-preview">
@@ -169,15 +169,15 @@ function WatchForm(): JSX.Element {
 }
 
 export function WatchersView(): JSX.Element {
-  const words = useDataMessages();
+  const messages = useDataMessages();
   const answer = useData({ type: 'watchers' }, 'time');
   return (
     <div className="data-view scroll">
-      <p className="quiet">{words.watchers.explained}</p>
+      <p className="quiet">{messages.watchers.explained}</p>
       {answer !== undefined && answer.watchers.length === 0 && (
-        <p className="empty">{words.watchers.none}</p>
+        <p className="empty">{messages.watchers.none}</p>
       )}
-      <ul className="watchers" aria-label={words.views.watchers}>
+      <ul className="watchers" aria-label={messages.views.watchers}>
         {answer?.watchers.map((watcher) => (
           <Watcher
             key={`${watcher.member} ${watcher.client} ${watcher.call} ${watcher.watch}`}
@@ -185,7 +185,7 @@ export function WatchersView(): JSX.Element {
           />
         ))}
       </ul>
-      <Collapsible title={words.watchers.add} open={answer?.watchers.length === 0}>
+      <Collapsible title={messages.watchers.add} open={answer?.watchers.length === 0}>
         <WatchForm />
       </Collapsible>
       <Ended />

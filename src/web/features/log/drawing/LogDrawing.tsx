@@ -33,20 +33,20 @@ export function shortLabel(label: string, width: number = LOG.cell): string {
 }
 
 /** Returns a cell's accessible description. */
-function cellText(shape: LogCellShape, words: LocaleMessages): string {
+function cellText(shape: LogCellShape, messages: LocaleMessages): string {
   const { cell } = shape;
-  const what = cell.kind === 'empty' ? words.log.emptyEntryName : cell.label;
+  const what = cell.kind === 'empty' ? messages.log.emptyEntryName : cell.label;
   const state = cell.applied
-    ? words.clauses([words.log.committed, words.log.applied])
+    ? messages.clauses([messages.log.committed, messages.log.applied])
     : cell.committed
-      ? words.log.committed
-      : words.log.uncommitted;
+      ? messages.log.committed
+      : messages.log.uncommitted;
   const extra = [
-    ...(cell.stable ? [] : [words.log.unstable]),
-    ...(shape.match ? [words.log.match] : []),
-    ...(shape.conflict ? [words.log.conflict] : []),
+    ...(cell.stable ? [] : [messages.log.unstable]),
+    ...(shape.match ? [messages.log.match] : []),
+    ...(shape.conflict ? [messages.log.conflict] : []),
   ];
-  return words.clauses([words.log.cell(cell.index, cell.term, what), state, ...extra]);
+  return messages.clauses([messages.log.cell(cell.index, cell.term, what), state, ...extra]);
 }
 
 /** Returns the glossary term for an internal entry that no client requested. */
@@ -65,14 +65,14 @@ interface CellProps {
   /** In pixels. */
   readonly width: number;
   readonly member: string;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
   readonly selected: boolean;
   readonly lit: RelatedSide | undefined;
 }
 
-function Cell({ shape, width, member, words, selected, lit }: CellProps): JSX.Element {
+function Cell({ shape, width, member, messages, selected, lit }: CellProps): JSX.Element {
   const { cell, x, match, conflict } = shape;
-  const text = cellText(shape, words);
+  const text = cellText(shape, messages);
   return (
     <g
       role="cell"
@@ -88,7 +88,7 @@ function Cell({ shape, width, member, words, selected, lit }: CellProps): JSX.El
         {cell.term}
       </text>
       <text className="cell-label" x={24} y={17}>
-        {cell.kind === 'empty' ? words.log.emptyEntry : shortLabel(cell.label, width)}
+        {cell.kind === 'empty' ? messages.log.emptyEntry : shortLabel(cell.label, width)}
       </text>
       {cell.applied && <path className="cell-applied" d={`M${width - 20} 12.5l3 3l5 -6`} />}
       {lit !== undefined && !selected && (
@@ -104,7 +104,7 @@ interface RowProps {
   readonly row: LogRowShape;
   /** Cell width in pixels. */
   readonly cell: number;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
   readonly selected: LogEntryRef | undefined;
   /** Entries in this row that are causes or effects of the hovered or selected item. */
   readonly lit: readonly RelatedEntry[];
@@ -115,7 +115,7 @@ interface RowProps {
 /** Width that a block's label needs, in pixels. */
 const BLOCK_WORDS = 100;
 
-function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
+function Row({ row, cell, messages, selected, lit, left }: RowProps): JSX.Element {
   const { block, next, member, unknown } = row;
   const blockX =
     block === undefined
@@ -136,15 +136,15 @@ function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
           role="cell"
           className="block"
           data-word={block.kind === 'bootstrap' ? 'bootstrap' : 'snapshot'}
-          aria-label={words.log.block(
-            block.kind === 'bootstrap' ? words.log.bootstrap : words.log.compacted,
+          aria-label={messages.log.block(
+            block.kind === 'bootstrap' ? messages.log.bootstrap : messages.log.compacted,
             block.from,
             block.to,
           )}
         >
           <rect x={0.75} y={0.75} width={block.width - 1.5} height={LOG.row - 1.5} rx={4} />
           <text x={block.width > 2 * LOG.block ? blockX : block.width / 2} y={17}>
-            {block.kind === 'bootstrap' ? words.log.bootstrap : words.log.compacted}
+            {block.kind === 'bootstrap' ? messages.log.bootstrap : messages.log.compacted}
             {block.width > 2 * LOG.block || block.kind === 'compacted' ? ` ≤ ${block.to}` : ''}
           </text>
         </g>
@@ -155,7 +155,7 @@ function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
           shape={shape}
           width={cell}
           member={member.name}
-          words={words}
+          messages={messages}
           selected={selected?.index === shape.cell.index && selected.term === shape.cell.term}
           lit={
             lit.find(({ index, term }) => index === shape.cell.index && term === shape.cell.term)
@@ -178,7 +178,7 @@ function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
         <path className="cell-next" aria-hidden d={`M${next.x} ${LOG.row / 2 - 5}l7 5l-7 5Z`} />
       )}
       {block === undefined && row.cells.length === 0 && (
-        <g role="cell" aria-label={words.member.none} />
+        <g role="cell" aria-label={messages.member.none} />
       )}
     </g>
   );
@@ -186,7 +186,7 @@ function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
 
 interface LogDrawingProps {
   readonly scene: LogScene;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
   /** Removed cells that are animating out. */
   readonly fallen: readonly RemovedCell[];
   /** Called when a removed cell's animation ends. */
@@ -203,7 +203,7 @@ const NOTHING_LIT: readonly RelatedEntry[] = [];
 /** Draws the matrix without the member names, which stay fixed beside it. */
 export function LogDrawing({
   scene,
-  words,
+  messages,
   fallen,
   onFallen,
   selected,
@@ -218,7 +218,7 @@ export function LogDrawing({
       height={scene.height}
       viewBox={`${left} 0 ${width} ${scene.height}`}
       role="table"
-      aria-label={words.log.title}
+      aria-label={messages.log.title}
     >
       <g className="log-header" aria-hidden>
         {scene.blockTo > 0 && (
@@ -237,7 +237,7 @@ export function LogDrawing({
           key={row.member.name}
           row={row}
           cell={scene.cell}
-          words={words}
+          messages={messages}
           left={left}
           selected={selected?.member === row.member.name ? selected : undefined}
           lit={lit.length === 0 ? lit : lit.filter(({ member }) => member === row.member.name)}

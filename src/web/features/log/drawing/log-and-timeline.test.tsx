@@ -94,7 +94,7 @@ describe('log matrix', () => {
     const svg = renderToStaticMarkup(
       <LogDrawing
         scene={logScene([leader, follower], 'etcd-1')}
-        words={english}
+        messages={english}
         fallen={[]}
         onFallen={() => undefined}
         lit={[
@@ -124,7 +124,7 @@ describe('log matrix', () => {
     const svg = renderToStaticMarkup(
       <LogDrawing
         scene={logScene([leader, follower], 'etcd-1')}
-        words={english}
+        messages={english}
         fallen={[]}
         onFallen={() => undefined}
       />,
@@ -224,7 +224,7 @@ describe('timeline', () => {
       renderToStaticMarkup(
         <TimelineDrawing
           scene={timelineScene(tape, 4_500_000, 1026, 4_500_000, since)}
-          words={english}
+          messages={english}
           time="4.500 s"
         />,
       );
@@ -239,7 +239,7 @@ describe('timeline', () => {
     const svg = renderToStaticMarkup(
       <TimelineDrawing
         scene={timelineScene(tape, 4_500_000, 1026)}
-        words={english}
+        messages={english}
         time="4.500 s"
       />,
     );
@@ -309,7 +309,7 @@ describe('long log', () => {
     ]);
     expect(
       renderToStaticMarkup(
-        <LogDrawing scene={scene} words={english} fallen={[]} onFallen={() => undefined} />,
+        <LogDrawing scene={scene} messages={english} fallen={[]} onFallen={() => undefined} />,
       ),
     ).toContain('cell-conflict');
   });
@@ -320,7 +320,7 @@ describe('long log', () => {
     expect(scene.rows[0]?.block).toMatchObject({ kind: 'compacted', from: 1, to: 4000 });
     expect(
       renderToStaticMarkup(
-        <LogDrawing scene={scene} words={english} fallen={[]} onFallen={() => undefined} />,
+        <LogDrawing scene={scene} messages={english} fallen={[]} onFallen={() => undefined} />,
       ),
     ).toContain('≤ 4000');
   });

@@ -55,7 +55,7 @@ const history = (changed: Partial<SpaceTimeData> = {}): SpaceTimeData => ({
 const setting = {
   from: 0,
   to: 2_000_000,
-  words: english,
+  messages: english,
   nameOf: (lane: string): string => lane,
 } as const;
 
@@ -113,7 +113,7 @@ describe('Mermaid export', () => {
   });
 
   it("uses the page's language", () => {
-    expect(formatMermaid(history(), { ...setting, words: chinese })).toContain(
+    expect(formatMermaid(history(), { ...setting, messages: chinese })).toContain(
       chinese.roles.leader,
     );
   });

@@ -19,7 +19,7 @@ export interface MermaidOptions {
   readonly to: number;
   /** Optional filter. Only matching messages and their senders and receivers are included. */
   readonly only?: ((flight: FlightRecord) => boolean) | undefined;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
   readonly nameOf: (lane: string) => string;
 }
 
@@ -53,7 +53,7 @@ function arrowOf({ kind, lost }: FlightRecord): string {
  */
 export function formatMermaid(
   history: SpaceTimeData,
-  { from, to, only, words, nameOf }: MermaidOptions,
+  { from, to, only, messages, nameOf }: MermaidOptions,
 ): string {
   const all = [...history.clients, ...history.members];
   const flights = history.flights
@@ -74,8 +74,8 @@ export function formatMermaid(
   const since = flights.length === MERMAID_MESSAGES_MAX ? (flights[0]?.sentAt ?? from) : from;
   const lines: Line[] = flights.map((flight) => {
     const label = flight.label === '' ? '' : `: ${flight.label}`;
-    const term = flight.term === 0 ? '' : ` (${words.transport.term(flight.term)})`;
-    const text = `${words.kinds[flight.kind]}${term}${label}, ${words.transport.now(flight.sentAt)}`;
+    const term = flight.term === 0 ? '' : ` (${messages.transport.term(flight.term)})`;
+    const text = `${messages.kinds[flight.kind]}${term}${label}, ${messages.transport.now(flight.sentAt)}`;
     return {
       at: flight.sentAt,
       text: `${idOf.get(flight.from) ?? ''}${arrowOf(flight)}${idOf.get(flight.to) ?? ''}: ${plain(text)}`,
@@ -87,8 +87,8 @@ export function formatMermaid(
       lines.push({ at, text: `Note over ${id}: ${plain(text)}` });
   };
   for (const { lane, at, role, term } of history.roles)
-    note(lane, at, `${words.roles[role]}, ${words.transport.term(term)}`);
-  for (const { lane, at, life } of history.lives) note(lane, at, words.lives[life]);
+    note(lane, at, `${messages.roles[role]}, ${messages.transport.term(term)}`);
+  for (const { lane, at, life } of history.lives) note(lane, at, messages.lives[life]);
   const body = lines
     .map((line, order) => ({ ...line, order }))
     .sort((a, b) => a.at - b.at || a.order - b.order);

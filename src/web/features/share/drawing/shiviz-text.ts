@@ -26,12 +26,12 @@ const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim();
 /** ShiViz host names cannot contain spaces. */
 const host = (lane: string): string => lane.replace(/\s+/g, '_');
 
-function eventsOf(history: SpaceTimeData, words: LocaleMessages): readonly LaneEvent[] {
+function eventsOf(history: SpaceTimeData, messages: LocaleMessages): readonly LaneEvent[] {
   const events: LaneEvent[] = [];
   history.flights.forEach((flight, index) => {
-    const kind = words.kinds[flight.kind];
+    const kind = messages.kinds[flight.kind];
     const label = flight.label === '' ? '' : `: ${flight.label}`;
-    const fate = flight.lost ? ` (${words.legend.lost})` : '';
+    const fate = flight.lost ? ` (${messages.legend.lost})` : '';
     events.push({
       at: flight.sentAt,
       lane: flight.from,
@@ -53,13 +53,13 @@ function eventsOf(history: SpaceTimeData, words: LocaleMessages): readonly LaneE
     events.push({
       at,
       lane,
-      text: `${words.roles[role]}, ${words.transport.term(term)}`,
+      text: `${messages.roles[role]}, ${messages.transport.term(term)}`,
       ...plain,
     });
   for (const { at, lane, life } of history.lives)
-    events.push({ at, lane, text: words.lives[life], ...plain });
+    events.push({ at, lane, text: messages.lives[life], ...plain });
   for (const { at, lane, index } of history.applied)
-    events.push({ at, lane, text: words.spaceTime.applied(index), ...plain });
+    events.push({ at, lane, text: messages.spaceTime.applied(index), ...plain });
   const order = new Map(events.map((event, index) => [event, index]));
   return events.sort(
     (a, b) =>
@@ -74,11 +74,11 @@ function eventsOf(history: SpaceTimeData, words: LocaleMessages): readonly LaneE
  *
  * @param history a time range of the history. Messages sent before the range are omitted.
  */
-export function formatShiviz(history: SpaceTimeData, words: LocaleMessages): string {
+export function formatShiviz(history: SpaceTimeData, messages: LocaleMessages): string {
   const clocks = new Map<string, Map<string, number>>();
   const carried = new Map<number, ReadonlyMap<string, number>>();
   const lines: string[] = [];
-  for (const { at, lane, text, flight, end } of eventsOf(history, words)) {
+  for (const { at, lane, text, flight, end } of eventsOf(history, messages)) {
     const clock = clocks.get(lane) ?? new Map<string, number>();
     clocks.set(lane, clock);
     clock.set(lane, (clock.get(lane) ?? 0) + 1);
@@ -88,7 +88,7 @@ export function formatShiviz(history: SpaceTimeData, words: LocaleMessages): str
     if (flight !== undefined && end === 'sent') carried.set(flight, new Map(clock));
     const told = Object.fromEntries([...clock].map(([name, count]) => [host(name), count]));
     lines.push(
-      oneLine(`${words.transport.now(at)} ${text}`),
+      oneLine(`${messages.transport.now(at)} ${text}`),
       `${host(lane)} ${JSON.stringify(told)}`,
     );
   }

@@ -22,17 +22,17 @@ const HALF: Readonly<Record<LaneSpan['role'], number>> = {
 /** Minimum span width for a label, in px. */
 const WORD_MIN = 74;
 
-const spanText = ({ role, term }: LaneSpan, words: LocaleMessages): string =>
+const spanText = ({ role, term }: LaneSpan, messages: LocaleMessages): string =>
   role === 'follower'
-    ? words.transport.term(term)
-    : words.spaceTime.stood(words.roles[role], words.transport.term(term));
+    ? messages.transport.term(term)
+    : messages.spaceTime.stood(messages.roles[role], messages.transport.term(term));
 
 function Span({
   span,
-  words,
+  messages,
 }: {
   readonly span: LaneSpan;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
 }): JSX.Element {
   if (span.life === 'dead' || span.life === 'crashed')
     return <path className="lane-dead" d={`M${span.x} 0h${span.width}`} />;
@@ -42,7 +42,7 @@ function Span({
       className={`lane-span lane-${span.role} ${termClass(span.term)}${span.life === 'frozen' ? ' lane-frozen' : ''}`}
     >
       <rect x={span.x} y={-half} width={span.width} height={2 * half} rx={2} />
-      <title>{spanText(span, words)}</title>
+      <title>{spanText(span, messages)}</title>
     </g>
   );
 }
@@ -50,16 +50,16 @@ function Span({
 /** Renders role labels on top of the message lines, which end on the lanes. */
 function LaneLabels({
   lane,
-  words,
+  messages,
 }: {
   readonly lane: Lane;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
 }): JSX.Element {
   return (
     <g transform={`translate(0 ${lane.y})`} aria-hidden>
       {lane.spans
         .filter(({ role, life }) => role !== 'follower' && life !== 'dead' && life !== 'crashed')
-        .map((span) => ({ span, text: spanText(span, words) }))
+        .map((span) => ({ span, text: spanText(span, messages) }))
         .filter(({ span, text }) => span.width > WORD_MIN + (text.length - 12) * 6)
         .map(({ span, text }) => (
           <text
@@ -79,12 +79,12 @@ function LaneRow({
   lane,
   scene,
   label,
-  words,
+  messages,
 }: {
   readonly lane: Lane;
   readonly scene: SpaceTimeScene;
   readonly label: string;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
 }): JSX.Element {
   return (
     <g transform={`translate(0 ${lane.y})`}>
@@ -101,7 +101,7 @@ function LaneRow({
           <Span
             key={`${span.x}.${span.role}.${span.life}.${span.term}`}
             span={span}
-            words={words}
+            messages={messages}
           />
         ))}
         {lane.saves.map((save, at) => (
@@ -119,8 +119,8 @@ function LaneRow({
             <path d="M-3 0l2.4 2.6l4.2 -5.2" />
             <title>
               {applied.first === applied.index
-                ? words.spaceTime.applied(applied.index)
-                : words.views.appliedFrom(applied.first, applied.index)}
+                ? messages.spaceTime.applied(applied.index)
+                : messages.views.appliedFrom(applied.first, applied.index)}
             </title>
           </g>
         ))}
@@ -139,10 +139,10 @@ const NOTHING: RelatedEvents = { causes: new Set(), effects: new Set() };
 
 function Bundle({
   bundle,
-  words,
+  messages,
 }: {
   readonly bundle: FlightBundle;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
 }): JSX.Element {
   const { form, from, to, count } = bundle;
   return (
@@ -151,7 +151,7 @@ function Bundle({
       <text x={(from.x + to.x) / 2 + 4} y={(from.y + to.y) / 2}>
         ×{count}
       </text>
-      <title>{words.views.several(count)}</title>
+      <title>{messages.views.several(count)}</title>
     </g>
   );
 }
@@ -187,14 +187,14 @@ function Flight({ line, text, emphasis }: FlightProps): JSX.Element {
 /** @param nameOf returns a lane's display name */
 export function SpaceTimeDrawing({
   scene,
-  words,
+  messages,
   nameOf,
   drawingRef,
   chosen,
   related = NOTHING,
 }: {
   readonly scene: SpaceTimeScene;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
   readonly nameOf: (lane: string) => string;
   readonly drawingRef?: (element: SVGSVGElement | null) => void;
   /** ID of the event that sent the selected message. */
@@ -211,7 +211,7 @@ export function SpaceTimeDrawing({
       width={scene.width}
       height={scene.height}
       role="img"
-      aria-label={words.spaceTime.label(scene.domain.from, scene.domain.to)}
+      aria-label={messages.spaceTime.label(scene.domain.from, scene.domain.to)}
     >
       <defs>
         <clipPath id="space-time-plot">
@@ -229,9 +229,9 @@ export function SpaceTimeDrawing({
           {scene.hasTermWords && term.width > 20 && (
             <text x={term.x + 5} y={bottom - 6}>
               {term.width > 150
-                ? words.transport.leads(term.term, term.leader)
+                ? messages.transport.leads(term.term, term.leader)
                 : term.width > 60
-                  ? words.transport.term(term.term)
+                  ? messages.transport.term(term.term)
                   : term.term}
             </text>
           )}
@@ -242,7 +242,7 @@ export function SpaceTimeDrawing({
           <rect x={gap.x} y={18} width={gap.width} height={bottom - 18} />
           {gap.width > 34 && (
             <text x={gap.x + gap.width / 2} y={12}>
-              {words.spaceTime.quiet(gap.to - gap.from)}
+              {messages.spaceTime.quiet(gap.to - gap.from)}
             </text>
           )}
         </g>
@@ -253,14 +253,14 @@ export function SpaceTimeDrawing({
           lane={lane}
           scene={scene}
           label={nameOf(lane.name)}
-          words={words}
+          messages={messages}
         />
       ))}
       {scene.ticks.map((tick) => (
         <g key={tick.x} className="timeline-tick" transform={`translate(${tick.x} ${bottom})`}>
           <path d="M0 0V5" />
           <text y={18} textAnchor="start">
-            {words.transport.now(tick.at)}
+            {messages.transport.now(tick.at)}
           </text>
         </g>
       ))}
@@ -278,8 +278,8 @@ export function SpaceTimeDrawing({
                     ? 'effect'
                     : 'none'
             }
-            text={words.spaceTime.flight(
-              words.kinds[line.flight.kind],
+            text={messages.spaceTime.flight(
+              messages.kinds[line.flight.kind],
               nameOf(line.flight.from),
               nameOf(line.flight.to),
               line.flight.sentAt,
@@ -289,10 +289,10 @@ export function SpaceTimeDrawing({
           />
         ))}
         {scene.bundles.map((bundle) => (
-          <Bundle key={bundle.key} bundle={bundle} words={words} />
+          <Bundle key={bundle.key} bundle={bundle} messages={messages} />
         ))}
         {scene.lanes.map((lane) => (
-          <LaneLabels key={lane.name} lane={lane} words={words} />
+          <LaneLabels key={lane.name} lane={lane} messages={messages} />
         ))}
       </g>
       {scene.now !== undefined && (

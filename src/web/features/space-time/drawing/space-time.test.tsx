@@ -206,7 +206,7 @@ describe('space-time diagram', () => {
     const svg = renderToStaticMarkup(
       <SpaceTimeDrawing
         scene={spaceTimeScene(history(), view)}
-        words={english}
+        messages={english}
         nameOf={(lane) => lane}
       />,
     );

@@ -51,13 +51,13 @@ const NOTHING_LIT: readonly TimelineHighlight[] = [];
  */
 export function TimelineDrawing({
   scene,
-  words,
+  messages,
   time,
   lit = NOTHING_LIT,
   decided,
 }: {
   readonly scene: TimelineScene;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
   readonly time: string;
   readonly lit?: readonly TimelineHighlight[];
   readonly decided?: DecisionPointScene | undefined;
@@ -69,7 +69,7 @@ export function TimelineDrawing({
       width={scene.width}
       height={TIMELINE.height}
       role="img"
-      aria-label={`${words.transport.timeline}: ${time}`}
+      aria-label={`${messages.transport.timeline}: ${time}`}
     >
       {scene.ticks.map((tick) => (
         <g key={tick.label} className="timeline-tick" transform={`translate(${tick.x} ${end})`}>
@@ -103,7 +103,7 @@ export function TimelineDrawing({
           className={`timeline-mark mark-${mark.kind}${later ? ' timeline-later' : ''}`}
           transform={`translate(${x} 0)`}
         >
-          <title>{`${words.transport.marks[mark.kind]} ${mark.label}`}</title>
+          <title>{`${messages.transport.marks[mark.kind]} ${mark.label}`}</title>
           <path
             d={minor ? `M0 ${TIMELINE.labels - 3}v5` : `M0 ${label === undefined ? 14 : 2}V${end}`}
           />
@@ -113,7 +113,7 @@ export function TimelineDrawing({
               y={12}
               textAnchor={label === 'left' ? 'end' : 'start'}
             >
-              {words.transport.marks[mark.kind]}
+              {messages.transport.marks[mark.kind]}
             </text>
           )}
         </g>
@@ -123,7 +123,7 @@ export function TimelineDrawing({
         const { x, y, text } = placeBandLabel(
           band,
           scene,
-          words,
+          messages,
           (decided?.lines ?? []).map(({ points }) => points),
           TIMELINE.labels,
         );
@@ -159,7 +159,7 @@ export function TimelineDrawing({
       )}
       {scene.since !== undefined && (
         <g className="timeline-forgotten">
-          <title>{words.transport.forgottenExplained}</title>
+          <title>{messages.transport.forgottenExplained}</title>
           <rect y={TIMELINE.labels} width={scene.since} height={TIMELINE.band} />
           <path d={`M${scene.since} ${TIMELINE.labels - 4}V${end}`} />
           <text
@@ -167,7 +167,7 @@ export function TimelineDrawing({
             y={end - 8}
             textAnchor={scene.since > PAST_WORDS ? 'end' : 'start'}
           >
-            {words.transport.forgotten}
+            {messages.transport.forgotten}
           </text>
         </g>
       )}

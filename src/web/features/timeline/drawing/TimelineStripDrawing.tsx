@@ -11,7 +11,7 @@ import {
 
 interface TimelineStripProps {
   readonly strip: TimelineStrip;
-  readonly words: LocaleMessages;
+  readonly messages: LocaleMessages;
   readonly onBookmark: (at: number) => void;
   readonly onBranch: (id: number) => void;
 }
@@ -34,15 +34,18 @@ function asButton(label: string, press: () => void) {
 
 function Flag({
   flag,
-  words,
+  messages,
   onBookmark,
-}: { readonly flag: StripFlag } & Pick<TimelineStripProps, 'words' | 'onBookmark'>): JSX.Element {
+}: { readonly flag: StripFlag } & Pick<
+  TimelineStripProps,
+  'messages' | 'onBookmark'
+>): JSX.Element {
   const { bookmark, x, named } = flag;
   return (
     <g
       className="strip-flag"
       transform={`translate(${x} 0)`}
-      {...asButton(words.controls.bookmark.go(bookmark.name), () => {
+      {...asButton(messages.controls.bookmark.go(bookmark.name), () => {
         onBookmark(bookmark.at);
       })}
     >
@@ -61,19 +64,19 @@ function Flag({
 function Branch({
   shape,
   width,
-  words,
+  messages,
   onBranch,
 }: { readonly shape: StripBranch; readonly width: number } & Pick<
   TimelineStripProps,
-  'words' | 'onBranch'
+  'messages' | 'onBranch'
 >): JSX.Element {
   const { branch, from, to, y, indirect } = shape;
-  const name = words.branches.name(branch.id, branch.name);
+  const name = messages.branches.name(branch.id, branch.name);
   const left = to > width - 110;
   return (
     <g
       className="strip-branch"
-      {...asButton(words.notices.goBackTo(branch.id), () => {
+      {...asButton(messages.notices.goBackTo(branch.id), () => {
         onBranch(branch.id);
       })}
     >
@@ -104,7 +107,7 @@ function Branch({
 
 export function TimelineStripDrawing({
   strip,
-  words,
+  messages,
   onBookmark,
   onBranch,
 }: TimelineStripProps): JSX.Element {
@@ -114,19 +117,19 @@ export function TimelineStripDrawing({
       width={strip.width}
       height={strip.height}
       role="group"
-      aria-label={words.branches.title}
+      aria-label={messages.branches.title}
     >
       {strip.branches.map((shape) => (
         <Branch
           key={shape.branch.id}
           shape={shape}
           width={strip.width}
-          words={words}
+          messages={messages}
           onBranch={onBranch}
         />
       ))}
       {strip.flags.map((flag) => (
-        <Flag key={flag.bookmark.id} flag={flag} words={words} onBookmark={onBookmark} />
+        <Flag key={flag.bookmark.id} flag={flag} messages={messages} onBookmark={onBookmark} />
       ))}
     </svg>
   );

@@ -29,12 +29,12 @@ const COMMAND = { top: 21, half: 5 } as const;
 function bandText(
   { term, leader, leaderEnd }: TimelineBand,
   width: number,
-  words: LocaleMessages,
+  messages: LocaleMessages,
 ): string {
-  const led = leaderEnd === undefined ? words.transport.leads : words.transport.led;
-  const whole = leader === undefined ? words.transport.term(term) : led(term, leader);
+  const led = leaderEnd === undefined ? messages.transport.leads : messages.transport.led;
+  const whole = leader === undefined ? messages.transport.term(term) : led(term, leader);
   if (width > whole.length * CHARACTER + 12) return whole;
-  const short = words.transport.term(term);
+  const short = messages.transport.term(term);
   return width > short.length * CHARACTER + 10 ? short : width > 16 ? String(term) : '';
 }
 
@@ -67,7 +67,7 @@ function passes(
 export function placeBandLabel(
   band: TimelineBand,
   { marks, commands, since }: TimelineScene,
-  words: LocaleMessages,
+  messages: LocaleMessages,
   lines: readonly LinePoints[],
   top: number,
 ): BandLabel {
@@ -80,7 +80,7 @@ export function placeBandLabel(
   const places = [from, ...cuts].map((x, at) => ({
     x,
     end: ends[at] ?? x,
-    text: bandText(band, (ends[at] ?? x) - x, words),
+    text: bandText(band, (ends[at] ?? x) - x, messages),
   }));
   const { x, end, text } = places.reduce((best, place) =>
     place.text.length > best.text.length ? place : best,

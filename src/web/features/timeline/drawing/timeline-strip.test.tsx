@@ -71,7 +71,7 @@ describe('timeline strip', () => {
     const svg = renderToStaticMarkup(
       <TimelineStripDrawing
         strip={strip}
-        words={english}
+        messages={english}
         onBookmark={nothing}
         onBranch={nothing}
       />,

@@ -55,15 +55,15 @@ const widthOf = (text: string): number =>
 
 function Span({
   span,
-  words,
+  messages,
 }: {
   readonly span: IncidentSpan;
-  readonly words: Words;
+  readonly messages: Words;
 }): JSX.Element {
   const { x, width, role, term, isSuggested } = span;
   const half = HALF[role];
-  const short = words.page.spans[role];
-  const text = BROKEN.includes(role) ? short : words.page.withTerm(short, term);
+  const short = messages.page.spans[role];
+  const text = BROKEN.includes(role) ? short : messages.page.withTerm(short, term);
   const shown = role === 'follower' ? undefined : [text, short].find((one) => widthOf(one) < width);
   return (
     <g
@@ -116,17 +116,17 @@ function Mark({ mark, title, onChoose }: MarkProps): JSX.Element {
 interface LaneProps {
   readonly lane: IncidentLane;
   readonly scene: IncidentScene;
-  readonly words: Words;
+  readonly messages: Words;
   readonly titleOf: (event: number) => string;
   readonly onChoose: (event: number) => void;
 }
 
-function Lane({ lane, scene, words, titleOf, onChoose }: LaneProps): JSX.Element {
+function Lane({ lane, scene, messages, titleOf, onChoose }: LaneProps): JSX.Element {
   return (
     <g transform={`translate(0 ${lane.y - 6})`}>
       <path className="incident-line" d={`M${scene.left} 0H${scene.width - INCIDENT.right}`} />
       {lane.spans.map((span) => (
-        <Span key={`${span.x}.${span.role}.${span.term}`} span={span} words={words} />
+        <Span key={`${span.x}.${span.role}.${span.term}`} span={span} messages={messages} />
       ))}
       {lane.slow.map(({ x, width, isSuggested }) => (
         <path
@@ -147,7 +147,7 @@ function Lane({ lane, scene, words, titleOf, onChoose }: LaneProps): JSX.Element
 
 export interface IncidentDrawingProps {
   readonly scene: IncidentScene;
-  readonly words: Words;
+  readonly messages: Words;
   /** Describes the event at an index. */
   readonly titleOf: (event: number) => string;
   readonly onChoose: (event: number) => void;
@@ -155,7 +155,7 @@ export interface IncidentDrawingProps {
 
 export function IncidentDrawing({
   scene,
-  words,
+  messages,
   titleOf,
   onChoose,
 }: IncidentDrawingProps): JSX.Element {
@@ -167,12 +167,14 @@ export function IncidentDrawing({
       width={width}
       height={height}
       role="img"
-      aria-label={words.page.drawing}
+      aria-label={messages.page.drawing}
     >
       {terms.map(({ term, leader, x, width: wide }) => {
-        const text = [words.page.leads(term, leader), words.page.term(term), String(term)].find(
-          (one) => widthOf(one) < wide,
-        );
+        const text = [
+          messages.page.leads(term, leader),
+          messages.page.term(term),
+          String(term),
+        ].find((one) => widthOf(one) < wide);
         return (
           <g key={term} className={`term-band ${termClass(term)}`}>
             <rect x={x} y={0} width={Math.max(0, wide)} height={bottom} />
@@ -200,7 +202,7 @@ export function IncidentDrawing({
           key={lane.member}
           lane={lane}
           scene={scene}
-          words={words}
+          messages={messages}
           titleOf={titleOf}
           onChoose={onChoose}
         />
