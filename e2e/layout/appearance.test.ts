@@ -77,7 +77,7 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
       await expect(
         page.getByRole('region', { name: 'Why', exact: true }).getByRole('heading'),
       ).toHaveText(/^Why .*put foo bar/);
-      await expect(page.getByRole('rowheader', { name: /^answer/ })).toBeAttached();
+      await expect(page.getByRole('rowheader', { name: /^response/ })).toBeAttached();
     },
   ],
   [

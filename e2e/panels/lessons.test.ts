@@ -35,7 +35,7 @@ class LessonPanel {
   }
 
   get next(): Locator {
-    return this.panel.getByRole('button', { name: /^(Next|End)/ });
+    return this.panel.getByRole('button', { name: /^(Next|Finish)/ });
   }
 
   /** Waits until the current step has finished playing. */
@@ -242,7 +242,7 @@ test.describe('a lesson', () => {
   }) => {
     const lesson = new LessonPanel(page);
     await lesson.open('04-leader-dies', 4);
-    await lesson.panel.getByRole('button', { name: /^Leave/ }).click();
+    await lesson.panel.getByRole('button', { name: /^Exit lesson/ }).click();
     await expect(lesson.panel).toBeHidden();
     await expect(page.getByText('3 members · seed 7')).toBeVisible();
     await playground.waitForLeader();

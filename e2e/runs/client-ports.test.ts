@@ -192,7 +192,7 @@ for (const { title, program, isMissing } of ETCDCTL_RELEASES)
       (await choice.locator('option', { hasText: 'put hello world' }).getAttribute('value')) ?? '',
     );
     const life = page.getByRole('table', { name: 'Request lifecycle' });
-    for (const stage of [/request to/, /appends/, /commits/, /applies/, /^answer/])
+    for (const stage of [/request to/, /appends/, /commits/, /applies/, /^response/])
       await expect(life.getByRole('rowheader', { name: stage }).first()).toBeAttached();
 
     const { leader, term } = await playground.waitForLeader();
