@@ -1,6 +1,8 @@
 /** File comparison tools: diff, comm, join and cmp. */
 
-import { diffArrays, structuredPatch } from 'diff';
+// The package's entry point would add the word differ to the worker's bundle.
+import { diffArrays } from 'diff/lib/diff/array.js';
+import { structuredPatch } from 'diff/lib/patch/create.js';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
