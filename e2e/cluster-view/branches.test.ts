@@ -29,7 +29,7 @@ test('renames, switches and deletes branches in an accessible dialog', async ({
   await left.getByRole('textbox').blur();
   await expect(dialog.getByText('with the put').first()).toBeVisible();
   const before = await playground.seconds();
-  await dialog.getByRole('button', { name: /^Go.*with the put/ }).click();
+  await dialog.getByRole('button', { name: /^Switch.*with the put/ }).click();
   await expect.poll(async () => playground.seconds()).toBeGreaterThan(before);
   await page.getByRole('button', { name: /^2 branches/ }).click();
   // The current branch cannot be deleted, so wait for the switch to finish.

@@ -129,6 +129,6 @@ test('a dropped message is never delivered', async ({ playground, page }) => {
   await expect(page.getByRole('group', { name: 'Message actions' })).toBeHidden();
   // The buttons also disappear when a message is delivered, so check that it was lost.
   await expect(page.getByRole('list', { name: 'Events' })).toContainText(
-    /lost an append from etcd-\d to etcd-\d: you dropped it/,
+    /lost an AppendEntries request from etcd-\d to etcd-\d: you dropped it/,
   );
 });

@@ -39,11 +39,11 @@ test('granting one vote by keyboard elects a leader, and each answer is explaine
   await page.setViewportSize({ width: 1024, height: 768 });
   await expectAllVisible(page);
   await page.keyboard.press('1');
-  await expect(lessonOf(page)).toContainText('Right. You had not voted in this term');
+  await expect(lessonOf(page)).toContainText('Correct. You had not voted in this term');
   await page.keyboard.press('Enter');
   await expect(lessonOf(page)).toContainText('etcd-2 requests your vote in term 2.');
   await page.keyboard.press('2');
-  await expect(lessonOf(page)).toContainText('Right. Your vote in this term went to etcd-1.');
+  await expect(lessonOf(page)).toContainText('Correct. Your vote in this term went to etcd-1.');
   await expect(lessonOf(page).getByRole('button', { name: 'Next', exact: true })).toBeEnabled({
     timeout: 60_000,
   });
@@ -64,7 +64,7 @@ test('voting twice on a phone elects two leaders and violates election safety', 
   await vote.click();
   await expect(lessonOf(page)).toContainText('“Reject” was correct.');
   await expect(lessonOf(page)).toContainText('Now a term may have two leaders.');
-  await expect(lessonOf(page).getByText(/^Broken:.*Election safety/)).toBeVisible();
+  await expect(lessonOf(page).getByText(/^Violated:.*Election safety/)).toBeVisible();
   await lessonOf(page).getByRole('button', { name: 'Retry step' }).click();
   await expect(lessonOf(page)).toContainText('etcd-1 requests your vote in term 2.', {
     timeout: 60_000,
