@@ -91,7 +91,7 @@ export class LessonGuide implements Guide {
 
   get #beat(): PlayedStep {
     const beat = this.#played.beats[this.#state.beat];
-    if (beat === undefined) throw new RangeError(`the lesson has no step ${this.#state.step}`);
+    if (beat === undefined) throw new RangeError(`the lesson has no step ${this.#state.beat}`);
     return beat;
   }
 

@@ -68,7 +68,7 @@ export function lessonViewOf(
   const beat = lesson.beats[state.beat];
   const run = played.beats[state.beat];
   if (beat === undefined || run === undefined)
-    throw new RangeError(`the lesson has no step ${state.step}`);
+    throw new RangeError(`the lesson has no step ${state.beat}`);
   const isSeen = state.phase === 'standing';
   const question = beat.type === 'predict' ? beat : undefined;
   const right = run.choices.find(({ isTrue }) => isTrue)?.name;
