@@ -73,6 +73,8 @@ test.describe('a session stored by the first release', FRESH_BROWSER, () => {
       timeout: 60_000,
     });
     await expectEverything(playground);
+    // At maximum speed, the run would compete with the replay that checks it.
+    await playground.pause();
     await expect(page.getByText('this version cannot reproduce that part')).toBeVisible({
       timeout: 120_000,
     });
