@@ -3,7 +3,7 @@
  * same.
  */
 import { expect, type Page } from '@playwright/test';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';

@@ -16,10 +16,10 @@ import {
   type PlayArgs,
 } from '#terminal/play/play-flags.ts';
 import { readRecordedLaunch, recordedLaunchWords } from '#terminal/recorded-launch.ts';
-import type { PlayCommand, SimCommand } from '#terminal/sim-command.ts';
+import type { PlayCommand, SystemCommand } from '#terminal/sim-command.ts';
 
 type Recorded = Extract<
-  SimCommand,
+  SystemCommand,
   { readonly type: 'start' | 'stdin' | 'signal' | 'file' | 'launch' }
 >;
 type Result = { readonly type: 'ok'; readonly command: PlayCommand } | LineSyntaxError;
@@ -55,7 +55,7 @@ function execLine({
   env,
   stdin,
   columns,
-}: Extract<SimCommand, { readonly type: 'start' }>): string {
+}: Extract<SystemCommand, { readonly type: 'start' }>): string {
   const flags = [
     ...(client === CLIENT ? [] : [`--client=${client}`]),
     ...(columns === 0 ? [] : [`--columns=${columns}`]),
@@ -65,7 +65,10 @@ function execLine({
   return `play exec ${quoteWords([process, ...flags, '--', ...variables, ...argv])}`;
 }
 
-const sim = (command: SimCommand): Result => ({ type: 'ok', command: { type: 'world', command } });
+const sim = (command: SystemCommand): Result => ({
+  type: 'ok',
+  command: { type: 'world', command },
+});
 const problem = (message: string, column: number): LineSyntaxError => ({
   type: 'error',
   message,

@@ -1,12 +1,9 @@
 /**
- * The commands that can be applied to a run. Shell input, forms and clicks produce them, and a run
- * records them instead of shell lines. Each has a virtual time and is applied in order, before the
- * events of the next step.
+ * The results of parsing a `play` command. Fault commands are defined in src/sim/faults, because
+ * their effects depend on the simulator.
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
-import type { DecisionName } from '#base/manual-action.ts';
-import type { EtcdVersion } from '#base/etcd-version.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';
 import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
 
@@ -27,65 +24,14 @@ export interface LatencyRange {
   readonly spiky?: true;
 }
 
-/** Changes to a link. Undefined fields are left unchanged, and probabilities range from 0 to 1. */
-export interface LinkSettings {
-  readonly cut?: boolean;
-  readonly latency?: LatencyRange;
-  readonly loss?: number;
-  readonly duplicate?: number;
-  readonly reorder?: number;
-  /** Bytes per second, or 0 for no limit. */
-  readonly bandwidth?: number;
-}
-
-/** Changes to a disk. Undefined fields are left unchanged. */
-export interface DiskSettings {
-  readonly walLatency?: LatencyRange;
-  readonly backendLatency?: LatencyRange;
-  /** Whether all writes fail for lack of space. */
-  readonly full?: boolean;
-  readonly failFsync?: boolean;
-  /** Number of unsynced bytes kept on power loss. `false` makes it random again. */
-  readonly tear?: number | false;
-  /** Flips one bit in a file, at a given byte offset or at random. */
-  readonly corrupt?: number | 'random';
-  /**
-   * The file to corrupt: `wal` (the default) for the newest WAL segment, `snap` for the newest
-   * snapshot, or a name in the data directory.
-   */
-  readonly corruptFile?: string;
-}
-
 /**
  * `none` keeps etcd's behavior and never retries a request that may have taken effect. `blind`
  * retries until it gets a response.
  */
 export type RetryPolicy = 'none' | 'blind';
 
-export type SimCommand =
-  /**
-   * With `powerLoss`, unsynced writes are lost. Otherwise only the process dies, and written data
-   * survives.
-   */
-  | {
-      readonly type: 'kill';
-      readonly nodes: readonly NodeRef[];
-      readonly powerLoss: boolean;
-      /**
-       * Defers the kill until the member next reaches this crash point (see
-       * `src/etcd/server/contract/crash-points.ts`).
-       */
-      readonly at?: string;
-      /** Sends SIGTERM, so a leader transfers leadership first. */
-      readonly term?: true;
-    }
-  /**
-   * Crashes each member with a failed assertion, as a bug would, or for a `reason` outside the run,
-   * such as losing its worker.
-   */
-  | { readonly type: 'crash'; readonly nodes: readonly NodeRef[]; readonly reason?: string }
-  /** `etcd` restarts with a different release, stopping the member first if it is running. */
-  | { readonly type: 'restart'; readonly nodes: readonly NodeRef[]; readonly etcd?: EtcdVersion }
+/** A command that starts a member, controls a client process or changes a file. */
+export type SystemCommand =
   /**
    * Starts a member as an `etcd` command line would, wherever its data directory is. A new name
    * gets its own machine.
@@ -101,56 +47,6 @@ export type SimCommand =
       readonly node: NodeRef;
       readonly changes: LaunchSettings & { readonly forceNewCluster?: boolean };
     }
-  | { readonly type: 'freeze'; readonly nodes: readonly NodeRef[] }
-  | { readonly type: 'thaw'; readonly nodes: readonly NodeRef[] }
-  | { readonly type: 'wipe'; readonly nodes: readonly NodeRef[] }
-  /** Takes a Raft snapshot now and frees the log behind it. */
-  | { readonly type: 'trim'; readonly nodes: readonly NodeRef[] }
-  /**
-   * Members on different sides cannot reach each other. Unlisted members form one additional side.
-   */
-  | { readonly type: 'partition'; readonly sides: readonly (readonly NodeRef[])[] }
-  | { readonly type: 'isolate'; readonly nodes: readonly NodeRef[] }
-  /**
-   * Clears partitions and link faults. With `all`, clears every active fault, including disk and
-   * clock faults. Stopped members stay stopped.
-   */
-  | { readonly type: 'heal'; readonly all?: true }
-  /** Changes a link in one direction, or in `both`. Each end may be a member or a client. */
-  | {
-      readonly type: 'link';
-      readonly from: NodeRef;
-      readonly to: NodeRef;
-      readonly both: boolean;
-      readonly settings: LinkSettings;
-    }
-  | { readonly type: 'disk'; readonly nodes: readonly NodeRef[]; readonly settings: DiskSettings }
-  /**
-   * Changes member or client clocks. `rate` scales all their timers. `jumpMicros` shifts their
-   * wall-clock time, backward if negative.
-   */
-  | {
-      readonly type: 'clock';
-      readonly nodes: readonly NodeRef[];
-      readonly rate?: number;
-      readonly jumpMicros?: number;
-    }
-  /**
-   * Resets election timers. `align` makes them fire together, and `spread` spaces them as far apart
-   * as the timeout allows.
-   */
-  | {
-      readonly type: 'timers';
-      readonly nodes: readonly NodeRef[];
-      readonly mode: 'align' | 'spread';
-    }
-  /** Sets how a client handles unanswered requests. The client is created if needed. */
-  | { readonly type: 'client'; readonly client: string; readonly retry: RetryPolicy }
-  /**
-   * Triggers an election timeout now. `stepDown` simulates one during which a leader heard from no
-   * peers, and has no effect on other members.
-   */
-  | { readonly type: 'timeout'; readonly nodes: readonly NodeRef[]; readonly stepDown?: true }
   /**
    * Starts a program as a client process. `process` must be unique within the run. The client is
    * created if needed.
@@ -184,23 +80,6 @@ export type SimCommand =
       /** The content, or the new path for `rename`. */
       readonly text: string;
       readonly base64: boolean;
-    }
-  /** Injects a fault into one in-flight message, identified by its `message-sent` event. */
-  | {
-      readonly type: 'message';
-      readonly event: number;
-      readonly action: 'drop' | 'duplicate' | 'deliver' | 'delay';
-      readonly delayMicros: number;
-    }
-  /**
-   * Lets the user decide how a member handles an in-flight message, identified by its
-   * `message-sent` event. `index` applies to `commit`.
-   */
-  | {
-      readonly type: 'decide';
-      readonly event: number;
-      readonly does: DecisionName;
-      readonly index?: number;
     };
 
 /** Options for `play certs`. */
@@ -217,8 +96,8 @@ export interface CertsSettings {
 }
 
 /** A parsed `play` command, which acts on either the simulator or the session. */
-export type PlayCommand =
-  | { readonly type: 'world'; readonly command: SimCommand }
+export type PlayCommand<Command = SystemCommand> =
+  | { readonly type: 'world'; readonly command: Command }
   | { readonly type: 'new'; readonly options: RunOptionsInput }
   | { readonly type: 'run'; readonly micros: number }
   | { readonly type: 'until'; readonly condition: string; readonly withinMicros: number }

@@ -11,7 +11,7 @@ import { parseSharedRun } from '#runtime/share/link.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { parsePlay, PLAY_COMMANDS } from '#terminal/play/play-command.ts';
+import { parsePlay, PLAY_COMMANDS } from '#sim/commands/play-command.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { STATEMENTS } from '#terminal/predicate/predicate-statements.ts';
 import { playWords } from '#terminal/shell/play-words.ts';

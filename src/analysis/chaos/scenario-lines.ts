@@ -3,7 +3,7 @@
  * edited.
  */
 
-import { formatSimCommand } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
 import { formatPlayNew } from '#sim/run/format-play-new.ts';
 import type { RunOptions } from '#sim/run/options.ts';

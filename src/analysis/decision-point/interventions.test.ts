@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { isIntervention } from '#analysis/decision-point/interventions.ts';
-import { parsePlay } from '#terminal/play/play-command.ts';
+import { parsePlay } from '#sim/commands/play-command.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';

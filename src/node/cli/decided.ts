@@ -27,7 +27,7 @@ import {
 } from '#analysis/decision-point/replay.ts';
 import { hasMomentaryPart } from '#terminal/predicate/predicate-eval.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
-import { formatSimCommand } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import { readScript } from '#base/files/script.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { traceLine } from '#runtime/time-travel/replay/trace-text.ts';

@@ -6,7 +6,8 @@
 import { once } from 'node:events';
 
 import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
-import type { RunOptionsInput, SimCommand } from '#terminal/sim-command.ts';
+import type { RunOptionsInput } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { passTo, playNext, type DriverGenerator } from '#sim/hosts/driver-requests.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { membersToTrim } from '#sim/hosts/log-limit.ts';

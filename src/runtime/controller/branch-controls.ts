@@ -1,6 +1,6 @@
 /** Controller methods for branches and bookmarks. */
 
-import { formatSimCommand } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import type { BranchControls } from '#protocol/controller.ts';
 

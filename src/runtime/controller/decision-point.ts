@@ -8,7 +8,7 @@ import {
   REPLAYS,
   type ReplayProgress,
 } from '#analysis/decision-point/decide.ts';
-import { formatSimCommand } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { isTrace } from '#runtime/explain/event-index.ts';

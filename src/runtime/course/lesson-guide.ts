@@ -4,7 +4,7 @@
  * are merged in if the lesson remains valid. Otherwise, the lesson continues in its own cluster.
  */
 
-import { formatSimCommand } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { Guide, Session } from '#runtime/controller/session.ts';
 import { Takeover } from '#runtime/takeover/takeover.ts';
 import { keysOf, lostKeys, type KeyRevisions } from '#runtime/course/preserved-keys.ts';

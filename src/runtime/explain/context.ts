@@ -5,7 +5,7 @@
 
 import { decodeAs } from '#base/serializable.ts';
 import { nodeId, type NodeId } from '#base/brand.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';

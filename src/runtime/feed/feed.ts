@@ -8,7 +8,7 @@ import { eventActor, eventIdFromNumber, simTime, type EventId } from '#base/bran
 import type { Bytes } from '#base/bytes.ts';
 import { Reader } from '#base/codec.ts';
 import { activityOf, Labels } from '#runtime/frame/labels.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { externalRequestLabel } from '#sim/external-clients/labels.ts';
 import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-feed-events.ts';

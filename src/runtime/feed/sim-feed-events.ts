@@ -7,9 +7,9 @@ import { eventActor, nodeId, type EventId } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import { decodeAs } from '#base/serializable.ts';
-import { formatSimCommand } from '#terminal/sim-command-line.ts';
+import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { FeedEvent } from '#protocol/feed.ts';
 

@@ -6,8 +6,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { anySimCommand } from '#terminal/testing/any-sim-command.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import { anySimCommand } from '#sim/testing/any-sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
+import type { SystemCommand } from '#terminal/sim-command.ts';
+import { FAULTS } from '#sim/faults/registry.ts';
 import { runToFile, runToFragment } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/link.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -64,41 +66,22 @@ function shuffled(value: unknown, draw: () => number): unknown {
 const some = fc.array(anySimCommand, { minLength: 1, maxLength: 12 });
 const places = fc.infiniteStream(fc.nat(1_000_000));
 
-const TYPES: Readonly<Record<SimCommand['type'], true>> = {
-  kill: true,
-  crash: true,
-  restart: true,
+const SYSTEM_TYPES: Readonly<Record<SystemCommand['type'], true>> = {
   launch: true,
   'start-member': true,
-  freeze: true,
-  thaw: true,
-  wipe: true,
-  trim: true,
-  partition: true,
-  isolate: true,
-  heal: true,
-  link: true,
-  disk: true,
-  clock: true,
-  timers: true,
-  client: true,
-  timeout: true,
   start: true,
   stdin: true,
   signal: true,
   file: true,
-  message: true,
-  decide: true,
 };
+const TYPES = [...Object.keys(SYSTEM_TYPES), ...FAULTS.map(({ type }) => type)];
 
 describe('simulator commands', () => {
   it('are all covered by the generator', () => {
     const drawn = new Set(
       fc.sample(anySimCommand, { numRuns: 3000, seed: 1 }).map(({ type }) => type),
     );
-    expect(Object.keys(TYPES).filter((type) => ![...drawn].some((each) => each === type))).toEqual(
-      [],
-    );
+    expect(TYPES.filter((type) => ![...drawn].some((each) => each === type))).toEqual([]);
   });
 
   it('produce the same trace regardless of field order and of undefined or unknown fields', () => {

@@ -4,7 +4,7 @@
  */
 
 import { etcdctlCompletions } from '#terminal/etcdctl-program.ts';
-import { PLAY_COMMANDS } from '#terminal/play/play-command.ts';
+import { PLAY_COMMANDS } from '#sim/commands/play-command.ts';
 import { SHELL_COMMANDS, TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { Completion } from '#protocol/controller.ts';

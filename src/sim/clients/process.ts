@@ -1,7 +1,7 @@
 /** Client processes: starts programs, delivers their events and performs their effects. */
 
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SystemCommand } from '#terminal/sim-command.ts';
 import { assertDefined, unreachable } from '#base/assert.ts';
 import { millis, type EventId } from '#base/brand.ts';
 import { bytesOfText, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
@@ -40,7 +40,7 @@ const KILLED = 137;
 /** Starts a program. Its name was validated when the command was submitted. */
 export function startProcess(
   core: SimState,
-  command: Extract<SimCommand, { readonly type: 'start' }>,
+  command: Extract<SystemCommand, { readonly type: 'start' }>,
   cause: EventId,
 ): void {
   const client = getOrCreateClient(core, command.client);
@@ -51,7 +51,7 @@ export function startProcess(
 
 /** Process launch options. Without `stdin`, standard input stays open. */
 type LaunchOptions = Omit<
-  Extract<SimCommand, { readonly type: 'start' }>,
+  Extract<SystemCommand, { readonly type: 'start' }>,
   'type' | 'client' | 'stdin'
 > & {
   readonly stdin: Bytes | undefined;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import {
   decodeCheckpoint,
   encodeCheckpoint,

@@ -16,7 +16,7 @@ import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { bytesOfText, EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { activeFaults } from '#sim/faults/active-faults.ts';
+import { activeFaults } from '#sim/faults/registry.ts';
 import { momentOf, type MomentEvents } from '#sim/conditions/moment-events.ts';
 import { clientOfProcess, type ProcessEnd } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';

@@ -6,7 +6,7 @@
  */
 
 import type { CallEvent } from '#terminal/program.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { encodeExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
 import { ClientNames } from '#sim/external-clients/names.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';

@@ -7,7 +7,7 @@ import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { KVService, methodByPath } from '#etcd/api/rpc.ts';
 import { WireError } from '#etcd/api/wire.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { readExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';

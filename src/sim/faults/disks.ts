@@ -1,17 +1,13 @@
 /**
- * Models members' disks: write latency, faults and the effects of power loss. The files themselves
+ * Models members' disks: write latency and the effects of power loss. The files themselves
  * belong to the member (src/etcd/wal).
  */
 
-import type { DiskSettings } from '#terminal/sim-command.ts';
 import type { SaveRequest } from '#etcd/server/contract/step.ts';
-import type { EventId } from '#base/brand.ts';
-import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { sampleLatency } from '#sim/state/links.ts';
 import type { DiskOnExit } from '#sim/state/member-host.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { nowOf, type SimState } from '#sim/state/sim-state.ts';
-import type { BitFlipLocation } from '#etcd/wal/disk-faults.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 /** Maximum number of unsynced bytes that survive a power loss. */
 const TORN_BYTES_MAX = 4096;
@@ -30,55 +26,6 @@ export function scheduleSave(core: SimState, slot: SimMember, save: SaveRequest)
     incarnation: slot.incarnation,
     op: save.op,
     cause: save.event,
-  });
-}
-
-/** Changes a member's disk faults or corrupts its files. */
-export function changeDisk(
-  core: SimState,
-  slot: SimMember,
-  settings: DiskSettings,
-  cause: EventId,
-): void {
-  const {
-    walLatency,
-    backendLatency,
-    full,
-    failFsync,
-    tear,
-    corrupt,
-    corruptFile = 'wal',
-  } = settings;
-  if (walLatency !== undefined) slot.latency.wal = walLatency;
-  if (backendLatency !== undefined) slot.latency.backend = backendLatency;
-  if (full !== undefined || failFsync !== undefined || corrupt !== undefined)
-    flushPendingExit(slot);
-  if (full !== undefined || failFsync !== undefined) {
-    slot.disk = {
-      ...slot.disk,
-      full: full ?? slot.disk.full,
-      failFsync: failFsync ?? slot.disk.failFsync,
-    };
-    const faults = { full: slot.disk.full, failFsync: slot.disk.failFsync };
-    slot.ops.push({ type: 'disk', damage: { type: 'faults', faults } });
-  }
-  if (tear !== undefined) slot.disk = { ...slot.disk, tear: tear === false ? undefined : tear };
-  if (corrupt !== undefined) {
-    const place: BitFlipLocation =
-      corrupt === 'random'
-        ? { type: 'drawn', draw: slot.random.nextBelow(2 ** 31) }
-        : { type: 'offset', offset: corrupt };
-    // Only WAL corruption counts as a fault. A snapshot may not exist, and a corrupt one is skipped
-    // in favor of an older one or the WAL.
-    if (corruptFile.startsWith('wal')) slot.disk = { ...slot.disk, isCorrupt: true };
-    slot.ops.push({
-      type: 'disk',
-      damage: { type: 'flip', folder: slot.config.folder, file: corruptFile, place },
-    });
-  }
-  core.events.emit('disk-changed', nowOf(core), cause, {
-    member: slot.actor,
-    setting: formatFaultSettings(settings),
   });
 }
 

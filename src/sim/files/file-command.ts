@@ -6,12 +6,12 @@
 import type { Plan } from '#sim/state/plan.ts';
 import { fromBase64 } from '#base/text/base64.ts';
 import type { PlainFileRequest } from '#terminal/file-request.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SystemCommand } from '#terminal/sim-command.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { performFileRequest } from '#sim/files/process-files.ts';
 import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
-type FileCommand = Extract<SimCommand, { readonly type: 'file' }>;
+type FileCommand = Extract<SystemCommand, { readonly type: 'file' }>;
 
 /**
  * Plans a file command. Success is known only when it is applied, so the caller must check then.

@@ -5,7 +5,7 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { AssertionError, assert } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';

@@ -2,7 +2,7 @@
  * Faults and manual decisions for a single in-flight Raft message, identified by its send event.
  */
 
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { DecisionName } from '#base/manual-action.ts';
 import type { EventId } from '#base/brand.ts';
 import type { ScheduledEvent, SimEvent, InFlightMessage } from '#sim/state/event-queue.ts';
 import { toGrid } from '#sim/state/links.ts';
@@ -22,7 +22,11 @@ export function flightOf(core: SimState, event: number): InFlightMessage | undef
 /** Drops, duplicates, immediately delivers or delays a message. */
 export function faultMessage(
   core: SimState,
-  command: Extract<SimCommand, { readonly type: 'message' }>,
+  command: {
+    readonly event: number;
+    readonly action: 'drop' | 'duplicate' | 'deliver' | 'delay';
+    readonly delayMicros: number;
+  },
   cause: EventId,
 ): void {
   let copy: ScheduledEvent | undefined;
@@ -68,7 +72,11 @@ const withFlight = (item: PeerItem, flight: InFlightMessage): PeerItem => ({ ...
  */
 export function decideMessage(
   core: SimState,
-  { event, does, index }: Extract<SimCommand, { readonly type: 'decide' }>,
+  {
+    event,
+    does,
+    index,
+  }: { readonly event: number; readonly does: DecisionName; readonly index?: number },
 ): void {
   let isDone = false;
   core.agenda.rewrite((entry) => {

@@ -98,7 +98,7 @@ export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOp
   };
 }
 
-const whole = (min: number, max: number) =>
+export const whole = (min: number, max: number) =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 /** Leaves room for the ports of nine members. */
 const CLIENT_PORT_MAX = 64_000;

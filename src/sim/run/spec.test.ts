@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { parsePlay } from '#terminal/play/play-command.ts';
+import { parsePlay } from '#sim/commands/play-command.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { defaultRunOptions, memberConfigs, optionsFromInput } from '#sim/run/options.ts';

@@ -6,7 +6,7 @@
 
 import * as v from 'valibot';
 
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
 import {

@@ -25,7 +25,7 @@ import {
   type DriverResponse,
 } from '#sim/hosts/driver-requests.ts';
 import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
-import { parsePlay } from '#terminal/play/play-command.ts';
+import { parsePlay } from '#sim/commands/play-command.ts';
 import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';

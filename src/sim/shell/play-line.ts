@@ -1,12 +1,13 @@
 /** Runs a `play` command, which acts on the simulator or waits for it. */
 
 import { fromSerializable } from '#base/serializable.ts';
-import { parsePlay, PLAY_HELP } from '#terminal/play/play-command.ts';
+import { parsePlay, PLAY_HELP } from '#sim/commands/play-command.ts';
 import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { BreakAction, CertsSettings, SimCommand } from '#terminal/sim-command.ts';
+import type { BreakAction, CertsSettings } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';

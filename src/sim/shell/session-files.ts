@@ -12,7 +12,7 @@ import {
   type PlainFileRequest,
 } from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { concatBytes, equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import {

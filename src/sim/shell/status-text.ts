@@ -2,7 +2,7 @@
  * Output of `play status`: one line per member, the current time, and one line per active fault.
  */
 
-import { activeFaults } from '#sim/faults/active-faults.ts';
+import { activeFaults } from '#sim/faults/registry.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';

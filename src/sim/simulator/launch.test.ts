@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import type { LaunchFlags } from '#terminal/launch.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
 import { advanceTo } from '#sim/hosts/player.ts';

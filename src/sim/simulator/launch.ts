@@ -10,7 +10,7 @@
 
 import { planError, type Plan } from '#sim/state/plan.ts';
 import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SystemCommand } from '#terminal/sim-command.ts';
 import type { MemberConfig, RemoteMember } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
 import { isAtLeastVersion, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
@@ -236,7 +236,7 @@ function refusePorts(
   return undefined;
 }
 
-type StartCommand = Extract<SimCommand, { readonly type: 'start-member' }>;
+type StartCommand = Extract<SystemCommand, { readonly type: 'start-member' }>;
 
 /** Plans `play start`. */
 export function planStart(core: SimState, { node, changes }: StartCommand): Plan {

@@ -4,7 +4,7 @@
  */
 
 import { formatCommandTime } from '#terminal/text/format-time.ts';
-import { formatScriptLine } from '#terminal/sim-command-line.ts';
+import { formatScriptLine } from '#sim/commands/sim-command-line.ts';
 import { formatPlayNew } from '#sim/run/format-play-new.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { NO_EVENT, simTime } from '#base/brand.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';

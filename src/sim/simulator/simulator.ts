@@ -12,7 +12,7 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { StepOutput } from '#etcd/server/contract/step.ts';
 import { assert } from '#base/assert.ts';
 import { NO_EVENT, NO_NODE, simTime, type SimTime } from '#base/brand.ts';

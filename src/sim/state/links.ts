@@ -5,7 +5,7 @@
  * the random numbers of another.
  */
 
-import type { LatencyRange, LinkSettings } from '#terminal/sim-command.ts';
+import type { LatencyRange } from '#terminal/sim-command.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import type { SimEvent } from '#sim/state/event-queue.ts';
@@ -164,7 +164,7 @@ export class Links {
   }
 
   /** Applies the given settings and keeps the others. */
-  change(link: Link, settings: LinkSettings): void {
+  change(link: Link, settings: Partial<Link>): void {
     link.cut = settings.cut ?? link.cut;
     link.latency = settings.latency ?? link.latency;
     link.loss = settings.loss ?? link.loss;

@@ -4,7 +4,7 @@
  */
 
 import type { CallEvent, ProgramRegistry } from '#terminal/program.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { assertDefined } from '#base/assert.ts';
 import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';

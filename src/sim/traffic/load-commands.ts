@@ -3,7 +3,7 @@
 import { fromSerializable } from '#base/serializable.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import { LOAD_CLIENT, LOAD_PROGRAM, loadArgv, type LoadSettings } from '#terminal/load-settings.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { Process } from '#sim/state/client.ts';
 import type { LoadState } from '#sim/traffic/load-program.ts';
 import { findClient, type SimState } from '#sim/state/sim-state.ts';

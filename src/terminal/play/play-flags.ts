@@ -3,6 +3,8 @@
  * values.
  */
 
+import { quoteWord } from '#base/text/shell-quote.ts';
+import { formatCommandTime } from '#terminal/text/format-time.ts';
 import { parseJump, parseLatency, parseMicros } from '#terminal/text/duration.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
@@ -165,6 +167,42 @@ function readBandwidth(text: string): ValueResult {
         type: 'error',
         message: `bytes a second such as 64KiB/s or 10MB, or off, not ${JSON.stringify(text)}`,
       };
+}
+
+/** Formats a latency range as a flag value. */
+export const formatLatencyRange = (r: LatencyRange): string =>
+  `${r.spiky === true ? 'spiky:' : ''}${r.minMicros === r.maxMicros ? formatCommandTime(r.minMicros) : `${formatCommandTime(r.minMicros)}..${formatCommandTime(r.maxMicros)}`}`;
+
+/** Returns the shortest percentage that parses back to the same fraction. */
+function formatPercent(share: number): string {
+  for (let digits = 0; digits < 15; digits++) {
+    const text = (share * 100).toFixed(digits);
+    if (Number(text) / 100 === share) return `${text}%`;
+  }
+  return `${(share * 100).toFixed(15)}%`;
+}
+
+/** Formats a flag so that {@link splitFlags} parses it back to the same value. */
+export function formatFlag(name: string, kind: FlagKind, value: FlagValue): string {
+  const flag = `--${name}`;
+  if (value === true || (kind === 'place' && value === 'random')) return flag;
+  if (typeof value === 'object') return `${flag} ${formatLatencyRange(value)}`;
+  if (typeof value === 'string') return `${flag} ${quoteWord(value)}`;
+  if (value === false) return kind === 'switch' ? `${flag}=false` : `${flag} off`;
+  switch (kind) {
+    case 'time':
+      return `${flag} ${formatCommandTime(value)}`;
+    case 'jump':
+      return `${flag}=${value < 0 ? '-' : ''}${formatCommandTime(Math.abs(value))}`;
+    case 'percent':
+      return `${flag} ${formatPercent(value)}`;
+    case 'bandwidth':
+      return `${flag} ${value === 0 ? 'off' : `${value}B`}`;
+    case 'place':
+      return `${flag}=${value}`;
+    default:
+      return `${flag} ${value}`;
+  }
 }
 
 export const flagBoolean = (flags: PlayArgs['flags'], name: string): boolean | undefined => {

@@ -5,7 +5,7 @@
 
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
 import { trafficCommands } from '#analysis/chaos/traffic-plan.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';

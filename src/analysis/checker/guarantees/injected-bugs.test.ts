@@ -4,7 +4,7 @@ import { checkHistory } from '#analysis/checker/guarantees/all.ts';
 import { checkStores } from '#analysis/chaos/durability.ts';
 import { calmCluster } from '#analysis/chaos/testing/calm-run.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { simTime } from '#base/brand.ts';
 import { advanceTo } from '#sim/hosts/player.ts';

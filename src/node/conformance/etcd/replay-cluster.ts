@@ -6,7 +6,7 @@
 
 import { lex } from '#terminal/text/lexer.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { profileOfVersion } from '#base/etcd-version.ts';
 import { MICROS_PER_SECOND, simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';

@@ -6,7 +6,7 @@
 import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';

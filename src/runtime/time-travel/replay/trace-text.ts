@@ -1,7 +1,7 @@
 /** Formats a trace event for display, with its actor, kind and fields. */
 
-import { formatSimCommand } from '#terminal/sim-command-line.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
+import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { eventActor, NO_EVENT } from '#base/brand.ts';
 import { fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
 import { decodeAs } from '#base/serializable.ts';

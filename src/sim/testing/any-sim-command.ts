@@ -1,9 +1,12 @@
 /** fast-check arbitraries for every type of simulator command. */
 
 import fc from 'fast-check';
+import * as v from 'valibot';
 
-import type { SimCommand } from '#terminal/sim-command.ts';
-import { PROFILES } from '#base/etcd-version.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
+import type { FlagKind } from '#terminal/play/play-flags.ts';
+import type { Fault, Field, Fields } from '#sim/faults/definition.ts';
+import { FAULTS } from '#sim/faults/registry.ts';
 import { DECISIONS, takesIndex } from '#base/manual-action.ts';
 
 const name = fc.oneof(
@@ -96,44 +99,96 @@ const launch = fc
     return { type: 'launch', flags: all };
   });
 
-const onNodes = (
-  type: 'crash' | 'restart' | 'freeze' | 'thaw' | 'wipe' | 'trim' | 'isolate' | 'timeout',
-) => nodes.map((list): SimCommand => ({ type, nodes: list }));
+const event = fc.integer({ min: 1, max: 10 ** 9 });
+
+const FLAG_VALUES: Readonly<Record<FlagKind, fc.Arbitrary<unknown>>> = {
+  switch: fc.boolean(),
+  time: micros,
+  jump: fc.integer({ min: -1e12, max: 1e12 }),
+  latency,
+  percent: share,
+  count: fc.nat(1_000_000),
+  'count-or-off': fc.oneof(fc.nat(1_000_000), fc.constant(false)),
+  place: fc.oneof(fc.nat(1_000_000), fc.constant('random')),
+  bandwidth: fc.nat(1_000_000),
+  rate: fc.integer({ min: 1, max: 9999 }).map((rate) => rate / 100),
+  text: fc.stringMatching(/^[^\0]{1,40}$/u),
+};
+
+/** Values by field name, for positional arguments and for text flags with a restricted format. */
+const FIELD_VALUES: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
+  nodes,
+  client: fc.constant('shop'),
+  at: fc.constant('walBeforeSync'),
+  corruptFile: fc.constantFrom('wal', 'snap', 'wal/0000000000000000-0000000000000000.wal'),
+  sides: fc
+    .uniqueArray(name, { minLength: 1, maxLength: 5 })
+    .map((list) => (list.length > 2 ? [list.slice(0, 2), list.slice(2)] : [list])),
+  from: name,
+  to: name,
+};
+
+const choicesSchema = v.object({ type: v.literal('picklist'), options: v.array(v.string()) });
+
+function anyValue(key: string, field: Field): fc.Arbitrary<unknown> {
+  const choices = 'wrapped' in field ? field.wrapped : field;
+  if (field.entries) return anyValues(field.entries);
+  if (field.type === 'boolean') return fc.boolean();
+  if (v.is(choicesSchema, choices)) return fc.constantFrom(...choices.options);
+  const values = FIELD_VALUES[key] ?? (field.flag && FLAG_VALUES[field.flag.kind]);
+  if (values === undefined) throw new Error(`Add the field ${key} to FIELD_VALUES.`);
+  return values.filter((value) => v.is(field, value));
+}
+
+const anyValues = (fields: Fields): fc.Arbitrary<Record<string, unknown>> =>
+  fc.record(
+    Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, anyValue(key, field)])),
+    {
+      requiredKeys: Object.keys(fields).filter((key) => fields[key]?.flag === undefined),
+      noNullPrototype: true,
+    },
+  );
+
+/** Faults whose fields depend on each other. */
+const CUSTOM_FAULTS: Readonly<Record<string, fc.Arbitrary<SimCommand>>> = {
+  message: fc.oneof(
+    fc
+      .tuple(event, fc.constantFrom('drop' as const, 'duplicate' as const, 'deliver' as const))
+      .map(([id, action]): SimCommand => ({ type: 'message', event: id, action, delayMicros: 0 })),
+    fc
+      .tuple(event, micros)
+      .map(([id, delayMicros]): SimCommand => ({
+        type: 'message',
+        event: id,
+        action: 'delay',
+        delayMicros,
+      })),
+  ),
+  decide: fc
+    .tuple(event, fc.constantFrom(...DECISIONS), fc.nat(10 ** 9))
+    .map(([id, does, index]): SimCommand => ({
+      type: 'decide',
+      event: id,
+      does,
+      ...(takesIndex(does) ? { index } : {}),
+    })),
+};
+
+/** Generates a fault's commands from its definition. */
+const anyFault = (fault: Fault): fc.Arbitrary<SimCommand> =>
+  CUSTOM_FAULTS[fault.type] ??
+  anyValues(fault.fields)
+    // The values were generated from the fault's fields.
+    .map((values) => ({ type: fault.type, ...values }) as SimCommand)
+    .filter((command) => fault.check?.(command) === undefined)
+    .filter((command) => command.type !== 'link' || command.from !== command.to);
 
 /**
  * Any simulator command that the schema allows. Some use the member, role and client names of a
  * real run.
  */
 export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
-  fc
-    .tuple(nodes, fc.boolean())
-    .map(([list, powerLoss]): SimCommand => ({ type: 'kill', nodes: list, powerLoss })),
-  fc.tuple(nodes, fc.boolean()).map(([list, powerLoss]): SimCommand => ({
-    type: 'kill',
-    nodes: list,
-    powerLoss,
-    at: 'walBeforeSync',
-  })),
-  nodes.map((list): SimCommand => ({ type: 'kill', nodes: list, powerLoss: false, term: true })),
-  fc
-    .constantFrom(
-      'crash' as const,
-      'restart' as const,
-      'freeze' as const,
-      'thaw' as const,
-      'wipe' as const,
-      'trim' as const,
-      'isolate' as const,
-      'timeout' as const,
-    )
-    .chain(onNodes),
-  nodes.map((list): SimCommand => ({ type: 'timeout', nodes: list, stepDown: true })),
-  fc
-    .tuple(nodes, fc.stringMatching(/^[^\0]{1,40}$/u))
-    .map(([list, reason]): SimCommand => ({ type: 'crash', nodes: list, reason })),
-  fc
-    .tuple(nodes, fc.constantFrom(...PROFILES))
-    .map(([list, etcd]): SimCommand => ({ type: 'restart', nodes: list, etcd })),
+  ...FAULTS.map(anyFault),
   launch,
   fc
     .tuple(name, fc.boolean(), heartbeatMicros, fc.integer({ min: 1, max: 100 }))
@@ -142,63 +197,6 @@ export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
       node,
       changes: { forceNewCluster, heartbeatMicros, maxTxnOps },
     })),
-  fc.uniqueArray(name, { minLength: 1, maxLength: 5 }).map((list): SimCommand => ({
-    type: 'partition',
-    sides: list.length > 2 ? [list.slice(0, 2), list.slice(2)] : [list],
-  })),
-  fc.constant<SimCommand>({ type: 'heal' }),
-  fc.constant<SimCommand>({ type: 'heal', all: true }),
-  fc
-    .tuple(nodes, fc.constantFrom('align' as const, 'spread' as const))
-    .map(([list, mode]): SimCommand => ({ type: 'timers', nodes: list, mode })),
-  fc
-    .constantFrom('none' as const, 'blind' as const)
-    .map((retry): SimCommand => ({ type: 'client', client: 'shop', retry })),
-  fc
-    .tuple(nodes, fc.integer({ min: -1e12, max: 1e12 }))
-    .map(([list, jumpMicros]): SimCommand => ({ type: 'clock', nodes: list, jumpMicros })),
-  fc
-    .tuple(
-      fc.uniqueArray(name, { minLength: 2, maxLength: 2 }),
-      fc.boolean(),
-      optional({
-        cut: fc.boolean(),
-        latency,
-        loss: share,
-        duplicate: share,
-        reorder: share,
-        bandwidth: fc.nat(1_000_000),
-      }).filter((s) => Object.keys(s).length > 0),
-    )
-    .map(([[from = '', to = ''], both, link]): SimCommand => ({
-      type: 'link',
-      from,
-      to,
-      both,
-      settings: link as object,
-    })), // only defined fields are generated
-  fc
-    .tuple(
-      nodes,
-      optional({
-        walLatency: latency,
-        backendLatency: latency,
-        full: fc.boolean(),
-        failFsync: fc.boolean(),
-        tear: fc.oneof(fc.nat(1_000_000), fc.constant(false as const)),
-        corrupt: fc.oneof(fc.nat(1_000_000), fc.constant('random' as const)),
-        corruptFile: fc.constantFrom('wal', 'snap', 'wal/0000000000000000-0000000000000000.wal'),
-      })
-        .map(({ corruptFile, ...rest }) =>
-          rest.corrupt === undefined || corruptFile === undefined ? rest : { ...rest, corruptFile },
-        )
-        .filter((s) => Object.keys(s).length > 0),
-    )
-    // Only defined fields are generated.
-    .map(([list, disk]): SimCommand => ({ type: 'disk', nodes: list, settings: disk as object })),
-  fc
-    .tuple(nodes, fc.integer({ min: 1, max: 9999 }))
-    .map(([list, rate]): SimCommand => ({ type: 'clock', nodes: list, rate: rate / 100 })),
   fc
     .record(
       {
@@ -242,27 +240,5 @@ export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
       text: content,
       base64,
       action,
-    })),
-  fc
-    .tuple(
-      fc.integer({ min: 1, max: 10 ** 9 }),
-      fc.constantFrom('drop' as const, 'duplicate' as const, 'deliver' as const),
-    )
-    .map(([event, action]): SimCommand => ({ type: 'message', event, action, delayMicros: 0 })),
-  fc
-    .tuple(fc.integer({ min: 1, max: 10 ** 9 }), micros)
-    .map(([event, delayMicros]): SimCommand => ({
-      type: 'message',
-      event,
-      action: 'delay',
-      delayMicros,
-    })),
-  fc
-    .tuple(fc.integer({ min: 1, max: 10 ** 9 }), fc.constantFrom(...DECISIONS), fc.nat(10 ** 9))
-    .map(([event, does, index]): SimCommand => ({
-      type: 'decide',
-      event,
-      does,
-      ...(takesIndex(does) ? { index } : {}),
     })),
 );

@@ -22,7 +22,6 @@ import {
 } from '#terminal/play/play-flags.ts';
 import { PLAY_HELP } from '#terminal/play/play-help.ts';
 import { RECORDED_COMMANDS } from '#terminal/recorded-command.ts';
-import { FAULT_COMMANDS } from '#terminal/play/play-faults.ts';
 import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { CERTS_FLAGS, readCerts } from '#terminal/play/play-certs.ts';
 import { readStart, START_FLAGS } from '#terminal/play/play-start.ts';
@@ -30,8 +29,13 @@ import { readTraffic, TRAFFIC_FLAGS } from '#terminal/play/play-traffic.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { BreakAction, PlayCommand, RunOptionsInput } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
+import { syntaxError } from '#sim/faults/definition.ts';
+import { faultFlags, FAULTS, parseFault } from '#sim/faults/registry.ts';
 
-export type PlayResult = { readonly type: 'ok'; readonly command: PlayCommand } | LineSyntaxError;
+export type PlayResult =
+  | { readonly type: 'ok'; readonly command: PlayCommand<SimCommand> }
+  | LineSyntaxError;
 
 /** Default timeout of `play until` without `--within`, in µs. */
 export const UNTIL_WITHIN_MICROS = 60_000_000;
@@ -46,17 +50,27 @@ interface CommandEntry {
   readonly read: Reader;
 }
 
-const problem = (message: string, column: number): LineSyntaxError => ({
-  type: 'error',
-  message,
-  column,
-});
 const noMore = (split: PlayArgs, head: Word, command: PlayCommand): PlayResult => {
   const [extra] = split.words;
   return extra === undefined
     ? { type: 'ok', command }
-    : problem(`play ${head.text} takes no ${goQuote(extra.text)}`, extra.column);
+    : syntaxError(`play ${head.text} takes no ${goQuote(extra.text)}`, extra.column);
 };
+
+const FAULT_COMMANDS = Object.fromEntries(
+  FAULTS.map((fault): [string, CommandEntry] => [
+    fault.type,
+    {
+      flags: faultFlags(fault),
+      read(split, head, context) {
+        const command = parseFault(fault, split, head, context);
+        return command.type === 'error'
+          ? command
+          : { type: 'ok', command: { type: 'world', command } };
+      },
+    },
+  ]),
+);
 
 const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   new: {
@@ -123,7 +137,7 @@ export function parsePlay(words: readonly Word[], context?: PlayContext): PlayRe
       head.text === 'member'
         ? 'members are added and removed with `etcdctl member`'
         : `there are ${PLAY_COMMANDS.join(', ')}`;
-    return problem(`unknown command play ${head.text}: ${hint}`, head.column);
+    return syntaxError(`unknown command play ${head.text}: ${hint}`, head.column);
   }
   const split = splitFlags(head.text, rest, entry.flags);
   return split.type === 'error' ? split : entry.read(split, head, context);
@@ -140,7 +154,7 @@ function readBroken(
   const unknown = names.find((name) => !rules.some((rule) => rule === name));
   return unknown === undefined
     ? rules
-    : problem(
+    : syntaxError(
         `--break: no rule ${goQuote(unknown)}: there are ${BROKEN_RULES.join(', ')}`,
         head.column,
       );
@@ -150,15 +164,15 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
   const { flags } = split;
   const nodes = flagNumber(flags, 'nodes');
   if (nodes !== undefined && (nodes < 1 || nodes > NODES_MAX))
-    return problem(`--nodes: from 1 to ${NODES_MAX}, not ${nodes}`, head.column);
+    return syntaxError(`--nodes: from 1 to ${NODES_MAX}, not ${nodes}`, head.column);
   const profile = flagText(flags, 'profile');
   if (profile !== undefined && profileOf(profile) === undefined)
-    return problem(`--profile: ${PROFILE_CHOICES_TEXT}, not ${goQuote(profile)}`, head.column);
+    return syntaxError(`--profile: ${PROFILE_CHOICES_TEXT}, not ${goQuote(profile)}`, head.column);
   if (
     flagBoolean(flags, 'enable-v2') === true &&
     isAtLeastVersion(profile ?? DEFAULT_PROFILE, '3.6')
   )
-    return problem(
+    return syntaxError(
       '--enable-v2: etcd 3.6 has no v2 API any more; 3.5 has it (--profile 3.5)',
       head.column,
     );
@@ -166,13 +180,13 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
   const storage: 'sync' | 'async' | undefined =
     storageText === 'sync' || storageText === 'async' ? storageText : undefined;
   if (storage !== storageText)
-    return problem(`--storage: sync or async, not ${goQuote(storageText ?? '')}`, head.column);
+    return syntaxError(`--storage: sync or async, not ${goQuote(storageText ?? '')}`, head.column);
   const electionMicros = flagNumber(flags, 'election-timeout');
   const heartbeatMicros = flagNumber(flags, 'heartbeat');
   const heartbeat = heartbeatMicros ?? 100_000;
   const election = electionMicros ?? 1_000_000;
   if (heartbeat < 1000 || election < 5 * heartbeat)
-    return problem(
+    return syntaxError(
       '--election-timeout must be at least 5 times --heartbeat, and that at least 1ms (etcd refuses less)',
       head.column,
     );
@@ -180,7 +194,10 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
   if (broken !== undefined && 'message' in broken) return broken;
   const clientPort = flagNumber(flags, 'client-port');
   if (clientPort !== undefined && (clientPort < 1 || clientPort > CLIENT_PORT_MAX))
-    return problem(`--client-port: from 1 to ${CLIENT_PORT_MAX}, not ${clientPort}`, head.column);
+    return syntaxError(
+      `--client-port: from 1 to ${CLIENT_PORT_MAX}, not ${clientPort}`,
+      head.column,
+    );
   const options: RunOptionsInput = omitUndefined({
     nodes,
     seed: flagNumber(flags, 'seed'),
@@ -212,18 +229,18 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
 function readRun(split: PlayArgs, head: Word, context: PlayContext | undefined): PlayResult {
   const [first, ...rest] = split.words;
   if (first === undefined)
-    return problem('play run needs a duration, such as play run 500ms', head.column);
+    return syntaxError('play run needs a duration, such as play run 500ms', head.column);
   if (first.text === 'until') return readUntil({ ...split, words: rest }, first, context);
   const time = parseMicros(first.text);
-  if (time.type === 'error') return problem(time.message, first.column);
-  if (split.flags.size > 0) return problem('--within belongs to play until', head.column);
+  if (time.type === 'error') return syntaxError(time.message, first.column);
+  if (split.flags.size > 0) return syntaxError('--within belongs to play until', head.column);
   return noMore({ ...split, words: rest }, head, { type: 'run', micros: time.micros });
 }
 
 function readLoad(split: PlayArgs, head: Word): PlayResult {
   const [file, ...more] = split.words;
   if (file === undefined)
-    return problem(
+    return syntaxError(
       'play load needs a file, such as one that `play script > run.play` made',
       head.column,
     );
@@ -233,7 +250,7 @@ function readLoad(split: PlayArgs, head: Word): PlayResult {
 function readPossible(split: PlayArgs, head: Word): PlayResult {
   const [file, ...more] = split.words;
   if (file === undefined)
-    return problem(
+    return syntaxError(
       'play possible needs a file with a member a line, such as etcd-1 leader 3: 1 1 3',
       head.column,
     );
@@ -243,7 +260,7 @@ function readPossible(split: PlayArgs, head: Word): PlayResult {
 function readUntil(split: PlayArgs, head: Word, context: PlayContext | undefined): PlayResult {
   const [first] = split.words;
   if (first === undefined)
-    return problem('play until needs a condition, such as play until "leader"', head.column);
+    return syntaxError('play until needs a condition, such as play until "leader"', head.column);
   const read = readCondition(split.words, first, context);
   if (read.type === 'error') return read;
   const withinMicros = flagNumber(split.flags, 'within') ?? UNTIL_WITHIN_MICROS;
@@ -258,7 +275,7 @@ function readCondition(
   const condition = words.length === 1 ? first.text : joinWords(words);
   const parsed = parsePredicate(condition, context);
   if (parsed.type === 'error')
-    return problem(`${parsed.message} (in the condition, at ${parsed.column})`, first.column);
+    return syntaxError(`${parsed.message} (in the condition, at ${parsed.column})`, first.column);
   return { type: 'ok', condition };
 }
 
@@ -270,7 +287,7 @@ function readBreak(split: PlayArgs, head: Word, context: PlayContext | undefined
     command: { type: 'break', action: command },
   });
   if (first === undefined)
-    return problem(
+    return syntaxError(
       'play break needs a condition, or list, delete N, enable N, disable N',
       head.column,
     );
@@ -284,11 +301,11 @@ function readBreak(split: PlayArgs, head: Word, context: PlayContext | undefined
   if (verb === 'list')
     return number === undefined
       ? action({ type: 'list' })
-      : problem('play break list takes nothing', number.column);
-  if (extra !== undefined) return problem(`play break ${verb} takes one number`, extra.column);
+      : syntaxError('play break list takes nothing', number.column);
+  if (extra !== undefined) return syntaxError(`play break ${verb} takes one number`, extra.column);
   if (verb === 'delete' && number?.text === 'all') return action({ type: 'delete-all' });
   if (number === undefined || !/^\d{1,6}$/.test(number.text))
-    return problem(
+    return syntaxError(
       `play break ${verb} needs the number of a breakpoint: play break list shows them`,
       number?.column ?? head.column,
     );

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 
-import { parsePlay } from '#terminal/play/play-command.ts';
+import { parsePlay } from '#sim/commands/play-command.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
-import { anySimCommand } from '#terminal/testing/any-sim-command.ts';
-import { formatScriptLine } from '#terminal/sim-command-line.ts';
+import { anySimCommand } from '#sim/testing/any-sim-command.ts';
+import { formatScriptLine } from '#sim/commands/sim-command-line.ts';
 
 it('round-trips every command through its script line', () => {
   fc.assert(

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
-import { parsePlay } from '#terminal/play/play-command.ts';
-import type { SimCommand } from '#terminal/sim-command.ts';
-import { formatSimCommand } from '#terminal/sim-command-line.ts';
+import { parsePlay } from '#sim/commands/play-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
+import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 
 const COMMANDS: readonly SimCommand[] = [
   { type: 'kill', nodes: ['etcd-1', 'leader'], powerLoss: false },

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { playWords } from '#terminal/shell/play-words.ts';
-import { parsePlay, PLAY_COMMANDS, PLAY_HELP } from '#terminal/play/play-command.ts';
+import { parsePlay, PLAY_COMMANDS, PLAY_HELP } from '#sim/commands/play-command.ts';
 
 const CONTEXT = { members: ['etcd-1', 'etcd-2', 'etcd-3'], clients: ['c1'] };
 const play = (line: string): unknown => {

@@ -1,0 +1,310 @@
+/** Faults in the network and in individual messages. */
+
+import * as v from 'valibot';
+
+import type { EventId } from '#base/brand.ts';
+import { DECISIONS, takesIndex } from '#base/manual-action.ts';
+import { goQuote } from '#base/text/go-quote.ts';
+import {
+  flagBoolean,
+  flagNumber,
+  formatFlag,
+  formatLatencyRange,
+} from '#terminal/play/play-flags.ts';
+import { checkNode, readNodes, ROLES } from '#terminal/play/play-nodes.ts';
+import type { NodeRef } from '#terminal/sim-command.ts';
+import type { Word } from '#terminal/text/lexer.ts';
+import {
+  defineFault,
+  flag,
+  nodeRef,
+  nodes,
+  onMembersOrClients,
+  syntaxError,
+} from '#sim/faults/definition.ts';
+import { ownerOf } from '#sim/faults/targets.ts';
+import { decideMessage, faultMessage, flightOf } from '#sim/network/message-fault.ts';
+import { settleLinks } from '#sim/network/sending.ts';
+import { formatFaultSettings } from '#sim/run/format-settings.ts';
+import { latencySchema, whole } from '#sim/run/options.ts';
+import { isDefaultLink, type Link } from '#sim/state/links.ts';
+import { resolveTargets } from '#sim/state/names.ts';
+import { ok, planError, type Plan } from '#sim/state/plan.ts';
+import { actorName, nowOf, type SimState } from '#sim/state/sim-state.ts';
+
+const chance = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
+/** Identifies an in-flight message by its `message-sent` event. */
+const sentEvent = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+const sideList: v.GenericSchema<readonly (readonly NodeRef[])[]> = v.pipe(
+  v.array(nodes),
+  v.minLength(1),
+  v.maxLength(16),
+);
+
+/** Members on different sides cannot reach each other. Unlisted members form one more side. */
+const partition = defineFault({
+  type: 'partition',
+  fields: { sides: sideList },
+  parse(split, head, context) {
+    const sides: (readonly NodeRef[])[] = [];
+    let side: Word[] = [];
+    for (const word of [...split.words, undefined]) {
+      if (word !== undefined && word.text !== '/') {
+        side.push(word);
+        continue;
+      }
+      if (side.length === 0)
+        return syntaxError(
+          'play partition needs members on each side: play partition etcd-1,etcd-2 / etcd-3',
+          word?.column ?? head.column,
+        );
+      const read = readNodes(side, head, context, context?.clients);
+      if (read.type === 'error') return read;
+      sides.push(read.nodes);
+      side = [];
+    }
+    const seen = new Set<string>();
+    for (const name of sides.flat()) {
+      if (seen.has(name))
+        return syntaxError(`${name} is listed in more than one partition`, head.column);
+      seen.add(name);
+    }
+    return { type: 'ok', sides };
+  },
+  format: ({ sides }) => [sides.map((side) => side.join(',')).join(' / ')],
+  plan: (core, { sides }) => planSides(core, 'partition', sides),
+  activeInNetwork: (core) =>
+    core.links.sides.length > 1 ? [`partition ${formatSides(core)}`] : [],
+});
+
+/** Moves each target from its current side of the partition to a side by itself. */
+const isolate = defineFault({
+  type: 'isolate',
+  fields: { nodes },
+  ...onMembersOrClients,
+  plan: (core, command) => planSides(core, 'isolate', [command.nodes]),
+});
+
+/** Changes a link in one direction, or in `both`. Each end may be a member or a client. */
+const link = defineFault({
+  type: 'link',
+  fields: {
+    from: nodeRef,
+    to: nodeRef,
+    both: v.boolean(),
+    /** Omitted fields are left unchanged. */
+    settings: v.object({
+      cut: flag('cut', 'switch', v.boolean()),
+      latency: flag('latency', 'latency', latencySchema),
+      loss: flag('loss', 'percent', chance),
+      duplicate: flag('duplicate', 'percent', chance),
+      reorder: flag('reorder', 'percent', chance),
+      /** Bytes per second, or 0 for no limit. */
+      bandwidth: flag('bandwidth', 'bandwidth', whole(0, 1e15)),
+    }),
+  },
+  parse(split, head, context) {
+    const [from, arrow, to, extra] = split.words;
+    const usage =
+      'play link needs two ends: play link etcd-1 > etcd-2 --cut, or <> for both directions';
+    if (
+      from === undefined ||
+      arrow === undefined ||
+      to === undefined ||
+      (arrow.text !== '>' && arrow.text !== '<>')
+    )
+      return syntaxError(usage, arrow?.column ?? head.column);
+    if (extra !== undefined)
+      return syntaxError(`play link takes no ${goQuote(extra.text)}`, extra.column);
+    for (const end of [from, to]) {
+      const checked = checkNode(end.text, end.column, context, context?.clients);
+      if (checked !== undefined) return checked;
+    }
+    // `leader <> followers` and `all <> all` expand to every pair of distinct members.
+    if (from.text === to.text && !ROLES.has(from.text))
+      return syntaxError('a link has two different ends', to.column);
+    return { type: 'ok', from: from.text, to: to.text, both: arrow.text === '<>' };
+  },
+  check: ({ settings }) =>
+    Object.keys(settings).length === 0
+      ? 'play link needs --cut, --latency, --loss, --duplicate, --reorder or --bandwidth'
+      : undefined,
+  format: ({ from, to, both }, flags) => [from, both ? '<>' : '>', to, ...flags],
+  plan(core, command) {
+    const from = resolveTargets(core, [command.from]);
+    if (from.type === 'error') return from;
+    const to = resolveTargets(core, [command.to]);
+    if (to.type === 'error') return to;
+    const pairs = from.targets
+      .flatMap((a) =>
+        to.targets.map((b) => [ownerOf(a.target).actor, ownerOf(b.target).actor] as const),
+      )
+      .filter(([a, b]) => a !== b);
+    if (pairs.length === 0) return planError('a link has two different ends');
+    return ok((cause) => {
+      for (const [a, b] of pairs) {
+        for (const [x, y] of command.both
+          ? [[a, b] as const, [b, a] as const]
+          : [[a, b] as const]) {
+          core.links.change(core.links.get(x, y), command.settings);
+          core.events.emit('link-changed', nowOf(core), cause, {
+            from: x,
+            to: y,
+            setting: formatFaultSettings(command.settings),
+          });
+        }
+      }
+      settleLinks(core);
+    });
+  },
+  activeInNetwork: (core) =>
+    core.links.all().flatMap((each) => (isDefaultLink(each) ? [] : [formatLink(core, each)])),
+});
+
+/** Drops, duplicates, delivers or delays one in-flight message. */
+const message = defineFault({
+  type: 'message',
+  fields: {
+    event: sentEvent,
+    action: v.picklist(['drop', 'duplicate', 'deliver', 'delay']),
+    delayMicros: whole(0, 60_000_000),
+  },
+  flags: { drop: 'switch', duplicate: 'switch', deliver: 'switch', delay: 'time' },
+  parse(split, head) {
+    const [event, extra] = split.words;
+    if (event === undefined || !/^\d{1,16}$/.test(event.text))
+      return syntaxError(
+        'play message needs the number of the event that sent it',
+        event?.column ?? head.column,
+      );
+    if (extra !== undefined)
+      return syntaxError(`play message takes no ${goQuote(extra.text)}`, extra.column);
+    const delay = flagNumber(split.flags, 'delay');
+    const chosen = (['drop', 'duplicate', 'deliver'] as const).filter(
+      (action) => flagBoolean(split.flags, action) === true,
+    );
+    const [action] = chosen;
+    if (chosen.length + (delay === undefined ? 0 : 1) !== 1)
+      return syntaxError(
+        'play message needs one of --drop, --duplicate, --deliver, --delay D',
+        head.column,
+      );
+    return {
+      type: 'ok',
+      event: Number(event.text),
+      action: action ?? 'delay',
+      delayMicros: delay ?? 0,
+    } as const;
+  },
+  format: ({ event, action, delayMicros }) => [
+    `${event}`,
+    formatFlag(action, 'time', action === 'delay' ? delayMicros : true),
+  ],
+  plan: (core, command) =>
+    planInFlight(core, command.event, (cause) => faultMessage(core, command, cause)),
+});
+
+/** Lets the user decide how a member handles an in-flight message. `index` applies to `commit`. */
+const decide = defineFault({
+  type: 'decide',
+  fields: {
+    event: sentEvent,
+    does: v.picklist(DECISIONS),
+    index: v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
+  },
+  parse({ words }, head) {
+    const [event, what, index, extra] = words;
+    if (event === undefined || !/^\d{1,16}$/.test(event.text))
+      return syntaxError(
+        'play decide needs the number of the event that sent the message',
+        event?.column ?? head.column,
+      );
+    const does = DECISIONS.find((name) => name === what?.text);
+    if (does === undefined)
+      return syntaxError(
+        `play decide needs what the member does with the message: one of ${DECISIONS.join(', ')}`,
+        what?.column ?? head.column,
+      );
+    const tooMuch = takesIndex(does) ? extra : index;
+    if (tooMuch !== undefined)
+      return syntaxError(`play decide ${does} takes no ${goQuote(tooMuch.text)}`, tooMuch.column);
+    if (!takesIndex(does)) return { type: 'ok', event: Number(event.text), does };
+    if (index === undefined || !/^\d{1,15}$/.test(index.text))
+      return syntaxError(
+        `play decide ${does} needs an index of the log: play decide ${event.text} ${does} 12`,
+        index?.column ?? head.column,
+      );
+    return { type: 'ok', event: Number(event.text), does, index: Number(index.text) };
+  },
+  validate: ({ does, index }) =>
+    takesIndex(does) === (index !== undefined)
+      ? undefined
+      : 'an index is said with commit, and with nothing else',
+  format: ({ event, does, index }) => [
+    `${event}`,
+    does,
+    ...(index === undefined ? [] : [`${index}`]),
+  ],
+  plan: (core, command) => planInFlight(core, command.event, () => decideMessage(core, command)),
+});
+
+export const NETWORK_FAULTS = [partition, isolate, link, message, decide];
+
+export function healNetwork(core: SimState, cause: EventId): void {
+  core.links.heal();
+  core.events.emit('network-healed', nowOf(core), cause, {});
+  settleLinks(core);
+}
+
+const planInFlight = (core: SimState, event: number, act: (cause: EventId) => void): Plan =>
+  flightOf(core, event) === undefined
+    ? planError(`no message ${event} is on its way between members`)
+    : ok(act);
+
+function planSides(
+  core: SimState,
+  type: 'partition' | 'isolate',
+  groups: readonly (readonly NodeRef[])[],
+): Plan {
+  const named: number[][] = [];
+  for (const refs of groups) {
+    const resolved = resolveTargets(core, refs);
+    if (resolved.type === 'error') return resolved;
+    named.push(resolved.targets.map((t) => ownerOf(t.target).actor));
+  }
+  const flat = named.flat();
+  const twice = flat.find((actor, i) => flat.indexOf(actor) !== i);
+  if (twice !== undefined)
+    return planError(`${actorName(core, twice)} is listed in more than one partition`);
+  const members = core.slots.map((s) => s.actor);
+  const before = core.links.sides.length === 0 ? [members] : core.links.sides;
+  const sides =
+    type === 'partition'
+      ? [...named, members.filter((m) => !flat.includes(m))]
+      : [
+          ...before.map((side) => side.filter((actor) => !flat.includes(actor))),
+          ...flat.map((actor) => [actor]),
+        ];
+  return ok((cause) => {
+    core.links.sides = sides.filter((side) => side.length > 0);
+    core.events.emit('network-partitioned', nowOf(core), cause, { sides: formatSides(core) });
+    settleLinks(core);
+  });
+}
+
+const formatSides = (core: Readonly<SimState>): string =>
+  core.links.sides.map((side) => side.map((actor) => actorName(core, actor)).join(',')).join(' / ');
+
+function formatLink(core: Readonly<SimState>, state: Link): string {
+  const { cut, latency, loss, duplicate, reorder, bandwidth } = state;
+  const percent = (share: number): string => `${Number((share * 100).toFixed(3))}%`;
+  return [
+    `link ${actorName(core, state.from)} > ${actorName(core, state.to)}`,
+    ...(cut ? ['cut'] : []),
+    ...(latency === undefined ? [] : [`latency ${formatLatencyRange(latency)}`]),
+    ...(loss > 0 ? [`loss ${percent(loss)}`] : []),
+    ...(duplicate > 0 ? [`duplicate ${percent(duplicate)}`] : []),
+    ...(reorder > 0 ? [`reorder ${percent(reorder)}`] : []),
+    ...(bandwidth > 0 ? [`bandwidth ${bandwidth}B/s`] : []),
+  ].join(' ');
+}
