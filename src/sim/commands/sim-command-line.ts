@@ -95,4 +95,3 @@ function startLine({
     flags.push(`--strict-reconfig-check=${changes.strictReconfigCheck}`);
   return [`play start ${node}`, ...flags].join(' ');
 }
-

@@ -103,7 +103,9 @@ const timers = defineFault({
       );
     if (words.length === 0) return { type: 'ok', nodes: ['all'], mode: mode.text } as const;
     const read = readNodes(words, head, context);
-    return read.type === 'error' ? read : { type: 'ok', nodes: read.nodes, mode: mode.text } as const;
+    return read.type === 'error'
+      ? read
+      : ({ type: 'ok', nodes: read.nodes, mode: mode.text } as const);
   },
   format: (command) => [command.mode, ...command.nodes],
   plan(core, { nodes: refs, mode }) {

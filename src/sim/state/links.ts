@@ -40,7 +40,7 @@ export interface Link {
   lastArrival: number;
   /** Arrival time of the last message on the snapshot stream. */
   lastSnapshotArrival: number;
-  /** Call segments buffered until the link heals, as TCP would do. See {@link HELD_SEGMENTS_MAX}. */
+  /** Call segments buffered until the link heals, as in TCP. See {@link HELD_SEGMENTS_MAX}. */
   held: SimEvent[];
   readonly random: Prng;
 }

@@ -155,14 +155,12 @@ const CUSTOM_FAULTS: Readonly<Record<string, fc.Arbitrary<SimCommand>>> = {
     fc
       .tuple(event, fc.constantFrom('drop' as const, 'duplicate' as const, 'deliver' as const))
       .map(([id, action]): SimCommand => ({ type: 'message', event: id, action, delayMicros: 0 })),
-    fc
-      .tuple(event, micros)
-      .map(([id, delayMicros]): SimCommand => ({
-        type: 'message',
-        event: id,
-        action: 'delay',
-        delayMicros,
-      })),
+    fc.tuple(event, micros).map(([id, delayMicros]): SimCommand => ({
+      type: 'message',
+      event: id,
+      action: 'delay',
+      delayMicros,
+    })),
   ),
   decide: fc
     .tuple(event, fc.constantFrom(...DECISIONS), fc.nat(10 ** 9))
