@@ -51,6 +51,7 @@ const clockFault = defineFault({
       '',
       (target, cause) => changeClock(core, ownerOf(target), command, cause),
     ),
+  disrupts: ({ rate = 1, jumpMicros = 0 }) => rate !== 1 || jumpMicros !== 0,
   active(_, target) {
     const { rate, offset } = ownerOf(target).clock;
     return [

@@ -16,6 +16,7 @@ import { readNodes, type PlayContext } from '#terminal/play/play-nodes.ts';
 import type { NodeRef } from '#terminal/sim-command.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
+import type { RunOptions } from '#sim/run/options.ts';
 import type { Target } from '#sim/state/names.ts';
 import type { Plan } from '#sim/state/plan.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
@@ -46,6 +47,8 @@ interface Behavior<T> {
   format(command: T, flags: readonly string[]): readonly string[];
   /** Validates the command against the current state and returns its deferred effect. */
   plan(core: SimState, command: T): Plan;
+  /** Whether decision-point analysis treats the command as a disruption. Defaults to true. */
+  disrupts?(command: T, options: RunOptions): boolean;
   /** Describes the fault if it is active on a member or client, for `play status`. */
   active?(core: Readonly<SimState>, target: Target): readonly string[];
   /** Describes the fault if it is active in the network. */

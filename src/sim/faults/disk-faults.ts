@@ -12,7 +12,7 @@ import { wipeMember } from '#sim/faults/processes.ts';
 import { planMembers } from '#sim/faults/targets.ts';
 import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { latencySchema, whole } from '#sim/run/options.ts';
-import { sameLatency } from '#sim/state/links.ts';
+import { isSlower, sameLatency } from '#sim/state/links.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
@@ -64,6 +64,16 @@ const disk = defineFault({
       () => undefined,
       (slot, cause) => changeDisk(core, slot, command.settings, cause),
     ),
+  disrupts: (
+    { settings: { walLatency, backendLatency, full, failFsync, tear, corrupt } },
+    options,
+  ) =>
+    full === true ||
+    failFsync === true ||
+    typeof tear === 'number' ||
+    corrupt !== undefined ||
+    isSlower(walLatency, options.walLatency) ||
+    isSlower(backendLatency, options.backendLatency),
   active({ options }, target) {
     if (target.type === 'client') return [];
     const { latency, disk: state } = target.slot;

@@ -27,7 +27,7 @@ import { decideMessage, faultMessage, flightOf } from '#sim/network/message-faul
 import { settleLinks } from '#sim/network/sending.ts';
 import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { latencySchema, whole } from '#sim/run/options.ts';
-import { isDefaultLink, type Link } from '#sim/state/links.ts';
+import { isDefaultLink, isSlower, type Link } from '#sim/state/links.ts';
 import { resolveTargets } from '#sim/state/names.ts';
 import { ok, planError, type Plan } from '#sim/state/plan.ts';
 import { actorName, nowOf, type SimState } from '#sim/state/sim-state.ts';
@@ -157,6 +157,14 @@ const link = defineFault({
       settleLinks(core);
     });
   },
+  disrupts({ settings }, options) {
+    const { cut, latency, loss = 0, duplicate = 0, reorder = 0, bandwidth = 0 } = settings;
+    return (
+      cut === true ||
+      isSlower(latency, options.peerLatency) ||
+      loss + duplicate + reorder + bandwidth > 0
+    );
+  },
   activeInNetwork: (core) =>
     core.links.all().flatMap((each) => (isDefaultLink(each) ? [] : [formatLink(core, each)])),
 });
@@ -246,6 +254,7 @@ const decide = defineFault({
     ...(index === undefined ? [] : [`${index}`]),
   ],
   plan: (core, command) => planInFlight(core, command.event, () => decideMessage(core, command)),
+  disrupts: () => false,
 });
 
 export const NETWORK_FAULTS = [partition, isolate, link, message, decide];

@@ -149,6 +149,7 @@ const restart = defineFault({
         restartSimMember(core, slot, cause, command.etcd);
       },
     ),
+  disrupts: () => false,
 });
 
 const freeze = defineFault({
@@ -181,6 +182,7 @@ const thaw = defineFault({
     planEach(core, command.nodes, 'thaw', isFrozen, 'is not frozen', (target, cause) =>
       thawTarget(core, target, cause),
     ),
+  disrupts: () => false,
 });
 
 function thawTarget(core: SimState, target: Target, cause: EventId): void {
@@ -197,6 +199,7 @@ const trim = defineFault({
     planMembers(core, command.nodes, 'trim', mustBeUp, (slot, cause) =>
       slot.inbox.push({ type: 'trim', cause }),
     ),
+  disrupts: () => false,
 });
 
 /** Sets how a client handles unanswered requests. The client is created if needed. */
@@ -238,6 +241,7 @@ const client = defineFault({
       });
     });
   },
+  disrupts: () => false,
 });
 
 // A frozen member is thawed before its crash point is disarmed, so `freeze` precedes `kill`.

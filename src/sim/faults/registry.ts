@@ -45,6 +45,7 @@ const heal = defineFault({
       healNetwork(core, cause);
       if (all === true) healTargets(core, cause);
     }),
+  disrupts: () => false,
 });
 
 // Faults are healed in this order, so trace hashes depend on it.

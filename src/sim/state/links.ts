@@ -256,3 +256,6 @@ export function sampleLatency(range: LatencyRange, random: Prng): number {
   }
   return width === 0 ? range.minMicros : range.minMicros + random.nextBelow(width + 1);
 }
+
+export const isSlower = (range: LatencyRange | undefined, usual: LatencyRange): boolean =>
+  range !== undefined && range.maxMicros > usual.maxMicros;
