@@ -5,7 +5,7 @@ import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { decodeRunSpec, encodeRunSpec, newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { decodeRunSpec, encodeRunSpec, newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 

@@ -2,7 +2,7 @@
  * Builds links to a paused run, like the Share dialog does. They include the trace hash so that the
  * page knows how far the run extends.
  */
-import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { runToFragment, traceUntil } from './engine.ts';
 
 /**

@@ -5,7 +5,7 @@
 import { expect, type Page } from '@playwright/test';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { pausedLink } from '../support/paused-link.ts';
 

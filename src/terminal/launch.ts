@@ -1,6 +1,6 @@
 /**
  * A parsed `etcd` command line, recorded as the command that launches a member (see
- * src/sim/simulator/launch.ts). An omitted flag uses the run's value if there is one, and otherwise
+ * src/sim/faults/launch.ts). An omitted flag uses the run's value if there is one, and otherwise
  * etcd's default. `play new` sets run-wide values such as the heartbeat interval and snapshot
  * count. Times are in virtual microseconds.
  */

@@ -13,7 +13,7 @@ import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { EXAMPLES } from '#analysis/reachability/examples.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
 import { parseSketch } from '#analysis/reachability/read-sketch.ts';
-import { encodeRunSpec } from '#sim/run/spec.ts';
+import { encodeRunSpec } from '#sim/commands/spec.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { readProgressFile } from '#web/store/saved/progress-file.ts';

@@ -8,7 +8,7 @@ import { Reader } from '#base/codec.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { decodeAs } from '#base/serializable.ts';
 import { RAFT_EVENTS } from '#etcd/raft/event.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import { decodeTraceEvent, forEachRecord, TRACE_SCHEMA } from '#etcd/trace/event.ts';
 

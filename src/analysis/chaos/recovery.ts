@@ -3,7 +3,7 @@
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** A healed cluster must have a leader and equal stores within this much virtual time, in µs. */

@@ -28,7 +28,7 @@ import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { runNextStep } from '#sim/hosts/player.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { memberConfigs, type RunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 

@@ -7,7 +7,7 @@ import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
 import { formatPlayNew } from '#sim/run/format-play-new.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 
 /**
  * Returns the `play new` line, omitting deliberately broken rules, which are not part of a

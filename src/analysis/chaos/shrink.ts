@@ -17,7 +17,7 @@ import {
 } from '#analysis/chaos/scenario-lines.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 
 /** Maximum number of runs spent removing commands. */

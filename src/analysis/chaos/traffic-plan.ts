@@ -4,7 +4,7 @@
  */
 
 import { createPrng } from '#base/prng.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 
 type Command = TimedCommand['command'];
 

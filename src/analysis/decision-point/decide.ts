@@ -23,7 +23,7 @@ import {
   type ReplayableRun,
 } from '#analysis/decision-point/replay.ts';
 import { createPrng } from '#base/prng.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 
 /** Default and maximum number of replays. */
 export const REPLAYS = 300;

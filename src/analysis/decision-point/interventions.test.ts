@@ -4,7 +4,7 @@ import { isIntervention } from '#analysis/decision-point/interventions.ts';
 import { parsePlay } from '#sim/commands/play-command.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 
 function commandOf(line: string): TimedCommand['command'] {
   const words = playWords(line);

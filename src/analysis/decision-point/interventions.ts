@@ -6,7 +6,7 @@
 
 import { FAULTS } from '#sim/faults/registry.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 
 type Command = TimedCommand['command'];
 /** etcdctl commands that change the cluster or its history rather than individual keys. */

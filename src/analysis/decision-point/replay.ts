@@ -14,7 +14,7 @@ import { eventId, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { runNextStep } from '#sim/hosts/player.ts';
-import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { restoreCheckpoint, takeCheckpoint, type Checkpoint } from '#sim/simulator/checkpoint.ts';
 import { Simulator, type SimSetup } from '#sim/simulator/simulator.ts';
 import { forEachRecord } from '#etcd/trace/event.ts';

@@ -17,7 +17,7 @@ import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, memberConfigs } from '#sim/run/options.ts';
-import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 const MINUTES = 10;
 const SEEKS = 30;

@@ -10,7 +10,7 @@ import { advanceTo, advanceUntil } from '#sim/hosts/player.ts';
 import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 const REPETITIONS = 5;

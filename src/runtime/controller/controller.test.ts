@@ -5,7 +5,7 @@ import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 
 const SECOND = 1_000_000;
 

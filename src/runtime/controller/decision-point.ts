@@ -14,7 +14,7 @@ import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { isTrace } from '#runtime/explain/event-index.ts';
 import { nameOf, type ExplainContext } from '#runtime/explain/context.ts';
 import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts';
-import { decodeRunSpec, encodeRunSpec } from '#sim/run/spec.ts';
+import { decodeRunSpec, encodeRunSpec } from '#sim/commands/spec.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type {
   QueriedOutcome,

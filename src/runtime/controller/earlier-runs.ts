@@ -10,7 +10,7 @@ import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 
 /** The oldest run is dropped when this limit is exceeded. */
 const EARLIER_RUNS_MAX = 4;

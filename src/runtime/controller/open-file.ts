@@ -6,7 +6,7 @@ import type { RunExport } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/link.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 
 export type ImportedFile =

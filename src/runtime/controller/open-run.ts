@@ -7,7 +7,7 @@ import { replayOlder, replayStored, parseCheckpointView } from '#runtime/run/reo
 import type { RunStore } from '#runtime/run/store.ts';
 import { engineVersionOf, type StoredRun, type EngineHandover } from '#runtime/run/stored-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import { restoreInfo, type Checkpoint } from '#sim/simulator/checkpoint.ts';
 
 /** The environment and the tab's callbacks for run events. */

@@ -7,7 +7,7 @@ import { shareRun } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/link.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunControls } from '#protocol/controller.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';

@@ -17,7 +17,7 @@ import type { SharedRunResult } from '#runtime/share/link.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
-import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import type { BootOptions, Notice } from '#protocol/controller.ts';
 
 /** Run callbacks, other than those for storage. */

@@ -21,7 +21,7 @@ import { verifySharedTrace } from '#runtime/share/trace-check.ts';
 import { SerialQueue } from '#runtime/playback/serial-queue.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { ManualAction } from '#base/manual-action.ts';
-import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import type { BootOptions, Update } from '#protocol/controller.ts';
 
 /** Hooks for driving the run through a lesson (lesson-guide.ts). */

@@ -20,7 +20,7 @@ import {
 } from '#runtime/lessons/lesson-state.ts';
 import type { LearnerSolution, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { Condition } from '#sim/conditions/condition.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 

@@ -1,6 +1,6 @@
 /** Checks that a task preserved every acknowledged value that was not deliberately deleted. */
 
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 

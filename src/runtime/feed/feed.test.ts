@@ -9,7 +9,7 @@ import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import { advanceTo, advanceUntil } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';

@@ -3,7 +3,7 @@
 import type { LessonError } from '#runtime/lessons/lesson.ts';
 import type { LessonClientResponse } from '#protocol/lesson.ts';
 import type { GradedChoice } from '#runtime/lessons/grader.ts';
-import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 
 /** The commands that a learner ran in place of a step's own. */
 export interface LearnerSolution {

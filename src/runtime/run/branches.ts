@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { assertDefined } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 /**
  * Maximum number of branches per run. The oldest leaf branch is evicted first, then the oldest

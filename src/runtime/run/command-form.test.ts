@@ -17,7 +17,7 @@ import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
-import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import { simTime } from '#base/brand.ts';

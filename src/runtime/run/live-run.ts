@@ -33,7 +33,7 @@ import { asSerializable, type Serializable } from '#base/serializable.ts';
 import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
 import type { BreakCommandResult } from '#sim/conditions/waits.ts';
 import type { MemberResult } from '#sim/state/member-host.ts';
-import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 

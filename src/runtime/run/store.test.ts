@@ -4,7 +4,7 @@ import { RunStore } from '#runtime/run/store.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
 import { utf8 } from '#base/bytes.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 const spec = newRunSpec(7, { ...defaultRunOptions(), nodes: 5 });
 const heals = (count: number, from = 10): readonly TimedCommand[] =>

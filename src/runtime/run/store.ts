@@ -32,7 +32,7 @@ import {
   validateRunSpec,
   type RunSpec,
   type TimedCommand,
-} from '#sim/run/spec.ts';
+} from '#sim/commands/spec.ts';
 
 const FORMAT_VERSION = '2';
 /** Number of commands per record. */

@@ -3,7 +3,7 @@
 import type { Serializable } from '#base/serializable.ts';
 import type { BranchState } from '#runtime/run/branches.ts';
 import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 
 /** The playback position, in virtual µs. */
 export interface StoredPosition {

@@ -16,7 +16,7 @@ import { decodePlain } from '#base/serializable.ts';
 import { branchesFrom } from '#runtime/run/branches.ts';
 import { unseal, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import type { StoredPosition, StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
-import { decodeRunSpec, validateRunSpec } from '#sim/run/spec.ts';
+import { decodeRunSpec, validateRunSpec } from '#sim/commands/spec.ts';
 
 const HEADER_BYTES = 512;
 const MAGIC = 0x65506731;

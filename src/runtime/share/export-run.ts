@@ -13,7 +13,7 @@ import { toBase64url } from '#runtime/share/base64url.ts';
 import { requireReadable } from '#runtime/share/file-size.ts';
 import { bookmarksToText, type SharedBookmark } from '#runtime/share/shared-bookmarks.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
-import { encodeRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { encodeRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { LINK_CHARACTERS_MAX, type SharedRun, type ViewOptions } from '#protocol/shared-run.ts';
 
 export interface RunExport {

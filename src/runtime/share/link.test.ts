@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runToFragment, shareRun } from '#runtime/share/export-run.ts';
 import { fragmentToRun } from '#runtime/share/link.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 
 const spec: RunSpec = {
   ...newRunSpec(42, { ...defaultRunOptions(), nodes: 5 }),

@@ -21,7 +21,12 @@ import { inflate } from '#runtime/share/inflate.ts';
 import { lineOfPath } from '#runtime/share/json-lines.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { decodeRunSpec, validateRunSpec, type RunSpec, type RunSpecResult } from '#sim/run/spec.ts';
+import {
+  decodeRunSpec,
+  validateRunSpec,
+  type RunSpec,
+  type RunSpecResult,
+} from '#sim/commands/spec.ts';
 import { VIEW_ENTRIES_MAX, VIEW_VALUE_MAX, type ViewOptions } from '#protocol/shared-run.ts';
 
 /**

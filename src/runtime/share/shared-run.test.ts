@@ -10,7 +10,7 @@ import { fragmentToRun, parseSharedRun } from '#runtime/share/link.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import type { SimController, Notice } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { LINK_CHARACTERS_MAX, type ViewOptions } from '#protocol/shared-run.ts';

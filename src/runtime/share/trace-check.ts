@@ -5,7 +5,7 @@ import { HeadlessRun, type HeadlessSetup } from '#runtime/time-travel/replay/hea
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { RunExport } from '#runtime/share/export-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import type { Notice } from '#protocol/controller.ts';
 
 /**

@@ -3,7 +3,7 @@ import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { parseSharedRun } from '#runtime/share/link.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 
 const SECOND = 1_000_000;
 

@@ -13,7 +13,7 @@ import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import { FILE_CHARACTERS_MAX, requireReadable } from '#runtime/share/file-size.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { runNextStep } from '#sim/hosts/player.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 

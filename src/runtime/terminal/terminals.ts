@@ -10,7 +10,7 @@ import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { resolveWait, type WaitSources } from '#runtime/terminal/resolve-wait.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { loadScenario } from '#sim/scenario/load.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import type { readsInput } from '#sim/shell/standard-input.ts';

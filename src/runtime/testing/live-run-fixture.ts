@@ -12,7 +12,7 @@ import { createExplainContext, type ExplainContext } from '#runtime/explain/cont
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 

@@ -13,7 +13,7 @@ import {
 import { concatBytes, type Bytes } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 
 const random = (seed: number, size: number): Bytes => {
   const draws = createPrng(seed, 'bytes');

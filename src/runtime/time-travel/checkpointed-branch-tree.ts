@@ -7,7 +7,7 @@ import {
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { BranchTree, type Branch } from '#runtime/run/branches.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 
 /** Mutable. One per run. */
 export class CheckpointedBranchTree extends BranchTree {

@@ -16,7 +16,7 @@ import {
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
-import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Throttled, because the live run may be playing in this thread too. */

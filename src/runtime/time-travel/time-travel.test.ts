@@ -7,7 +7,7 @@ import { keysOf } from '#runtime/testing/stored-keys.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 import type {
   BookmarkView,
   BranchView,

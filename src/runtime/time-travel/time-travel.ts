@@ -24,7 +24,7 @@ import { verifyInterval, replayTo, type Replay } from '#runtime/time-travel/repl
 import { WholeBranch } from '#runtime/time-travel/whole-branch.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { playStep } from '#runtime/playback/playback.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { BranchView, Notice, StepSize } from '#protocol/controller.ts';
 import type { BranchComparison } from '#protocol/branch-comparison.ts';
 

@@ -9,7 +9,7 @@ import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';
 import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface LoadBenchOptions {

@@ -9,7 +9,7 @@ import {
 } from '#sim/hosts/contract.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 
 export interface ContractReport {
   readonly name: string;

@@ -7,7 +7,7 @@ import { simTime } from '#base/brand.ts';
 import { createEtcdHost, ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';

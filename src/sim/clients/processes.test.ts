@@ -12,7 +12,7 @@ import {
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { TOY_KIND } from '#sim/testing/toy-member.ts';
 import { filerProgram, parentProgram } from '#sim/testing/toy-parent.ts';
 import { TOY_PROGRAMS } from '#sim/testing/toy-program.ts';

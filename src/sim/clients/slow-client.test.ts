@@ -13,7 +13,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 const at = (ms: number, command: SimCommand): TimedCommand => ({ at: ms * 1000, command });

@@ -15,7 +15,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Result type of each query, as defined in src/etcd/server/contract/inspection.ts. */

@@ -14,7 +14,7 @@ import { externalActivity, externalRequestLabel } from '#sim/external-clients/la
 import { agentName, SHARED_CLIENT } from '#sim/external-clients/names.ts';
 import { externalProgram } from '#sim/external-clients/program.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { COMMANDS_MAX, newRunSpec } from '#sim/run/spec.ts';
+import { COMMANDS_MAX, newRunSpec } from '#sim/commands/spec.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 

@@ -37,7 +37,7 @@ import {
   refuseClient,
 } from '#sim/faults/targets.ts';
 import { formatFaultSettings } from '#sim/run/format-settings.ts';
-import { checkRestart, restartSimMember } from '#sim/simulator/launch.ts';
+import { checkRestart, restartSimMember } from '#sim/faults/launch.ts';
 import type { Target } from '#sim/state/names.ts';
 import { ok, planError } from '#sim/state/plan.ts';
 import { getOrCreateClient, nowOf, type SimState } from '#sim/state/sim-state.ts';

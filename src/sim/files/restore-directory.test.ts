@@ -11,7 +11,7 @@ import { performFileRequest } from '#sim/files/process-files.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { restoreDirectory } from '#sim/files/restore-directory.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 const spec = newRunSpec(3, { ...defaultRunOptions(), nodes: 3 });

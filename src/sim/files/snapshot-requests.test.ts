@@ -6,7 +6,7 @@ import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** A single-member cluster with a client that runs commands. */

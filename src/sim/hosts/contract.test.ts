@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
 
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { nodeHostContract } from '#sim/hosts/contract.ts';

@@ -21,7 +21,7 @@ import type {
 } from '#sim/state/member-host.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** A call to the host under test. `fresh` replaces it with a new host with empty disks. */

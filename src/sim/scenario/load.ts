@@ -9,7 +9,7 @@ import type { BrokenRule } from '#base/broken-rule.ts';
 import { concatBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 
 /** `printed` is the terminal output, and `end` is the time at which the last line finished. */

@@ -14,7 +14,7 @@ import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { ReachabilityOutput } from '#sim/shell/play-line.ts';
 import { driveSession, type NewRun } from '#sim/shell/drive.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
-import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { LINES_MAX } from '#sim/run/scenario-limits.ts';
 import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
 import { ShellSession, type RunningLine } from '#sim/shell/session.ts';
@@ -29,8 +29,7 @@ import { parsePlay } from '#sim/commands/play-command.ts';
 import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
-import type { SimListener } from '#sim/state/sim-state.ts';
-import { Simulator, type Endless } from '#sim/simulator/simulator.ts';
+import { Simulator, type Endless, type RunListener } from '#sim/simulator/simulator.ts';
 
 /** The location and cause of a scenario failure. `line` is 1-based. */
 export interface ScenarioFailure {
@@ -72,7 +71,7 @@ export interface ScenarioSetup {
     | { readonly type: 'ok'; readonly spec: RunSpec }
     | { readonly type: 'error'; readonly message: string };
   /** Receives events about client calls and processes. */
-  readonly listener?: Pick<SimListener, 'call' | 'member' | 'exited' | 'submitted'>;
+  readonly listener?: Pick<RunListener, 'call' | 'member' | 'exited' | 'submitted'>;
   /** Returns the violated properties, for use in conditions. */
   readonly violations?: () => readonly string[];
   /** Handles `play possible`. */
@@ -222,7 +221,7 @@ class Scenario {
   }
 
   *#startSpec(spec: RunSpec): DriverGenerator<Simulator> {
-    const listener: SimListener = {
+    const listener: RunListener = {
       ...this.#setup.listener,
       output: (process, stderr, data) => {
         if (!this.#session.output(process, stderr, data)) this.#setup.output(process, stderr, data);

@@ -9,7 +9,7 @@ import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { planFault } from '#sim/faults/registry.ts';
 import { refuseClient } from '#sim/faults/targets.ts';
 import { planFile } from '#sim/files/file-command.ts';
-import { planLaunch, planStart } from '#sim/simulator/launch.ts';
+import { planLaunch, planStart } from '#sim/faults/launch.ts';
 import { ok, planError, type Plan } from '#sim/state/plan.ts';
 import { clientOfProcess, nowOf, type SimState } from '#sim/state/sim-state.ts';
 

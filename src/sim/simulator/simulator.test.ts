@@ -16,7 +16,7 @@ import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { performWork, type MemberResult } from '#sim/state/member-host.ts';
 import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { TOY_KIND } from '#sim/testing/toy-member.ts';
 import { TOY_PROGRAMS } from '#sim/testing/toy-program.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';

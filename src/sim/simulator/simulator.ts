@@ -21,7 +21,7 @@ import { encodePlain } from '#base/serializable.ts';
 import { applyCommand, checkCommand } from '#sim/simulator/apply-command.ts';
 import { deliver } from '#sim/clients/delivery.ts';
 import { haltMember, startMember } from '#sim/faults/processes.ts';
-import { canonicalCommand } from '#sim/run/command-schema.ts';
+import { canonicalCommand } from '#sim/commands/command-schema.ts';
 import { toGrid } from '#sim/state/links.ts';
 import {
   memberTime,
@@ -33,7 +33,7 @@ import {
 } from '#sim/state/sim-member.ts';
 import type { MemberResult, MemberWork } from '#sim/state/member-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import { COMMANDS_MAX, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { COMMANDS_MAX, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 import { loadSim, saveSim } from '#sim/simulator/save.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import { scheduleSave } from '#sim/faults/disks.ts';
@@ -45,6 +45,17 @@ import {
   type SimState,
   type SimListener,
 } from '#sim/state/sim-state.ts';
+
+/** Also observes changes to the run's commands. */
+export interface RunListener extends SimListener {
+  /** A command was accepted. */
+  submitted?(command: SimCommand): void;
+  /**
+   * Called when a new command replaces future ones. Only the first `kept` commands of `before`
+   * remain in the run.
+   */
+  branched?(before: readonly TimedCommand[], kept: number): void;
+}
 
 /** The work for one virtual timestamp. */
 export interface StepBatch {
@@ -62,7 +73,7 @@ export interface SimSetup {
   readonly spec: RunSpec;
   readonly programs: ProgramRegistry;
   readonly sink?: TraceSink;
-  readonly listener?: SimListener;
+  readonly listener?: RunListener;
   readonly endless?: Endless;
 }
 
@@ -98,6 +109,7 @@ function inOrderOf(
 export class Simulator {
   readonly #spec: RunSpec;
   readonly #core: SimState;
+  readonly #listener: RunListener;
   /** All commands so far, plus the future ones during a replay. */
   readonly #commands: TimedCommand[];
   /** Number of commands already applied. */
@@ -119,7 +131,8 @@ export class Simulator {
     this.#core = core;
     this.#commands = [...setup.spec.commands];
     core.trace.sink = setup.sink;
-    core.listener = setup.listener ?? {};
+    this.#listener = setup.listener ?? {};
+    core.listener = this.#listener;
   }
 
   /**
@@ -263,13 +276,13 @@ export class Simulator {
       if (refusal !== undefined) return { type: 'error', message: refusal };
     }
     if (kept < this.#commands.length) {
-      this.#core.listener.branched?.([...this.#commands], kept);
+      this.#listener.branched?.([...this.#commands], kept);
       this.#commands.length = kept;
     }
     this.#tentative = [];
     const at = this.#commandTime();
     this.#commands.push({ at, command });
-    this.#core.listener.submitted?.(command);
+    this.#listener.submitted?.(command);
     return { type: 'ok', at: simTime(at) };
   }
 

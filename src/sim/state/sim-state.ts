@@ -4,7 +4,6 @@
  */
 
 import type { CallEvent, ProgramRegistry } from '#terminal/program.ts';
-import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { assertDefined } from '#base/assert.ts';
 import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -16,7 +15,6 @@ import { Files } from '#sim/state/files.ts';
 import { FIRST_CLIENT, Links, isClient } from '#sim/state/links.ts';
 import { createSimMember, type SimMember } from '#sim/state/sim-member.ts';
 import { memberConfigs, type RunOptions } from '#sim/run/options.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
 import { TraceLog } from '#sim/state/trace-log.ts';
 
 /** Something a client sent or received on a call. A canceled call receives nothing further. */
@@ -42,18 +40,11 @@ export interface SimListener {
   exited?(process: string, code: number): void;
   /** Called for each event on a client's call. `number` is the client's own call number. */
   call?(client: ClientActor, number: number, event: ClientCallEvent, at: SimTime): void;
-  /** A command was accepted. */
-  submitted?(command: SimCommand): void;
   /**
    * Called when a recorded command is skipped because it is invalid at its scheduled time, as can
    * happen with a handcrafted URL.
    */
   refused?(at: SimTime, message: string): void;
-  /**
-   * Called when a new command replaces future ones. Only the first `kept` commands of `before`
-   * remain in the run.
-   */
-  branched?(before: readonly TimedCommand[], kept: number): void;
 }
 
 /** Maximum number of exit codes kept. The oldest is evicted first. */

@@ -7,7 +7,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { runNextStep } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { handleDriverRequest } from '#sim/scenario/driver.ts';
 import { ShellSession, type RunningLine } from '#sim/shell/session.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';

@@ -11,7 +11,7 @@ import {
 import type { Prng } from '#base/prng.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];

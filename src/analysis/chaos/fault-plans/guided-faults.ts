@@ -7,7 +7,7 @@
 import type { Prng } from '#base/prng.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { shuffle } from '#analysis/chaos/fault-plans/random-choice.ts';
 

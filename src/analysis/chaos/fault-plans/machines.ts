@@ -9,7 +9,7 @@ import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { pick } from '#analysis/chaos/fault-plans/random-choice.ts';

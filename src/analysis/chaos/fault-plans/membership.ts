@@ -8,11 +8,11 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import type { Prng } from '#base/prng.ts';
 import type { RemoteCluster, RemoteMember } from '#etcd/server/contract/step.ts';
-import { MACHINES_MAX } from '#sim/simulator/launch.ts';
+import { MACHINES_MAX } from '#sim/faults/launch.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import { defaultMemberAddresses } from '#sim/run/options.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 

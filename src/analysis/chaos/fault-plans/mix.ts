@@ -36,7 +36,7 @@ import { crashPointsPlan } from '#analysis/chaos/fault-plans/points-plan.ts';
 import { rareFaultsPlan, RARE_CLOCK_RATE_MAX } from '#analysis/chaos/fault-plans/rare-faults.ts';
 import type { Prng } from '#base/prng.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
-import type { TimedCommand } from '#sim/run/spec.ts';
+import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { pick } from '#analysis/chaos/fault-plans/random-choice.ts';

@@ -12,7 +12,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, memberConfigs } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Runs the cluster and returns its checks. */

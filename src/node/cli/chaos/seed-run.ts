@@ -11,7 +11,7 @@ import { mixOfSeed, seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { shrink } from '#analysis/chaos/shrink.ts';
 import { formatViolation } from '#analysis/checker/report/violation.ts';
 import type { ChaosArguments } from '#node/cli/chaos/arguments.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 export interface SeedReport extends ChaosCounts {

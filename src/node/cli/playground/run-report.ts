@@ -6,7 +6,7 @@ import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import type { HeadlessArguments } from '#node/server/arguments.ts';
 import type { HeadlessResult } from '#node/server/headless.ts';
-import { COMMANDS_MAX } from '#sim/run/spec.ts';
+import { COMMANDS_MAX } from '#sim/commands/spec.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { STEPS_MAX } from '#sim/scenario/load.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';

@@ -12,7 +12,7 @@ import { MICROS_PER_SECOND, simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { performWork } from '#sim/state/member-host.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
+import { newRunSpec } from '#sim/commands/spec.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 

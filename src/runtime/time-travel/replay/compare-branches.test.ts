@@ -10,7 +10,7 @@ import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 const SECOND = 1_000_000;
 const environment = {

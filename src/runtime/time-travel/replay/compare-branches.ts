@@ -11,7 +11,7 @@ import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import { equalBytes, fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
 import { isRunning } from '#sim/state/sim-state.ts';
-import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { forEachRecord } from '#etcd/trace/event.ts';
 import {
   DIFFERENCES_MAX,

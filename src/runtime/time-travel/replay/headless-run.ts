@@ -14,7 +14,7 @@ import { restoreCheckpoint } from '#sim/simulator/checkpoint.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
 import { InProcessHost, type MemberMachine } from '#sim/hosts/in-process-host.ts';
 import { runNextStep } from '#sim/hosts/player.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 import { Simulator, type SubmitResult } from '#sim/simulator/simulator.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 

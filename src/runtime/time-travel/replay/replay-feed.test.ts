@@ -4,7 +4,7 @@ import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { replayTo } from '#runtime/time-travel/replay/replica.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 const SECOND = 1_000_000;
 

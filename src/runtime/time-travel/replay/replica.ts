@@ -14,7 +14,7 @@ import { simTime } from '#base/brand.ts';
 import { equalBytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
 import { restoreInfo } from '#sim/simulator/checkpoint.ts';
-import type { RunSpec } from '#sim/run/spec.ts';
+import type { RunSpec } from '#sim/commands/spec.ts';
 
 /**
  * How a replay shares its thread: the wall µs it runs before yielding, and the minimum wall ms it

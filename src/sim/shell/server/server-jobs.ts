@@ -17,7 +17,7 @@ import type { Serializable } from '#base/serializable.ts';
 import { NO_NODE } from '#base/brand.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import { findPortError } from '#sim/simulator/launch.ts';
+import { findPortError } from '#sim/faults/launch.ts';
 import { checkCommand } from '#sim/simulator/apply-command.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { launchFlagsSchema } from '#sim/run/launch-schema.ts';

@@ -5,7 +5,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
-import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { newRunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 import { formatMemberLog } from '#sim/shell/server/server-log.ts';
 import { REFERENCE_3_4, REFERENCE_3_5 } from '#sim/testing/reference-log.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';

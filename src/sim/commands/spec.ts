@@ -17,7 +17,7 @@ import {
   type Serializable,
 } from '#base/serializable.ts';
 import { profileOf } from '#base/etcd-version.ts';
-import { simCommandSchema } from '#sim/run/command-schema.ts';
+import { simCommandSchema } from '#sim/commands/command-schema.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { defaultRunOptions, runOptionsSchema, type RunOptions } from '#sim/run/options.ts';
 
@@ -34,7 +34,7 @@ export interface RunSpec {
   readonly options: RunOptions;
   /**
    * In application order, with non-decreasing times. The simulator ensures that each is in
-   * canonical form (src/sim/run/command-schema.ts).
+   * canonical form (src/sim/commands/command-schema.ts).
    */
   readonly commands: readonly TimedCommand[];
 }

@@ -8,7 +8,7 @@ import { advanceTo } from '#sim/hosts/player.ts';
 import { eventActor, simTime } from '#base/brand.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { decodeRunSpec, encodeRunSpec, newRunSpec } from '#sim/run/spec.ts';
+import { decodeRunSpec, encodeRunSpec, newRunSpec } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 

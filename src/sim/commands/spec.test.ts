@@ -11,7 +11,7 @@ import {
   newRunSpec,
   validateRunSpec,
   type RunSpec,
-} from '#sim/run/spec.ts';
+} from '#sim/commands/spec.ts';
 
 const spec: RunSpec = {
   ...newRunSpec(12345, { ...defaultRunOptions('3.4.23'), nodes: 5 }),
