@@ -533,7 +533,7 @@ describe('status', () => {
 describe('API preconditions', () => {
   it('throw on an empty read context or a zero election timeout', () => {
     const lone = new TestNode({ log: [1] });
-    expect(() => lone.node.readIndex(EMPTY_BYTES)).toThrow('a read needs a context to be told by');
+    expect(() => lone.node.readIndex(EMPTY_BYTES)).toThrow('a read request needs a context');
     expect(() => lone.node.setRandomizedElectionTimeout(0)).toThrow(
       'an election timeout of 0 ticks',
     );

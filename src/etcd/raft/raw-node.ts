@@ -232,7 +232,7 @@ export class RawNode {
    * Requests a read index. It arrives as a ReadState with this context, unless the request is lost.
    */
   readIndex(context: Bytes): void {
-    assert(context.length > 0, 'a read needs a context to be told by');
+    assert(context.length > 0, 'a read request needs a context');
     this.#local({ type: 'MsgReadIndex', from: NO_NODE, to: NO_NODE, term: NO_TERM, context });
   }
 

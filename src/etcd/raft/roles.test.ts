@@ -17,7 +17,7 @@ describe('a node cannot', () => {
   it('return to an earlier term', () => {
     const lone = new TestNode({ log: [1], term: 4 });
     expect(() => becomeFollower(lone.node.state().core, term(3), NO_NODE, 'higher-term')).toThrow(
-      'term goes down from 4 to 3',
+      'term decreased from 4 to 3',
     );
   });
 

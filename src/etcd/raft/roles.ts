@@ -16,7 +16,7 @@ import { ReadQueue } from '#etcd/raft/reads/read-only.ts';
  */
 function reset(core: RaftState, term: Term): void {
   if (core.term !== term) {
-    assert(term > core.term, () => `term goes down from ${core.term} to ${term}`);
+    assert(term > core.term, () => `term decreased from ${core.term} to ${term}`);
     core.term = term;
     core.vote = NO_NODE;
   }
@@ -97,7 +97,7 @@ export function becomeLeader(core: RaftState): LeaderRole {
   core.role = role;
   if (core.settings.broken.noEmptyEntry !== true) {
     const error = appendProposals(core, role, [{ type: 'EntryNormal', data: EMPTY_BYTES }]);
-    assert(error === undefined, 'an empty entry is never refused for its size');
+    assert(error === undefined, 'an empty entry must not exceed the size limit');
   }
   core.emit({ type: 'became-leader', term: core.term });
   return role;

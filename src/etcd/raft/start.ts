@@ -105,7 +105,7 @@ export function startCore(settings: RaftSettings): RaftState {
   const restored = switchConfiguration(core, restoreConfiguration(confState), new Set());
   assert(
     isSameConfState(restored, confState),
-    'a restored configuration says what the storage said',
+    'a restored configuration must match the stored configuration',
   );
   if (!isEmptyHardState(hardState)) {
     const { commit } = hardState;

@@ -190,7 +190,7 @@ describe('a node restored from its checkpoint', () => {
   it('cannot be saved with a different storage', () => {
     const { node } = new TestNode();
     expect(() => saveState(node, new TestNode().storage)).toThrow(
-      'a node is saved with the storage that it was started with',
+      'a node must be saved with its original storage',
     );
   });
 

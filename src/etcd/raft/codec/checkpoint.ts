@@ -232,10 +232,7 @@ function writeCore(w: Writer, core: RaftState): void {
  */
 export function saveState(node: RawNode, storage: MemoryStorage, blocks?: Bytes[]): Bytes {
   const { core, marks, stepsOnAdvance } = node.state();
-  assert(
-    core.settings.storage === storage,
-    'a node is saved with the storage that it was started with',
-  );
+  assert(core.settings.storage === storage, 'a node must be saved with its original storage');
   const w = new Writer(4096);
   w.u8(blocks === undefined ? FORMAT : FORMAT_BLOCKS);
   writeStorage(w, storage.state(), blocks);

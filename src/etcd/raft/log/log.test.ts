@@ -157,13 +157,13 @@ describe('RaftLog preconditions', () => {
       'entries [3, 2) out of bound [1, 3]',
     );
     expect(() => log.unstable.slice(logIndex(2), logIndex(4))).toThrow(
-      'unstable entries [2, 4) asked for, there are [3, 4)',
+      'unstable entries [2, 4) requested, available: [3, 4)',
     );
     expect(() => log.unstable.slice(logIndex(3), logIndex(5))).toThrow(
-      'unstable entries [3, 5) asked for, there are [3, 4)',
+      'unstable entries [3, 5) requested, available: [3, 4)',
     );
     expect(() => log.unstable.slice(logIndex(4), logIndex(3))).toThrow(
-      'unstable entries [4, 3) asked for, there are [3, 4)',
+      'unstable entries [4, 3) requested, available: [3, 4)',
     );
     expect(log.unstable.slice(logIndex(3), logIndex(4))).toEqual(entriesOf(3, [1]));
   });
@@ -171,9 +171,7 @@ describe('RaftLog preconditions', () => {
   it('throws if committed, applying or applied would decrease', () => {
     const { log } = logOf([1, 1, 1]);
     log.commitTo(logIndex(2), 'told-by-leader');
-    expect(() => log.advanceCommit(logIndex(1))).toThrow(
-      'tocommit(1) is below what is committed(2)',
-    );
+    expect(() => log.advanceCommit(logIndex(1))).toThrow('tocommit(1) is below committed(2)');
     log.acceptApplying(logIndex(2), 8, true);
     expect(() => log.acceptApplying(logIndex(1), 4, true)).toThrow(
       'applying(1) is out of range [prevApplying(2), committed(2)]',

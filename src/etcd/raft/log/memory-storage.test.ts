@@ -75,7 +75,7 @@ describe('entries', () => {
 
   it('throws when reading past the end', () => {
     expect(() => compactedAt3().entries(logIndex(4), logIndex(8), NO_LIMIT)).toThrow(
-      'entries up to 8 asked for, the log ends at 6',
+      'entries up to 8 requested, but the log ends at 6',
     );
   });
 });

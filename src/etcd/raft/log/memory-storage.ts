@@ -92,7 +92,7 @@ export class MemoryStorage implements Storage {
     if (lo <= offset) return COMPACTED;
     assert(
       hi <= this.lastIndex() + 1,
-      () => `entries up to ${hi} asked for, the log ends at ${this.lastIndex()}`,
+      () => `entries up to ${hi} requested, but the log ends at ${this.lastIndex()}`,
     );
     if (this.#entries.length === 1) return UNAVAILABLE;
     return storageValue(limitEntries(this.#entries.slice(lo - offset, hi - offset), sizeMax));

@@ -191,7 +191,7 @@ export class RaftLog {
   advanceCommit(index: LogIndex): void {
     assert(
       index >= this.committed,
-      () => `tocommit(${index}) is below what is committed(${this.committed})`,
+      () => `tocommit(${index}) is below committed(${this.committed})`,
     );
     assert(
       index <= this.lastIndex(),

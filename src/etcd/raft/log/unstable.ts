@@ -154,7 +154,7 @@ export class Unstable {
     const end = this.offset + this.entries.length;
     assert(
       lo <= hi && lo >= this.offset && hi <= end,
-      () => `unstable entries [${lo}, ${hi}) asked for, there are [${this.offset}, ${end})`,
+      () => `unstable entries [${lo}, ${hi}) requested, available: [${this.offset}, ${end})`,
     );
     return this.entries.slice(lo - this.offset, hi - this.offset);
   }

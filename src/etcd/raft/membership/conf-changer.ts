@@ -201,6 +201,6 @@ export function restoreConfiguration(state: ConfState): Configuration {
     },
     state.autoLeave,
   );
-  assert(outcome.ok, 'a configuration without operations is never refused');
+  assert(outcome.ok, 'an empty configuration change must be accepted');
   return outcome.config;
 }

@@ -94,7 +94,7 @@ describe('progress', () => {
     const of = probing(1, 9);
     progress.becomeSnapshot(of, logIndex(20));
     expect([progress.isPaused(of), of.next, of.sentCommit]).toEqual([true, 21, 20]);
-    expect(() => progress.recordAppend(of, 1, 1)).toThrow('while a snapshot is on its way');
+    expect(() => progress.recordAppend(of, 1, 1)).toThrow('while a snapshot is in flight');
     progress.becomeProbe(of);
     expect([of.next, of.flow.type]).toEqual([21, 'probe']);
     progress.becomeSnapshot(of, logIndex(30));
@@ -113,7 +113,7 @@ describe('progress', () => {
 
   it('throws on a snapshot older than match', () => {
     expect(() => progress.becomeSnapshot(probing(6, 7), logIndex(5))).toThrow(
-      'snapshot 5 ends before what is known to match(6)',
+      'snapshot 5 is below match(6)',
     );
     const of = probing(6, 7);
     progress.becomeSnapshot(of, logIndex(6));

@@ -89,10 +89,7 @@ export function becomeReplicate(progress: Progress, limits: InflightLimits): voi
 
 /** Switches to snapshot state after sending a snapshot at `index`. */
 export function becomeSnapshot(progress: Progress, index: LogIndex): void {
-  assert(
-    index >= progress.match,
-    () => `snapshot ${index} ends before what is known to match(${progress.match})`,
-  );
+  assert(index >= progress.match, () => `snapshot ${index} is below match(${progress.match})`);
   progress.flow = { type: 'snapshot', pendingSnapshot: index };
   progress.next = after(index);
   progress.sentCommit = index;
@@ -103,7 +100,7 @@ export function recordAppend(progress: Progress, count: number, bytes: number): 
   const { flow } = progress;
   assert(
     flow.type !== 'snapshot',
-    () => `append of ${count} entries while a snapshot is on its way`,
+    () => `append of ${count} entries while a snapshot is in flight`,
   );
   if (flow.type === 'probe') {
     // An empty probe does not pause, because it has no entries to lose.

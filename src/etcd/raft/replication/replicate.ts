@@ -82,7 +82,7 @@ function maybeSendSnapshot(core: RaftState, to: NodeId, progress: Progress): boo
   assert(
     snapshot.index > 0,
     () =>
-      `node ${to} needs a snapshot, and there is none although the log begins at ${core.log.firstIndex()}`,
+      `node ${to} needs a snapshot, but none exists and the log starts at ${core.log.firstIndex()}`,
   );
   core.emit({
     type: 'snapshot-sent',

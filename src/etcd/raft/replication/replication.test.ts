@@ -460,7 +460,7 @@ describe('snapshots', () => {
     const empty = leader();
     empty.storage.compact(logIndex(3));
     expect(() => empty.step(msgReject({ from: 3, term: 2 }, 2, 0, 0))).toThrow(
-      'node 3 needs a snapshot, and there is none although the log begins at 4',
+      'node 3 needs a snapshot, but none exists and the log starts at 4',
     );
   });
 

@@ -65,10 +65,7 @@ function restore(core: RaftState, snapshot: Snapshot): boolean {
   log.restore(snapshot);
   const config = restoreConfiguration(confState);
   const restored = switchConfiguration(core, config, new Set());
-  assert(
-    isSameConfState(restored, confState),
-    'a restored configuration says what the snapshot said',
-  );
+  assert(isSameConfState(restored, confState), 'a restored configuration must match the snapshot');
   const last = log.lastId();
   core.emit({
     type: 'snapshot-restored-to-log',
