@@ -222,7 +222,7 @@ const timelineItems: readonly TimelineItem[] = [
 ];
 
 const tape: SampleDrawing = {
-  name: 'tape: terms, marks, commands, the past',
+  name: 'timeline: terms, markers, commands, history',
   draw: (messages) => (
     <TimelineDrawing
       scene={timelineScene(timelineItems, 3 * SECOND, 720, 4 * SECOND)}
@@ -233,7 +233,7 @@ const tape: SampleDrawing = {
 };
 
 const forgottenTimeline: SampleDrawing = {
-  name: 'tape: what came before has fallen away',
+  name: 'timeline: discarded history',
   draw: (messages) => (
     <TimelineDrawing
       scene={timelineScene(timelineItems, 4 * SECOND, 720, 4 * SECOND, 1.6 * SECOND)}
@@ -282,7 +282,7 @@ const decided = decisionPointScene(
 );
 
 const decidedTimeline: SampleDrawing = {
-  name: 'tape: how likely an outcome was',
+  name: 'timeline: outcome probability',
   draw: (messages) => (
     <TimelineDrawing
       scene={timelineScene(timelineItems, 4 * SECOND, 720)}
@@ -307,7 +307,7 @@ const bookmarks: readonly BookmarkView[] = [
 ];
 
 const strip: SampleDrawing = {
-  name: 'tape: bookmarks and branches',
+  name: 'timeline: bookmarks and branches',
   draw: (messages) => {
     const branches = [
       branch(1),
@@ -374,7 +374,7 @@ const history: SpaceTimeData = {
 };
 
 const spaceTime: SampleDrawing = {
-  name: 'space-time diagram: a put, a lost message, a death',
+  name: 'space-time diagram: a put, a lost message, a crash',
   draw: (messages) => {
     const scene = spaceTimeScene(history, {
       now: SECOND + 20_000,
@@ -407,7 +407,7 @@ const messageSamples: readonly SampleDrawing[] = [
     ),
   })),
   {
-    name: 'message, many as one',
+    name: 'message, grouped',
     draw: () => (
       <svg width={90} height={40} viewBox="-20 -20 90 40">
         <BundleDrawing
