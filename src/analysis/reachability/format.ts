@@ -60,9 +60,9 @@ export function formatRuleViolation(drawing: StateSketch, breach: RuleViolation)
         ? `Entry ${entry} of ${name} is from term ${term}: a member that has it has reached that term, and its own term never decreases.`
         : `Entry ${entry} of ${name} is from term ${term}: a member that has it has reached that term, and no longer leads an earlier one.`;
     case 'leader-runs':
-      return `${name} is dead but leads term ${term}: only a running member can lead. If it led until it died, draw it as dead and in term ${term}.`;
+      return `${name} is dead but leads term ${term}: only a running member can lead. If it died as leader, draw it as dead and in term ${term}.`;
     case 'leader-has-its-term':
-      return `Entry ${entry} of ${name} is from term ${term}, and ${nameOf(other)}, which leads that term, lacks it: only the leader writes new entries.`;
+      return `Entry ${entry} of ${name} is from term ${term}, and ${nameOf(other)}, the leader of that term, lacks it: only the leader writes new entries.`;
     case 'committed-stays':
       return other === undefined
         ? `Entry ${entry} of ${name} cannot be committed: a majority and every later leader would have had it, and no such run leads to these logs.`
@@ -70,6 +70,6 @@ export function formatRuleViolation(drawing: StateSketch, breach: RuleViolation)
     case 'majority-elects':
       return entry === 0
         ? `${name} cannot lead term ${term}: no majority can have voted for its log.${neverThere(drawing, term)}`
-        : `Entry ${entry} of ${name} is from term ${term}, which nobody can have led: no majority can have voted for a log that ends before it, with ${before(breach)}.${neverThere(drawing, term)}`;
+        : `Entry ${entry} of ${name} is from term ${term}, which cannot have had a leader: no majority can have voted for a log that ends before it, with ${before(breach)}.${neverThere(drawing, term)}`;
   }
 }

@@ -68,8 +68,8 @@ function readAttributes(text: string): MemberAttributes | string {
   for (let i = 0; i < words.length; i++) {
     const word = wordOf(words[i]);
     if (word === undefined)
-      return `${words[i]} is not known: after a name stand leader TERM, term TERM and dead`;
-    if (said.has(word)) return `${words[i]} is said twice`;
+      return `${words[i]} is not recognized: expected leader TERM, term TERM and dead`;
+    if (said.has(word)) return `${words[i]} is repeated`;
     const hasTerm =
       (word === 'leader' || word === 'term') &&
       i + 1 < words.length &&
@@ -117,7 +117,7 @@ function readLog(entries: string): Pick<SketchMember, 'log' | 'committed'> | str
     const text = isCommitted ? word.slice(0, -1) : word;
     const entry = text === '_' ? HOLE : termOf(text);
     if (entry === undefined)
-      return `${word} is no term: a number from 1 to ${TERM_MAX}, _ for a hole, * after what is committed`;
+      return `${word} is not a term: use a number from 1 to ${TERM_MAX}, _ for a hole, * after a committed entry`;
     if (entry === HOLE && isCommitted) return 'a hole cannot be committed';
     log.push(entry);
     if (isCommitted) committed = log.length;

@@ -61,11 +61,11 @@ class Writer {
     const names = this.#drawing.map(({ name }, member) => `${nameOf(member)} is ${name}`);
     this.lines.push(
       `# ${names.join(', ')}.`,
-      `# The cluster's own beginning is ${this.#offset} entries, up to term ${TERMS_BEFORE}: entry 1 of term 1 is entry ${this.#offset + 1} of term ${TERMS_BEFORE + 1} here.`,
+      `# The cluster bootstraps with ${this.#offset} entries, up to term ${TERMS_BEFORE}: entry 1 of term 1 is entry ${this.#offset + 1} of term ${TERMS_BEFORE + 1} here.`,
       ...(this.#emptyEntry
         ? []
         : [
-            '# Leaders begin without the empty entry that those of etcd write: in what was drawn one has none of its own.',
+            "# Leaders skip etcd's empty entry, because one leader in the sketch has no entry from its term.",
           ]),
       `play new --nodes ${this.#drawing.length} --seed 1 ${flags.join(' ')}`,
       'play timeout etcd-1',
@@ -168,7 +168,7 @@ class Writer {
     for (const { member, term } of loneTermBumps(this.#drawing, this.#run)) {
       this.lines.push(
         '',
-        `# ${this.#drawing[member]?.name ?? ''} comes to term ${term}: nobody hears it ask for votes.`,
+        `# ${this.#drawing[member]?.name ?? ''} comes to term ${term}: its vote requests are lost.`,
       );
       if (this.#leading.delete(member))
         this.lines.push(`play timeout ${nameOf(member)} --step-down`);
@@ -184,7 +184,7 @@ class Writer {
   end(): void {
     this.#raiseTerms();
     const dead = this.#drawing.flatMap(({ isDead }, member) => (isDead ? [member] : []));
-    this.lines.push('', '# What was drawn.', ...(dead.length === 0 ? [] : ['play run 1s']));
+    this.lines.push('', '# The sketched state.', ...(dead.length === 0 ? [] : ['play run 1s']));
     for (const [member, { log, leads, term }] of this.#drawing.entries()) {
       const conditions =
         log === undefined

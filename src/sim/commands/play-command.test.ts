@@ -111,7 +111,7 @@ describe('play', () => {
     ['partition etcd-1 / etcd-1', /more than one partition/],
     ['link etcd-1 etcd-2 --cut', /two ends/],
     ['link etcd-1 > etcd-2', /needs --cut/],
-    ['link etcd-1 > etcd-1 --cut', /different/],
+    ['link etcd-1 > etcd-1 --cut', /ends of a link must differ/],
     ['link 1 > 2 --loss 0.1', /percentage/],
     ['new --nodes 12', /from 1 to 9/],
     ['new --election-timeout 100ms', /at least 5 times/],

@@ -233,7 +233,7 @@ function readRun(split: PlayArgs, head: Word, context: PlayContext | undefined):
   if (first.text === 'until') return readUntil({ ...split, words: rest }, first, context);
   const time = parseMicros(first.text);
   if (time.type === 'error') return syntaxError(time.message, first.column);
-  if (split.flags.size > 0) return syntaxError('--within belongs to play until', head.column);
+  if (split.flags.size > 0) return syntaxError('--within requires play until', head.column);
   return noMore({ ...split, words: rest }, head, { type: 'run', micros: time.micros });
 }
 
@@ -251,7 +251,7 @@ function readPossible(split: PlayArgs, head: Word): PlayResult {
   const [file, ...more] = split.words;
   if (file === undefined)
     return syntaxError(
-      'play possible needs a file with a member a line, such as etcd-1 leader 3: 1 1 3',
+      'play possible needs a file with one member per line, such as etcd-1 leader 3: 1 1 3',
       head.column,
     );
   return noMore({ ...split, words: more }, head, { type: 'possible', path: file.text });
@@ -301,7 +301,7 @@ function readBreak(split: PlayArgs, head: Word, context: PlayContext | undefined
   if (verb === 'list')
     return number === undefined
       ? action({ type: 'list' })
-      : syntaxError('play break list takes nothing', number.column);
+      : syntaxError('play break list takes no arguments', number.column);
   if (extra !== undefined) return syntaxError(`play break ${verb} takes one number`, extra.column);
   if (verb === 'delete' && number?.text === 'all') return action({ type: 'delete-all' });
   if (number === undefined || !/^\d{1,6}$/.test(number.text))

@@ -99,7 +99,7 @@ const timers = defineFault({
     const [mode, ...words] = split.words;
     if (mode?.text !== 'align' && mode?.text !== 'spread')
       return syntaxError(
-        'play timers needs align or spread, and members if not all are meant',
+        'play timers needs align or spread, optionally followed by members',
         mode?.column ?? head.column,
       );
     if (words.length === 0) return { type: 'ok', nodes: ['all'], mode: mode.text } as const;

@@ -210,7 +210,7 @@ describe('a flipped bit in a chosen file', () => {
   });
 
   it.each([
-    ['play disk 2 --full --file snap', '--file says where --corrupt flips a bit'],
+    ['play disk 2 --full --file snap', '--file requires --corrupt'],
     ['play disk 2 --corrupt --file ../etc', '--file: wal, snap or a file such as'],
   ])('rejects %s', (line, why) => {
     expect(

@@ -51,7 +51,7 @@ const disk = defineFault({
     if (Object.keys(settings).length === 0)
       return 'play disk needs --latency, --backend-latency, --full, --fail-fsync, --tear or --corrupt';
     if (corruptFile === undefined) return undefined;
-    if (corrupt === undefined) return '--file says where --corrupt flips a bit';
+    if (corrupt === undefined) return '--file requires --corrupt';
     return DATA_FILE.test(corruptFile)
       ? undefined
       : `--file: wal, snap or a file such as wal/0000000000000000-0000000000000000.wal, not ${goQuote(corruptFile)}`;

@@ -122,7 +122,7 @@ const link = defineFault({
     }
     // `leader <> followers` and `all <> all` expand to every pair of distinct members.
     if (from.text === to.text && !ROLES.has(from.text))
-      return syntaxError('a link has two different ends', to.column);
+      return syntaxError('the ends of a link must differ', to.column);
     return { type: 'ok', from: from.text, to: to.text, both: arrow.text === '<>' };
   },
   check: ({ settings }) =>
@@ -140,7 +140,7 @@ const link = defineFault({
         to.targets.map((b) => [ownerOf(a.target).actor, ownerOf(b.target).actor] as const),
       )
       .filter(([a, b]) => a !== b);
-    if (pairs.length === 0) return planError('a link has two different ends');
+    if (pairs.length === 0) return planError('the ends of a link must differ');
     return ok((cause) => {
       for (const [a, b] of pairs) {
         for (const [x, y] of command.both
@@ -230,7 +230,7 @@ const decide = defineFault({
     const does = DECISIONS.find((name) => name === what?.text);
     if (does === undefined)
       return syntaxError(
-        `play decide needs what the member does with the message: one of ${DECISIONS.join(', ')}`,
+        `play decide needs an action: one of ${DECISIONS.join(', ')}`,
         what?.column ?? head.column,
       );
     const tooMuch = takesIndex(does) ? extra : index;
@@ -267,7 +267,7 @@ export function healNetwork(core: SimState, cause: EventId): void {
 
 const planInFlight = (core: SimState, event: number, act: (cause: EventId) => void): Plan =>
   flightOf(core, event) === undefined
-    ? planError(`no message ${event} is on its way between members`)
+    ? planError(`no message ${event} is in flight between members`)
     : ok(act);
 
 function planSides(

@@ -162,7 +162,7 @@ const freeze = defineFault({
       command.nodes,
       'freeze',
       (t) => isRunning(t) && !isFrozen(t),
-      'is not running, or frozen already',
+      'is stopped or already frozen',
       (target, cause) =>
         target.type === 'member'
           ? freezeMember(core, target.slot, cause)

@@ -36,7 +36,7 @@ export function planEach(
   const wrong = resolved.targets.find((t) => t.explicit && !fits(t.target));
   if (wrong !== undefined) return planError(`${targetName(wrong.target)} ${why}`);
   const targets = resolved.targets.filter((t) => fits(t.target)).map((t) => t.target);
-  if (targets.length === 0) return planError(`nothing to ${what}: no member fits`);
+  if (targets.length === 0) return planError(`nothing to ${what}: no matching member`);
   return ok((cause) => {
     for (const target of targets) act(target, cause);
   });
@@ -67,7 +67,7 @@ export function planMembers(
     if (refusal === undefined) slots.push(target.slot);
     else if (explicit) return planError(refusal);
   }
-  if (slots.length === 0) return planError(`nothing to ${what}: no member fits`);
+  if (slots.length === 0) return planError(`nothing to ${what}: no matching member`);
   return ok((cause) => {
     for (const slot of slots) act(slot, cause);
   });

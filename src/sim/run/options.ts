@@ -111,7 +111,7 @@ export const latencySchema = v.pipe(
     maxMicros: whole(0, LATENCY_MICROS_MAX),
     spiky: v.exactOptional(v.literal(true)),
   }),
-  v.check((r) => r.minMicros <= r.maxMicros, 'a latency range must not end before it begins'),
+  v.check((r) => r.minMicros <= r.maxMicros, 'a latency range must have min <= max'),
 );
 
 /** Validates untrusted options. Missing fields must already be filled with defaults. */

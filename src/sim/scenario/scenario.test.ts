@@ -170,6 +170,19 @@ describe('a scenario written for the legacy wording of play', () => {
     ['play partition 1 / 1', 'play: 1 stands on two sides'],
     ['@1s play partition etcd-1 / 1', 'play: etcd-1 stands on two sides'],
     ['play kill 1 --term --power-loss', '--term lets a process end by itself: neither'],
+    ['play disk 1 --latency 8ms..2ms', '"8ms..2ms": ends before it begins'],
+    ['play message 999 --drop', 'no message 999 is on its way between members'],
+    ['play thaw all', 'nothing to thaw: no member fits'],
+    ['play freeze 1; play freeze 1', 'etcd-1 is not running, or frozen already'],
+    ['play link 1 > 1 --cut', 'a link has two different ends'],
+    ['play disk 1 --full --file wal', '--file says where --corrupt flips a bit'],
+    ['play timers', 'align or spread, and members if not all are meant'],
+    ['play decide 1', 'needs what the member does with the message: one of'],
+    ['play run 1s --within 1s', '--within belongs to play until'],
+    ['play break list 1', 'play break list takes nothing'],
+    ['play possible', 'needs a file with a member a line'],
+    ['play possible sketch.txt', 'cannot be asked here, within another file'],
+    ['at 1: ask x', '`at NODE:` stands before etcdctl commands'],
   ])('matches the legacy error of %s', (command, error) => {
     expect(play(`${command}\nexpect ${error}`).failure).toBeUndefined();
   });
@@ -189,6 +202,7 @@ describe('a scenario written for the legacy wording of play', () => {
     ['echo "$(play help)" | grep -q "mend the network"', 0],
     ['play help | grep -q "clear network faults"', 1],
     ['! play help | grep -q "clear network faults"', 0],
+    ['at 1: ask x 2>&1 | grep -q "stands before"', 0],
     ['play kill % 2>&1 | grep -q "not a valid name"', 1],
   ])('keeps the exit code of %s', (command, code) => {
     expect(play(`play new\n${command}\nexpect-exit ${code}`).failure).toBeUndefined();

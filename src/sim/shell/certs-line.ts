@@ -68,7 +68,7 @@ function* authorityAt(place: CertsContext, base: string): Task<Identity | undefi
   if (pair.type === 'ok' && pair.value.isAuthority && known !== undefined)
     return { certificate: pair.value, key: known };
   throw new CertsError(
-    `${base}.pem and ${base}-key.pem are no authority: remove them, or name another with --ca`,
+    `${base}.pem and ${base}-key.pem are not a valid CA: remove them, or choose another with --ca`,
   );
 }
 

@@ -25,7 +25,7 @@ export function withMemberEndpoint(
   const [first, ...more] = resolved.targets;
   if (first?.target.type !== 'member' || more.length > 0) return `at ${node}: one member is needed`;
   const [program = '', ...rest] = argv;
-  if (program !== 'etcdctl') return '`at NODE:` stands before etcdctl commands';
+  if (program !== 'etcdctl') return '`at NODE:` only applies to etcdctl commands';
   const scheme = env['ETCDCTL_API'] === '2' ? 'http://' : '';
   const endpoints = first.target.slot.config.clientUrls.map((url) => scheme + endpointOf(url));
   return [program, `--endpoints=${endpoints.join(',')}`, ...rest];

@@ -123,7 +123,7 @@ function* script(place: PlayEnvironment): Task<number, JobWait> {
   if (place.isFromDisks?.() === true) {
     yield* place.say(
       true,
-      'play: this run began from the disks of an earlier one, and its commands alone do not lead to it\n',
+      'play: this run started from the disks of an earlier run, so a script cannot reproduce it\n',
     );
     return FAILED;
   }
@@ -162,7 +162,7 @@ function* load(path: string, place: PlayEnvironment): Task<number, JobWait> {
 
 function* possible(path: string, place: PlayEnvironment): Task<number, JobWait> {
   if (place.possible === undefined) {
-    yield* place.say(true, 'play: play possible cannot be asked here, within another file\n');
+    yield* place.say(true, 'play: play possible cannot run in a nested file\n');
     return FAILED;
   }
   const answer = yield* place.read(path);

@@ -281,16 +281,18 @@ export class ShellSession {
     yield { type: 'host', wait: { type: 'time', at: simTime(this.#setting.sim().now + micros) } };
   }
 
+  #say(sink: Streams['stdout'], text: string): Task<void, JobWait> {
+    // A scenario may filter or store this text, so its result must not depend on a rewording.
+    const isCaptured = !this.#setting.interactive && !this.#transcripts.has(sink);
+    return this.#write(sink, bytesOfText(isCaptured ? withLegacyWording(text) : text));
+  }
+
   #play(
     words: Parameters<NonNullable<SharedShellState<JobWait>['host']['play']>>[0],
     streams: Streams,
   ): Task<number, JobWait> {
-    const say = (stderr: boolean, text: string): Task<void, JobWait> => {
-      const sink = stderr ? streams.stderr : streams.stdout;
-      // A scenario may filter or store this text, so its result must not depend on a rewording.
-      const isCaptured = !this.#setting.interactive && !this.#transcripts.has(sink);
-      return this.#write(sink, bytesOfText(isCaptured ? withLegacyWording(text) : text));
-    };
+    const say = (stderr: boolean, text: string): Task<void, JobWait> =>
+      this.#say(stderr ? streams.stderr : streams.stdout, text);
     const file = (request: PlainFileRequest): Task<FileResponse, JobWait> =>
       sessionFile(this.#setting.sim(), withAbsolutePaths(request, this.folder));
     const read = (path: string): Task<FileResponse, JobWait> => file({ type: 'read', path });
@@ -329,7 +331,7 @@ export class ShellSession {
     const { streams } = command;
     const argv = withMemberEndpoint(sim(), command);
     if (typeof argv === 'string') {
-      yield* this.#write(streams.stderr, bytesOfText(`${argv}\n`));
+      yield* this.#say(streams.stderr, `${argv}\n`);
       return 1;
     }
     yield { type: 'idle' }; // Let earlier pipeline stages write all the output they have ready.

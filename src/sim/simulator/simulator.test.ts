@@ -437,7 +437,7 @@ describe('invalid commands are rejected with a reason', () => {
     [kill('leader'), 'there is no leader now'],
     [{ type: 'restart', nodes: ['etcd-1'] }, 'etcd-1 is running: kill it first'],
     [{ type: 'thaw', nodes: ['etcd-1'] }, 'etcd-1 is not frozen'],
-    [{ type: 'thaw', nodes: ['all'] }, 'nothing to thaw: no member fits'],
+    [{ type: 'thaw', nodes: ['all'] }, 'nothing to thaw: no matching member'],
     [
       { type: 'kill', nodes: ['etcd-1'], powerLoss: false, at: 'nowhere' },
       `no crash point "nowhere": there are ${CRASH_POINT_NAMES.join(', ')}`,
@@ -461,9 +461,9 @@ describe('invalid commands are rejected with a reason', () => {
     ],
     [
       { type: 'message', event: 12, action: 'drop', delayMicros: 0 },
-      'no message 12 is on its way between members',
+      'no message 12 is in flight between members',
     ],
-    [{ type: 'decide', event: 12, does: 'grant' }, 'no message 12 is on its way between members'],
+    [{ type: 'decide', event: 12, does: 'grant' }, 'no message 12 is in flight between members'],
     [
       { type: 'decide', event: 12, does: 'grant', index: 3 },
       'command: an index is said with commit, and with nothing else',

@@ -6,7 +6,7 @@ export const PLAY_HELP = `play new [--nodes 3] [--seed 7] [--profile 3.5|3.6|3.4
 play kill NODE… [--power-loss]                 the process dies; with --power-loss unflushed bytes too
 play kill NODE… --term                         graceful shutdown
 play kill NODE… --at POINT [--power-loss]      crash at a failpoint: raftBeforeSave, walBeforeSync, raftAfterSave,
-         raftBeforeLeaderSend, raftBeforeFollowerSend, playBeforeApply, beforeCommit … (docs/faults.md has all)
+         raftBeforeLeaderSend, raftBeforeFollowerSend, playBeforeApply, beforeCommit … (docs/reference/play.md has all)
 play crash NODE… [--reason TEXT]               fail an assertion in the process
 play restart|freeze|thaw|wipe NODE…            NODE: etcd-1, 1, leader, followers, all
 play restart NODE… --etcd 3.6                  change the etcd version

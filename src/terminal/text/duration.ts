@@ -113,6 +113,6 @@ function parseRange(text: string): RangeResult {
   const max = parseMicros(high);
   if (max.type === 'error') return max;
   if (min.micros > max.micros)
-    return { type: 'error', message: `bad range ${goQuote(text)}: ends before it begins` };
+    return { type: 'error', message: `bad range ${goQuote(text)}: min exceeds max` };
   return { type: 'ok', range: { minMicros: min.micros, maxMicros: max.micros } };
 }

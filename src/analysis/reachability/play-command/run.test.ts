@@ -65,7 +65,7 @@ describe("the command's output", () => {
 
   it('reports a parse error for an invalid line', () => {
     const { problem, lines, code } = runReachabilityCommand(utf8('a: 1\nb: x\n'));
-    expect(problem).toMatch(/^line 2: x is no term/);
+    expect(problem).toMatch(/^line 2: x is not a term/);
     expect([lines, code]).toEqual([[], 2]);
   });
 

@@ -43,7 +43,7 @@ export function runReachabilityCommand(file: Bytes, stepsMax = STEPS_MAX): Reach
           code: REACHABILITY_EXIT_CODES.possible,
         };
       return notFound(
-        `No rule forbids it, but the cluster did not follow the run that should lead there: ${played.message}`,
+        `No rule forbids it, but the cluster did not reach this state in the generated run: ${played.message}`,
       );
     }
     case 'impossible': {
@@ -59,7 +59,7 @@ export function runReachabilityCommand(file: Bytes, stepsMax = STEPS_MAX): Reach
     }
     case 'not-found':
       return notFound(
-        `Neither a run that leads there nor a proof that there is none within ${answer.steps} steps.`,
+        `Found no run to this state and no proof that it is impossible within ${answer.steps} steps.`,
       );
   }
 }
