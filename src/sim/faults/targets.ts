@@ -47,7 +47,7 @@ export const ownerOf = (t: Target): SimMember | ClientActor =>
 
 /** Rejects a member that is stopped or frozen. */
 export const mustBeUp = (slot: SimMember): string | undefined =>
-  slot.life === 'up' ? undefined : `${slot.name} is not running`;
+  slot.life === 'up' ? undefined : `${slot.name} is stopped or frozen`;
 
 /** Like {@link planEach}, but rejects clients. `refuse` returns why a member is ineligible. */
 export function planMembers(

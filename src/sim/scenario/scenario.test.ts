@@ -172,6 +172,8 @@ describe('a scenario written for the legacy wording of play', () => {
     ['play kill 1 --term --power-loss', '--term lets a process end by itself: neither'],
     ['play disk 1 --latency 8ms..2ms', '"8ms..2ms": ends before it begins'],
     ['play message 999 --drop', 'no message 999 is on its way between members'],
+    ['play nope', 'there are new, start, kill, crash, restart, freeze, thaw, wipe, isolate'],
+    ['play freeze 1; play crash 1', 'play: etcd-1 is not running'],
     ['play thaw all', 'nothing to thaw: no member fits'],
     ['play freeze 1; play freeze 1', 'etcd-1 is not running, or frozen already'],
     ['play link 1 > 1 --cut', 'a link has two different ends'],

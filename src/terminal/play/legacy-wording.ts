@@ -5,6 +5,7 @@
  * Each row maps a current phrase to its legacy phrase, and must match only text that used to have
  * the legacy phrase. `help` applies to `play help`, `errors` to the text after `play: `, and
  * `other` to all output (`play possible` results and `at NODE:` errors have no common prefix).
+ * `faultCommands` is the legacy order of the faults in the list of all commands.
  */
 
 import LEGACY from '#terminal/play/legacy-wording.json' with { type: 'json' };
@@ -20,5 +21,6 @@ const restore = (text: string, rows: Readonly<Record<string, string>>): string =
 export function withLegacyWording(output: string): string {
   return restore(output, LEGACY.other)
     .replaceAll(PLAY_HELP, (help) => restore(help, LEGACY.help))
+    .replace(/(?<=there are new, start, ).*(?=, traffic)/, LEGACY.faultCommands)
     .replace(/play: .*/g, (error) => restore(error, LEGACY.errors));
 }
