@@ -44,11 +44,11 @@ test('the key bar fits the screen and its keys are large enough to tap', async (
 async function expectClearOfTimeline(page: Page, what: Locator): Promise<void> {
   await expect
     .poll(async () => {
-      const [box, tape] = [
+      const [box, timeline] = [
         await what.boundingBox(),
         await page.getByRole('region', { name: 'Time', exact: true }).boundingBox(),
       ];
-      return box === null || tape === null ? Infinity : box.y + box.height - tape.y;
+      return box === null || timeline === null ? Infinity : box.y + box.height - timeline.y;
     })
     .toBeLessThanOrEqual(0.5);
 }

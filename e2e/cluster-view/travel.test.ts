@@ -7,7 +7,7 @@ test.use(FULL_MOTION);
 /** Drags the timeline to a fraction of its width. */
 async function dragTo(playground: Playground, share: number): Promise<void> {
   const box = await playground.timeline.boundingBox();
-  if (box === null) throw new Error('the tape is not there');
+  if (box === null) throw new Error('the timeline is not there');
   const y = box.y + box.height / 2;
   await playground.page.mouse.move(box.x + box.width * 0.9, y);
   await playground.page.mouse.down();

@@ -212,12 +212,12 @@ test.describe('responsive layout', () => {
       await expect(page.getByRole('region', { name, exact: true })).toBeInViewport({ ratio: 1 });
     }
     // The log must not extend behind the timeline.
-    const tape = async (): Promise<number> =>
+    const timeline = async (): Promise<number> =>
       (await page.getByRole('region', { name: 'Time' }).boundingBox())?.y ?? 0;
     await expect
       .poll(
         async () =>
-          (await endOf(page.getByRole('region', { name: 'Log', exact: true }))) - (await tape()),
+          (await endOf(page.getByRole('region', { name: 'Log', exact: true }))) - (await timeline()),
       )
       .toBeLessThanOrEqual(0);
   });

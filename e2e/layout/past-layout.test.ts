@@ -59,9 +59,9 @@ async function openPaused(page: Page): Promise<void> {
   await page.goto(`./#${CALM}`);
   await page.locator('.speed select').selectOption('10');
   const play = page.locator('.round-strong');
-  const tape = page.locator('.timeline-slider');
+  const timeline = page.locator('.timeline-slider');
   await expect
-    .poll(async () => Number.parseFloat((await tape.getAttribute('aria-valuetext')) ?? ''), {
+    .poll(async () => Number.parseFloat((await timeline.getAttribute('aria-valuetext')) ?? ''), {
       timeout: 30_000,
     })
     .toBeGreaterThan(2);
@@ -70,7 +70,7 @@ async function openPaused(page: Page): Promise<void> {
   await expect
     .poll(async () => {
       const last = before;
-      before = (await tape.getAttribute('aria-valuetext')) ?? '';
+      before = (await timeline.getAttribute('aria-valuetext')) ?? '';
       return before === last;
     })
     .toBe(true);
@@ -84,18 +84,18 @@ async function lookBack(page: Page): Promise<void> {
 async function expectNothingCovered(page: Page, buttons: readonly string[]): Promise<void> {
   // A newly opened panel may still be loading.
   await expect(async () => {
-    const tape = await boxOf(page.locator('.timeline-card'));
+    const timeline = await boxOf(page.locator('.timeline-card'));
     for (const name of buttons) {
       const button = await boxOf(page.getByRole('button', { name, exact: true }));
       expect(button.height, name).toBeGreaterThan(0);
-      expect(button.y + button.height, `${name} and the tape`).toBeLessThanOrEqual(
-        tape.y + ROUNDING,
+      expect(button.y + button.height, `${name} and the timeline`).toBeLessThanOrEqual(
+        timeline.y + ROUNDING,
       );
     }
     for (const part of ['.cluster-view-card', '.hint .button']) {
       const box = await boxOf(page.locator(part));
       expect(box.height, part).toBeGreaterThan(0);
-      expect(box.y + box.height, `${part} and the tape`).toBeLessThanOrEqual(tape.y + ROUNDING);
+      expect(box.y + box.height, `${part} and the timeline`).toBeLessThanOrEqual(timeline.y + ROUNDING);
     }
   }).toPass({ timeout: 10_000 });
 }
@@ -108,10 +108,10 @@ async function expectNoSideways(page: Page): Promise<void> {
 
 async function expectWayBack(page: Page, present: string): Promise<void> {
   const back = page.getByRole('button', { name: present });
-  const [tape, box] = [await boxOf(page.locator('.timeline-card')), await boxOf(back)];
+  const [timeline, box] = [await boxOf(page.locator('.timeline-card')), await boxOf(back)];
   expect(box.height).toBeGreaterThanOrEqual(44 - ROUNDING);
   expect(box.width).toBeGreaterThanOrEqual(44);
-  expect(box.x + box.width).toBeLessThanOrEqual(tape.x + tape.width);
+  expect(box.x + box.width).toBeLessThanOrEqual(timeline.x + timeline.width);
   // The displayed time must not be clipped.
   const [row, time] = [
     await boxOf(page.locator('.past-bar p').first()),
@@ -137,7 +137,7 @@ for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
         page,
       }) => {
         await openPaused(page);
-        const [stage, tape] = [
+        const [stage, timeline] = [
           await boxOf(page.locator('.cluster-view-card')),
           await boxOf(page.locator('.timeline-card')),
         ];
@@ -145,7 +145,7 @@ for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
         await lookBack(page);
         await expectNothingCovered(page, buttons);
         expect(await boxOf(page.locator('.cluster-view-card'))).toEqual(stage);
-        expect(await boxOf(page.locator('.timeline-card'))).toEqual(tape);
+        expect(await boxOf(page.locator('.timeline-card'))).toEqual(timeline);
         await expectNoSideways(page);
         // One panel is open at a time, between the panel buttons and the timeline.
         for (const button of buttons) {
@@ -160,8 +160,8 @@ for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
               await page.evaluate(() => {
                 window.scrollTo(0, document.documentElement.scrollHeight);
               });
-              const [tape, box] = [await boxOf(page.locator('.timeline-card')), await boxOf(panel)];
-              return box.y + box.height - tape.y;
+              const [timeline, box] = [await boxOf(page.locator('.timeline-card')), await boxOf(panel)];
+              return box.y + box.height - timeline.y;
             })
             .toBeLessThanOrEqual(ROUNDING);
           await page.getByRole('button', { name: button, exact: true, pressed: true }).click();
@@ -188,14 +188,14 @@ for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
       await expectNothingCovered(page, buttons);
       await expect(page.locator('.side > .card')).toHaveCount(2);
       await expect(async () => {
-        const tape = await boxOf(page.locator('.timeline-card'));
+        const timeline = await boxOf(page.locator('.timeline-card'));
         for (const panel of await page
           .locator('.cluster-view-card, .log-card, .side > .card')
           .all()) {
           const box = await boxOf(panel);
-          expect(box.y + box.height).toBeLessThanOrEqual(tape.y + ROUNDING);
+          expect(box.y + box.height).toBeLessThanOrEqual(timeline.y + ROUNDING);
         }
-        expect(tape.y + tape.height).toBeLessThanOrEqual(TABLET.height);
+        expect(timeline.y + timeline.height).toBeLessThanOrEqual(TABLET.height);
       }).toPass({ timeout: 10_000 });
       await expectNoSideways(page);
       await expectWayBack(page, present);

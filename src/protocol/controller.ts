@@ -134,7 +134,7 @@ export interface Update {
   /** New events since the last update, oldest first. The page keeps a bounded number. */
   readonly feed: readonly FeedItem[];
   /** The full timeline, or undefined if unchanged. */
-  readonly tape: readonly TimelineItem[] | undefined;
+  readonly timeline: readonly TimelineItem[] | undefined;
   readonly terminal: readonly TerminalEvent[];
   readonly notices: readonly Notice[];
   /** Whether `feed` replaces the earlier items because a different time is now shown. */

@@ -45,81 +45,81 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
   {
     name: 'cacert',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'file of the authorities whose servers are trusted',
   },
   {
     name: 'cert',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'file of a certificate to show to the server',
   },
   {
     name: 'command-timeout',
     type: 'duration',
-    fallback: '5s',
+    defaultValue: '5s',
     usage: 'how long a short command may take',
   },
-  { name: 'debug', type: 'bool', fallback: 'false', usage: 'print the settings first' },
-  { name: 'dial-timeout', type: 'duration', fallback: '2s', usage: 'accepted and without effect' },
+  { name: 'debug', type: 'bool', defaultValue: 'false', usage: 'print the settings first' },
+  { name: 'dial-timeout', type: 'duration', defaultValue: '2s', usage: 'accepted and without effect' },
   {
     name: 'discovery-srv',
     shorthand: 'd',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'domain whose SRV records name the endpoints',
   },
   {
     name: 'discovery-srv-name',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'added to the name of the service',
   },
   {
     name: 'endpoints',
     type: 'strings',
-    fallback: '127.0.0.1:2379',
+    defaultValue: '127.0.0.1:2379',
     usage: 'where members answer clients',
   },
-  { name: 'hex', type: 'bool', fallback: 'false', usage: 'print keys and values in hexadecimal' },
+  { name: 'hex', type: 'bool', defaultValue: 'false', usage: 'print keys and values in hexadecimal' },
   {
     name: 'insecure-discovery',
     type: 'bool',
-    fallback: 'true',
+    defaultValue: 'true',
     usage: 'take records of endpoints without TLS too',
   },
   {
     name: 'insecure-skip-tls-verify',
     type: 'bool',
-    fallback: 'false',
+    defaultValue: 'false',
     usage: 'trust every server; needs TLS by another flag',
   },
   {
     name: 'insecure-transport',
     type: 'bool',
-    fallback: 'true',
+    defaultValue: 'true',
     usage: 'no TLS, unless certificates are given',
   },
   {
     name: 'keepalive-time',
     type: 'duration',
-    fallback: '2s',
+    defaultValue: '2s',
     usage: 'accepted and without effect',
   },
   {
     name: 'keepalive-timeout',
     type: 'duration',
-    fallback: '6s',
+    defaultValue: '6s',
     usage: 'accepted and without effect',
   },
-  { name: 'key', type: 'string', fallback: '', usage: 'file of the key of --cert' },
-  { name: 'password', type: 'string', fallback: '', usage: 'password of --user' },
-  { name: 'user', type: 'string', fallback: '', usage: 'name[:password] to log in with' },
+  { name: 'key', type: 'string', defaultValue: '', usage: 'file of the key of --cert' },
+  { name: 'password', type: 'string', defaultValue: '', usage: 'password of --user' },
+  { name: 'user', type: 'string', defaultValue: '', usage: 'name[:password] to log in with' },
   {
     name: 'write-out',
     shorthand: 'w',
     type: 'string',
-    fallback: 'simple',
+    defaultValue: 'simple',
     usage: 'output format: fields, json, protobuf, simple, table',
   },
 ];
@@ -129,13 +129,13 @@ const SIZE_FLAGS: readonly FlagSpec[] = [
   {
     name: 'max-recv-bytes',
     type: 'int64',
-    fallback: '0',
+    defaultValue: '0',
     usage: 'largest answer to a single call; 0: any',
   },
   {
     name: 'max-request-bytes',
     type: 'int64',
-    fallback: '0',
+    defaultValue: '0',
     usage: 'largest request of a single call; 0: 2 MiB',
   },
 ];
@@ -224,7 +224,7 @@ function globalsFromEnv({ env, profile }: ProgramStart): readonly FlagSpec[] {
     const value = env[variableOf(spec.name)];
     return value === undefined || value === '' || flagValue(spec.type, value).type === 'error'
       ? spec
-      : { ...spec, fallback: value };
+      : { ...spec, defaultValue: value };
   });
 }
 

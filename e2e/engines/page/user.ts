@@ -156,7 +156,7 @@ export class User {
 
   /** The displayed virtual time, in seconds. */
   get seconds(): number {
-    const tape = this.#document.querySelector('[role="slider"][aria-valuetext]');
-    return Number.parseFloat(tape?.getAttribute('aria-valuetext') ?? '');
+    const timeline = this.#document.querySelector('[role="slider"][aria-valuetext]');
+    return Number.parseFloat(timeline?.getAttribute('aria-valuetext') ?? '');
   }
 }

@@ -66,7 +66,7 @@ interface Lease {
   checkpointAt: SimTime | undefined;
   expiresAt: SimTime | undefined;
   /** When revocation was requested, if it has been. */
-  revokedAt: SimTime | undefined;
+  revokeRequestedAt: SimTime | undefined;
   /** Indexed by the hex-encoded key. */
   readonly keys: Map<string, Bytes>;
 }
@@ -134,7 +134,7 @@ export class Lessor {
       remaining: 0n,
       checkpointAt: undefined,
       expiresAt: undefined,
-      revokedAt: undefined,
+      revokeRequestedAt: undefined,
       keys: new Map(),
     };
     if (this.#isPrimary) {
@@ -178,7 +178,7 @@ export class Lessor {
         extendMicros,
       );
       this.#scheduleCheckpoint(lease, now);
-      lease.revokedAt = undefined;
+      lease.revokeRequestedAt = undefined;
     }
   }
 
@@ -259,8 +259,8 @@ export class Lessor {
     for (const lease of this.#leases.values()) {
       if (expired.length >= REVOKES_MAX) break;
       if (lease.expiresAt === undefined || lease.expiresAt > now) continue;
-      if (lease.revokedAt !== undefined && now - lease.revokedAt < REVOKE_RETRY_MICROS) continue;
-      lease.revokedAt = now;
+      if (lease.revokeRequestedAt !== undefined && now - lease.revokeRequestedAt < REVOKE_RETRY_MICROS) continue;
+      lease.revokeRequestedAt = now;
       expired.push(lease.id);
     }
     return expired;
@@ -295,7 +295,7 @@ export class Lessor {
         .varint(lease.keys.size);
       for (const key of what === 'all' ? lease.keys.values() : viewOf(lease).keys) w.bytes(key);
       if (what !== 'all') continue;
-      for (const time of [lease.expiresAt, lease.revokedAt, lease.checkpointAt])
+      for (const time of [lease.expiresAt, lease.revokeRequestedAt, lease.checkpointAt])
         w.varint((time ?? -1) + 1);
     }
   }
@@ -324,7 +324,7 @@ export class Lessor {
         remaining,
         keys,
         expiresAt: isAll ? time() : undefined,
-        revokedAt: isAll ? time() : undefined,
+        revokeRequestedAt: isAll ? time() : undefined,
         checkpointAt: isAll ? time() : undefined,
       });
     }

@@ -128,7 +128,7 @@ export type WhyFact =
   | {
       readonly type: 'asked-to-campaign';
       readonly member: string;
-      readonly by: 'visitor' | 'leader';
+      readonly by: 'user' | 'leader';
     }
   | {
       readonly type: 'last-heard';
@@ -340,7 +340,7 @@ export type WhyFact =
       readonly setting: string;
     }
   | { readonly type: 'by-chance'; readonly from: string; readonly to: string }
-  | { readonly type: 'dropped-by-visitor' }
+  | { readonly type: 'dropped-by-user' }
   | { readonly type: 'inbox-full'; readonly member: string }
   | {
       readonly type: 'endpoint-silent';

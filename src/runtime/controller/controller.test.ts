@@ -37,7 +37,7 @@ describe('controller', () => {
     await page.controller.execute('main', 'play kill leader');
     await page.until(() => page.leader !== undefined && page.leader !== old, 6 * SECOND);
     expect(page.frame.members.find((m) => m.name === old)).toMatchObject({ life: 'dead' });
-    expect(page.tape?.some((t) => t.type === 'mark' && t.kind === 'crash' && t.label === old)).toBe(
+    expect(page.timeline?.some((t) => t.type === 'mark' && t.kind === 'crash' && t.label === old)).toBe(
       true,
     );
     expect(page.feed.some((f) => f.fact.type === 'killed' && f.member === old)).toBe(true);
@@ -355,8 +355,8 @@ describe('after a reload', () => {
     expect(past.length).toBeGreaterThan(20);
     expect(past).toEqual(page.feed.slice(-200).filter((f) => past.some((p) => p.seq === f.seq)));
     expect(past.some((f) => f.fact.type === 'killed')).toBe(true);
-    expect(again.tape?.filter((t) => t.type === 'mark' && t.kind === 'crash')).toHaveLength(1);
-    expect(again.tape?.filter((t) => t.type === 'mark' && t.kind === 'leader')).toHaveLength(1);
+    expect(again.timeline?.filter((t) => t.type === 'mark' && t.kind === 'crash')).toHaveLength(1);
+    expect(again.timeline?.filter((t) => t.type === 'mark' && t.kind === 'leader')).toHaveLength(1);
   });
 
   it('preserves the paused or playing state', async () => {
@@ -397,9 +397,9 @@ describe('after a reload', () => {
 describe('links and storage', () => {
   it('runs a link from a different engine version and shows a notice', async () => {
     const spec = { ...newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }), engine: '0' };
-    const visitor = await new Page(new FakeStorage()).boot(`#${runToFragment(spec)}`);
-    expect(visitor.frame.run).toMatchObject({ nodes: 5, seed: 99, engine: '0' });
-    expect(visitor.notices).toEqual([{ type: 'other-engine', made: '0', present: ENGINE_VERSION }]);
+    const recipient = await new Page(new FakeStorage()).boot(`#${runToFragment(spec)}`);
+    expect(recipient.frame.run).toMatchObject({ nodes: 5, seed: 99, engine: '0' });
+    expect(recipient.notices).toEqual([{ type: 'other-engine', made: '0', present: ENGINE_VERSION }]);
   });
 
   it("opens a link's run without affecting the saved run", async () => {
@@ -407,13 +407,13 @@ describe('links and storage', () => {
     await page.run('etcdctl put foo bar');
     await page.controller.pause();
     page.tab.close();
-    const visitor = await new Page(page.storage).boot(
+    const recipient = await new Page(page.storage).boot(
       `#${runToFragment(newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }))}`,
     );
-    expect(visitor.frame.run).toMatchObject({ nodes: 5, seed: 99, storage: 'memory' });
-    await visitor.controller.newRun({ nodes: 1 });
-    expect(visitor.frame.run.storage).toBe('memory');
-    visitor.tab.close();
+    expect(recipient.frame.run).toMatchObject({ nodes: 5, seed: 99, storage: 'memory' });
+    await recipient.controller.newRun({ nodes: 1 });
+    expect(recipient.frame.run.storage).toBe('memory');
+    recipient.tab.close();
     const again = await new Page(page.storage).boot();
     expect(await again.keys('etcd-1')).toHaveLength(1);
     const { fragment } = await again.controller.share();

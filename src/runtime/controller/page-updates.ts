@@ -145,14 +145,14 @@ export class PageUpdates {
 
   /** @param shown the current run, or a replica at a past time */
   #update(run: LiveRun, shown: LiveRun, time: PlayState): Update {
-    const [news, tape] = [shown.feed.take(), run.tape.take()];
+    const [news, timeline] = [shown.feed.take(), run.timeline.take()];
     const isWhole = this.#travel.whole.recordedHead < 0;
     const forgotten = this.#travel.takeEvictionNotice();
     if (forgotten !== undefined) this.tell(forgotten);
     const update: Update = {
       frame: this.#frame(run, shown, time),
       feed: this.#feedReset ? shown.recentFacts : news,
-      tape: this.#timelineStale ? this.#travel.whole.timelineOf(run) : isWhole ? tape : undefined,
+      timeline: this.#timelineStale ? this.#travel.whole.timelineOf(run) : isWhole ? timeline : undefined,
       terminal: [...this.#ended.splice(0), ...run.terminals.take()],
       notices: this.#notices,
       feedReset: this.#feedReset,

@@ -64,7 +64,7 @@ const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   'backs-up',
   'compacted',
   'conflict',
-  'dropped-by-visitor',
+  'dropped-by-user',
   'endpoint-silent',
   'held-by-network',
   'inbox-full',

@@ -27,7 +27,7 @@ export interface ExplainedRun extends ReadableRun {
   /** The most recent part of the trace. */
   readonly window: TraceWindow;
   /** Leader and start time of each term, retained longer than the trace. */
-  readonly tape: { readonly items: readonly TimelineItem[] };
+  readonly timeline: { readonly items: readonly TimelineItem[] };
 }
 
 export interface ExplainContext {

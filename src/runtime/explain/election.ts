@@ -37,7 +37,7 @@ export function whyCampaign(
   if (started === undefined) return [];
   const { known, event } = started;
   if (event.reason !== 'timeout') {
-    const by = event.reason === 'transfer' ? 'leader' : 'visitor';
+    const by = event.reason === 'transfer' ? 'leader' : 'user';
     const asked = context.index.get(known.cause);
     return [eventReason({ type: 'asked-to-campaign', member, by }, asked ?? known)];
   }
@@ -128,7 +128,7 @@ export async function winOf(
     );
   const here = find(context);
   if (here !== undefined) return { q: context, known: here };
-  const band = context.run.tape.items.find((item) => item.type === 'term' && item.term === term);
+  const band = context.run.timeline.items.find((item) => item.type === 'term' && item.term === term);
   const at = band?.type === 'term' ? band.leaderFrom : undefined;
   const then = at === undefined || at > context.now ? undefined : await context.earlier(at);
   const known = then && find(then);

@@ -84,7 +84,7 @@ export function whyLost(
         const line = commandOf(known);
         return line?.type === 'message' && line.event === sent.id;
       });
-      if (command !== undefined) return [eventReason({ type: 'dropped-by-visitor' }, command)];
+      if (command !== undefined) return [eventReason({ type: 'dropped-by-user' }, command)];
       return [
         stateReason(
           context,

@@ -22,7 +22,7 @@ class FeedFixture {
   readonly sim: Simulator;
   readonly host = createEtcdHost();
   readonly feed: FeedBuilder;
-  readonly tape = new TimelineBuilder();
+  readonly timeline = new TimelineBuilder();
   readonly flights: FlightView;
   readonly items: FeedItem[] = [];
   readonly ids = new Set<number>([0]);
@@ -33,7 +33,7 @@ class FeedFixture {
     this.flights = new FlightView(actorNames);
     const block = (bytes: Uint8Array): void => {
       for (const event of decodeTrace(bytes)) this.ids.add(event.id);
-      for (const item of this.feed.add(bytes)) this.tape.add(item);
+      for (const item of this.feed.add(bytes)) this.timeline.add(item);
     };
     this.sim = Simulator.begin({
       spec: newRunSpec(5, defaultRunOptions()),
@@ -205,9 +205,9 @@ describe('event feed when the leader is isolated and then reconnected', () => {
   });
 
   it('adds term bands and event marks to the timeline', () => {
-    const tape = stage.tape.take() ?? [];
+    const timeline = stage.timeline.take() ?? [];
     expect(
-      tape
+      timeline
         .flatMap((t) => (t.type === 'term' ? [[t.term, t.leader]] : []))
         .filter(([, leader]) => leader !== undefined),
     ).toEqual([
@@ -215,11 +215,11 @@ describe('event feed when the leader is isolated and then reconnected', () => {
       [3, fresh],
     ]);
     expect(
-      tape.flatMap((t) =>
+      timeline.flatMap((t) =>
         t.type === 'mark' && (t.kind === 'cut' || t.kind === 'heal') ? [t.kind] : [],
       ),
     ).toEqual(['cut', 'heal']);
-    expect(stage.tape.take()).toBeUndefined();
+    expect(stage.timeline.take()).toBeUndefined();
   });
 });
 

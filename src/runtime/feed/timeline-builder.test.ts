@@ -6,7 +6,7 @@ it("ends the leader's band when all members are killed", async () => {
   const lab = new LiveRunFixture(7);
   const leader = await lab.untilLeader();
   const leading = (): unknown =>
-    lab.run.tape.items.find((item) => item.type === 'term' && item.leader !== undefined);
+    lab.run.timeline.items.find((item) => item.type === 'term' && item.leader !== undefined);
   expect(leading()).toMatchObject({ leader });
   expect(leading()).not.toHaveProperty('leaderTo');
   await lab.pass(1_000_000);

@@ -95,7 +95,7 @@ export class LiveRun {
   readonly sim: Simulator;
   readonly host: WorkerMemberHost;
   readonly terminals: Terminals;
-  readonly tape: TimelineBuilder;
+  readonly timeline: TimelineBuilder;
   readonly feed: FeedBuilder;
   readonly history: HistoryBuilder;
   /** The most recent part of the trace, used for explanations. */
@@ -146,8 +146,8 @@ export class LiveRun {
       this.history,
     );
     this.#recent = [...(resumed?.feed ?? [])];
-    this.tape = new TimelineBuilder(resumed?.tape);
-    this.feed.restoreLeaders(this.tape.leaders);
+    this.timeline = new TimelineBuilder(resumed?.tape);
+    this.feed.restoreLeaders(this.timeline.leaders);
     this.flights = new RunFlights(this);
     this.#details = new MemberDetails(this);
     this.safety = new SafetyMonitor(() => this.sim, spec.options.profile, resumed);
@@ -243,7 +243,7 @@ export class LiveRun {
   #block(bytes: Bytes): void {
     this.window.add(bytes);
     for (const item of this.feed.add(bytes)) {
-      this.tape.add(item);
+      this.timeline.add(item);
       this.#recent.push(item);
       this.lastFacts++;
     }
@@ -330,7 +330,7 @@ export class LiveRun {
 
   #violated({ at, property, detail }: Violation): void {
     const item = this.feed.note(at, { type: 'violated', property, detail });
-    this.tape.add(item);
+    this.timeline.add(item);
     this.#recent.push(item);
   }
 
@@ -367,7 +367,7 @@ export class LiveRun {
     const members = await Promise.all(
       this.sim.core.slots.map((slot) => this.host.checkpoint(slot.actor)),
     );
-    const tape = asSerializable(this.tape.save());
+    const timeline = asSerializable(this.timeline.save());
     const feed = asSerializable(this.#recent.slice(-RECENT_MAX));
     const silent = this.sim.core.slots
       .filter((slot) => slot.life !== 'up' && slot.life !== 'frozen')
@@ -375,7 +375,7 @@ export class LiveRun {
     const details = asSerializable([...this.details].filter(([actor]) => silent.includes(actor)));
     return {
       checkpoint: { world: this.sim.save(), members },
-      view: { feedSeq: this.feed.seq, tape, feed, details, ...this.safety.save() },
+      view: { feedSeq: this.feed.seq, tape: timeline, feed, details, ...this.safety.save() },
     };
   }
 }

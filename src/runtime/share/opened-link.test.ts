@@ -20,7 +20,7 @@ async function openLinkAfter(line: string): Promise<Page> {
 
   const page = await new Page(new FakeStorage()).boot((await sharer.controller.share()).fragment);
   await page.controller.pause();
-  await page.until(() => (page.tape?.length ?? 0) === sharer.tape?.length, 60 * SECOND);
+  await page.until(() => (page.timeline?.length ?? 0) === sharer.timeline?.length, 60 * SECOND);
   let isDone = false;
   void page.controller.seek(now).then(() => (isDone = true));
   await page.until(() => isDone && page.frame.now === now, 60 * SECOND);
@@ -45,7 +45,7 @@ it('extends the timeline when stepping past the end of the shared run', async ()
     await page.until(() => page.frames > frames, SECOND);
   }
   expect(page.leader).toBeDefined();
-  expect(page.tape).toContainEqual(expect.objectContaining({ type: 'mark', kind: 'leader' }));
+  expect(page.timeline).toContainEqual(expect.objectContaining({ type: 'mark', kind: 'leader' }));
 });
 
 it('does not play a paused link while it waits for the seek', async () => {

@@ -240,13 +240,13 @@ describe('a link from the first release', () => {
     return page;
   }
   const marksOf = (page: Page): number =>
-    page.tape?.filter((item) => item.type === 'mark').length ?? 0;
+    page.timeline?.filter((item) => item.type === 'mark').length ?? 0;
 
   it('plays from its start position, with past and future events on the timeline', async () => {
     const page = await lecture();
     expect(page.frame).toMatchObject({ now: 1_150_000, head: 3_200_000 });
     await page.until(
-      () => page.tape?.some((item) => item.type === 'term' && item.term === 3) ?? false,
+      () => page.timeline?.some((item) => item.type === 'term' && item.term === 3) ?? false,
       SECOND,
     );
     await page.controller.play();
@@ -288,7 +288,7 @@ describe('a link from the first release', () => {
     };
     expect((await again()).head?.at).toBeGreaterThanOrEqual(1_150_000);
     await page.until(
-      () => page.tape?.some((item) => item.type === 'term' && item.term === 3) ?? false,
+      () => page.timeline?.some((item) => item.type === 'term' && item.term === 3) ?? false,
       SECOND,
     );
     const released = fragmentToRun(RELEASED_LINK);

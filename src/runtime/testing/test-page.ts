@@ -21,7 +21,7 @@ export class Page {
   readonly notices: Notice[] = [];
   readonly terminal: TerminalEvent[] = [];
   readonly feed: FeedItem[] = [];
-  tape: Update['tape'];
+  timeline: Update['timeline'];
   branches: Update['branches'];
   bookmarks: Update['bookmarks'];
   lesson: LessonView | undefined;
@@ -42,7 +42,7 @@ export class Page {
       this.notices.push(...update.notices);
       this.terminal.push(...update.terminal);
       this.feed.push(...update.feed);
-      this.tape = update.tape ?? this.tape;
+      this.timeline = update.timeline ?? this.timeline;
       this.branches = update.branches ?? this.branches;
       this.bookmarks = update.bookmarks ?? this.bookmarks;
       if (update.lesson !== undefined)

@@ -70,7 +70,7 @@ describe.each(RUNS)('a run with $name', ({ lines, requests, broken }) => {
 
     const reloaded = await new Page(page.storage.copy()).boot();
     expect(await panelOf(reloaded)).toEqual(live);
-    expect(reloaded.tape).toEqual(page.tape);
+    expect(reloaded.timeline).toEqual(page.timeline);
 
     const { fragment, file } = await page.controller.share();
     for (const given of [fragment, file])

@@ -26,7 +26,7 @@ class Page {
   readonly controller: SimController;
   readonly notices: Notice[] = [];
   feed: readonly FeedItem[] = [];
-  tape: readonly TimelineItem[] = [];
+  timeline: readonly TimelineItem[] = [];
   branches: readonly BranchView[] = [];
   bookmarks: readonly BookmarkView[] = [];
   text = '';
@@ -47,7 +47,7 @@ class Page {
       this.#frame = update.frame;
       this.notices.push(...update.notices);
       this.feed = update.feedReset ? update.feed : [...this.feed, ...update.feed];
-      this.tape = update.tape ?? this.tape;
+      this.timeline = update.timeline ?? this.timeline;
       this.branches = update.branches ?? this.branches;
       this.bookmarks = update.bookmarks ?? this.bookmarks;
       for (const event of update.terminal) {
@@ -128,7 +128,7 @@ describe('viewing the past', () => {
     expect(await page.get('a')).toBe('1');
     expect(page.frame.members.every((m) => m.life === 'up')).toBe(true);
     expect(page.feed.every((item) => item.at <= between)).toBe(true);
-    expect(page.tape.some((item) => item.type === 'mark' && item.at > between)).toBe(true);
+    expect(page.timeline.some((item) => item.type === 'mark' && item.at > between)).toBe(true);
     await page.controller.seek(head);
     expect(page.frame).toMatchObject({ now: head, looking: false });
     expect(pictureOf(page.frame)).toEqual(present);

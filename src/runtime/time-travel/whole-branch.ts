@@ -17,7 +17,7 @@ interface Recorded {
   readonly head: number;
   /** Trace hash at the head, if known. */
   readonly trace?: string | undefined;
-  readonly tape: readonly TimelineItem[];
+  readonly timeline: readonly TimelineItem[];
   readonly history: HistoryBuilder | undefined;
   readonly window: TraceWindow | undefined;
 }
@@ -50,7 +50,7 @@ export class WholeBranch {
 
   /** Sets the head (virtual µs) of a shared run, making all times up to it reachable. */
   reaches(head: number): void {
-    this.#recorded = { head, tape: [], history: undefined, window: undefined };
+    this.#recorded = { head, timeline: [], history: undefined, window: undefined };
   }
 
   /**
@@ -68,13 +68,13 @@ export class WholeBranch {
   /** Records the timeline and trace hash of a shared run that was replayed to its head. */
   learn(whole: LiveRun, trace: string): void {
     if (this.#recorded !== undefined)
-      this.#recorded = { ...this.#recorded, tape: whole.tape.items, trace };
+      this.#recorded = { ...this.#recorded, timeline: whole.timeline.items, trace };
   }
 
   /** Records the timeline, including that of the viewed replica. */
   recordTimeline(run: LiveRun): void {
     if (this.#recorded !== undefined)
-      this.#recorded = { ...this.#recorded, tape: this.timelineOf(run) };
+      this.#recorded = { ...this.#recorded, timeline: this.timelineOf(run) };
   }
 
   /** Returns the latest point on the branch with a known trace hash, for sharing. */
@@ -92,11 +92,11 @@ export class WholeBranch {
   /** Returns the timeline of the whole branch. */
   timelineOf(run: LiveRun): readonly TimelineItem[] {
     const recorded = this.#recorded;
-    if (recorded === undefined) return run.tape.items;
+    if (recorded === undefined) return run.timeline.items;
     // A shared run may not have played yet, so the viewed replica can have more items.
-    const looked = this.#looking()?.tape.items ?? [];
-    return [run.tape.items, recorded.tape, looked].reduce((longest, tape) =>
-      tape.length > longest.length ? tape : longest,
+    const looked = this.#looking()?.timeline.items ?? [];
+    return [run.timeline.items, recorded.timeline, looked].reduce((longest, timeline) =>
+      timeline.length > longest.length ? timeline : longest,
     );
   }
 
@@ -156,7 +156,7 @@ export class WholeBranch {
     this.#recorded = {
       head: Math.max(this.recordedHead, from.played),
       trace: this.recordedHead >= from.played ? this.#recorded?.trace : undefined,
-      tape: this.timelineOf(from),
+      timeline: this.timelineOf(from),
       ...this.memoryOf(from),
     };
   }

@@ -38,7 +38,7 @@ const clockFault = defineFault({
     jumpMicros: flag('jump', 'jump', whole(-JUMP_MICROS_MAX, JUMP_MICROS_MAX)),
   },
   ...onMembersOrClients,
-  check: ({ rate, jumpMicros }) =>
+  checkFlags: ({ rate, jumpMicros }) =>
     rate === undefined && jumpMicros === undefined
       ? 'play clock needs --rate, such as --rate 1.2, or --jump, such as --jump 5s or --jump=-5s'
       : undefined,

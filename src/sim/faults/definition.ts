@@ -40,8 +40,8 @@ interface Behavior<T> {
   /** Parses the arguments. Fields declared with {@link flag} are filled in automatically. */
   parse(args: PlayArgs, head: Word, context: PlayContext | undefined): Parsed<T>;
   /** Returns an error message if a parsed line has an invalid combination of flags. */
-  check?(command: T): string | undefined;
-  /** Like `check`, but part of the schema, so it also applies to commands from files and links. */
+  checkFlags?(command: T): string | undefined;
+  /** Like `checkFlags`, but part of the schema, so it also applies to commands from files and links. */
   validate?(command: T): string | undefined;
   /** Returns the words after `play TYPE`. `flags` has the fields declared with {@link flag}. */
   format(command: T, flags: readonly string[]): readonly string[];

@@ -46,7 +46,7 @@ const disk = defineFault({
   type: 'disk',
   fields: { nodes, settings: diskSettings },
   ...onMembers,
-  check({ settings }) {
+  checkFlags({ settings }) {
     const { corrupt, corruptFile } = settings;
     if (Object.keys(settings).length === 0)
       return 'play disk needs --latency, --backend-latency, --full, --fail-fsync, --tear or --corrupt';

@@ -125,7 +125,7 @@ const link = defineFault({
       return syntaxError('the ends of a link must differ', to.column);
     return { type: 'ok', from: from.text, to: to.text, both: arrow.text === '<>' };
   },
-  check: ({ settings }) =>
+  checkFlags: ({ settings }) =>
     Object.keys(settings).length === 0
       ? 'play link needs --cut, --latency, --loss, --duplicate, --reorder or --bandwidth'
       : undefined,

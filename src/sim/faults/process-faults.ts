@@ -62,7 +62,7 @@ const kill = defineFault({
     const read = readNodes(words, head, context, flags.has('at') ? [] : context?.clients);
     return read.type === 'error' ? read : { ...read, powerLoss: flags.get('power-loss') === true };
   },
-  check({ powerLoss, at, term }) {
+  checkFlags({ powerLoss, at, term }) {
     if (at !== undefined && !CRASH_POINT_NAME.test(at))
       return `${goQuote(at)} is not a valid name for a crash point`;
     return term === true && (powerLoss || at !== undefined)

@@ -98,7 +98,7 @@ export function parseFault(
     type: fault.type,
     ...readFields(fault.fields, args.flags, parsed),
   } as FaultCommand;
-  const message = fault.check?.(command);
+  const message = fault.checkFlags?.(command);
   return message === undefined ? command : syntaxError(message, head.column);
 }
 

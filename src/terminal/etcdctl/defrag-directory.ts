@@ -18,7 +18,7 @@ import { isAtLeastVersion } from '#base/etcd-version.ts';
 export const DATA_DIR: FlagSpec = {
   name: 'data-dir',
   type: 'string',
-  fallback: '',
+  defaultValue: '',
   usage: 'the data directory of a member that does not run',
 };
 

@@ -17,7 +17,7 @@ export interface FlagSpec {
   readonly shorthand?: string;
   readonly type: FlagType;
   /** The default, as it would be typed. Lists are comma-separated. */
-  readonly fallback: string;
+  readonly defaultValue: string;
   readonly usage: string;
   readonly isRequired?: true;
 }
@@ -135,17 +135,17 @@ export function flagValue(type: FlagType, text: string): ValueResult {
 export function formatFlagDefault(spec: FlagSpec): string {
   switch (spec.type) {
     case 'string':
-      return goQuote(spec.fallback);
+      return goQuote(spec.defaultValue);
     case 'strings':
-      return `[${spec.fallback}]`;
+      return `[${spec.defaultValue}]`;
     case 'bool':
-      return `[=${spec.fallback}]`;
+      return `[=${spec.defaultValue}]`;
     case 'duration': {
-      const parsed = parseDuration(spec.fallback);
-      return parsed.type === 'ok' ? formatDuration(parsed.nanos) : spec.fallback;
+      const parsed = parseDuration(spec.defaultValue);
+      return parsed.type === 'ok' ? formatDuration(parsed.nanos) : spec.defaultValue;
     }
     default:
-      return spec.fallback;
+      return spec.defaultValue;
   }
 }
 
@@ -157,7 +157,7 @@ interface MatchedFlag {
 }
 
 /** The flag that every command accepts. */
-const HELP: FlagSpec = { name: 'help', shorthand: 'h', type: 'bool', fallback: 'false', usage: '' };
+const HELP: FlagSpec = { name: 'help', shorthand: 'h', type: 'bool', defaultValue: 'false', usage: '' };
 
 /**
  * Parses flags and positional arguments.
@@ -170,8 +170,8 @@ export function parseFlags(
 ): FlagResult {
   const values: Record<string, FlagValue> = {};
   for (const spec of specs) {
-    const fallback = flagValue(spec.type, spec.fallback);
-    if (fallback.type === 'ok') values[spec.name] = fallback.value;
+    const defaultValue = flagValue(spec.type, spec.defaultValue);
+    if (defaultValue.type === 'ok') values[spec.name] = defaultValue.value;
   }
   const args: string[] = [];
   const changed: string[] = [];

@@ -28,7 +28,7 @@ const HELP_FLAG: FlagSpec = {
   name: 'help',
   shorthand: 'h',
   type: 'bool',
-  fallback: 'false',
+  defaultValue: 'false',
   usage: 'print this help',
 };
 
@@ -36,12 +36,12 @@ const HELP_FLAG: FlagSpec = {
 export function typedFlagLine(f: FlagSpec): readonly [string, string] {
   const left = `${f.shorthand === undefined ? '      ' : `  -${f.shorthand}, `}--${f.name}${f.type === 'bool' ? '' : ` ${f.type === 'int64' ? 'int' : f.type}`}`;
   const isNothing =
-    ['', '0', 'false'].includes(f.fallback) && !(f.type === 'string' && f.fallback !== '');
+    ['', '0', 'false'].includes(f.defaultValue) && !(f.type === 'string' && f.defaultValue !== '');
   return [
     left,
     isNothing
       ? f.usage
-      : `${f.usage} (default ${f.type === 'string' ? `"${f.fallback}"` : f.fallback})`,
+      : `${f.usage} (default ${f.type === 'string' ? `"${f.defaultValue}"` : f.defaultValue})`,
   ];
 }
 

@@ -20,7 +20,7 @@ export type Flags = Readonly<Record<string, FlagValue>>;
 const bool = (name: string, usage: string): FlagSpec => ({
   name,
   type: 'bool',
-  fallback: 'false',
+  defaultValue: 'false',
   usage,
 });
 
@@ -28,7 +28,7 @@ export const PUT_FLAGS: readonly FlagSpec[] = [
   {
     name: 'lease',
     type: 'string',
-    fallback: '0',
+    defaultValue: '0',
     usage: 'lease to hang the key on, in hexadecimal',
   },
   bool('prev-kv', 'print the pair that was replaced'),
@@ -40,20 +40,20 @@ const GET_FLAGS: readonly FlagSpec[] = [
   {
     name: 'consistency',
     type: 'string',
-    fallback: 'l',
+    defaultValue: 'l',
     usage: 'linearizable (l) or serializable (s)',
   },
-  { name: 'order', type: 'string', fallback: '', usage: 'order of the results: ASCEND or DESCEND' },
+  { name: 'order', type: 'string', defaultValue: '', usage: 'order of the results: ASCEND or DESCEND' },
   {
     name: 'sort-by',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'what to sort by: CREATE, KEY, MODIFY, VALUE or VERSION',
   },
-  { name: 'limit', type: 'int64', fallback: '0', usage: 'at most so many results' },
+  { name: 'limit', type: 'int64', defaultValue: '0', usage: 'at most so many results' },
   bool('prefix', 'all keys that begin with the key'),
   bool('from-key', 'all keys from the key on, in byte order'),
-  { name: 'rev', type: 'int64', fallback: '0', usage: 'as of this revision' },
+  { name: 'rev', type: 'int64', defaultValue: '0', usage: 'as of this revision' },
   bool('keys-only', 'no values'),
   bool('print-value-only', 'only values, with the simple format'),
 ];
@@ -68,7 +68,7 @@ const REVISION_FLAGS: readonly FlagSpec[] = [
 ].map((name) => ({
   name,
   type: 'int64',
-  fallback: '0',
+  defaultValue: '0',
   usage: `only keys ${name.includes('create') ? 'created' : 'changed last'} at this revision or ${name.startsWith('min') ? 'after' : 'before'}`,
 }));
 

@@ -85,11 +85,11 @@ export const migrateCommand = (dataDir: FlagSpec): Command => ({
     {
       name: 'target-version',
       type: 'string',
-      fallback: '',
+      defaultValue: '',
       usage: 'the release, as X.Y',
       isRequired: true,
     },
-    { name: 'force', type: 'bool', fallback: 'false', usage: 'whatever the log holds' },
+    { name: 'force', type: 'bool', defaultValue: 'false', usage: 'whatever the log holds' },
   ],
   run: migrate,
 });

@@ -38,7 +38,7 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
     name: 'write-out',
     shorthand: 'w',
     type: 'string',
-    fallback: 'simple',
+    defaultValue: 'simple',
     usage: 'output format: fields, json, protobuf, simple, table',
   },
 ];
@@ -68,7 +68,7 @@ const BACKUP: Command = {
   short: 'Copies the files of v2 (explained)',
   flags: [
     REQUIRED_DIR,
-    { name: 'backup-dir', type: 'string', fallback: '', usage: 'where to', isRequired: true },
+    { name: 'backup-dir', type: 'string', defaultValue: '', usage: 'where to', isRequired: true },
   ],
   run: unsupported(
     'etcdutl backup copies the files of the v2 store. Here, etcdctl snapshot save FILE keeps the keys of v3.',
@@ -81,7 +81,7 @@ const LATEST: readonly Command[] = [
     name: 'hashkv',
     use: '<filename>',
     short: 'Hashes the keys of a file',
-    flags: [{ name: 'rev', type: 'int64', fallback: '0', usage: 'up to this revision' }],
+    flags: [{ name: 'rev', type: 'int64', defaultValue: '0', usage: 'up to this revision' }],
     run: hashFile,
   },
   migrateCommand(REQUIRED_DIR),

@@ -22,7 +22,7 @@ export function usageOf(
     name: 'help',
     shorthand: 'h',
     type: 'bool',
-    fallback: 'false',
+    defaultValue: 'false',
     usage: `help for ${command.name}`,
   };
   const { children } = command;

@@ -42,7 +42,7 @@ const updateOf = (frame: Frame, terminal: readonly TerminalEvent[] = []): Update
   feed: [],
   feedReset: false,
   notices: [],
-  tape: undefined,
+  timeline: undefined,
   branches: undefined,
   bookmarks: undefined,
   breakpoints: undefined,

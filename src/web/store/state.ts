@@ -151,7 +151,7 @@ export interface PlaygroundState {
   readonly badParameter: BadParameter | undefined;
   readonly frame: Frame | undefined;
   readonly feed: readonly FeedItem[];
-  readonly tape: readonly TimelineItem[];
+  readonly timeline: readonly TimelineItem[];
   readonly branches: readonly BranchView[];
   readonly bookmarks: readonly BookmarkView[];
   readonly breakpoints: readonly BreakpointView[];
@@ -267,7 +267,7 @@ export function initialPlaygroundState(
     badParameter: undefined,
     frame: undefined,
     feed: [],
-    tape: [],
+    timeline: [],
     branches: [],
     bookmarks: [],
     breakpoints: [],

@@ -228,7 +228,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     breakpoints: update.breakpoints ?? state.breakpoints,
     stopped: update.stopped ?? (frame.playing || frame.looking ? undefined : state.stopped),
     feed: update.feed.length === 0 ? before : [...before, ...update.feed].slice(-FEED_MAX),
-    tape: update.tape ?? (fresh ? [] : state.tape),
+    timeline: update.timeline ?? (fresh ? [] : state.timeline),
     notices: withNotices(
       fresh ? state.notices.filter(({ notice }) => !isOfRun(notice)) : state.notices,
       noticed,

@@ -81,7 +81,7 @@ export const ELECTION_CLAIMS: Claims<
     return last === undefined || clockOf(m, member, last.at) <= since;
   },
   'asked-to-campaign': ({ member, by }, m) => {
-    if (by === 'visitor')
+    if (by === 'user')
       return m.trace('timeout-forced').some(({ event }) => event.member === m.actor(member));
     return m.core('timeout-now-received').some(({ actor }) => actor === m.actor(member));
   },

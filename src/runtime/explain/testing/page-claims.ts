@@ -119,11 +119,11 @@ export function headlineIn(run: LiveRun): Headline {
 /** Returns the false claims in the current timeline and headline. */
 export function falsePageClaims(run: LiveRun, m: Moment): readonly string[] {
   const headline = headlineIn(run);
-  const bands = run.tape.items.filter((item) => item.type === 'term');
+  const bands = run.timeline.items.filter((item) => item.type === 'term');
   return [
     ...bands
       .filter((band) => !isTrueBand(band, m))
-      .map((band) => `tape at ${m.at}: ${JSON.stringify(band)}`),
+      .map((band) => `timeline at ${m.at}: ${JSON.stringify(band)}`),
     ...(isTrueHeadline(headline, m) ? [] : [`headline at ${m.at}: ${JSON.stringify(headline)}`]),
   ];
 }

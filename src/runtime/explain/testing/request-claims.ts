@@ -148,7 +148,7 @@ export const NETWORK_CLAIMS: Claims<
   | 'blocked'
   | 'link-setting'
   | 'by-chance'
-  | 'dropped-by-visitor'
+  | 'dropped-by-user'
   | 'inbox-full'
   | 'crash'
   | 'restart-helps'
@@ -228,7 +228,7 @@ export const NETWORK_CLAIMS: Claims<
   },
   'by-chance': ({ from, to }, m) =>
     m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),
-  'dropped-by-visitor': (_fact, m) => m.told?.event.type === 'command',
+  'dropped-by-user': (_fact, m) => m.told?.event.type === 'command',
   'inbox-full': ({ member }, m) => m.memberWas(member, ({ life }) => life === 'frozen'),
   crash: ({ member, reason }, m) =>
     m.memberWas(member, ({ crash }) => crash === reason) ||

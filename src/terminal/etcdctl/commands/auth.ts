@@ -235,7 +235,7 @@ function* userRevokeRole(ctx: ScriptContext): Script {
 const INTERACTIVE = {
   name: 'interactive',
   type: 'bool',
-  fallback: 'true',
+  defaultValue: 'true',
   usage: 'ask for the password twice; false reads one line',
 } as const;
 /** @param newer Whether the simulated release is 3.5 or later. */
@@ -248,15 +248,15 @@ export const authCommands = (newer: boolean): readonly Command[] => [
   group('user', 'Manages users', [
     leaf('add', '<user name or user:password> [options]', 'Adds a user', userAdd, [
       INTERACTIVE,
-      { name: 'new-user-password', type: 'string', fallback: '', usage: 'the password' },
-      { name: 'no-password', type: 'bool', fallback: 'false', usage: 'a user without a password' },
+      { name: 'new-user-password', type: 'string', defaultValue: '', usage: 'the password' },
+      { name: 'no-password', type: 'bool', defaultValue: 'false', usage: 'a user without a password' },
     ]),
     leaf('delete', '<user name>', 'Deletes a user', userDelete),
     leaf('get', '<user name> [options]', 'Shows a user', userGet, [
       {
         name: 'detail',
         type: 'bool',
-        fallback: 'false',
+        defaultValue: 'false',
         usage: 'with the permissions of the roles',
       },
     ]),

@@ -6,20 +6,20 @@ import type { Command } from '#terminal/etcdctl/command.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 
 const flags = (prefix: string): readonly FlagSpec[] => [
-  { name: 'auto-compact', type: 'bool', fallback: 'false', usage: 'compact the store afterwards' },
+  { name: 'auto-compact', type: 'bool', defaultValue: 'false', usage: 'compact the store afterwards' },
   {
     name: 'auto-defrag',
     type: 'bool',
-    fallback: 'false',
+    defaultValue: 'false',
     usage: 'defragment the members afterwards',
   },
   {
     name: 'load',
     type: 'string',
-    fallback: 's',
+    defaultValue: 's',
     usage: 's (small), m (medium), l (large) or xl (xLarge)',
   },
-  { name: 'prefix', type: 'string', fallback: prefix, usage: 'where its keys go' },
+  { name: 'prefix', type: 'string', defaultValue: prefix, usage: 'where its keys go' },
 ];
 
 export const checkCommand: Command = {

@@ -251,14 +251,14 @@ function* moveLeader(ctx: ScriptContext): Script {
 const PEER_URLS = {
   name: 'peer-urls',
   type: 'strings',
-  fallback: '',
+  defaultValue: '',
   usage: 'comma-separated peer URLs of the member',
 } as const;
 
 const CONSISTENCY: FlagSpec = {
   name: 'consistency',
   type: 'string',
-  fallback: 'l',
+  defaultValue: 'l',
   usage: 'l (linearizable) or s (serializable)',
 };
 
@@ -274,7 +274,7 @@ export const memberCommand = (profile: string): Command => ({
       short: 'Adds a member',
       flags: [
         PEER_URLS,
-        { name: 'learner', type: 'bool', fallback: 'false', usage: 'add it as a learner' },
+        { name: 'learner', type: 'bool', defaultValue: 'false', usage: 'add it as a learner' },
       ],
       run: add,
     },

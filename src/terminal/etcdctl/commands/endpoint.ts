@@ -359,7 +359,7 @@ function* hashkv(ctx: ScriptContext): Script {
 export const CLUSTER_FLAG = {
   name: 'cluster',
   type: 'bool',
-  fallback: 'false',
+  defaultValue: 'false',
   usage: 'ask every member of the cluster',
 } as const;
 
@@ -375,7 +375,7 @@ export const endpointCommand: Command = {
       short: 'Prints a hash of the key-value history',
       flags: [
         CLUSTER_FLAG,
-        { name: 'rev', type: 'int64', fallback: '0', usage: 'up to this revision' },
+        { name: 'rev', type: 'int64', defaultValue: '0', usage: 'up to this revision' },
       ],
       run: hashkv,
     },

@@ -108,7 +108,7 @@ export const kvCommands = (profile: EtcdVersion): readonly Command[] => [
       {
         name: 'physical',
         type: 'bool',
-        fallback: 'false',
+        defaultValue: 'false',
         usage: 'wait until it is gone from the backend',
       },
     ],

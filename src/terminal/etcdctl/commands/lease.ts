@@ -251,7 +251,7 @@ export const leaseCommand: Command = {
       name: 'keep-alive',
       use: '[options] <leaseID>',
       short: 'Renews a lease again and again',
-      flags: [{ name: 'once', type: 'bool', fallback: 'false', usage: 'renew once and end' }],
+      flags: [{ name: 'once', type: 'bool', defaultValue: 'false', usage: 'renew once and end' }],
       run: keepAlive,
       phases: { 'lease keep-alive wait': keepAliveWait },
     },
@@ -268,7 +268,7 @@ export const leaseCommand: Command = {
       use: '<leaseID> [options]',
       short: 'Shows how long a lease has left',
       flags: [
-        { name: 'keys', type: 'bool', fallback: 'false', usage: 'show the keys that hang on it' },
+        { name: 'keys', type: 'bool', defaultValue: 'false', usage: 'show the keys that hang on it' },
       ],
       run: timetolive,
     },

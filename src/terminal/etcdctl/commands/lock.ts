@@ -204,7 +204,7 @@ export const lockCommands: readonly Command[] = [
       {
         name: 'ttl',
         type: 'int',
-        fallback: '10',
+        defaultValue: '10',
         usage: 'seconds that the lock outlives its holder',
       },
     ],
@@ -221,7 +221,7 @@ export const lockCommands: readonly Command[] = [
     name: 'elect',
     use: '<election-name> [proposal]',
     short: 'Takes part in an election, or observes it',
-    flags: [{ name: 'listen', shorthand: 'l', type: 'bool', fallback: 'false', usage: 'observe' }],
+    flags: [{ name: 'listen', shorthand: 'l', type: 'bool', defaultValue: 'false', usage: 'observe' }],
     run: elect,
     phases: { 'elect observe': observe, 'elect events': observeEvents },
   },

@@ -281,44 +281,44 @@ const FLAGS: readonly FlagSpec[] = [
   {
     name: 'dest-cacert',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'file of the authorities that the destination is trusted by',
   },
   {
     name: 'dest-cert',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'file of a certificate to show to the destination',
   },
   {
     name: 'dest-insecure-transport',
     type: 'bool',
-    fallback: 'true',
+    defaultValue: 'true',
     usage: 'no TLS to the destination, unless certificates are given',
   },
-  { name: 'dest-key', type: 'string', fallback: '', usage: 'file of the key of --dest-cert' },
+  { name: 'dest-key', type: 'string', defaultValue: '', usage: 'file of the key of --dest-cert' },
   {
     name: 'dest-prefix',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'what the copies begin with instead',
   },
   {
     name: 'no-dest-prefix',
     type: 'bool',
-    fallback: 'false',
+    defaultValue: 'false',
     usage: 'copy to the root of the other cluster',
   },
-  { name: 'prefix', type: 'string', fallback: '', usage: 'copy what begins with this' },
+  { name: 'prefix', type: 'string', defaultValue: '', usage: 'copy what begins with this' },
 ];
 
 /** Added in 3.5. */
 const LOGIN_FLAGS: readonly FlagSpec[] = [
-  { name: 'dest-password', type: 'string', fallback: '', usage: 'password of --dest-user' },
+  { name: 'dest-password', type: 'string', defaultValue: '', usage: 'password of --dest-user' },
   {
     name: 'dest-user',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'name[:password] to log in with at the destination',
   },
 ];
@@ -328,13 +328,13 @@ const SPEED_FLAGS: readonly FlagSpec[] = [
   {
     name: 'max-txn-ops',
     type: 'int',
-    fallback: '128',
+    defaultValue: '128',
     usage: 'changes in one transaction at the destination',
   },
   {
     name: 'rev',
     type: 'int64',
-    fallback: '0',
+    defaultValue: '0',
     usage: 'copy changes from this revision on, and not the keys that are there',
   },
 ];

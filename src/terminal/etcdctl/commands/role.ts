@@ -216,8 +216,8 @@ function* roleRevoke(ctx: ScriptContext): Script {
 }
 
 const RANGE_FLAGS = [
-  { name: 'prefix', type: 'bool', fallback: 'false', usage: 'all keys that begin with the key' },
-  { name: 'from-key', type: 'bool', fallback: 'false', usage: 'all keys from the key on' },
+  { name: 'prefix', type: 'bool', defaultValue: 'false', usage: 'all keys that begin with the key' },
+  { name: 'from-key', type: 'bool', defaultValue: 'false', usage: 'all keys from the key on' },
 ] as const;
 
 export const roleCommand: Command = group('role', 'Manages roles', [

@@ -71,7 +71,7 @@ export const txnCommand: Command = {
       name: 'interactive',
       shorthand: 'i',
       type: 'bool',
-      fallback: 'false',
+      defaultValue: 'false',
       usage: 'ask for each part',
     },
   ],

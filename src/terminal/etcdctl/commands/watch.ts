@@ -65,21 +65,21 @@ const REOPEN_TIMER = 1;
 const REOPEN_MICROS = 100_000;
 
 const FLAGS: readonly FlagSpec[] = [
-  { name: 'prefix', type: 'bool', fallback: 'false', usage: 'all keys that begin with the key' },
-  { name: 'rev', type: 'int64', fallback: '0', usage: 'begin with this revision' },
-  { name: 'prev-kv', type: 'bool', fallback: 'false', usage: 'print what each event replaced' },
+  { name: 'prefix', type: 'bool', defaultValue: 'false', usage: 'all keys that begin with the key' },
+  { name: 'rev', type: 'int64', defaultValue: '0', usage: 'begin with this revision' },
+  { name: 'prev-kv', type: 'bool', defaultValue: 'false', usage: 'print what each event replaced' },
 ];
 const PROGRESS_FLAG: FlagSpec = {
   name: 'progress-notify',
   type: 'bool',
-  fallback: 'false',
+  defaultValue: 'false',
   usage: 'print how far an idle watch has come',
 };
 const INTERACTIVE_FLAG: FlagSpec = {
   name: 'interactive',
   shorthand: 'i',
   type: 'bool',
-  fallback: 'false',
+  defaultValue: 'false',
   usage: 'read watches from standard input',
 };
 

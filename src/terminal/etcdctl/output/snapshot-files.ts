@@ -121,38 +121,38 @@ export const RESTORE_FLAGS: readonly FlagSpec[] = [
   {
     name: 'data-dir',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'the directory to make; NAME.etcd if left out',
   },
   {
     name: 'initial-advertise-peer-urls',
     type: 'string',
-    fallback: 'http://localhost:2380',
+    defaultValue: 'http://localhost:2380',
     usage: 'where this member is reached by its peers',
   },
   {
     name: 'initial-cluster',
     type: 'string',
-    fallback: 'default=http://localhost:2380',
+    defaultValue: 'default=http://localhost:2380',
     usage: 'the members of the new cluster',
   },
   {
     name: 'initial-cluster-token',
     type: 'string',
-    fallback: 'etcd-cluster',
+    defaultValue: 'etcd-cluster',
     usage: 'what makes the ids of the new cluster its own',
   },
-  { name: 'name', type: 'string', fallback: 'default', usage: 'the name of this member' },
+  { name: 'name', type: 'string', defaultValue: 'default', usage: 'the name of this member' },
   {
     name: 'skip-hash-check',
     type: 'bool',
-    fallback: 'false',
+    defaultValue: 'false',
     usage: 'take a file without a hash, copied from a data directory',
   },
   {
     name: 'wal-dir',
     type: 'string',
-    fallback: '',
+    defaultValue: '',
     usage: 'not in the playground: the log lies in the data directory',
   },
 ];
@@ -162,19 +162,19 @@ export const NEWER_RESTORE_FLAGS: readonly FlagSpec[] = [
   {
     name: 'bump-revision',
     type: 'int64',
-    fallback: '0',
+    defaultValue: '0',
     usage: 'begin so many revisions further on',
   },
   {
     name: 'initial-memory-map-size',
     type: 'int64',
-    fallback: '0',
+    defaultValue: '0',
     usage: 'changes nothing in the playground',
   },
   {
     name: 'mark-compacted',
     type: 'bool',
-    fallback: 'false',
+    defaultValue: 'false',
     usage: 'count everything up to the new revision as compacted',
   },
 ];

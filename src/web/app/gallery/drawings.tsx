@@ -221,7 +221,7 @@ const timelineItems: readonly TimelineItem[] = [
   { type: 'mark', at: 3.4 * SECOND, kind: 'violation', label: 'election safety' },
 ];
 
-const tape: SampleDrawing = {
+const timeline: SampleDrawing = {
   name: 'timeline: terms, markers, commands, history',
   draw: (messages) => (
     <TimelineDrawing
@@ -460,7 +460,7 @@ export const SAMPLE_DRAWINGS: readonly SampleDrawing[] = [
   ...messageSamples,
   ...rings,
   log,
-  tape,
+  timeline,
   forgottenTimeline,
   decidedTimeline,
   strip,

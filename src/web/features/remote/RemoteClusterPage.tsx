@@ -34,13 +34,13 @@ import '#web/features/remote/remote.css';
 const POLL_MILLIS = 2000;
 
 interface PollState {
-  readonly tape: SampleHistory;
+  readonly timeline: SampleHistory;
   readonly isServerDown: boolean;
 }
 
 /** Polls the cluster while the page is visible, and immediately after each command. */
 function useCluster(look: () => Promise<RemoteClusterView>, kept: SampleStore): PollState {
-  const [seen, setSeen] = useState<PollState>({ tape: EMPTY_SAMPLE_HISTORY, isServerDown: false });
+  const [seen, setSeen] = useState<PollState>({ timeline: EMPTY_SAMPLE_HISTORY, isServerDown: false });
   const isBegun = useRef(false);
   const ended = useAppState(
     ({ data }) => data.runs.filter(({ output }) => !output.busy).at(-1)?.id,
@@ -60,12 +60,12 @@ function useCluster(look: () => Promise<RemoteClusterView>, kept: SampleStore): 
         .then((cluster) => {
           if (isOver) return;
           const sample = { at: Date.now(), cluster };
-          setSeen(({ tape }) => ({ tape: withSample(tape, sample), isServerDown: false }));
+          setSeen(({ timeline }) => ({ timeline: withSample(timeline, sample), isServerDown: false }));
           if (!isBegun.current)
             void kept
               .earlier(cluster)
               .then((earlier) =>
-                setSeen((now) => ({ ...now, tape: withEarlierSamples(now.tape, earlier) })),
+                setSeen((now) => ({ ...now, timeline: withEarlierSamples(now.timeline, earlier) })),
               );
           isBegun.current = true;
           void kept.keep(sample);
@@ -118,11 +118,11 @@ export function RemoteClusterPage({
 }: RemoteClusterPageProps): JSX.Element {
   const messages = useNamespace('remote', englishRemote);
   const { name } = useMessages();
-  const { tape, isServerDown } = useCluster(look, kept);
+  const { timeline, isServerDown } = useCluster(look, kept);
   const [at, setAt] = useState<number>();
-  const newest = tape.samples.at(-1)?.cluster;
+  const newest = timeline.samples.at(-1)?.cluster;
   const past =
-    at === undefined ? undefined : tape.samples.find((sample) => sample.at === at)?.cluster;
+    at === undefined ? undefined : timeline.samples.find((sample) => sample.at === at)?.cluster;
   const cluster = past ?? newest;
   const leader = cluster === undefined ? undefined : leaderOf(cluster);
   const isAnswered = cluster?.members.some(({ status }) => status !== undefined) === true;
@@ -162,7 +162,7 @@ export function RemoteClusterPage({
                 <RemoteMembers cluster={cluster} messages={messages} />
               </div>
             )}
-            <SampleTimeline tape={tape} shown={at} onShow={setAt} messages={messages.tape} />
+            <SampleTimeline timeline={timeline} shown={at} onShow={setAt} messages={messages.timeline} />
           </div>
           {past !== undefined && <p className="card quiet">{messages.past}</p>}
           {newest !== undefined && newest.members.length > 0 && (

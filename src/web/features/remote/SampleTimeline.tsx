@@ -15,7 +15,7 @@ function timeText(at: number): string {
   return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}`;
 }
 
-function changeText(change: Change, messages: RemoteMessages['tape']): string {
+function changeText(change: Change, messages: RemoteMessages['timeline']): string {
   switch (change.type) {
     case 'leader':
       return messages.leader(change.member, change.term);
@@ -31,15 +31,15 @@ function changeText(change: Change, messages: RemoteMessages['tape']): string {
 }
 
 interface SampleTimelineProps {
-  readonly tape: SampleHistory;
+  readonly timeline: SampleHistory;
   /** Timestamp of the displayed sample, or undefined to follow the latest. */
   readonly shown: number | undefined;
   readonly onShow: (at: number | undefined) => void;
-  readonly messages: RemoteMessages['tape'];
+  readonly messages: RemoteMessages['timeline'];
 }
 
 export function SampleTimeline({
-  tape: { samples, changes },
+  timeline: { samples, changes },
   shown,
   onShow,
   messages,

@@ -65,12 +65,12 @@ describe('remote cluster sample history', () => {
   });
 
   it('retains at most SAMPLES_MAX samples and their changes', () => {
-    let tape: SampleHistory = EMPTY_SAMPLE_HISTORY;
+    let timeline: SampleHistory = EMPTY_SAMPLE_HISTORY;
     for (let at = 1; at <= SAMPLES_MAX + 5; at++)
-      tape = withSample(tape, { at, cluster: cluster(member('1', status('1', at < 4 ? 2 : 3))) });
-    expect([tape.samples.length, tape.samples[0]?.at, tape.changes]).toEqual([SAMPLES_MAX, 6, []]);
-    tape = withSample(tape, { at: 9e9, cluster: cluster(member('1', status('1', 4))) });
-    expect(tape.changes).toEqual([{ at: 9e9, change: { type: 'leader', member: 'm1', term: 4 } }]);
+      timeline = withSample(timeline, { at, cluster: cluster(member('1', status('1', at < 4 ? 2 : 3))) });
+    expect([timeline.samples.length, timeline.samples[0]?.at, timeline.changes]).toEqual([SAMPLES_MAX, 6, []]);
+    timeline = withSample(timeline, { at: 9e9, cluster: cluster(member('1', status('1', 4))) });
+    expect(timeline.changes).toEqual([{ at: 9e9, change: { type: 'leader', member: 'm1', term: 4 } }]);
   });
 
   it('restores samples after a reload, except those of a different cluster at the same endpoints', () => {
@@ -79,14 +79,14 @@ describe('remote cluster sample history', () => {
       cluster: { ...cluster(member('1', status('1', term))), id },
     });
     const now = withSample(EMPTY_SAMPLE_HISTORY, seen(9, 'c', 4));
-    const tape = withEarlierSamples(now, [
+    const timeline = withEarlierSamples(now, [
       seen(1, 'other', 1),
       seen(2, 'c', 2),
       seen(3, '', 3),
       seen(9, 'c', 4),
     ]);
-    expect(tape.samples.map(({ at }) => at)).toEqual([2, 3, 9]);
-    expect(tape.changes.map(({ at }) => at)).toEqual([3, 9]);
+    expect(timeline.samples.map(({ at }) => at)).toEqual([2, 3, 9]);
+    expect(timeline.changes.map(({ at }) => at)).toEqual([3, 9]);
     expect(withEarlierSamples(now, [])).toEqual(now);
   });
 });

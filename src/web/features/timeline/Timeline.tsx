@@ -22,7 +22,7 @@ const PAGE_MICROS = 1_000_000;
  */
 export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const messages = useMessages();
-  const tape = useAppState((state) => state.tape);
+  const timeline = useAppState((state) => state.timeline);
   // Track the head only while viewing the past. Otherwise the timeline would render twice per
   // frame.
   const recorded = useAppState(({ frame }) => (isPast(frame) ? frame.head : 0));
@@ -32,8 +32,8 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const head = Math.max(now, recorded);
   const since = useAppState(({ frame }) => frame?.since ?? 0);
   const scene = useMemo(
-    () => timelineScene(tape, now, width, head, since),
-    [tape, now, width, head, since],
+    () => timelineScene(timeline, now, width, head, since),
+    [timeline, now, width, head, since],
   );
   const instants = useAppState((state) => state.related.instants);
   const lit = useMemo(

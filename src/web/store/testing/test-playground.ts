@@ -60,7 +60,7 @@ export const frame = (changed: Partial<Frame> = {}): Frame => ({
 export const update = (changed: Partial<Update> = {}): Update => ({
   frame: frame(),
   feed: [],
-  tape: undefined,
+  timeline: undefined,
   feedReset: false,
   branches: undefined,
   bookmarks: undefined,

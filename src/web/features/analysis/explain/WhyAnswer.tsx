@@ -132,10 +132,10 @@ export function WhyAnswer(): JSX.Element {
   const { explainer, letGo, seek } = useActions();
   const selected = useAppState((state) => state.selected);
   const answer = useLiveQuery(keyOf(selected), () => explainer.why(selected));
-  const tape = useAppState((state) => state.tape);
+  const timeline = useAppState((state) => state.timeline);
   const now = useAppState(({ frame }) => frame?.now ?? 0);
   const isAsked = useAppState((state) => state.decided !== undefined);
-  const asked = answer && queryableOutcome(answer, selected, tape);
+  const asked = answer && queryableOutcome(answer, selected, timeline);
   return (
     <section className="why-answer" aria-label={why.title} aria-busy={answer === undefined}>
       {answer !== undefined && (

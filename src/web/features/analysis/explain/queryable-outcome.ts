@@ -8,7 +8,7 @@ import type { WhyExplanation } from '#protocol/explain/why.ts';
 export function queryableOutcome(
   { question }: Pick<WhyExplanation, 'question'>,
   selected: Selection | undefined,
-  tape: readonly TimelineItem[],
+  timeline: readonly TimelineItem[],
 ): QueriedOutcome | undefined {
   switch (question.type) {
     case 'leads':
@@ -18,7 +18,7 @@ export function queryableOutcome(
         ? { type: 'leader', member: question.member, term: question.term }
         : undefined;
     case 'term': {
-      const led = tape.find((item) => item.type === 'term' && item.term === question.term);
+      const led = timeline.find((item) => item.type === 'term' && item.term === question.term);
       return led?.type === 'term' && led.leader !== undefined
         ? { type: 'leader', member: led.leader, term: led.term }
         : undefined;

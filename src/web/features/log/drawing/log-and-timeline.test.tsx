@@ -172,7 +172,7 @@ describe('log matrix', () => {
 });
 
 describe('timeline', () => {
-  const tape: readonly TimelineItem[] = [
+  const timeline: readonly TimelineItem[] = [
     { type: 'term', term: 2, from: 1_200_000, leader: 'etcd-1', leaderFrom: 1_210_000 },
     { type: 'term', term: 3, from: 4_000_000, leader: undefined, leaderFrom: undefined },
     { type: 'mark', at: 1_190_000, kind: 'election', label: 'etcd-1' },
@@ -182,7 +182,7 @@ describe('timeline', () => {
   ];
 
   it('has one band per term, extending to the start of the next', () => {
-    const scene = timelineScene(tape, 4_500_000, 1026);
+    const scene = timelineScene(timeline, 4_500_000, 1026);
     expect(scene.bands.map((band) => [band.term, band.x, band.width, band.leaderX]))
       .toMatchInlineSnapshot(`
       [
@@ -204,7 +204,7 @@ describe('timeline', () => {
   });
 
   it('distinguishes elections that started a term from those that did not', () => {
-    const marks = timelineScene(tape, 4_500_000, 1026).marks;
+    const marks = timelineScene(timeline, 4_500_000, 1026).marks;
     expect(marks.map(({ mark, minor }) => [mark.kind, minor])).toEqual([
       ['election', false],
       ['cut', false],
@@ -223,22 +223,22 @@ describe('timeline', () => {
     const draw = (since: number): string =>
       renderToStaticMarkup(
         <TimelineDrawing
-          scene={timelineScene(tape, 4_500_000, 1026, 4_500_000, since)}
+          scene={timelineScene(timeline, 4_500_000, 1026, 4_500_000, since)}
           messages={english}
           time="4.500 s"
         />,
       );
     expect(draw(0)).not.toContain('timeline-forgotten');
-    expect(timelineScene(tape, 4_500_000, 1026, 4_500_000, 2_000_000).since).toBeGreaterThan(0);
+    expect(timelineScene(timeline, 4_500_000, 1026, 4_500_000, 2_000_000).since).toBeGreaterThan(0);
     expect(draw(2_000_000)).toContain('>history starts here</text>');
     // The cutoff is out of view, so all visible history is available.
-    expect(timelineScene(tape, 300_000_000, 1026, 300_000_000, 2_000_000).since).toBeUndefined();
+    expect(timelineScene(timeline, 300_000_000, 1026, 300_000_000, 2_000_000).since).toBeUndefined();
   });
 
   it('exposes the current time to screen readers', () => {
     const svg = renderToStaticMarkup(
       <TimelineDrawing
-        scene={timelineScene(tape, 4_500_000, 1026)}
+        scene={timelineScene(timeline, 4_500_000, 1026)}
         messages={english}
         time="4.500 s"
       />,

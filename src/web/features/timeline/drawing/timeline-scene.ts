@@ -86,11 +86,11 @@ export function timelineTimeAt(x: number, head: number, now: number, width: numb
 }
 
 function bandsOf(
-  tape: readonly TimelineItem[],
+  timeline: readonly TimelineItem[],
   now: number,
   x: (at: number) => number,
 ): readonly TimelineBand[] {
-  const terms = tape.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from);
+  const terms = timeline.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from);
   return terms.flatMap((item, at) => {
     const from = x(item.from);
     const to = x(terms[at + 1]?.from ?? now);
@@ -118,9 +118,9 @@ function bandsOf(
  */
 const ELECTION_MAX = 100_000;
 
-function isMinor(mark: Mark, tape: readonly TimelineItem[]): boolean {
+function isMinor(mark: Mark, timeline: readonly TimelineItem[]): boolean {
   if (mark.kind !== 'election') return false;
-  return !tape.some(
+  return !timeline.some(
     (item) => item.type === 'term' && item.from >= mark.at && item.from <= mark.at + ELECTION_MAX,
   );
 }
@@ -131,7 +131,7 @@ function isMinor(mark: Mark, tape: readonly TimelineItem[]): boolean {
  * @param since earliest seekable time (µs)
  */
 export function timelineScene(
-  tape: readonly TimelineItem[],
+  timeline: readonly TimelineItem[],
   now: number,
   width: number,
   head = now,
@@ -143,7 +143,7 @@ export function timelineScene(
   const marks: TimelineMark[] = [];
   const commands: { x: number; label: string; later: boolean }[] = [];
   let free = -LABEL_ROOM;
-  for (const item of tape.filter((each) => each.type === 'mark').sort((a, b) => a.at - b.at)) {
+  for (const item of timeline.filter((each) => each.type === 'mark').sort((a, b) => a.at - b.at)) {
     const x = scale(item.at);
     if (x < 0 || x > width || item.at > end) continue;
     const later = item.at > now;
@@ -151,7 +151,7 @@ export function timelineScene(
       commands.push({ x: round(x), label: item.label, later });
       continue;
     }
-    if (isMinor(item, tape)) {
+    if (isMinor(item, timeline)) {
       marks.push({ mark: item, x: round(x), label: undefined, minor: true, later });
       continue;
     }
@@ -173,7 +173,7 @@ export function timelineScene(
   const [playhead, last] = [round(scale(now)), round(scale(end))];
   return {
     width,
-    bands: bandsOf(tape, end, scale),
+    bands: bandsOf(timeline, end, scale),
     marks,
     commands,
     ticks,

@@ -272,7 +272,7 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.election,
       };
     case 'asked-to-campaign':
-      return fact.by === 'visitor'
+      return fact.by === 'user'
         ? { text: `You triggered an election timeout on ${fact.member}.` }
         : {
             text: `The leader transferred leadership to ${fact.member}, which starts an election immediately.`,
@@ -457,7 +457,7 @@ function reason(fact: WhyFact): WhySentence {
       return { text: `The link from ${fact.from} to ${fact.to} was set to ${fact.setting}.` };
     case 'by-chance':
       return { text: `The link from ${fact.from} to ${fact.to} drops messages at random.` };
-    case 'dropped-by-visitor':
+    case 'dropped-by-user':
       return { text: 'You dropped it.' };
     case 'inbox-full':
       return { text: `${fact.member} is not processing messages, and its queue is full.` };

@@ -43,7 +43,7 @@ export const englishRemote = {
     cancel: 'Cancel',
   },
   past: 'You are viewing an earlier sample. Keys, leases and users are not recorded.',
-  tape: {
+  timeline: {
     title: 'Sample history',
     explained:
       'Changes between samples are not recorded. This browser keeps up to three hours of samples.',

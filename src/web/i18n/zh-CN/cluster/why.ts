@@ -256,7 +256,7 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.election,
       };
     case 'asked-to-campaign':
-      return fact.by === 'visitor'
+      return fact.by === 'user'
         ? { text: `你让 ${fact.member} 立即超时。` }
         : { text: `领导者把领导权交给 ${fact.member}，让它立即竞选。`, rule: RULE.transfer };
     case 'last-heard':
@@ -430,7 +430,7 @@ function reason(fact: WhyFact): WhySentence {
       return { text: `从 ${fact.from} 到 ${fact.to} 的链路被设为 ${fact.setting}。` };
     case 'by-chance':
       return { text: `从 ${fact.from} 到 ${fact.to} 的链路会随机丢失消息。` };
-    case 'dropped-by-visitor':
+    case 'dropped-by-user':
       return { text: '你丢弃了它。' };
     case 'inbox-full':
       return { text: `${fact.member} 没有读取消息，它的接收队列已满。` };

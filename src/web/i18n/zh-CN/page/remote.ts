@@ -16,7 +16,7 @@ export const chineseRemote: RemoteMessages = {
     cancel: '取消',
   },
   past: '这是当时看到的集群。键、租约和用户没有记录。',
-  tape: {
+  timeline: {
     title: '看到的情况',
     explained: '两个样本之间的情况不得而知。本浏览器最多保留三小时的样本。',
     sample: (time, at, count) => `${time}，第 ${at} 个样本，共 ${count} 个`,
