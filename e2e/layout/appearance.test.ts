@@ -217,7 +217,8 @@ test.describe('responsive layout', () => {
     await expect
       .poll(
         async () =>
-          (await endOf(page.getByRole('region', { name: 'Log', exact: true }))) - (await timeline()),
+          (await endOf(page.getByRole('region', { name: 'Log', exact: true }))) -
+          (await timeline()),
       )
       .toBeLessThanOrEqual(0);
   });

@@ -95,7 +95,9 @@ async function expectNothingCovered(page: Page, buttons: readonly string[]): Pro
     for (const part of ['.cluster-view-card', '.hint .button']) {
       const box = await boxOf(page.locator(part));
       expect(box.height, part).toBeGreaterThan(0);
-      expect(box.y + box.height, `${part} and the timeline`).toBeLessThanOrEqual(timeline.y + ROUNDING);
+      expect(box.y + box.height, `${part} and the timeline`).toBeLessThanOrEqual(
+        timeline.y + ROUNDING,
+      );
     }
   }).toPass({ timeout: 10_000 });
 }
@@ -160,7 +162,10 @@ for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
               await page.evaluate(() => {
                 window.scrollTo(0, document.documentElement.scrollHeight);
               });
-              const [timeline, box] = [await boxOf(page.locator('.timeline-card')), await boxOf(panel)];
+              const [timeline, box] = [
+                await boxOf(page.locator('.timeline-card')),
+                await boxOf(panel),
+              ];
               return box.y + box.height - timeline.y;
             })
             .toBeLessThanOrEqual(ROUNDING);

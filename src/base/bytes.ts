@@ -87,14 +87,14 @@ export function fromLatin1(bytes: Bytes, from: number, to: number): string {
 }
 
 /**
- * Decodes bytes losslessly, so that {@link bytesOfText} restores them. Piped, quoted and stored
+ * Decodes bytes losslessly, so that {@link encodeLossless} restores them. Piped, quoted and stored
  * data need not be text, so each malformed byte becomes a lone surrogate in U+DC80..U+DCFF, which
  * valid UTF-8 cannot produce.
  */
-export const textOfBytes = (bytes: Bytes): string => decoded(bytes, true);
+export const decodeLossless = (bytes: Bytes): string => decoded(bytes, true);
 
-/** Reverses {@link textOfBytes}. Any other text is encoded as UTF-8. */
-export const bytesOfText = (text: string): Bytes => encoded(text, true);
+/** Reverses {@link decodeLossless}. Any other text is encoded as UTF-8. */
+export const encodeLossless = (text: string): Bytes => encoded(text, true);
 
 /** Encodes text directly into a typed array, since values can be megabytes long. */
 function encoded(text: string, hasBytes: boolean): Bytes {

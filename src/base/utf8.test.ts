@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { bytesOfText, concatBytes, fromUtf8, textOfBytes, utf8 } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, fromUtf8, decodeLossless, utf8 } from '#base/bytes.ts';
 
 it('encodes and decodes like the platform, including lone surrogates', () => {
   fc.assert(
@@ -36,14 +36,16 @@ it('round-trips arbitrary bytes through a string, even when split, and leaves va
       fc.nat(60),
       (strange, text, cut) => {
         const bytes = concatBytes([strange, utf8(text), strange]);
-        expect(bytesOfText(textOfBytes(bytes))).toEqual(bytes);
+        expect(encodeLossless(decodeLossless(bytes))).toEqual(bytes);
         expect(
-          bytesOfText(textOfBytes(bytes.subarray(0, cut)) + textOfBytes(bytes.subarray(cut))),
+          encodeLossless(
+            decodeLossless(bytes.subarray(0, cut)) + decodeLossless(bytes.subarray(cut)),
+          ),
         ).toEqual(bytes);
-        expect(textOfBytes(utf8(text))).toBe(text);
+        expect(decodeLossless(utf8(text))).toBe(text);
       },
     ),
   );
   const long = new Uint8Array(20_000).map((_, i) => (i * 37) & 255);
-  expect(bytesOfText(textOfBytes(long))).toEqual(long);
+  expect(encodeLossless(decodeLossless(long))).toEqual(long);
 });

@@ -27,7 +27,7 @@ export interface ComparedMember {
 }
 
 /** A value that differs between the branches. Undefined means that it is absent. */
-export interface Difference {
+export interface BranchDifference {
   /** Log index or key. */
   readonly name: string;
   readonly a: string | undefined;
@@ -40,9 +40,9 @@ export interface MemberComparison {
   readonly a: ComparedMember | undefined;
   readonly b: ComparedMember | undefined;
   /** The first {@link DIFFERENCES_MAX} differing log entries, by index. */
-  readonly entries: readonly Difference[];
+  readonly entries: readonly BranchDifference[];
   /** The first {@link DIFFERENCES_MAX} differing keys, in key order. */
-  readonly keys: readonly Difference[];
+  readonly keys: readonly BranchDifference[];
   /** Total number of differing entries and keys. Very large stores are only partly compared. */
   readonly entriesCount: number;
   readonly keysCount: number;

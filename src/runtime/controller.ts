@@ -5,7 +5,7 @@
 
 import type { ControllerMethods } from '#runtime/calls.ts';
 import { Session } from '#runtime/controller/session.ts';
-import type { Environment } from '#runtime/workers/environment.ts';
+import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import type { SimController } from '#protocol/controller.ts';
 
 type Call = (...args: readonly unknown[]) => unknown;
@@ -15,7 +15,7 @@ type Call = (...args: readonly unknown[]) => unknown;
  * load after the first frame, and earlier calls wait for them.
  */
 export function createController(
-  environment: Environment,
+  environment: WorkerEnvironment,
   onLost: (error: unknown) => void = () => undefined,
 ): SimController {
   const session = new Session(environment);

@@ -5,7 +5,7 @@
 
 import type { Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { JOIN_SUBCOMMAND, REQUEST_MICROS, URL_PHASES } from '#terminal/discovery-program.ts';
-import { bytesOfText } from '#base/bytes.ts';
+import { encodeLossless } from '#base/bytes.ts';
 import { releaseOf } from '#base/etcd-version.ts';
 import { TOKEN_PHASES } from '#terminal/discovery-v3-program.ts';
 import { launch, readsInput, resume } from '#terminal/etcdctl/runner.ts';
@@ -23,8 +23,8 @@ const immediateProgram = (
   start: (s) => {
     const { stdout, stderr, code } = run(s.argv.slice(1), s);
     const effects: ProgramEffect[] = [];
-    if (stdout !== undefined) effects.push({ type: 'stdout', data: bytesOfText(stdout) });
-    if (stderr !== undefined) effects.push({ type: 'stderr', data: bytesOfText(stderr) });
+    if (stdout !== undefined) effects.push({ type: 'stdout', data: encodeLossless(stdout) });
+    if (stderr !== undefined) effects.push({ type: 'stderr', data: encodeLossless(stderr) });
     return { state: null, effects: [...effects, { type: 'exit', code }] };
   },
   step: (state) => ({ state, effects: [] }),

@@ -1,6 +1,6 @@
 /** etcdctl as a simulated program, which starts a command from its arguments and environment. */
 
-import { bytesOfText } from '#base/bytes.ts';
+import { encodeLossless } from '#base/bytes.ts';
 import {
   DEFAULT_PROFILE,
   isAtLeastVersion,
@@ -61,7 +61,12 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
     usage: 'how long a short command may take',
   },
   { name: 'debug', type: 'bool', defaultValue: 'false', usage: 'print the settings first' },
-  { name: 'dial-timeout', type: 'duration', defaultValue: '2s', usage: 'accepted and without effect' },
+  {
+    name: 'dial-timeout',
+    type: 'duration',
+    defaultValue: '2s',
+    usage: 'accepted and without effect',
+  },
   {
     name: 'discovery-srv',
     shorthand: 'd',
@@ -81,7 +86,12 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
     defaultValue: '127.0.0.1:2379',
     usage: 'where members answer clients',
   },
-  { name: 'hex', type: 'bool', defaultValue: 'false', usage: 'print keys and values in hexadecimal' },
+  {
+    name: 'hex',
+    type: 'bool',
+    defaultValue: 'false',
+    usage: 'print keys and values in hexadecimal',
+  },
   {
     name: 'insecure-discovery',
     type: 'bool',
@@ -209,8 +219,8 @@ const finished = (
 ): ProgramStep => ({
   state: { start: { profile: start.profile } },
   effects: [
-    ...(stdout === '' ? [] : [{ type: 'stdout', data: bytesOfText(stdout) } as const]),
-    ...(stderr === '' ? [] : [{ type: 'stderr', data: bytesOfText(stderr) } as const]),
+    ...(stdout === '' ? [] : [{ type: 'stdout', data: encodeLossless(stdout) } as const]),
+    ...(stderr === '' ? [] : [{ type: 'stderr', data: encodeLossless(stderr) } as const]),
     { type: 'exit', code },
   ],
 });

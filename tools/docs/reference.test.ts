@@ -7,7 +7,7 @@ import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 import { BROKEN_RULES } from '#base/broken-rule.ts';
 import { DECISIONS } from '#base/manual-action.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
-import { parseSharedRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';

@@ -5,7 +5,7 @@ import { recordings } from '#node/cli/incident/recorded.ts';
 import { detectFileType } from '#base/files/file-type.ts';
 import { checkHistoryFile } from '#analysis/jepsen/check-history-file.ts';
 import { toDisplayHistory } from '#analysis/jepsen/display-history.ts';
-import { parseSharedRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
 import { analyzeImportedLogs } from '#analysis/incident/imported-logs.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';

@@ -6,7 +6,7 @@ import { hasConverged } from '#analysis/chaos/recovery.ts';
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
-import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { isInRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
@@ -136,7 +136,7 @@ export function finalViolations(
 /** Returns the acknowledged puts of keys that were written only once in the run. */
 export function acknowledgedPuts({ operations }: History): readonly AcknowledgedPut[] {
   const puts = new Map<string, AcknowledgedPut | undefined>();
-  const deleted: KeyRange[] = [];
+  const deleted: ByteKeyRange[] = [];
   for (const { request, outcome } of operations) {
     if (request.type !== 'txn') continue;
     for (const action of [...request.success, ...request.failure]) {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { findCompleteCheckOutcome } from '#analysis/decision-point/complete-checks.ts';
 import {
   findDecisionPointSync,
-  type DecisionPointResult,
+  type DecisionAnalysisResult,
   type DecisionPoint,
 } from '#analysis/decision-point/decide.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
@@ -22,7 +22,7 @@ const ask = (
   outcome: TargetOutcome,
   seed = 1,
   most = 120,
-): DecisionPointResult => findDecisionPointSync({ run, outcome, seed, most });
+): DecisionAnalysisResult => findDecisionPointSync({ run, outcome, seed, most });
 
 function decided(run: ReplayableRun, outcome: TargetOutcome): DecisionPoint {
   const answer = ask(run, outcome);
@@ -61,15 +61,15 @@ describe('decision point analysis', () => {
 
   it("attributes an election to the leader's death and to its followers' earlier randomized timeouts", () => {
     const { steps, curves } = decided(ELECTION, FIRST);
-    const [death, luck] = steps;
+    const [death, timeouts] = steps;
     expect(death).toMatchObject({
       line: 'untouched',
       at: timeOf(ELECTION, 'kill'),
       from: 0,
       to: 1,
     });
-    expect(luck).toMatchObject({ line: 'recorded', interventions: [] });
-    expect(luck?.at).toBeLessThan(1_000_000);
+    expect(timeouts).toMatchObject({ line: 'recorded', interventions: [] });
+    expect(timeouts?.at).toBeLessThan(1_000_000);
     expect(curves.map(({ line }) => line)).toEqual(['recorded', 'untouched']);
   });
 

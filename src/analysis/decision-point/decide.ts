@@ -80,7 +80,7 @@ export interface DecisionPoint {
 }
 
 /** The analysis result. `absent` means that replaying the run does not produce the outcome. */
-export type DecisionPointResult = DecisionPoint | { readonly type: 'absent' };
+export type DecisionAnalysisResult = DecisionPoint | { readonly type: 'absent' };
 
 /** Replays completed, out of the maximum. */
 export interface ReplayProgress {
@@ -105,7 +105,7 @@ export function* findDecisionPoint({
   outcome,
   seed,
   most,
-}: DecisionPointQuery): Generator<ReplayProgress, DecisionPointResult, void> {
+}: DecisionPointQuery): Generator<ReplayProgress, DecisionAnalysisResult, void> {
   const course = runBaseline(run, outcome);
   if (course === undefined) return { type: 'absent' };
   const { instants, outcomeAt, commands } = course;
@@ -132,8 +132,8 @@ export function* findDecisionPoint({
     while (next.done !== true) {
       let yes = 0;
       const comes = replaysFrom({ run, course, outcome, line }, instants[next.value] ?? 0);
-      for (const luck of seeds.slice(0, each)) {
-        if (comes(luck)) yes++;
+      for (const replaySeed of seeds.slice(0, each)) {
+        if (comes(replaySeed)) yes++;
         done++;
         yield { done, of: most };
       }
@@ -221,7 +221,7 @@ function stepsOf(
 export function findDecisionPointSync(
   question: DecisionPointQuery,
   told?: (progress: ReplayProgress) => void,
-): DecisionPointResult {
+): DecisionAnalysisResult {
   const steps = findDecisionPoint(question);
   for (let next = steps.next(); ; next = steps.next()) {
     if (next.done === true) return next.value;

@@ -131,7 +131,7 @@ export function firstViolatedProperty(run: ReplayableRun, property?: string): Pr
   )?.property;
 }
 
-export interface Replay {
+export interface OutcomeReplay {
   readonly run: ReplayableRun;
   readonly course: BaselineRun;
   readonly outcome: TargetOutcome;
@@ -143,7 +143,7 @@ export interface Replay {
  * @returns a function that replays with a seed and reports whether the outcome recurred
  */
 export function replaysFrom(
-  { run, course, outcome, line }: Replay,
+  { run, course, outcome, line }: OutcomeReplay,
   at: number,
 ): (seed: number) => boolean {
   const played = { ...run, spec: { ...run.spec, commands: course.commands } };
@@ -168,7 +168,7 @@ interface ReplayState {
 
 /** Continues the run from its current state with a different seed. */
 function continueWithSeed(
-  { run, course, outcome, line }: Replay,
+  { run, course, outcome, line }: OutcomeReplay,
   { sim, host, watch }: ReplayState,
   seed: number,
 ): boolean {

@@ -6,7 +6,7 @@
 import type { ClockShift } from '#analysis/incident/log/clocks.ts';
 import type { LineRef } from '#analysis/incident/log/members.ts';
 import type { FileCount } from '#analysis/incident/log/read-logs.ts';
-import type { Role } from '#analysis/incident/log/log-event.ts';
+import type { LoggedRole } from '#analysis/incident/log/log-event.ts';
 
 export type EventKind =
   | 'leader'
@@ -52,7 +52,7 @@ export interface IncidentEvent {
 
 /** A member's role or state over a period. */
 export interface RoleSpan {
-  readonly role: Role | 'down' | 'cut' | 'frozen';
+  readonly role: LoggedRole | 'down' | 'cut' | 'frozen';
   readonly term: number;
   readonly from: number;
   readonly to: number;
@@ -60,7 +60,7 @@ export interface RoleSpan {
   readonly isSuggested: boolean;
 }
 
-export interface Lane {
+export interface MemberRoleLane {
   readonly member: string;
   /** Whether this member's own log was provided. */
   readonly hasLog: boolean;
@@ -68,7 +68,7 @@ export interface Lane {
 }
 
 /** An election attempt, or several consecutive ones with the same outcome. */
-export interface Election {
+export interface ElectionAttempt {
   readonly member: string;
   /** The term that the member campaigned for. */
   readonly term: number;
@@ -120,10 +120,10 @@ export interface LeaderChange {
 export interface Incident {
   readonly files: readonly FileCount[];
   readonly clocks: readonly ClockShift[];
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly MemberRoleLane[];
   /** In time order. */
   readonly events: readonly IncidentEvent[];
-  readonly elections: readonly Election[];
+  readonly elections: readonly ElectionAttempt[];
   readonly successions: readonly LeaderChange[];
   /** In milliseconds, as logged by the members, or etcd's default. */
   readonly electionTimeout: number;

@@ -1,6 +1,6 @@
 /** Computes each member's roles over time, for the incident chart. */
 
-import type { IncidentEvent, Lane, RoleSpan } from '#analysis/incident/incident.ts';
+import type { IncidentEvent, MemberRoleLane, RoleSpan } from '#analysis/incident/incident.ts';
 import type { ObservationIndex } from '#analysis/incident/observation-index.ts';
 
 const STATES: Partial<Record<IncidentEvent['what'], 'down' | 'cut' | 'frozen'>> = {
@@ -25,7 +25,7 @@ function laneOf(
   member: string,
   events: readonly IncidentEvent[],
   end: number,
-): Lane {
+): MemberRoleLane {
   const turns: Turn[] = [];
   for (const sign of record.own(member)) {
     if (sign.told.type === 'role')
@@ -76,4 +76,5 @@ export const findLanes = (
   record: ObservationIndex,
   events: readonly IncidentEvent[],
   end: number,
-): readonly Lane[] => record.speakers.members.map((member) => laneOf(record, member, events, end));
+): readonly MemberRoleLane[] =>
+  record.speakers.members.map((member) => laneOf(record, member, events, end));

@@ -1,6 +1,6 @@
 /** Finds leaderships and election attempts. */
 
-import type { Election } from '#analysis/incident/incident.ts';
+import type { ElectionAttempt } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { firstFrom, ObservationIndex, within } from '#analysis/incident/observation-index.ts';
 
@@ -115,7 +115,7 @@ function outcomeOf(
   record: ObservationIndex,
   { first, signs }: Attempt,
   to: number,
-): Election['outcome'] {
+): ElectionAttempt['outcome'] {
   if (signs.some(({ told }) => told.type === 'role' && told.role === 'leader')) return 'won';
   const refusals = within(record.all('vote-refused'), first.at - 1, to).filter(
     ({ about }) => about === first.member,
@@ -126,9 +126,9 @@ function outcomeOf(
   return signs.some(({ told }) => told.type === 'vote-heard') ? 'unknown' : 'alone';
 }
 
-function* attemptsOf(record: ObservationIndex, member: string): Generator<Election> {
+function* attemptsOf(record: ObservationIndex, member: string): Generator<ElectionAttempt> {
   let open: Attempt | undefined;
-  const close = function* (to: LogObservation | undefined): Generator<Election> {
+  const close = function* (to: LogObservation | undefined): Generator<ElectionAttempt> {
     if (open === undefined) return;
     const until = to?.at ?? open.signs.at(-1)?.at ?? open.first.at;
     const { first, term, signs } = open;
@@ -166,10 +166,10 @@ function* attemptsOf(record: ObservationIndex, member: string): Generator<Electi
  * Returns all election attempts in time order, merging a member's consecutive attempts that ended
  * the same way.
  */
-export function findElections(record: ObservationIndex): readonly Election[] {
-  const all: Election[] = [];
+export function findElections(record: ObservationIndex): readonly ElectionAttempt[] {
+  const all: ElectionAttempt[] = [];
   for (const member of record.speakers.members) {
-    let last: Election | undefined;
+    let last: ElectionAttempt | undefined;
     for (const one of attemptsOf(record, member)) {
       if (
         last !== undefined &&

@@ -7,7 +7,7 @@ import {
   type HistoryVerdict,
 } from '#analysis/jepsen/check.ts';
 import { guessModel, firstUnsupported, type ModelName } from '#analysis/jepsen/model.ts';
-import type { ClientOperation } from '#analysis/jepsen/operation.ts';
+import type { JepsenOperation } from '#analysis/jepsen/operation.ts';
 import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
 import { readHistory } from '#analysis/jepsen/read-history.ts';
 import { smallestPart } from '#analysis/jepsen/smallest-part.ts';
@@ -24,7 +24,7 @@ export type Judged =
   | {
       readonly type: 'judged';
       readonly model: ModelName;
-      readonly operations: readonly ClientOperation[];
+      readonly operations: readonly JepsenOperation[];
       /** For a failing history, the rules under which its minimal part fails. */
       readonly rules: HistoryRules;
       /** For a failing history, `part` is the minimal failing part. */

@@ -7,7 +7,7 @@ import {
   type RevisionRules,
   type ModelName,
 } from '#analysis/jepsen/model.ts';
-import type { ClientOperation, HistoryResult } from '#analysis/jepsen/operation.ts';
+import type { JepsenOperation, HistoryResult } from '#analysis/jepsen/operation.ts';
 import { ANYTHING, type Value } from '#analysis/jepsen/value.ts';
 
 type History = Extract<HistoryResult, { readonly type: 'ok' }>;
@@ -29,7 +29,7 @@ export interface HistoryRules {
 
 export type HistoryVerdict =
   /** `orders` has one order for each group of operations on disjoint keys. */
-  | { readonly type: 'linearizable'; readonly orders: readonly (readonly ClientOperation[])[] }
+  | { readonly type: 'linearizable'; readonly orders: readonly (readonly JepsenOperation[])[] }
   /**
    * `part` holds the operations that cannot be ordered, excluding those on unrelated keys. `best`
    * is the longest partial order. `stuck` lists the operations that had started by then, none of
@@ -37,9 +37,9 @@ export type HistoryVerdict =
    */
   | {
       readonly type: 'not linearizable';
-      readonly part: readonly ClientOperation[];
-      readonly best: readonly ClientOperation[];
-      readonly stuck: readonly ClientOperation[];
+      readonly part: readonly JepsenOperation[];
+      readonly best: readonly JepsenOperation[];
+      readonly stuck: readonly JepsenOperation[];
     }
   | { readonly type: 'undecided'; readonly steps: number };
 
@@ -67,8 +67,8 @@ export const rulesFor = (
  * Wing 1990, theorem 1).
  */
 export function independentParts(
-  operations: readonly ClientOperation[],
-): readonly (readonly ClientOperation[])[] {
+  operations: readonly JepsenOperation[],
+): readonly (readonly JepsenOperation[])[] {
   const parent = new Map<string, string>();
   const rootOf = (key: string): string => {
     let root = key;
@@ -81,7 +81,7 @@ export function independentParts(
       if (first !== undefined && rootOf(other) !== rootOf(first))
         parent.set(rootOf(other), rootOf(first));
   }
-  const parts = new Map<string, ClientOperation[]>();
+  const parts = new Map<string, JepsenOperation[]>();
   for (const operation of operations) {
     const root = rootOf(operation.steps[0]?.key ?? '');
     const part = parts.get(root);
@@ -91,7 +91,7 @@ export function independentParts(
   return [...parts.values()];
 }
 
-const intervalOf = (operation: ClientOperation): Interval<ClientOperation, true> => ({
+const intervalOf = (operation: JepsenOperation): Interval<JepsenOperation, true> => ({
   invokedAt: operation.invokedAt,
   returnedAt: operation.returnedAt,
   input: operation,
@@ -114,14 +114,14 @@ const countingOf = ({ revisions, isVersioned }: HistoryRules, initial: Value): R
 });
 
 /** Checks whether a group of operations can be ordered from any of the initial values. */
-export function checkPart(part: readonly ClientOperation[], rules: HistoryRules): HistoryVerdict {
+export function checkPart(part: readonly JepsenOperation[], rules: HistoryRules): HistoryVerdict {
   const { model, initial, revisions, isVersioned, stepsMax } = rules;
   const steps = part.flatMap((one) => one.steps);
   const isCounted =
     revisions !== 'off' &&
     (isVersioned || model === 'etcd') &&
     part.some(({ revision }) => revision !== undefined);
-  const named = (places: readonly number[]): readonly ClientOperation[] =>
+  const named = (places: readonly number[]): readonly JepsenOperation[] =>
     places.flatMap((at) => part[at] ?? []);
   let undecided: HistoryVerdict | undefined;
   let wrong: HistoryVerdict | undefined;
@@ -140,12 +140,12 @@ export function checkPart(part: readonly ClientOperation[], rules: HistoryRules)
 }
 
 export function checkClientHistory(
-  operations: readonly ClientOperation[],
+  operations: readonly JepsenOperation[],
   rules: HistoryRules,
 ): HistoryVerdict {
   const parts =
     rules.model === 'etcd' && !rules.isVersioned ? [operations] : independentParts(operations);
-  const orders: (readonly ClientOperation[])[] = [];
+  const orders: (readonly JepsenOperation[])[] = [];
   let undecided: HistoryVerdict | undefined;
   for (const part of parts) {
     const verdict = checkPart(

@@ -2,7 +2,7 @@
 
 import { checkPart } from '#analysis/jepsen/check.ts';
 import type { Judged } from '#analysis/jepsen/check-history-file.ts';
-import type { ClientOperation } from '#analysis/jepsen/operation.ts';
+import type { JepsenOperation } from '#analysis/jepsen/operation.ts';
 import { placeOf, formatOperationSteps } from '#analysis/jepsen/format-operation.ts';
 import { formatHistoryValue } from '#analysis/jepsen/value.ts';
 import type { HistoryCheckResult } from '#protocol/explain/client-history.ts';
@@ -16,8 +16,8 @@ const SHOWN_MAX = 200;
  * @returns each operation's 1-based position
  */
 function placesOf(
-  orders: readonly (readonly ClientOperation[])[],
-): ReadonlyMap<ClientOperation, number> {
+  orders: readonly (readonly JepsenOperation[])[],
+): ReadonlyMap<JepsenOperation, number> {
   const timed = orders.flatMap((order) => {
     let at = -Infinity;
     return order.map((operation) => ({ operation, at: (at = Math.max(at, operation.invokedAt)) }));
@@ -26,7 +26,7 @@ function placesOf(
   return new Map(timed.map(({ operation }, place) => [operation, place + 1] as const));
 }
 
-const isRead = ({ steps }: ClientOperation): boolean => steps.every(({ type }) => type === 'read');
+const isRead = ({ steps }: JepsenOperation): boolean => steps.every(({ type }) => type === 'read');
 
 export function toDisplayHistory(judged: Judged): HistoryCheckResult {
   if (judged.type === 'error') return judged;
@@ -36,7 +36,7 @@ export function toDisplayHistory(judged: Judged): HistoryCheckResult {
   const [best, stuck] =
     wrong?.type === 'not linearizable'
       ? [wrong.best, new Set(wrong.stuck)]
-      : [[], new Set<ClientOperation>()];
+      : [[], new Set<JepsenOperation>()];
   const places = placesOf(verdict.type === 'linearizable' ? verdict.orders : [best]);
   const shown = (verdict.type === 'not linearizable' ? verdict.part : operations).slice(
     0,

@@ -1,6 +1,6 @@
 /** Formats history operations, using the file's own names. */
 
-import type { ClientOperation, OperationStep } from '#analysis/jepsen/operation.ts';
+import type { JepsenOperation, OperationStep } from '#analysis/jepsen/operation.ts';
 import { formatHistoryValue } from '#analysis/jepsen/value.ts';
 import type { HistoryPosition } from '#protocol/explain/client-history.ts';
 
@@ -22,10 +22,10 @@ function stepText(step: OperationStep): string {
 }
 
 /** Formats an operation's steps, without its process or time. */
-export const formatOperationSteps = ({ steps }: Pick<ClientOperation, 'steps'>): string =>
+export const formatOperationSteps = ({ steps }: Pick<JepsenOperation, 'steps'>): string =>
   steps.map(stepText).join('; ');
 
-export function placeOf({ times, lines, returnedAt }: ClientOperation): HistoryPosition {
+export function placeOf({ times, lines, returnedAt }: JepsenOperation): HistoryPosition {
   const [begin, end] = times[0] === undefined ? lines : times;
   return {
     by: times[0] === undefined ? 'line' : 'time',
@@ -38,7 +38,7 @@ export function placeOf({ times, lines, returnedAt }: ClientOperation): HistoryP
  * Formats an operation, such as `process 3: read → 4, 12 to 15`. Uses line numbers if the file has
  * no timestamps.
  */
-export function formatClientOperation(operation: ClientOperation): string {
+export function formatClientOperation(operation: JepsenOperation): string {
   const { by, begin, end } = placeOf(operation);
   const until = end === undefined ? 'no answer' : `to ${end}`;
   return `process ${operation.process}: ${formatOperationSteps(operation)}, ${by === 'line' ? 'line ' : ''}${begin} ${until}`;

@@ -14,7 +14,7 @@
 
 import * as v from 'valibot';
 
-import type { ClientOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
+import type { JepsenOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
 import { eventOf, type HistoryEvent } from '#analysis/jepsen/event.ts';
 import { operationsOf } from '#analysis/jepsen/pair-events.ts';
 import { valueOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
@@ -76,7 +76,7 @@ const isMap = (json: unknown): json is { readonly [name: string]: Plain } =>
   typeof json === 'object' && json !== null && !Array.isArray(json);
 
 /** @param since a base time near the file's timestamps, subtracted to keep long ones precise */
-function operationOf(json: unknown, at: number, since: bigint): ClientOperation | string {
+function operationOf(json: unknown, at: number, since: bigint): JepsenOperation | string {
   const parsed = v.safeParse(isMap(json) && 'ops' in json ? several : single, json);
   if (!parsed.success)
     return parsed.issues
@@ -152,7 +152,7 @@ export function readJsonLines(content: string): HistoryResult {
   if ('type' in items) return items;
   const since = BigInt(/"begin"\s*:\s*"?(\d{16,})/.exec(content)?.[1] ?? 0);
   const areEvents = items.some(({ json }) => isMap(json) && 'type' in json && 'process' in json);
-  const operations: ClientOperation[] = [];
+  const operations: JepsenOperation[] = [];
   const events: HistoryEvent[] = [];
   for (const { line, json } of items) {
     const read = areEvents

@@ -4,7 +4,7 @@
  */
 
 import type { Model } from '#analysis/checker/guarantees/search.ts';
-import type { ClientOperation, OperationStep } from '#analysis/jepsen/operation.ts';
+import type { JepsenOperation, OperationStep } from '#analysis/jepsen/operation.ts';
 import { HISTORY_MODELS, type HistoryModel } from '#protocol/explain/client-history.ts';
 import { ANYTHING, appended, type Value } from '#analysis/jepsen/value.ts';
 
@@ -25,7 +25,7 @@ const LOCKED = 'locked';
 
 /** Infers the model from the operations. */
 export function guessModel(
-  operations: readonly ClientOperation[],
+  operations: readonly JepsenOperation[],
   isVersioned: boolean,
 ): ModelName {
   const steps = operations.flatMap((one) => one.steps);
@@ -40,8 +40,8 @@ export function guessModel(
 /** Returns the first operation that the model does not support. */
 export const firstUnsupported = (
   model: ModelName,
-  operations: readonly ClientOperation[],
-): ClientOperation | undefined =>
+  operations: readonly JepsenOperation[],
+): JepsenOperation | undefined =>
   operations.find(({ steps }) => steps.some(({ type }) => !STEPS[model].includes(type)));
 
 /**
@@ -51,7 +51,7 @@ export const firstUnsupported = (
 export function initialValues(
   model: ModelName,
   isLog: boolean,
-  operations: readonly ClientOperation[],
+  operations: readonly JepsenOperation[],
 ): readonly Value[] {
   if (isLog || model === 'mutex' || model === 'etcd') return [undefined];
   const hasTexts = operations.some(({ steps }) =>
@@ -143,7 +143,7 @@ export function historyModel(
   steps: readonly OperationStep[],
   initial: Value,
   revisions: RevisionRules | undefined,
-): Model<State, ClientOperation, true> {
+): Model<State, JepsenOperation, true> {
   const keys = [...new Set(steps.map(({ key }) => key))];
   const told = orUnseen(steps);
   const place = new Map(keys.map((key, at) => [key, at]));

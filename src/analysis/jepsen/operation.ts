@@ -22,7 +22,7 @@ export type OperationStep =
     }
   | { readonly type: 'acquire' | 'release'; readonly key: string };
 
-export interface ClientOperation {
+export interface JepsenOperation {
   /** The lines on which it starts and ends. */
   readonly lines: readonly [begin: number, end: number | undefined];
   readonly process: string;
@@ -41,7 +41,7 @@ export interface ClientOperation {
 export type HistoryResult =
   | {
       readonly type: 'ok';
-      readonly operations: readonly ClientOperation[];
+      readonly operations: readonly JepsenOperation[];
       readonly isLog: boolean;
       /** Whether revisions are per-key versions. */
       readonly isVersioned: boolean;

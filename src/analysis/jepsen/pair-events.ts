@@ -1,7 +1,7 @@
 /** Pairs each invocation with its completion to form an operation. */
 
 import type { HistoryEvent } from '#analysis/jepsen/event.ts';
-import type { ClientOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
+import type { JepsenOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
 import { withoutTuples } from '#analysis/jepsen/tuples.ts';
 import { isList, textOf, valueOf, type Plain } from '#analysis/jepsen/value.ts';
 
@@ -103,7 +103,7 @@ export function operationsOf(
     given.filter(({ process }) => !/^:?nemesis/.test(process)),
   );
   const open = new Map<string, readonly [asked: HistoryEvent, at: number]>();
-  const operations: ClientOperation[] = [];
+  const operations: JepsenOperation[] = [];
   const end = (
     asked: HistoryEvent,
     at: number,

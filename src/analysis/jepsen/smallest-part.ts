@@ -1,7 +1,7 @@
 /** Minimizes a non-linearizable history to the part that the user needs to see. */
 
 import { checkPart, type HistoryRules } from '#analysis/jepsen/check.ts';
-import type { ClientOperation, OperationStep } from '#analysis/jepsen/operation.ts';
+import type { JepsenOperation, OperationStep } from '#analysis/jepsen/operation.ts';
 import { ANYTHING, type Value } from '#analysis/jepsen/value.ts';
 
 /** Step limit for each search while minimizing. Removals that need more are skipped. */
@@ -24,9 +24,9 @@ function* looserRules(rules: HistoryRules): Generator<HistoryRules> {
  * under which it fails
  */
 export function smallestPart(
-  part: readonly ClientOperation[],
+  part: readonly JepsenOperation[],
   rules: HistoryRules,
-): { readonly part: readonly ClientOperation[]; readonly rules: HistoryRules } {
+): { readonly part: readonly JepsenOperation[]; readonly rules: HistoryRules } {
   const quick = { ...rules, stepsMax: Math.min(rules.stepsMax, STEPS_MAX) };
   const looser = part.some(({ revision }) => revision !== undefined)
     ? [...looserRules(quick)].find((one) => checkPart(part, one).type === 'not linearizable')
@@ -40,13 +40,13 @@ export function smallestPart(
   };
 }
 
-const isWrong = (part: readonly ClientOperation[], rules: HistoryRules): boolean =>
+const isWrong = (part: readonly JepsenOperation[], rules: HistoryRules): boolean =>
   checkPart(part, rules).type === 'not linearizable';
 
-const byAnswer = (a: ClientOperation, b: ClientOperation): number => a.returnedAt - b.returnedAt;
+const byAnswer = (a: JepsenOperation, b: JepsenOperation): number => a.returnedAt - b.returnedAt;
 
 /** Returns the smallest number of responses that no order explains. */
-function countToFault(sorted: readonly ClientOperation[], rules: HistoryRules): number {
+function countToFault(sorted: readonly JepsenOperation[], rules: HistoryRules): number {
   let [right, wrong] = [0, sorted.length];
   while (wrong - right > 1) {
     const half = Math.floor((right + wrong) / 2);
@@ -58,9 +58,9 @@ function countToFault(sorted: readonly ClientOperation[], rules: HistoryRules): 
 
 /** Returns the shortest prefix that cannot be ordered. */
 function shortestPrefix(
-  part: readonly ClientOperation[],
+  part: readonly JepsenOperation[],
   rules: HistoryRules,
-): readonly ClientOperation[] {
+): readonly JepsenOperation[] {
   const sorted = part.toSorted(byAnswer);
   let left = prefixOf(sorted, countToFault(sorted, rules));
   // Reads do not affect revision counts.
@@ -75,7 +75,7 @@ function shortestPrefix(
  * Returns the first `count` completed operations, plus those that had started by then with an
  * unknown outcome.
  */
-function prefixOf(sorted: readonly ClientOperation[], count: number): readonly ClientOperation[] {
+function prefixOf(sorted: readonly JepsenOperation[], count: number): readonly JepsenOperation[] {
   const until = sorted[count - 1]?.returnedAt ?? Infinity;
   return sorted.flatMap((one, at) =>
     at < count
@@ -91,12 +91,12 @@ function prefixOf(sorted: readonly ClientOperation[], count: number): readonly C
  * long as possible. Otherwise, removing a write could invalidate a correct response.
  */
 function shrinkToFirstFault(
-  part: readonly ClientOperation[],
+  part: readonly JepsenOperation[],
   rules: HistoryRules,
-): readonly ClientOperation[] {
+): readonly JepsenOperation[] {
   const sorted = part.toSorted(byAnswer);
   const fault = sorted[countToFault(sorted, rules) - 1];
-  const isSameFault = (rest: readonly ClientOperation[]): boolean => {
+  const isSameFault = (rest: readonly JepsenOperation[]): boolean => {
     const answers = rest.toSorted(byAnswer);
     const at = answers.findIndex((one) => one === fault);
     return (
@@ -110,10 +110,10 @@ function shrinkToFirstFault(
 }
 
 function shrink(
-  part: readonly ClientOperation[],
+  part: readonly JepsenOperation[],
   rules: HistoryRules,
-  isKept: (rest: readonly ClientOperation[]) => boolean,
-): readonly ClientOperation[] {
+  isKept: (rest: readonly JepsenOperation[]) => boolean,
+): readonly JepsenOperation[] {
   const inTime = new Set(part.filter((one) => isExplained(one, part, rules.initial, true)));
   let left = part;
   for (let size = Math.ceil(part.length / 2); ; size = Math.ceil(size / 2)) {
@@ -132,10 +132,10 @@ function shrink(
  * @param inTime operations whose observed value was written before they completed
  */
 function explainable(
-  operations: readonly ClientOperation[],
+  operations: readonly JepsenOperation[],
   initial: readonly Value[],
-  inTime: ReadonlySet<ClientOperation>,
-): readonly ClientOperation[] {
+  inTime: ReadonlySet<JepsenOperation>,
+): readonly JepsenOperation[] {
   const rest = operations.filter((one) => isExplained(one, operations, initial, inTime.has(one)));
   return rest.length === operations.length ? rest : explainable(rest, initial, inTime);
 }
@@ -145,8 +145,8 @@ function explainable(
  * @param isInTime whether to consider only writes that started before it completed
  */
 function isExplained(
-  one: ClientOperation,
-  operations: readonly ClientOperation[],
+  one: JepsenOperation,
+  operations: readonly JepsenOperation[],
   initial: readonly Value[],
   isInTime: boolean,
 ): boolean {
@@ -158,8 +158,8 @@ function isExplained(
 
 function isStepExplained(
   step: OperationStep,
-  owner: ClientOperation,
-  operations: readonly ClientOperation[],
+  owner: JepsenOperation,
+  operations: readonly JepsenOperation[],
   initial: readonly Value[],
 ): boolean {
   if (step.type === 'release')

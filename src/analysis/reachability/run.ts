@@ -6,7 +6,7 @@
 import { assertDefined } from '#base/assert.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
-import type { Election } from '#analysis/reachability/search.ts';
+import type { WonElection } from '#analysis/reachability/search.ts';
 
 /** Replication of the first `length` entries of the leader's log to some members. */
 export interface ReplicationStep {
@@ -33,7 +33,7 @@ export interface LeaderTermPlan {
 
 /** Returns the terms that had a leader, in order. */
 export function runOf(
-  elections: readonly Election[],
+  elections: readonly WonElection[],
   prefixes: Prefixes,
   members: number,
 ): readonly LeaderTermPlan[] {

@@ -19,7 +19,7 @@ import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
  * A term that had a leader. Logs are indexes into {@link Prefixes}, and members are indexes into
  * the sketch.
  */
-export interface Election {
+export interface WonElection {
   /** Terms after the highest sketched one are numbered consecutively. */
   readonly term: number;
   readonly leader: number;
@@ -35,7 +35,7 @@ export interface Election {
 }
 
 export type PathSearchResult =
-  | { readonly type: 'found'; readonly elections: readonly Election[] }
+  | { readonly type: 'found'; readonly elections: readonly WonElection[] }
   | { readonly type: 'none' }
   | { readonly type: 'undecided'; readonly steps: number };
 
@@ -85,7 +85,7 @@ class Search {
   readonly #lastTerms: readonly number[];
   readonly #tried = new Set<string>();
   /** Latest first. */
-  readonly #elections: Election[] = [];
+  readonly #elections: WonElection[] = [];
   #steps = 0;
 
   constructor(drawing: StateSketch, prefixes: Prefixes, rules: SearchRules) {
@@ -101,7 +101,7 @@ class Search {
       this.#committed = prefixes.indexOf(longest.log.slice(0, longest.committed));
   }
 
-  run(spare: number): readonly Election[] | undefined {
+  run(spare: number): readonly WonElection[] | undefined {
     this.#tried.clear();
     const all = (1n << BigInt(this.#prefixes.logs.length)) - 1n;
     const sets = this.#drawing.map(({ log, term }) => {
@@ -114,7 +114,7 @@ class Search {
   }
 
   /** Returns the elections in order, numbering the terms after the sketched ones. */
-  #numbered(): readonly Election[] {
+  #numbered(): readonly WonElection[] {
     const { top } = this.#prefixes;
     let next = top + 1;
     return this.#elections
@@ -255,7 +255,7 @@ class Search {
    * Returns whether a majority could elect the leader, given their possible logs before the term.
    */
   #elect(
-    election: Omit<Election, 'voters'>,
+    election: Omit<WonElection, 'voters'>,
     owed: boolean,
     next: (before: Sets) => boolean,
   ): boolean {

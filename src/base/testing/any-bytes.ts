@@ -4,7 +4,7 @@
  */
 
 import fc from 'fast-check';
-import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, type Bytes } from '#base/bytes.ts';
 
 const SHELL_SYNTAX = [
   '-',
@@ -32,7 +32,7 @@ const piece = fc.oneof(
     weight: 3,
     arbitrary: fc
       .constantFrom(...SHELL_SYNTAX, ...INVISIBLE, ...CHARACTERS, ...RAW_BYTES)
-      .map(bytesOfText),
+      .map(encodeLossless),
   },
   { weight: 1, arbitrary: fc.uint8Array({ minLength: 1, maxLength: 4 }) },
 );

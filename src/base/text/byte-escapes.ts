@@ -1,15 +1,15 @@
-/** Escapes for strings that may hold raw bytes (see `textOfBytes`). */
+/** Escapes for strings that may hold raw bytes (see `decodeLossless`). */
 
-import { bytesOfText, textOfBytes, toHex } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless, toHex } from '#base/bytes.ts';
 
 /** Writes every byte as `\xNN`, which both bash's `$'…'` and Go's string literals accept. */
 export const hexEscapes = (text: string): string =>
-  toHex(bytesOfText(text)).replace(/../g, '\\x$&');
+  toHex(encodeLossless(text)).replace(/../g, '\\x$&');
 
 /** Like `encodeURIComponent`, which throws on a raw byte. */
 export const encodeUriBytes = (text: string): string =>
   text.replace(/[^\w.!~*'()-]+/g, (run) =>
-    toHex(bytesOfText(run)).toUpperCase().replace(/../g, '%$&'),
+    toHex(encodeLossless(run)).toUpperCase().replace(/../g, '%$&'),
   );
 
 /**
@@ -17,4 +17,4 @@ export const encodeUriBytes = (text: string): string =>
  * strings.
  */
 export const mergeRawBytes = (text: string): string =>
-  text.replace(/[\udc80-\udcff]{2,}/gu, (run) => textOfBytes(bytesOfText(run)));
+  text.replace(/[\udc80-\udcff]{2,}/gu, (run) => decodeLossless(encodeLossless(run)));

@@ -6,7 +6,7 @@ import { toHex, utf8 } from '#base/bytes.ts';
 import { publicKeyOf, type Certificate, type DistinguishedName } from '#base/tls/certificate.ts';
 
 /** A certificate and its private key. */
-export interface Identity {
+export interface TlsIdentity {
   readonly certificate: Certificate;
   readonly key: string;
 }
@@ -31,9 +31,9 @@ export const isIpAddress = (host: string): boolean =>
 /** @param signer undefined for a self-signed certificate */
 function issue(
   request: CertificateRequest,
-  signer: Identity | undefined,
+  signer: TlsIdentity | undefined,
   isAuthority: boolean,
-): Identity {
+): TlsIdentity {
   const { subject, hosts, notBefore, notAfter, seed } = request;
   const key = toHex(sha256(utf8(`key/${seed}`)));
   const publicKey = publicKeyOf(key);
@@ -55,11 +55,13 @@ function issue(
 }
 
 /** Creates a certificate authority. */
-export const makeAuthority = (request: Omit<CertificateRequest, 'hosts'>): Identity =>
+export const makeAuthority = (request: Omit<CertificateRequest, 'hosts'>): TlsIdentity =>
   issue({ ...request, hosts: [] }, undefined, true);
 /** Issues a server or client certificate. */
-export const issueCertificate = (authority: Identity, request: CertificateRequest): Identity =>
-  issue(request, authority, false);
+export const issueCertificate = (
+  authority: TlsIdentity,
+  request: CertificateRequest,
+): TlsIdentity => issue(request, authority, false);
 /** Creates a self-signed certificate, like `--auto-tls`. */
-export const selfSigned = (request: CertificateRequest): Identity =>
+export const selfSigned = (request: CertificateRequest): TlsIdentity =>
   issue(request, undefined, false);

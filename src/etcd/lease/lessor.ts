@@ -259,7 +259,11 @@ export class Lessor {
     for (const lease of this.#leases.values()) {
       if (expired.length >= REVOKES_MAX) break;
       if (lease.expiresAt === undefined || lease.expiresAt > now) continue;
-      if (lease.revokeRequestedAt !== undefined && now - lease.revokeRequestedAt < REVOKE_RETRY_MICROS) continue;
+      if (
+        lease.revokeRequestedAt !== undefined &&
+        now - lease.revokeRequestedAt < REVOKE_RETRY_MICROS
+      )
+        continue;
       lease.revokeRequestedAt = now;
       expired.push(lease.id);
     }

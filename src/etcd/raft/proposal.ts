@@ -9,7 +9,7 @@ import {
   type ConfChange,
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import { isJoint } from '#etcd/raft/membership/configuration.ts';
-import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
 import { payloadsSize, type Entry, type Proposal } from '#etcd/raft/log/entry.ts';
 import { dropped, type StepResult } from '#etcd/raft/error.ts';
 import type { RaftEventFields } from '#etcd/raft/event.ts';
@@ -20,7 +20,7 @@ import { sendAfterAppend } from '#etcd/raft/send.ts';
  * @returns an error, without appending anything, if the uncommitted size limit would be exceeded
  */
 export function appendProposals(
-  core: RaftState,
+  raft: RaftState,
   role: LeaderRole,
   proposals: readonly Proposal[],
 ): StepResult {
@@ -30,9 +30,9 @@ export function appendProposals(
   if (
     role.uncommittedSize > 0 &&
     size > 0 &&
-    role.uncommittedSize + size > core.settings.maxUncommittedSize
+    role.uncommittedSize + size > raft.settings.maxUncommittedSize
   ) {
-    core.emit({
+    raft.emit({
       type: 'proposal-dropped-by-size',
       uncommittedBytes: role.uncommittedSize,
       proposedBytes: size,
@@ -40,27 +40,27 @@ export function appendProposals(
     return dropped('uncommitted-size');
   }
   role.uncommittedSize += size;
-  const first = core.log.lastIndex() + 1;
+  const first = raft.log.lastIndex() + 1;
   const entries: Entry[] = proposals.map(({ type, data }, i) => ({
     type,
-    term: core.term,
+    term: raft.term,
     index: logIndex(first + i),
     data,
   }));
-  const last = core.log.append(entries);
-  core.emit({ type: 'entries-appended', first, last, term: core.term, proposed: true });
+  const last = raft.log.append(entries);
+  raft.emit({ type: 'entries-appended', first, last, term: raft.term, proposed: true });
   // The leader's own acknowledgment counts only once the entries are durable locally (dissertation
   // §10.2.1).
-  acknowledgeOwn(core, last);
+  acknowledgeOwn(raft, last);
   return undefined;
 }
 
-function acknowledgeOwn(core: RaftState, index: LogIndex): void {
-  sendAfterAppend(core, {
+function acknowledgeOwn(raft: RaftState, index: LogIndex): void {
+  sendAfterAppend(raft, {
     type: 'MsgAppResp',
-    from: core.id,
-    to: core.id,
-    term: core.term,
+    from: raft.id,
+    to: raft.id,
+    term: raft.term,
     index,
     reject: false,
     rejectHint: logIndex(0),
@@ -73,35 +73,35 @@ function acknowledgeOwn(core: RaftState, index: LogIndex): void {
  * now is appended as an empty entry, so it applies as a no-op.
  */
 export function propose(
-  core: RaftState,
+  raft: RaftState,
   role: LeaderRole,
   proposals: readonly Proposal[],
 ): StepResult {
   assert(proposals.length > 0, 'MsgProp without entries');
   // A leader that was removed from the configuration drops proposals.
-  if (!role.progress.has(core.id)) return dropped('not-in-configuration');
+  if (!role.progress.has(raft.id)) return dropped('not-in-configuration');
   if (role.transferee !== NO_NODE) {
-    core.emit({ type: 'proposal-dropped-by-transfer', term: core.term, peer: role.transferee });
+    raft.emit({ type: 'proposal-dropped-by-transfer', term: raft.term, peer: role.transferee });
     return dropped('transfer-in-progress');
   }
-  const first = core.log.lastIndex() + 1;
+  const first = raft.log.lastIndex() + 1;
   const checked = proposals.map((proposal, i) =>
-    checkConfChange(core, role, proposal, logIndex(first + i)),
+    checkConfChange(raft, role, proposal, logIndex(first + i)),
   );
-  return appendProposals(core, role, checked);
+  return appendProposals(raft, role, checked);
 }
 
 /** Accepts a configuration change or replaces it with an empty entry. */
 function checkConfChange(
-  core: RaftState,
+  raft: RaftState,
   role: LeaderRole,
   proposal: Proposal,
   index: LogIndex,
 ): Proposal {
   if (proposal.type === 'EntryNormal') return proposal;
   const change = decodeConfChange(proposal.type, proposal.data);
-  const reason = rejectionReason(core, role, change);
-  if (reason === undefined || core.settings.disableConfChangeValidation) {
+  const reason = rejectionReason(raft, role, change);
+  if (reason === undefined || raft.settings.disableConfChangeValidation) {
     assert(
       index > role.pendingConfIndex,
       () => `pending configuration change goes from ${role.pendingConfIndex} to ${index}`,
@@ -109,14 +109,14 @@ function checkConfChange(
     role.pendingConfIndex = index;
     return proposal;
   }
-  const { config } = core;
-  core.emit({
+  const { config } = raft;
+  raft.emit({
     type: 'conf-change-ignored',
     change,
     config,
     reason,
     pendingIndex: role.pendingConfIndex,
-    applied: core.log.applied,
+    applied: raft.log.applied,
   });
   return { type: 'EntryNormal', data: EMPTY_BYTES };
 }
@@ -126,13 +126,13 @@ function checkConfChange(
  * §4.1), and a joint configuration must be left first.
  */
 function rejectionReason(
-  core: RaftState,
+  raft: RaftState,
   role: LeaderRole,
   change: ConfChange,
 ): RaftEventFields<'conf-change-ignored'>['reason'] | undefined {
   const wantsToLeave = toV2(change).changes.length === 0;
-  if (role.pendingConfIndex > core.log.applied) return 'unapplied-change';
-  if (isJoint(core.config) && !wantsToLeave) return 'must-leave-joint';
-  if (!isJoint(core.config) && wantsToLeave) return 'not-joint';
+  if (role.pendingConfIndex > raft.log.applied) return 'unapplied-change';
+  if (isJoint(raft.config) && !wantsToLeave) return 'must-leave-joint';
+  if (!isJoint(raft.config) && wantsToLeave) return 'not-joint';
   return undefined;
 }

@@ -14,7 +14,7 @@ import {
   type ConfChange,
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import { isTracked, type Configuration } from '#etcd/raft/membership/configuration.ts';
-import type { RaftState, RaftSettings } from '#etcd/raft/core.ts';
+import type { RaftState, RaftSettings } from '#etcd/raft/raft-state.ts';
 import { decide } from '#etcd/raft/takeover/decide.ts';
 import type { Proposal } from '#etcd/raft/log/entry.ts';
 import { formatRaftError, type StepResult } from '#etcd/raft/error.ts';

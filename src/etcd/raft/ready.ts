@@ -13,7 +13,7 @@
  */
 
 import { logIndex, term as termOf } from '#base/brand.ts';
-import type { RaftState } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/raft-state.ts';
 import { entriesSize, type Entry } from '#etcd/raft/log/entry.ts';
 import {
   APPEND_THREAD,
@@ -51,85 +51,85 @@ export interface PrevReadyState {
   hardState: HardState;
 }
 
-export const hardStateOf = (core: RaftState): HardState => ({
-  term: core.term,
-  vote: core.vote,
-  commit: core.log.committed,
+export const hardStateOf = (raft: RaftState): HardState => ({
+  term: raft.term,
+  vote: raft.vote,
+  commit: raft.log.committed,
 });
-export const softStateOf = (core: RaftState): SoftState => ({
-  lead: core.lead,
-  role: core.role.type,
+export const softStateOf = (raft: RaftState): SoftState => ({
+  lead: raft.lead,
+  role: raft.role.type,
 });
 
-const softStateChanged = (core: RaftState, marks: PrevReadyState): boolean =>
-  marks.softState.lead !== core.lead || marks.softState.role !== core.role.type;
+const softStateChanged = (raft: RaftState, marks: PrevReadyState): boolean =>
+  marks.softState.lead !== raft.lead || marks.softState.role !== raft.role.type;
 
-function changedHardState(core: RaftState, marks: PrevReadyState): HardState | undefined {
+function changedHardState(raft: RaftState, marks: PrevReadyState): HardState | undefined {
   const { hardState: last } = marks;
-  if (last.term === core.term && last.vote === core.vote && last.commit === core.log.committed)
+  if (last.term === raft.term && last.vote === raft.vote && last.commit === raft.log.committed)
     return undefined;
-  const now = hardStateOf(core);
+  const now = hardStateOf(raft);
   return isEmptyHardState(now) ? undefined : now;
 }
 
 /** Returns whether {@link collectReady} would return any work. */
-export function hasReady(core: RaftState, marks: PrevReadyState): boolean {
-  const { log } = core;
+export function hasReady(raft: RaftState, marks: PrevReadyState): boolean {
+  const { log } = raft;
   return (
-    core.messages.length > 0 ||
-    core.messagesAfterAppend.length > 0 ||
+    raft.messages.length > 0 ||
+    raft.messagesAfterAppend.length > 0 ||
     log.unstable.hasNextEntries() ||
     log.unstable.nextSnapshot() !== undefined ||
-    core.readStates.length > 0 ||
-    softStateChanged(core, marks) ||
-    changedHardState(core, marks) !== undefined ||
-    log.hasNextCommitted(!core.settings.asyncStorageWrites)
+    raft.readStates.length > 0 ||
+    softStateChanged(raft, marks) ||
+    changedHardState(raft, marks) !== undefined ||
+    log.hasNextCommitted(!raft.settings.asyncStorageWrites)
   );
 }
 
 /** Builds a Ready without marking its work as taken. */
-export function collectReady(core: RaftState, marks: PrevReadyState): Ready {
-  const { log, settings } = core;
+export function collectReady(raft: RaftState, marks: PrevReadyState): Ready {
+  const { log, settings } = raft;
   const entries = log.unstable.nextEntries();
-  const hardState = changedHardState(core, marks);
+  const hardState = changedHardState(raft, marks);
   const ready = {
-    softState: softStateChanged(core, marks) ? softStateOf(core) : undefined,
+    softState: softStateChanged(raft, marks) ? softStateOf(raft) : undefined,
     hardState,
-    readStates: core.readStates,
+    readStates: raft.readStates,
     entries,
     snapshot: log.unstable.nextSnapshot(),
     committedEntries: log.nextCommitted(!settings.asyncStorageWrites),
-    messages: core.messages,
+    messages: raft.messages,
     // The term, vote and acknowledged entries must survive a crash. The commit index can be
     // relearned.
     mustSync:
       entries.length > 0 ||
-      core.term !== marks.hardState.term ||
-      core.vote !== marks.hardState.vote,
+      raft.term !== marks.hardState.term ||
+      raft.vote !== marks.hardState.vote,
   };
   const more = settings.asyncStorageWrites
-    ? [storageAppend(core, ready), storageApply(core, ready)].filter(
+    ? [storageAppend(raft, ready), storageApply(raft, ready)].filter(
         (message) => message !== undefined,
       )
-    : core.messagesAfterAppend.filter(({ to }) => to !== core.id);
-  if (more.length > 0) ready.messages = [...core.messages, ...more];
+    : raft.messagesAfterAppend.filter(({ to }) => to !== raft.id);
+  if (more.length > 0) ready.messages = [...raft.messages, ...more];
   return ready;
 }
 
-function storageAppend(core: RaftState, ready: Ready): Message | undefined {
+function storageAppend(raft: RaftState, ready: Ready): Message | undefined {
   const { hardState, entries, snapshot } = ready;
   const isNeeded =
     entries.length > 0 ||
     hardState !== undefined ||
     snapshot !== undefined ||
-    core.messagesAfterAppend.length > 0;
+    raft.messagesAfterAppend.length > 0;
   if (!isNeeded) return undefined;
-  const done = storageAppendResponse(core, snapshot);
+  const done = storageAppendResponse(raft, snapshot);
   const responses =
-    done === undefined ? core.messagesAfterAppend : [...core.messagesAfterAppend, done];
+    done === undefined ? raft.messagesAfterAppend : [...raft.messagesAfterAppend, done];
   return {
     type: 'MsgStorageAppend',
-    from: core.id,
+    from: raft.id,
     to: APPEND_THREAD,
     term: hardState?.term ?? termOf(0),
     entries,
@@ -146,41 +146,41 @@ function storageAppend(core: RaftState, ready: Ready): Message | undefined {
  * looks unchanged (the ABA problem).
  */
 export function storageAppendResponse(
-  core: RaftState,
+  raft: RaftState,
   snapshot: Snapshot | undefined,
 ): MsgStorageAppendResp | undefined {
-  const hasEntries = core.log.unstable.entries.length > 0;
+  const hasEntries = raft.log.unstable.entries.length > 0;
   if (!hasEntries && snapshot === undefined) return undefined;
-  const last = hasEntries ? core.log.lastId() : { term: termOf(0), index: logIndex(0) };
+  const last = hasEntries ? raft.log.lastId() : { term: termOf(0), index: logIndex(0) };
   return {
     type: 'MsgStorageAppendResp',
     from: APPEND_THREAD,
-    to: core.id,
-    term: core.term,
+    to: raft.id,
+    term: raft.term,
     logTerm: last.term,
     index: last.index,
     snapshot,
   };
 }
 
-function storageApply(core: RaftState, ready: Ready): Message | undefined {
+function storageApply(raft: RaftState, ready: Ready): Message | undefined {
   const { committedEntries: entries } = ready;
   if (entries.length === 0) return undefined;
   return {
     type: 'MsgStorageApply',
-    from: core.id,
+    from: raft.id,
     to: APPLY_THREAD,
     term: termOf(0),
     entries,
-    responses: [storageApplyResponse(core, entries)],
+    responses: [storageApplyResponse(raft, entries)],
   };
 }
 
 /** Builds the response that reports entries as applied. */
-export const storageApplyResponse = (core: RaftState, entries: readonly Entry[]): Message => ({
+export const storageApplyResponse = (raft: RaftState, entries: readonly Entry[]): Message => ({
   type: 'MsgStorageApplyResp',
   from: APPLY_THREAD,
-  to: core.id,
+  to: raft.id,
   term: termOf(0),
   entries,
 });
@@ -191,34 +191,34 @@ export const storageApplyResponse = (core: RaftState, entries: readonly Entry[])
  * asynchronous storage
  */
 export function acceptReady(
-  core: RaftState,
+  raft: RaftState,
   marks: PrevReadyState,
   ready: Ready,
 ): readonly Message[] {
   if (ready.softState !== undefined) marks.softState = ready.softState;
   if (ready.hardState !== undefined) marks.hardState = ready.hardState;
-  if (core.readStates.length > 0) core.readStates = [];
+  if (raft.readStates.length > 0) raft.readStates = [];
   const steps: Message[] = [];
-  const isAsync = core.settings.asyncStorageWrites;
+  const isAsync = raft.settings.asyncStorageWrites;
   const { committedEntries } = ready;
   if (!isAsync) {
-    for (const message of core.messagesAfterAppend) if (message.to === core.id) steps.push(message);
-    const appended = storageAppendResponse(core, ready.snapshot);
+    for (const message of raft.messagesAfterAppend) if (message.to === raft.id) steps.push(message);
+    const appended = storageAppendResponse(raft, ready.snapshot);
     if (appended !== undefined) steps.push(appended);
-    if (committedEntries.length > 0) steps.push(storageApplyResponse(core, committedEntries));
+    if (committedEntries.length > 0) steps.push(storageApplyResponse(raft, committedEntries));
   }
-  core.messages = [];
-  core.messagesAfterAppend = [];
-  core.log.unstable.acceptInProgress();
+  raft.messages = [];
+  raft.messagesAfterAppend = [];
+  raft.log.unstable.acceptInProgress();
   const last = committedEntries.at(-1);
   if (last !== undefined)
-    core.log.acceptApplying(last.index, entriesSize(committedEntries), !isAsync);
+    raft.log.acceptApplying(last.index, entriesSize(committedEntries), !isAsync);
   return steps;
 }
 
-export const initialPrevReadyState = (core: RaftState): PrevReadyState => ({
-  softState: softStateOf(core),
-  hardState: hardStateOf(core),
+export const initialPrevReadyState = (raft: RaftState): PrevReadyState => ({
+  softState: softStateOf(raft),
+  hardState: hardStateOf(raft),
 });
 
 export const isEmptyReady = (ready: Ready): boolean =>

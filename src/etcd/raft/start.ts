@@ -9,7 +9,7 @@ import {
   voterIds,
 } from '#etcd/raft/membership/configuration.ts';
 import { restoreConfiguration } from '#etcd/raft/membership/conf-changer.ts';
-import { createRaftState, type RaftState, type RaftSettings } from '#etcd/raft/core.ts';
+import { createRaftState, type RaftState, type RaftSettings } from '#etcd/raft/raft-state.ts';
 import { NO_LIMIT } from '#etcd/raft/log/entry.ts';
 import { isStorageThread } from '#etcd/raft/message.ts';
 import { RaftLog } from '#etcd/raft/log/raft-log.ts';
@@ -82,7 +82,7 @@ export function startCore(settings: RaftSettings): RaftState {
   const { storage, onEvent: emit, id } = settings;
   const { hardState, confState } = storage.initialState();
   const log = new RaftLog(storage, emit, settings.maxCommittedSizePerReady);
-  const core = createRaftState({
+  const raft = createRaftState({
     settings,
     id,
     emit,
@@ -102,7 +102,7 @@ export function startCore(settings: RaftSettings): RaftState {
     messages: [],
     messagesAfterAppend: [],
   });
-  const restored = switchConfiguration(core, restoreConfiguration(confState), new Set());
+  const restored = switchConfiguration(raft, restoreConfiguration(confState), new Set());
   assert(
     isSameConfState(restored, confState),
     'a restored configuration must match the stored configuration',
@@ -117,16 +117,16 @@ export function startCore(settings: RaftSettings): RaftState {
     log.committed = commit;
   }
   if (settings.applied > 0) log.appliedTo(settings.applied, 0);
-  becomeFollower(core, core.term, NO_NODE, 'started');
+  becomeFollower(raft, raft.term, NO_NODE, 'started');
   const last = log.lastId();
   emit({
     type: 'raft-started',
-    peers: voterIds(core.config),
-    term: core.term,
+    peers: voterIds(raft.config),
+    term: raft.term,
     commit: log.committed,
     applied: log.applied,
     lastIndex: last.index,
     lastTerm: last.term,
   });
-  return core;
+  return raft;
 }

@@ -2,7 +2,7 @@
 
 import { NO_NODE, type LogIndex, type NodeId, type Term } from '#base/brand.ts';
 import { compareIds, type Configuration } from '#etcd/raft/membership/configuration.ts';
-import type { RaftState } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/raft-state.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 import { peerProgressView } from '#etcd/raft/replication/replicate.ts';
 import type { RoleType } from '#etcd/raft/state.ts';
@@ -37,22 +37,22 @@ export interface Status extends BasicStatus {
 const NO_PROGRESS: ReadonlyMap<NodeId, ProgressView> = new Map();
 const NO_VOTES: ReadonlyMap<NodeId, boolean> = new Map();
 
-export function basicStatusOf(core: RaftState): BasicStatus {
-  const { role, log } = core;
+export function basicStatusOf(raft: RaftState): BasicStatus {
+  const { role, log } = raft;
   return {
-    id: core.id,
+    id: raft.id,
     role: role.type,
-    term: core.term,
-    vote: core.vote,
-    lead: core.lead,
+    term: raft.term,
+    vote: raft.vote,
+    lead: raft.lead,
     commit: log.committed,
     applied: log.applied,
     lastIndex: log.lastIndex(),
     firstIndex: log.firstIndex(),
-    electionElapsed: core.electionElapsed,
-    randomizedElectionTimeout: core.randomizedElectionTimeout,
+    electionElapsed: raft.electionElapsed,
+    randomizedElectionTimeout: raft.randomizedElectionTimeout,
     transferee: role.type === 'leader' ? role.transferee : NO_NODE,
-    progressById: role.type === 'leader' ? progressOf(core) : NO_PROGRESS,
+    progressById: role.type === 'leader' ? progressOf(raft) : NO_PROGRESS,
     votesById:
       role.type === 'candidate' || role.type === 'pre-candidate' ? new Map(role.votes) : NO_VOTES,
   };
@@ -62,9 +62,9 @@ export function basicStatusOf(core: RaftState): BasicStatus {
  * Returns the leader's progress for every node, including itself, sorted by ID. Empty in other
  * roles.
  */
-export function progressOf(core: RaftState): ReadonlyMap<NodeId, ProgressView> {
-  const { role } = core;
+export function progressOf(raft: RaftState): ReadonlyMap<NodeId, ProgressView> {
+  const { role } = raft;
   if (role.type !== 'leader') return NO_PROGRESS;
   const sorted = [...role.progress].sort(([a], [b]) => compareIds(a, b));
-  return new Map(sorted.map(([id, progress]) => [id, peerProgressView(core, id, progress)]));
+  return new Map(sorted.map(([id, progress]) => [id, peerProgressView(raft, id, progress)]));
 }

@@ -16,7 +16,7 @@ export const ACTIONS = [
   'compareAndDelete',
   'expire',
 ] as const;
-export type Action = (typeof ACTIONS)[number];
+export type V2Action = (typeof ACTIONS)[number];
 
 /** A node at the time of an event. */
 export interface NodeView {
@@ -35,7 +35,7 @@ export interface NodeView {
 }
 
 export interface V2Event {
-  readonly action: Action;
+  readonly action: V2Action;
   readonly node: NodeView;
   readonly prevNode?: NodeView;
   /** The store's index after the event. */

@@ -5,7 +5,7 @@
 
 import { elementAt } from '#base/assert.ts';
 import { goQuoteBytes } from '#base/text/go-quote.ts';
-import { bytesOfText, textOfBytes, utf8, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless, utf8, type Bytes } from '#base/bytes.ts';
 
 /** Go's form size limit (maxFormSize). */
 const FORM_BYTES_MAX = 10 * 1024 * 1024;
@@ -48,7 +48,7 @@ function unescape(bytes: Bytes, plusIsSpace: boolean): Unescaped {
       i += 2;
     } else out.push(plusIsSpace && byte === PLUS ? SPACE : byte);
   }
-  return { ok: true, text: textOfBytes(Uint8Array.from(out)) };
+  return { ok: true, text: decodeLossless(Uint8Array.from(out)) };
 }
 
 /**
@@ -64,7 +64,7 @@ export function decodePath(path: string): string | undefined {
 /** Encodes a path as Go does for a Location header. */
 export function encodePath(path: string): string {
   let out = '';
-  for (const byte of bytesOfText(path)) {
+  for (const byte of encodeLossless(path)) {
     const ch = String.fromCharCode(byte);
     out += /[A-Za-z0-9$&+,/:;=@._~-]/.test(ch)
       ? ch

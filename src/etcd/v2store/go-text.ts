@@ -1,10 +1,10 @@
 /**
  * Helpers for Go strings, which can hold arbitrary bytes. v2 keys and values need not be valid
- * UTF-8 (see `textOfBytes`).
+ * UTF-8 (see `decodeLossless`).
  */
 
 import { goJsonString } from '#etcd/api/json/encode.ts';
-import { bytesOfText, compareBytes } from '#base/bytes.ts';
+import { encodeLossless, compareBytes } from '#base/bytes.ts';
 
 /** Encodes a string as Go's encoding/json does, replacing invalid UTF-8 with `\ufffd`. */
 export const goTextJson = (text: string): string =>
@@ -15,4 +15,4 @@ export const goTextJson = (text: string): string =>
 
 /** Compares strings bytewise, as Go does. */
 export const compareText = (a: string, b: string): number =>
-  compareBytes(bytesOfText(a), bytesOfText(b));
+  compareBytes(encodeLossless(a), encodeLossless(b));

@@ -3,17 +3,17 @@
  * watchers and local read counters.
  */
 
-import { bytesOfText, textOfBytes } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless } from '#base/bytes.ts';
 import { assert } from '#base/assert.ts';
 import { DecodeError, type Reader, type Writer } from '#base/codec.ts';
 import { ACTIONS, type NodeView, type V2Event } from '#etcd/v2store/event.ts';
 import { StoreStats } from '#etcd/v2store/stats.ts';
 import { V2Store } from '#etcd/v2store/store.ts';
 import { isDirectory, type TreeNode } from '#etcd/v2store/tree.ts';
-import type { Watcher } from '#etcd/v2store/watcher-hub.ts';
+import type { V2StoreWatcher } from '#etcd/v2store/watcher-hub.ts';
 
-const writeText = (w: Writer, text: string): Writer => w.bytes(bytesOfText(text));
-const readText = (r: Reader): string => textOfBytes(r.bytes());
+const writeText = (w: Writer, text: string): Writer => w.bytes(encodeLossless(text));
+const readText = (r: Reader): string => decodeLossless(r.bytes());
 const writeTime = (w: Writer, nanos: bigint): Writer => w.u64(BigInt.asUintN(64, nanos));
 const readTime = (r: Reader): bigint => BigInt.asIntN(64, r.u64());
 /** Seconds may be negative. */
@@ -101,7 +101,7 @@ function readNode(r: Reader, parent: TreeNode | undefined, expiring: Set<TreeNod
   return node;
 }
 
-function writeWatcher(w: Writer, watcher: Watcher): void {
+function writeWatcher(w: Writer, watcher: V2StoreWatcher): void {
   writeText(w.varint(watcher.id), watcher.path).bool(watcher.recursive).bool(watcher.stream);
   w.u64(watcher.sinceIndex)
     .varint(watcher.startIndex)
@@ -111,7 +111,7 @@ function writeWatcher(w: Writer, watcher: Watcher): void {
   for (const event of watcher.queue) writeEvent(w, event);
 }
 
-const readWatcher = (r: Reader): Watcher => ({
+const readWatcher = (r: Reader): V2StoreWatcher => ({
   id: r.varint(),
   path: readText(r),
   recursive: r.bool(),

@@ -5,7 +5,7 @@
  */
 
 import { v2Error, V2Code, type V2Error } from '#etcd/v2store/error.ts';
-import type { Action, NodeView, V2Event } from '#etcd/v2store/event.ts';
+import type { V2Action, NodeView, V2Event } from '#etcd/v2store/event.ts';
 import { compareText } from '#etcd/v2store/go-text.ts';
 import { cleanKey, joinKey, segmentsOf } from '#etcd/v2store/key-path.ts';
 import { StoreStats, type StatFamily } from '#etcd/v2store/stats.ts';
@@ -38,7 +38,7 @@ export interface Lifetime {
 export const FOREVER: Lifetime = { expiration: 0n, refresh: false };
 
 /** Conditions of a compare-and-swap or compare-and-delete. '' and 0n match anything. */
-export interface Comparison {
+export interface V2Precondition {
   readonly prevValue: string;
   readonly prevIndex: bigint;
 }
@@ -176,7 +176,7 @@ export class V2Store {
   /** Updates a file if it matches the comparison. */
   compareAndSwap(
     key: string,
-    expected: Comparison,
+    expected: V2Precondition,
     { value, lifetime }: Omit<Creation, 'dir'>,
     now: bigint,
   ): V2Result {
@@ -222,7 +222,7 @@ export class V2Store {
   }
 
   /** Deletes a file if it matches the comparison. */
-  compareAndDelete(key: string, expected: Comparison, now: bigint): V2Result {
+  compareAndDelete(key: string, expected: V2Precondition, now: bigint): V2Result {
     const path = cleanKey(key);
     const at = this.#find(path);
     if (!at.ok) return this.#fail('compareAndDelete', at.code, at.cause);
@@ -326,7 +326,7 @@ export class V2Store {
 
   /** Creates a node and any missing parent directories. */
   #createNode(
-    action: Action,
+    action: V2Action,
     path: string,
     { dir, value, lifetime }: Creation,
     now: bigint,
@@ -366,7 +366,7 @@ export class V2Store {
   }
 
   /** Removes a subtree and notifies the watchers of every node in it. */
-  #remove(action: Action, node: TreeNode, path: string, now: bigint): V2Event {
+  #remove(action: V2Action, node: TreeNode, path: string, now: bigint): V2Event {
     this.index++;
     const { key, dir, createdIndex } = viewOf(node, path, now);
     const gone: NodeView = {
@@ -396,7 +396,7 @@ export class V2Store {
 }
 
 /** Describes a failed comparison in etcd's format, or returns '' if it matches. */
-function differenceOf(node: TreeNode, { prevValue, prevIndex }: Comparison): string {
+function differenceOf(node: TreeNode, { prevValue, prevIndex }: V2Precondition): string {
   const value =
     prevValue === '' || prevValue === node.value ? '' : `[${prevValue} != ${node.value}]`;
   const index =

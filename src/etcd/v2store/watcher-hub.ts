@@ -13,7 +13,7 @@ export const HISTORY_MAX = 1000;
 /** Number of undelivered events after which a watcher is closed (the size of etcd's channel). */
 export const QUEUE_MAX = 100;
 
-export interface Watcher {
+export interface V2StoreWatcher {
   readonly id: number;
   /** Clean path, including the store prefix. */
   readonly path: string;
@@ -37,7 +37,7 @@ export interface WatchOptions {
 }
 
 export type WatchResult =
-  | { readonly ok: true; readonly watcher: Watcher }
+  | { readonly ok: true; readonly watcher: V2StoreWatcher }
   | { readonly ok: false; readonly error: V2Error };
 
 /** Reports whether a key has a hidden segment below the watched path. */
@@ -52,8 +52,8 @@ function isHiddenBelow(watchPath: string, keyPath: string): boolean {
 /** Mutable and owned by the store. The number of watchers is bounded by the open client calls. */
 export class WatcherHub {
   /** Keyed by ID, in creation order. */
-  readonly watchers = new Map<number, Watcher>();
-  readonly #byPath = new Map<string, Set<Watcher>>();
+  readonly watchers = new Map<number, V2StoreWatcher>();
+  readonly #byPath = new Map<string, Set<V2StoreWatcher>>();
   /** Ring buffer indexed by event index modulo its size. Event indexes are contiguous. */
   readonly #history: V2Event[] = [];
   /** Indexes of the oldest and newest event, or 0 if there are none. */
@@ -144,7 +144,7 @@ export class WatcherHub {
       return { ok: false, error: v2Error(V2Code.EventIndexCleared, cause, index) };
     }
     const known = this.#scan(path, recursive, since);
-    const watcher: Watcher = {
+    const watcher: V2StoreWatcher = {
       id: this.nextId++,
       path,
       recursive,
@@ -160,7 +160,7 @@ export class WatcherHub {
   }
 
   /** Registers an existing watcher. */
-  add(watcher: Watcher): void {
+  add(watcher: V2StoreWatcher): void {
     this.watchers.set(watcher.id, watcher);
     if (!watcher.isWaiting) return;
     const there = this.#byPath.get(watcher.path);
@@ -181,7 +181,7 @@ export class WatcherHub {
     this.watchers.delete(id);
   }
 
-  #stop(watcher: Watcher): void {
+  #stop(watcher: V2StoreWatcher): void {
     watcher.isWaiting = false;
     const there = this.#byPath.get(watcher.path);
     if (there?.delete(watcher) === true && there.size === 0) this.#byPath.delete(watcher.path);

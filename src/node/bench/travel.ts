@@ -11,7 +11,11 @@ import {
 } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
-import { verifyInterval, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
+import {
+  verifyInterval,
+  replayTo,
+  type ReplayToOptions,
+} from '#runtime/time-travel/replay/replica.ts';
 import { createPrng } from '#base/prng.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
@@ -72,7 +76,7 @@ export async function rows(): Promise<readonly Row[]> {
     shell: () => SHELL,
     memberKind: ETCD_KIND,
   };
-  const replay: Replay = {
+  const replay: ReplayToOptions = {
     environment,
     spec: { ...newRunSpec(seed, options), commands: [writers(endpoints)] },
     past,

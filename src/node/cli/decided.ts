@@ -14,7 +14,7 @@ import {
   findDecisionPointSync,
   REPLAYS,
   REPLAYS_MAX,
-  type DecisionPointResult,
+  type DecisionAnalysisResult,
   type DecisionPoint,
   type DecisiveStep,
   type ReplayProgress,
@@ -209,7 +209,7 @@ function main(args: readonly string[]): number {
   const run = readRun(file, broken);
   const text = words.length === 0 ? 'violated' : words.join(' ');
   const outcome = readOutcome(text, run);
-  const answer: DecisionPointResult =
+  const answer: DecisionAnalysisResult =
     outcome === undefined
       ? { type: 'absent' }
       : findDecisionPointSync({ run, outcome, seed, most }, showProgress);

@@ -18,7 +18,7 @@ import {
 } from '#node/differential/generate.ts';
 import { gatewayOfEtcd, startRealEtcd, versionOfEtcd } from '#node/differential/real-etcd.ts';
 import { SimulatedTarget, type SimulatedEtcd } from '#node/differential/simulated.ts';
-import type { Operation } from '#node/differential/operation.ts';
+import type { DifferentialOperation } from '#node/differential/operation.ts';
 
 const BASE = 'http://127.0.0.1:2379';
 const OPERATIONS_MAX = 10_000;
@@ -80,7 +80,7 @@ const profileOf = (a: Arguments, seed: number): SequenceProfile =>
 
 async function runSeed(a: Arguments, seed: number, etcd: SimulatedEtcd): Promise<SequenceResult> {
   const profile = profileOf(a, seed);
-  const play = (operations: readonly Operation[]): Promise<SequenceResult> =>
+  const play = (operations: readonly DifferentialOperation[]): Promise<SequenceResult> =>
     runSequence(
       operations,
       () => startRealEtcd({ program: a.program, args: flagsOf(profile), port: a.port }),

@@ -13,7 +13,7 @@ import {
   formatOperation,
   post,
   type TargetResponse,
-  type Operation,
+  type DifferentialOperation,
 } from '#node/differential/operation.ts';
 import {
   runSequence,
@@ -22,10 +22,10 @@ import {
   retryUntilSameAlarm,
 } from '#node/differential/run-sequence.ts';
 import { SimulatedTarget } from '#node/differential/simulated.ts';
-import type { Target } from '#node/differential/target.ts';
+import type { DifferentialTarget } from '#node/differential/target.ts';
 
 const BASE = 'http://127.0.0.1:2379';
-const simulated = (): Promise<Target> =>
+const simulated = (): Promise<DifferentialTarget> =>
   Promise.resolve(new SimulatedTarget({ version: '3.4.23', gateway: '1' }, []));
 
 type ResponseMutator = (path: string, body: string, answer: string) => string;
@@ -33,9 +33,9 @@ type ResponseMutator = (path: string, body: string, answer: string) => string;
 /** A server whose responses are transformed by `spoil`. */
 class FakeEtcd extends HttpTarget {
   readonly #server: Server;
-  readonly #inner: Target;
+  readonly #inner: DifferentialTarget;
 
-  constructor(port: number, server: Server, inner: Target) {
+  constructor(port: number, server: Server, inner: DifferentialTarget) {
     super('127.0.0.1', port);
     this.#server = server;
     this.#inner = inner;
@@ -49,7 +49,7 @@ class FakeEtcd extends HttpTarget {
   }
 }
 
-async function fakeEtcd(spoil: ResponseMutator): Promise<Target> {
+async function fakeEtcd(spoil: ResponseMutator): Promise<DifferentialTarget> {
   const inner = await simulated();
   const server = createServer((request, response) => {
     const chunks: Buffer[] = [];
@@ -86,11 +86,11 @@ async function fakeEtcd(spoil: ResponseMutator): Promise<Target> {
 
 const playAgainst =
   (spoil: ResponseMutator) =>
-  (operations: readonly Operation[]): Promise<SequenceResult> =>
+  (operations: readonly DifferentialOperation[]): Promise<SequenceResult> =>
     runSequence(operations, () => fakeEtcd(spoil), simulated);
 
 const honest: ResponseMutator = (_path, _body, answer) => answer;
-const SEQUENCE: readonly Operation[] = [
+const SEQUENCE: readonly DifferentialOperation[] = [
   post('/v3/kv/put', { key: 'YQ==', value: 'MQ==' }),
   post('/v3/kv/put', { key: 'Yg==', value: 'MQ==', prev_kv: true }),
   post('/v3/kv/txn', { success: [{ request_put: { key: 'Yw==', value: 'MQ==' } }] }),

@@ -15,7 +15,11 @@ import {
   ownLease,
   watchBody,
 } from '#node/differential/generate-services.ts';
-import { post, type Operation, type RequestOperation } from '#node/differential/operation.ts';
+import {
+  post,
+  type DifferentialOperation,
+  type RequestOperation,
+} from '#node/differential/operation.ts';
 
 const USERS = ['root', 'alice', 'bob', ''] as const;
 const ROLES = ['root', 'reader', 'writer', ''] as const;
@@ -64,8 +68,8 @@ const authenticate = (name: string, word: string): RequestOperation =>
   );
 
 /** Returns the setup for most auth sequences. Each password check takes real etcd 0.1 s. */
-export function authSetup(d: RandomSource): readonly Operation[] {
-  const all: readonly Operation[] = [
+export function authSetup(d: RandomSource): readonly DifferentialOperation[] {
+  const all: readonly DifferentialOperation[] = [
     post('/v3/auth/user/add', { name: 'root', password: 'pw' }),
     post('/v3/auth/role/add', { name: 'root' }),
     post('/v3/auth/user/grant', { user: 'root', role: 'root' }),
@@ -83,7 +87,7 @@ export function authSetup(d: RandomSource): readonly Operation[] {
   return all.filter(() => d.chance(0.97));
 }
 
-export function authOperation(d: RandomSource): Operation {
+export function authOperation(d: RandomSource): DifferentialOperation {
   const plain = d.weighted<RequestOperation>([
     [
       1,

@@ -3,7 +3,11 @@
 import type { RandomSource } from '#node/differential/random-source.ts';
 import { gateway, putRequest } from '#node/differential/generate-kv.ts';
 import { ownLease } from '#node/differential/generate-services.ts';
-import { post, type Operation, type RequestOperation } from '#node/differential/operation.ts';
+import {
+  post,
+  type DifferentialOperation,
+  type RequestOperation,
+} from '#node/differential/operation.ts';
 
 /**
  * Generates a maintenance request. Omits those that crash real etcd 3.4.23: activating an alarm
@@ -79,7 +83,7 @@ const UNUSED_PORTS = 25_500;
  * Generates a membership request. Only adds learners, since a second voter that never starts would
  * break quorum. Updates only use valid URLs, because invalid ones crash real etcd 3.4.23.
  */
-export function clusterOperation(d: RandomSource, serial: number): Operation {
+export function clusterOperation(d: RandomSource, serial: number): DifferentialOperation {
   const url = (): string =>
     d.weighted([
       [6, () => `http://127.0.0.1:${UNUSED_PORTS + serial}`],
@@ -109,7 +113,7 @@ export function clusterOperation(d: RandomSource, serial: number): Operation {
       [1, () => '5'],
       [0.5, () => 0],
     ]);
-  return d.weighted<Operation>([
+  return d.weighted<DifferentialOperation>([
     [
       3,
       () =>

@@ -5,7 +5,7 @@
  */
 
 import { b64, type RandomSource, type Fields } from '#node/differential/random-source.ts';
-import { post, type Operation } from '#node/differential/operation.ts';
+import { post, type DifferentialOperation } from '#node/differential/operation.ts';
 
 const KEYS: readonly Buffer[] = [
   ...[
@@ -136,8 +136,8 @@ const txn = (d: RandomSource, at: number, depth = 0): Fields =>
  * Generates one gateway request.
  * @param at number of preceding steps
  */
-export function gatewayOperation(d: RandomSource, at: number): Operation {
-  return d.weighted<Operation>([
+export function gatewayOperation(d: RandomSource, at: number): DifferentialOperation {
+  return d.weighted<DifferentialOperation>([
     [35, () => post('/v3/kv/put', put(d))],
     [23, () => post('/v3/kv/range', range(d, at))],
     [18, () => post('/v3/kv/txn', txn(d, at))],

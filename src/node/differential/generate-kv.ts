@@ -4,7 +4,7 @@
  */
 
 import { b64, type RandomSource, type Fields } from '#node/differential/random-source.ts';
-import { post, type Operation } from '#node/differential/operation.ts';
+import { post, type DifferentialOperation } from '#node/differential/operation.ts';
 
 const KEYS = ['a', 'ab', 'b', 'ba', 'c', 'foo', 'foo/1', 'foo/2', 'foo/20', 'z', 'é'] as const;
 const LEASES = ['0', '1', '77', '78', '79', '4000000000000000001'] as const;
@@ -146,8 +146,8 @@ const PREFIXES = ['/v3', '/v3', '/v3', '/v3beta'] as const;
 /** Prepends a random gateway prefix to a path. */
 export const gateway = (d: RandomSource, path: string): string => `${d.of(...PREFIXES)}${path}`;
 
-export function kvOperation(d: RandomSource): Operation {
-  return d.weighted<Operation>([
+export function kvOperation(d: RandomSource): DifferentialOperation {
+  return d.weighted<DifferentialOperation>([
     [10, () => post(gateway(d, '/kv/range'), rangeRequest(d))],
     [10, () => post(gateway(d, '/kv/put'), putRequest(d))],
     [4, () => post(gateway(d, '/kv/deleterange'), deleteRequest(d))],

@@ -9,7 +9,7 @@ import {
   rangeRequest,
   txnRequest,
 } from '#node/differential/generate-kv.ts';
-import { post, type Operation } from '#node/differential/operation.ts';
+import { post, type DifferentialOperation } from '#node/differential/operation.ts';
 
 export const OBSERVE_MILLIS = 400;
 const LEASE_ID = String.raw`"ID":"(\d+)"`;
@@ -22,8 +22,8 @@ export const anyLease = (d: RandomSource): unknown =>
     [1, () => d.of('0', '5', '-1')],
   ]);
 
-export function leaseOperation(d: RandomSource): Operation {
-  return d.weighted<Operation>([
+export function leaseOperation(d: RandomSource): DifferentialOperation {
+  return d.weighted<DifferentialOperation>([
     [
       5,
       () =>
@@ -73,7 +73,7 @@ export function leaseOperation(d: RandomSource): Operation {
 }
 
 /** Grants a lease with the minimum TTL and waits for it to expire. */
-export function expiry(d: RandomSource): readonly Operation[] {
+export function expiry(d: RandomSource): readonly DifferentialOperation[] {
   return [
     post('/v3/lease/grant', { ID: '4242', TTL: d.of(-1, 0, 1, 2) }),
     ...d.list(1, 3, () => post('/v3/kv/put', { key: key(d), value: b64('short'), lease: '4242' })),
@@ -120,12 +120,12 @@ export function watchBody(d: RandomSource): string {
 }
 
 /** Generates either a brief watch or one that stays open during other requests. */
-export function watchOperations(d: RandomSource, serial: number): readonly Operation[] {
+export function watchOperations(d: RandomSource, serial: number): readonly DifferentialOperation[] {
   const path = gateway(d, '/watch');
   if (d.chance(0.3)) return [post(path, watchBody(d), { lookMillis: OBSERVE_MILLIS })];
   const name = `watch${serial}`;
   const during = d.list(1, 5, () =>
-    d.weighted<Operation>([
+    d.weighted<DifferentialOperation>([
       [6, () => post('/v3/kv/put', putRequest(d))],
       [3, () => post('/v3/kv/deleterange', deleteRequest(d))],
       [3, () => post('/v3/kv/txn', txnRequest(d))],
@@ -136,7 +136,7 @@ export function watchOperations(d: RandomSource, serial: number): readonly Opera
 }
 
 /** Generates a request for the server-side lock and election services. */
-export function lockOperation(d: RandomSource): Operation {
+export function lockOperation(d: RandomSource): DifferentialOperation {
   const name = (): string => b64(d.of('l', 'm'));
   const lease = (): unknown =>
     d.weighted<unknown>([
@@ -150,7 +150,7 @@ export function lockOperation(d: RandomSource): Operation {
     lease: d.of('77', '78'),
   });
   const n = d.below(2);
-  return d.weighted<Operation>([
+  return d.weighted<DifferentialOperation>([
     [2, () => post('/v3/lease/grant', { ID: d.of('77', '78'), TTL: 100_000 })],
     [
       3,

@@ -4,7 +4,7 @@
  */
 
 import type { RandomSource } from '#node/differential/random-source.ts';
-import type { Operation, RequestOperation } from '#node/differential/operation.ts';
+import type { DifferentialOperation, RequestOperation } from '#node/differential/operation.ts';
 
 const KEYS = [
   '/a',
@@ -235,7 +235,7 @@ const inOrder = (d: RandomSource, style: V2Style): RequestOperation =>
   );
 
 /** Writes a key that expires during the sequence. */
-const expiry = (d: RandomSource, style: V2Style): readonly Operation[] => {
+const expiry = (d: RandomSource, style: V2Style): readonly DifferentialOperation[] => {
   const op = keyed(d, 'PUT', [['value', '1'], ['ttl', 1]], style); // prettier-ignore
   const where = op.path.replace(/\?.*/, '');
   const look: RequestOperation = {
@@ -250,8 +250,8 @@ const expiry = (d: RandomSource, style: V2Style): readonly Operation[] => {
 };
 
 /** Generates the next operation, or occasionally three. */
-export function v2Operations(d: RandomSource, style: V2Style): readonly Operation[] {
-  return d.weighted<readonly Operation[]>([
+export function v2Operations(d: RandomSource, style: V2Style): readonly DifferentialOperation[] {
+  return d.weighted<readonly DifferentialOperation[]>([
     [10, () => [write(d, style)]],
     [7, () => [read(d, style)]],
     [4, () => [remove(d, style)]],

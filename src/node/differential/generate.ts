@@ -16,19 +16,19 @@ import {
 import { httpOperation } from '#node/differential/generate-http.ts';
 import { gatewayOperation } from '#node/differential/generate-gateway.ts';
 import { v2Operations } from '#node/differential/generate-v2.ts';
-import { post, type Operation } from '#node/differential/operation.ts';
+import { post, type DifferentialOperation } from '#node/differential/operation.ts';
 
 /**
  * Raft ignores a membership change while the previous one is unapplied, and real etcd then never
  * responds.
  */
 const CHANGE_PAUSE_MILLIS = 60;
-const afterPause = (op: Operation): readonly Operation[] =>
+const afterPause = (op: DifferentialOperation): readonly DifferentialOperation[] =>
   op.type === 'request' && /member\/(add|remove|update|promote)$/.test(op.path)
     ? [{ type: 'pass', millis: CHANGE_PAUSE_MILLIS }, op]
     : [op];
 
-type Part = (d: RandomSource, serial: number) => readonly Operation[];
+type Part = (d: RandomSource, serial: number) => readonly DifferentialOperation[];
 
 const PARTS = {
   kv: (d) => [kvOperation(d)],
@@ -42,7 +42,7 @@ const PARTS = {
   v2: (d) => v2Operations(d, { hasTtl: false }),
   v2ttl: (d) => v2Operations(d, { hasTtl: true }),
   mixed: (d, serial) =>
-    d.weighted<readonly Operation[]>([
+    d.weighted<readonly DifferentialOperation[]>([
       [6, () => [kvOperation(d)]],
       [3, () => [leaseOperation(d)]],
       [0.5, () => watchOperations(d, serial)],
@@ -68,7 +68,7 @@ export const SEQUENCE_PROFILES: readonly SequenceProfile[] = [
   'gateway',
 ];
 
-const V2_ENDING: readonly Operation[] = [
+const V2_ENDING: readonly DifferentialOperation[] = [
   {
     type: 'request',
     method: 'GET',
@@ -84,7 +84,7 @@ export const flagsOf = (profile: SequenceProfile): readonly string[] =>
   profile.startsWith('v2') ? ['--enable-v2'] : [];
 
 /** Requests that end a sequence by reading all remaining state. */
-const ENDING: readonly Operation[] = [
+const ENDING: readonly DifferentialOperation[] = [
   post('/v3/kv/range', { key: 'AA==', range_end: 'AA==' }),
   post('/v3/lease/leases', {}),
   post('/v3/maintenance/hash', {}),
@@ -100,9 +100,9 @@ export function generateSequence(
   seed: number,
   profile: SequenceProfile,
   length: number,
-): readonly Operation[] {
+): readonly DifferentialOperation[] {
   const d = new RandomSource(seed, profile);
-  const operations: Operation[] = [];
+  const operations: DifferentialOperation[] = [];
   for (let serial = 0; operations.length < length; serial++)
     operations.push(...PARTS[profile](d, serial));
   if (profile.startsWith('v2')) return [...operations, ...V2_ENDING];
@@ -113,7 +113,7 @@ export function generateSequence(
 }
 
 /** Adds a capture to requests for which the server may assign an ID. */
-function withCapture(op: Operation): Operation {
+function withCapture(op: DifferentialOperation): DifferentialOperation {
   if (op.type !== 'request' || op.capture !== undefined) return op;
   if (op.path.endsWith('/lease/grant'))
     return { ...op, capture: { name: 'granted', pattern: String.raw`"ID":"(7587\d{15})"` } };
@@ -127,9 +127,9 @@ function withCapture(op: Operation): Operation {
  * password hash, because the hashes cannot match.
  */
 function withoutUselessHashes(
-  operations: readonly Operation[],
+  operations: readonly DifferentialOperation[],
   fromStart: boolean,
-): readonly Operation[] {
+): readonly DifferentialOperation[] {
   let isOwn = fromStart;
   return operations.filter((op) => {
     if (op.type !== 'request') return true;

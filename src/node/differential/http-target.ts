@@ -3,7 +3,7 @@
  */
 
 import { Agent, request as httpRequest, type ClientRequest, type IncomingMessage } from 'node:http';
-import { TargetStoppedError, type Target } from '#node/differential/target.ts';
+import { TargetStoppedError, type DifferentialTarget } from '#node/differential/target.ts';
 import type { TargetResponse, RequestOperation } from '#node/differential/operation.ts';
 
 /** Timeout for requests that should complete. etcd's own timeout is 7 s. */
@@ -41,7 +41,7 @@ function toResponse(transfer: Transfer): TargetResponse {
 }
 
 /** HTTP client for one server. Mutable; owns its connections. */
-export class HttpTarget implements Target {
+export class HttpTarget implements DifferentialTarget {
   readonly #host: string;
   readonly #port: number;
   readonly #agent = new Agent({ keepAlive: true, maxSockets: 16 });

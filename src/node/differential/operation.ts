@@ -29,7 +29,7 @@ export interface RequestOperation {
   readonly lookMillis?: number;
 }
 
-export type Operation =
+export type DifferentialOperation =
   | RequestOperation
   /** Opens a stream that stays open during later steps. */
   | { readonly type: 'open'; readonly name: string; readonly path: string; readonly body: string }
@@ -81,7 +81,7 @@ export function curlArgs(
  * Formats a step as a shell command.
  * @param base base URL, such as `http://127.0.0.1:2379`
  */
-export function formatOperation(op: Operation, base: string): string {
+export function formatOperation(op: DifferentialOperation, base: string): string {
   const line = (words: readonly string[]): string =>
     ['curl', ...words]
       .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : inSingleQuotes(word)))

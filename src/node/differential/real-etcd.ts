@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve as absolute } from 'node:path';
 import { HttpTarget } from '#node/differential/http-target.ts';
 import type { RequestOperation } from '#node/differential/operation.ts';
-import type { Target } from '#node/differential/target.ts';
+import type { DifferentialTarget } from '#node/differential/target.ts';
 
 const READY_MILLIS = 20_000;
 const POLL_MILLIS = 15;
@@ -150,7 +150,7 @@ export async function gatewayOfEtcd(program: string): Promise<string> {
  * Starts a server in an empty directory and waits until it is ready, in the same term as the
  * recordings. `dispose` stops it and removes the directory.
  */
-export async function startRealEtcd(options: RealEtcdOptions): Promise<Target> {
+export async function startRealEtcd(options: RealEtcdOptions): Promise<DifferentialTarget> {
   for (let start = 1; ; start++) {
     const target = await startOnce(options);
     if (start === STARTS_MAX || (await target.isInFirstTerm())) return target;

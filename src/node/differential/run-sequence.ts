@@ -9,10 +9,18 @@ import {
   normalizeV2Response,
   substituteCaptures,
 } from '#node/differential/compare.ts';
-import { TargetStoppedError, type TargetFactory, type Target } from '#node/differential/target.ts';
-import type { TargetResponse, Operation, RequestOperation } from '#node/differential/operation.ts';
+import {
+  TargetStoppedError,
+  type TargetFactory,
+  type DifferentialTarget,
+} from '#node/differential/target.ts';
+import type {
+  TargetResponse,
+  DifferentialOperation,
+  RequestOperation,
+} from '#node/differential/operation.ts';
 
-export interface Difference {
+export interface ResponseDifference {
   /** Index of the step in the sequence. */
   readonly at: number;
   /**
@@ -24,7 +32,7 @@ export interface Difference {
 }
 
 export interface SequenceResult {
-  readonly difference: Difference | undefined;
+  readonly difference: ResponseDifference | undefined;
   /** Number of steps compared. */
   readonly steps: number;
   /**
@@ -34,7 +42,7 @@ export interface SequenceResult {
 }
 
 interface Side {
-  readonly target: Target;
+  readonly target: DifferentialTarget;
   readonly captures: Captures;
 }
 
@@ -50,7 +58,7 @@ function filledIn(op: RequestOperation, captures: Captures): RequestOperation {
 
 /** Performs a step and returns its response, or undefined if there is nothing to compare. */
 async function perform(
-  op: Operation,
+  op: DifferentialOperation,
   { target, captures }: Side,
 ): Promise<TargetResponse | undefined> {
   switch (op.type) {
@@ -101,7 +109,7 @@ export async function retryUntilSameAlarm(
 }
 
 async function playOn(
-  operations: readonly Operation[],
+  operations: readonly DifferentialOperation[],
   real: Side,
   simulated: Side,
 ): Promise<SequenceResult> {
@@ -145,14 +153,14 @@ async function playOn(
   return { difference: undefined, steps: operations.length, stopped: false };
 }
 
-const kindOf = (op: Operation, text: string): string =>
+const kindOf = (op: DifferentialOperation, text: string): string =>
   [op.type, 'path' in op ? op.path : '', ...text.matchAll(/^  (\w+): real/gm)]
     .map((part) => (typeof part === 'string' ? part : part[1]))
     .join(' ');
 
 /** Runs a sequence against fresh instances of both targets. */
 export async function runSequence(
-  operations: readonly Operation[],
+  operations: readonly DifferentialOperation[],
   real: TargetFactory,
   simulated: TargetFactory,
 ): Promise<SequenceResult> {
@@ -177,8 +185,8 @@ export async function runSequence(
 const SHRINK_PLAYS_MAX = 120;
 
 export interface ShrinkResult {
-  readonly operations: readonly Operation[];
-  readonly difference: Difference;
+  readonly operations: readonly DifferentialOperation[];
+  readonly difference: ResponseDifference;
 }
 
 /**
@@ -187,13 +195,13 @@ export interface ShrinkResult {
  * @param play runs a candidate sequence
  */
 export async function shrink(
-  whole: readonly Operation[],
-  difference: Difference,
-  play: (operations: readonly Operation[]) => Promise<SequenceResult>,
+  whole: readonly DifferentialOperation[],
+  difference: ResponseDifference,
+  play: (operations: readonly DifferentialOperation[]) => Promise<SequenceResult>,
 ): Promise<ShrinkResult> {
   let best: ShrinkResult = { operations: whole.slice(0, difference.at + 1), difference };
   let plays = 0;
-  const attempt = async (candidate: readonly Operation[]): Promise<boolean> => {
+  const attempt = async (candidate: readonly DifferentialOperation[]): Promise<boolean> => {
     if (plays++ >= SHRINK_PLAYS_MAX || !hasValidStreams(candidate)) return false;
     const found = (await play(candidate)).difference;
     if (found === undefined || found.kind !== difference.kind) return false;
@@ -229,7 +237,7 @@ export async function shrink(
 }
 
 /** Returns whether every closed stream was opened first. */
-function hasValidStreams(operations: readonly Operation[]): boolean {
+function hasValidStreams(operations: readonly DifferentialOperation[]): boolean {
   const open = new Set<string>();
   for (const op of operations) {
     if (op.type === 'open') open.add(op.name);

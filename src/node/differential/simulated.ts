@@ -14,7 +14,7 @@ import {
   type TargetResponse,
   type RequestOperation,
 } from '#node/differential/operation.ts';
-import type { Target } from '#node/differential/target.ts';
+import type { DifferentialTarget } from '#node/differential/target.ts';
 
 const BASE = 'http://127.0.0.1:2379';
 const MICROS_PER_MILLI = 1000;
@@ -43,7 +43,7 @@ function parseCurlOutput({ stdout, code }: ProcessOutput): TargetResponse {
 export type SimulatedEtcd = Pick<RecordedCluster, 'version' | 'gateway'>;
 
 /** Mutable; owns a simulator. */
-export class SimulatedTarget implements Target {
+export class SimulatedTarget implements DifferentialTarget {
   readonly #lab: ReplayCluster;
   readonly #streams = new Map<string, string>();
 

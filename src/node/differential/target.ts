@@ -3,10 +3,14 @@
  * broken server in tests.
  */
 
-import type { TargetResponse, Operation, RequestOperation } from '#node/differential/operation.ts';
+import type {
+  TargetResponse,
+  DifferentialOperation,
+  RequestOperation,
+} from '#node/differential/operation.ts';
 
 /** A fresh single-member cluster. */
-export interface Target {
+export interface DifferentialTarget {
   /** @throws TargetStoppedError if the server has stopped */
   ask(request: RequestOperation): Promise<TargetResponse>;
   /** Opens a named stream and waits for it to settle. */
@@ -26,4 +30,6 @@ export class TargetStoppedError extends Error {
 }
 
 /** Creates a fresh target for a sequence. */
-export type TargetFactory = (operations: readonly Operation[]) => Promise<Target>;
+export type TargetFactory = (
+  operations: readonly DifferentialOperation[],
+) => Promise<DifferentialTarget>;

@@ -26,7 +26,7 @@ export interface BackendConnection {
 type WithoutCall<T> = T extends unknown ? Omit<T, 'call'> : never;
 
 /** Client side of an open call. */
-export interface Call {
+export interface CallHandle {
   message(body: Bytes): void;
   halfClose(): void;
   /** Reports response bytes written to the client, for flow control. */
@@ -45,7 +45,12 @@ export const CALLS_MAX = 100_000;
 const CLOSE_REFUSED_MILLIS = 1000;
 
 const ignore = (): void => undefined;
-const REFUSED_CALL: Call = { message: ignore, halfClose: ignore, take: ignore, cancel: ignore };
+const REFUSED_CALL: CallHandle = {
+  message: ignore,
+  halfClose: ignore,
+  take: ignore,
+  cancel: ignore,
+};
 const refusalEvent = (reason: string): CallEvent => ({
   type: 'end',
   code: Code.ResourceExhausted,
@@ -86,7 +91,7 @@ export class Connection {
     agent: string,
     input: WithoutCall<Extract<ExternalInput, { do: 'call' | 'http' }>>,
     receive: (event: CallEvent) => void,
-  ): Call {
+  ): CallHandle {
     const refusal =
       this.#refusal ??
       (this.#calls.size >= CALLS_MAX

@@ -27,7 +27,7 @@ import { withHostAddresses } from '#node/server/ports/host-addresses.ts';
 import { MemberPorts } from '#node/server/ports/member-ports.ts';
 import { WallClock } from '#node/server/wall-clock.ts';
 
-export interface HeadlessSetup {
+export interface HeadlessServerSetup {
   /** Called with each command of the run, even if the run is too long to be recorded. */
   readonly onCommand?: (command: SimCommand) => void;
   /** Scenario source, or '' for none. */
@@ -82,7 +82,7 @@ function* runForever(sim: Simulator): DriverGenerator<never> {
  * called.
  */
 export class HeadlessCluster {
-  readonly #setup: HeadlessSetup;
+  readonly #setup: HeadlessServerSetup;
   readonly #seen = new ViolationMonitor();
   readonly #clock: WallClock;
   readonly #ports: MemberPorts;
@@ -96,7 +96,7 @@ export class HeadlessCluster {
   readonly #commands: SimCommand[] = [];
   readonly #events = new EventTarget();
 
-  constructor(setup: HeadlessSetup) {
+  constructor(setup: HeadlessServerSetup) {
     this.#setup = setup;
     const host = createEtcdHost();
     const { hostPort } = setup;

@@ -1,6 +1,6 @@
 /** Formats bytes for display as text, hex or indented JSON. */
 
-import { equalBytes, fromLatin1, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { equalBytes, fromLatin1, decodeLossless, type Bytes } from '#base/bytes.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
@@ -15,7 +15,7 @@ function isControl(text: string): boolean {
 
 /** Decodes bytes as text. Returns undefined if they are not UTF-8 or contain control characters. */
 export function decodePrintable(bytes: Bytes): string | undefined {
-  const text = textOfBytes(bytes);
+  const text = decodeLossless(bytes);
   return /\p{Cs}/u.test(text) || isControl(text) ? undefined : text;
 }
 
@@ -91,7 +91,7 @@ const HIDDEN = /(?![ \n\t])[\p{Cc}\p{Cf}\p{Cs}\p{Z}]/u;
  * handles that case.
  */
 export function shellWord(bytes: Bytes): string {
-  const text = textOfBytes(bytes);
+  const text = decodeLossless(bytes);
   if (HIDDEN.test(text)) return `$'${text.replace(/[^ -~]+|['\\]/g, hexEscapes)}'`;
   return /^[A-Za-z0-9_./:@%+=,-]+$/.test(text) ? text : inSingleQuotes(text);
 }

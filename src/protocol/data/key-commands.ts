@@ -3,7 +3,7 @@
  * the real etcdctl.
  */
 
-import { textOfBytes, type Bytes } from '#base/bytes.ts';
+import { decodeLossless, type Bytes } from '#base/bytes.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 
@@ -14,7 +14,7 @@ const DASH = 0x2d;
 
 /** Returns a Go string literal without any character that a here-document would expand. */
 const goLiteral = (bytes: Bytes): string =>
-  `"${textOfBytes(bytes).replace(/[^\w ./:=,-]+/g, hexEscapes)}"`;
+  `"${decodeLossless(bytes).replace(/[^\w ./:=,-]+/g, hexEscapes)}"`;
 
 function commandLine(
   etcdctl: Etcdctl,

@@ -41,7 +41,7 @@ export type ReplayedOutcome =
   | { readonly type: 'refused'; readonly client: string; readonly call: number };
 
 /** Everything that a worker needs to replay the run. */
-export interface ReplayedRun {
+export interface DecisionPointInput {
   readonly outcome: ReplayedOutcome;
   /** An encoded run. */
   readonly spec: Uint8Array;

@@ -1,6 +1,6 @@
 /** Read-only queries that explain the run at the displayed time. */
 
-import type { QueriedOutcome, ReplayedRun } from '#protocol/explain/decision-point.ts';
+import type { QueriedOutcome, DecisionPointInput } from '#protocol/explain/decision-point.ts';
 import type {
   MemberInspection,
   MemberLogLine,
@@ -33,5 +33,5 @@ export interface Explainer {
    * discarded.
    * @param at approximate time of the outcome (virtual µs)
    */
-  replayed(asked: QueriedOutcome, at: number): Promise<ReplayedRun | undefined>;
+  replayed(asked: QueriedOutcome, at: number): Promise<DecisionPointInput | undefined>;
 }

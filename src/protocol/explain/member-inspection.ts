@@ -8,7 +8,7 @@ export interface SaveInspection {
   readonly entries: number;
 }
 
-export interface DiskInspection {
+export interface DiskDetails {
   readonly files: readonly { readonly name: string; readonly bytes: number }[];
   /** Number of WAL segments among the files, and their total size. */
   readonly segments: number;
@@ -50,7 +50,7 @@ export interface MemberInspection {
   readonly leaderChanges: number;
   /** Clock speed, where 1 is accurate. */
   readonly clockRate: number;
-  readonly disk: DiskInspection;
+  readonly disk: DiskDetails;
 }
 
 export type LogLevelName = 'debug' | 'info' | 'warn' | 'error' | 'fatal';

@@ -1,7 +1,7 @@
 /** The controller's {@link Environment} in a browser worker. */
 
 import { assertDefined } from '#base/assert.ts';
-import type { Environment, Storage } from '#runtime/workers/environment.ts';
+import type { WorkerEnvironment, OpenStorageResult } from '#runtime/workers/environment.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
 import type { Program } from '#terminal/program.ts';
@@ -62,7 +62,7 @@ function takeLock(name: string): Promise<boolean> {
   });
 }
 
-async function openStorage(scope: string, ended: AbortSignal): Promise<Storage> {
+async function openStorage(scope: string, ended: AbortSignal): Promise<OpenStorageResult> {
   const folder = folderOf(scope);
   try {
     if (!(await takeLock(folder.join('/')))) return { type: 'second-tab' };
@@ -123,7 +123,7 @@ async function loadCommands(): Promise<void> {
  * Creates the environment for one controller.
  * @param ended shuts the controller down by stopping its timers, worker replies and storage writes
  */
-export const browserEnvironment = (ended: AbortSignal): Environment => ({
+export const browserEnvironment = (ended: AbortSignal): WorkerEnvironment => ({
   now: () => performance.now() * 1000,
   after: (millis, run) =>
     after(millis, () => {

@@ -7,7 +7,7 @@
 import { expose } from 'comlink';
 import { createController } from '#runtime/controller.ts';
 import type { SimController } from '#protocol/controller.ts';
-import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decision-point.ts';
+import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/decision-point.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 
 /** Minimum interval between progress messages, in milliseconds. */
@@ -22,7 +22,7 @@ type ControllerServices = { readonly [K in keyof SimController]?: never } & Read
 
 const replayer = {
   findDecision: async (
-    run: ReplayedRun,
+    run: DecisionPointInput,
     onProgress: (part: number) => void,
   ): Promise<DecisionPointResult> => {
     const { findDecisionPoints } = await import('#runtime/controller/decision-point.ts');

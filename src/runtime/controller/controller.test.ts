@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
-import { runToFragment } from '#runtime/share/export-run.ts';
+import { encodeLink } from '#runtime/share/export-run.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -37,9 +37,9 @@ describe('controller', () => {
     await page.controller.execute('main', 'play kill leader');
     await page.until(() => page.leader !== undefined && page.leader !== old, 6 * SECOND);
     expect(page.frame.members.find((m) => m.name === old)).toMatchObject({ life: 'dead' });
-    expect(page.timeline?.some((t) => t.type === 'mark' && t.kind === 'crash' && t.label === old)).toBe(
-      true,
-    );
+    expect(
+      page.timeline?.some((t) => t.type === 'mark' && t.kind === 'crash' && t.label === old),
+    ).toBe(true);
     expect(page.feed.some((f) => f.fact.type === 'killed' && f.member === old)).toBe(true);
   });
 
@@ -397,9 +397,11 @@ describe('after a reload', () => {
 describe('links and storage', () => {
   it('runs a link from a different engine version and shows a notice', async () => {
     const spec = { ...newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }), engine: '0' };
-    const recipient = await new Page(new FakeStorage()).boot(`#${runToFragment(spec)}`);
+    const recipient = await new Page(new FakeStorage()).boot(`#${encodeLink(spec)}`);
     expect(recipient.frame.run).toMatchObject({ nodes: 5, seed: 99, engine: '0' });
-    expect(recipient.notices).toEqual([{ type: 'other-engine', made: '0', present: ENGINE_VERSION }]);
+    expect(recipient.notices).toEqual([
+      { type: 'other-engine', made: '0', present: ENGINE_VERSION },
+    ]);
   });
 
   it("opens a link's run without affecting the saved run", async () => {
@@ -408,7 +410,7 @@ describe('links and storage', () => {
     await page.controller.pause();
     page.tab.close();
     const recipient = await new Page(page.storage).boot(
-      `#${runToFragment(newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }))}`,
+      `#${encodeLink(newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }))}`,
     );
     expect(recipient.frame.run).toMatchObject({ nodes: 5, seed: 99, storage: 'memory' });
     await recipient.controller.newRun({ nodes: 1 });

@@ -20,7 +20,7 @@ import type {
   QueriedOutcome,
   DecisionPointResult,
   ReplayedOutcome,
-  ReplayedRun,
+  DecisionPointInput,
 } from '#protocol/explain/decision-point.ts';
 
 /**
@@ -49,7 +49,7 @@ export function replayedRun(
     readonly past: CheckpointCache;
     readonly head: number;
   },
-): ReplayedRun | undefined {
+): DecisionPointInput | undefined {
   const outcome = asked.type === 'request' ? requestOutcome(q, asked.id) : asked;
   if (outcome === undefined) return undefined;
   const base =
@@ -83,7 +83,7 @@ function requestOutcome(q: ExplainContext, id: number): ReplayedOutcome | undefi
  * @throws DecodeError if the run cannot be decoded
  */
 export function findDecisionPoints(
-  { outcome, spec, base, until }: ReplayedRun,
+  { outcome, spec, base, until }: DecisionPointInput,
   told: (progress: ReplayProgress) => void,
 ): DecisionPointResult {
   const read = decodeRunSpec(spec);

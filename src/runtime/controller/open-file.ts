@@ -3,7 +3,7 @@
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { detectFileType } from '#base/files/file-type.ts';
 import type { RunExport } from '#runtime/share/export-run.ts';
-import { parseSharedRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';

@@ -1,6 +1,6 @@
 /** Opens runs: new, stored, replaced, or at an earlier time. */
 
-import type { Environment } from '#runtime/workers/environment.ts';
+import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import { LiveRun, type LiveRunSetup } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { replayOlder, replayStored, parseCheckpointView } from '#runtime/run/reopen.ts';
@@ -11,7 +11,7 @@ import type { RunSpec } from '#sim/commands/spec.ts';
 import { restoreInfo, type Checkpoint } from '#sim/simulator/checkpoint.ts';
 
 /** The environment and the tab's callbacks for run events. */
-export type OpenSetup = { readonly environment: Environment } & Omit<
+export type OpenSetup = { readonly environment: WorkerEnvironment } & Omit<
   LiveRunSetup,
   'spec' | 'programs' | 'shell' | 'host' | 'store' | 'resumed'
 >;

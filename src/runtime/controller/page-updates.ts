@@ -3,7 +3,7 @@
  * update is sent only after the page has processed the previous one.
  */
 
-import type { Storage } from '#runtime/workers/environment.ts';
+import type { OpenStorageResult } from '#runtime/workers/environment.ts';
 import { buildFrame } from '#runtime/frame/build.ts';
 import type { Breakpoints } from '#runtime/playback/breakpoints.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
@@ -33,7 +33,7 @@ export class PageUpdates {
   onUpdate: (update: Update) => void | Promise<void> = () => undefined;
   readonly #travel: TimeTravel;
   readonly #playback: Playback;
-  readonly #storage: () => Storage;
+  readonly #storage: () => OpenStorageResult;
   #notices: Notice[] = [];
   /** Final terminal output of a run that has ended. */
   readonly #ended: TerminalEvent[] = [];
@@ -54,7 +54,7 @@ export class PageUpdates {
     travel: TimeTravel,
     playback: Playback,
     breakpoints: Breakpoints,
-    storage: () => Storage,
+    storage: () => OpenStorageResult,
   ) {
     this.#travel = travel;
     this.#breakpoints = breakpoints;
@@ -152,7 +152,11 @@ export class PageUpdates {
     const update: Update = {
       frame: this.#frame(run, shown, time),
       feed: this.#feedReset ? shown.recentFacts : news,
-      timeline: this.#timelineStale ? this.#travel.whole.timelineOf(run) : isWhole ? timeline : undefined,
+      timeline: this.#timelineStale
+        ? this.#travel.whole.timelineOf(run)
+        : isWhole
+          ? timeline
+          : undefined,
       terminal: [...this.#ended.splice(0), ...run.terminals.take()],
       notices: this.#notices,
       feedReset: this.#feedReset,

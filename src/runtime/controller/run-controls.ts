@@ -4,7 +4,7 @@ import type { Session } from '#runtime/controller/session.ts';
 import { stateToText } from '#runtime/share/shared-state.ts';
 import { readImportedFile } from '#runtime/controller/open-file.ts';
 import { shareRun } from '#runtime/share/export-run.ts';
-import { parseSharedRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/commands/spec.ts';

@@ -5,7 +5,7 @@
  */
 
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
-import type { Environment, Storage } from '#runtime/workers/environment.ts';
+import type { WorkerEnvironment, OpenStorageResult } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { toStoredRun, type ReplacedRun } from '#runtime/controller/earlier-runs.ts';
 import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controller/open-run.ts';
@@ -13,7 +13,7 @@ import { sharedToStoredRun } from '#runtime/share/shared-state.ts';
 import { RunStore } from '#runtime/run/store.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
 import type { RunExport } from '#runtime/share/export-run.ts';
-import type { SharedRunResult } from '#runtime/share/link.ts';
+import type { SharedRunResult } from '#runtime/share/parse-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
@@ -33,19 +33,19 @@ export interface SharedRunEvents {
 
 /** Parses a link. The parser is loaded lazily because most users arrive without one. */
 async function readLink(fragment: string): Promise<SharedRunResult | undefined> {
-  const { fragmentToRun, parseSharedRun } = await import('#runtime/share/link.ts');
-  return fragment.startsWith('{') ? parseSharedRun(fragment) : fragmentToRun(fragment);
+  const { decodeLink, parseSharedRun } = await import('#runtime/share/parse-run.ts');
+  return fragment.startsWith('{') ? parseSharedRun(fragment) : decodeLink(fragment);
 }
 
 /** Mutable; owned by the session and called from its queue. */
 export class RunManager {
-  readonly #environment: Environment;
+  readonly #environment: WorkerEnvironment;
   readonly #events: RunEvents;
   readonly #notify: (notice: Notice) => void;
   readonly #travel: TimeTravel;
   readonly #onSharedRun: SharedRunEvents['onSharedRun'];
   #scope = '';
-  #storage: Storage = { type: 'refused', detail: '' };
+  #storage: OpenStorageResult = { type: 'refused', detail: '' };
   #store: RunStore | undefined;
   /** Whether storage holds a different run, which must not be replaced unless the user asks. */
   #guarded = false;
@@ -53,7 +53,7 @@ export class RunManager {
   #origin: StoredRun['origin'];
 
   constructor(
-    environment: Environment,
+    environment: WorkerEnvironment,
     travel: TimeTravel,
     events: RunEvents & SharedRunEvents,
     notify: (notice: Notice) => void,
@@ -65,7 +65,7 @@ export class RunManager {
     this.#notify = notify;
   }
 
-  get storage(): Storage {
+  get storage(): OpenStorageResult {
     return this.#storage;
   }
 

@@ -6,7 +6,7 @@
 import { Breakpoints } from '#runtime/playback/breakpoints.ts';
 import { Checkpoints } from '#runtime/time-travel/checkpoints.ts';
 import { EarlierRuns } from '#runtime/controller/earlier-runs.ts';
-import type { Environment } from '#runtime/workers/environment.ts';
+import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { PageUpdates } from '#runtime/controller/page-updates.ts';
 import { Playback, SLICE_MILLIS } from '#runtime/playback/playback.ts';
@@ -53,7 +53,7 @@ export interface ManualControl {
 
 /** Mutable; one per tab, owned by its controller. */
 export class Session {
-  readonly environment: Environment;
+  readonly environment: WorkerEnvironment;
   readonly playback: Playback;
   readonly travel: TimeTravel;
   readonly keeper: RunManager;
@@ -79,7 +79,7 @@ export class Session {
   /** Whether the branches have unsaved changes. */
   #hasUnsavedBranches = false;
 
-  constructor(environment: Environment) {
+  constructor(environment: WorkerEnvironment) {
     this.environment = environment;
     this.playback = new Playback(environment.now);
     this.#checkpoints = new Checkpoints(environment.now);

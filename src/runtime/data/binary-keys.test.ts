@@ -5,9 +5,16 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { runToFile, runToFragment } from '#runtime/share/export-run.ts';
-import { parseSharedRun } from '#runtime/share/link.ts';
-import { bytesOfText, concatBytes, fromUtf8, textOfBytes, utf8, type Bytes } from '#base/bytes.ts';
+import { runToFile, encodeLink } from '#runtime/share/export-run.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
+import {
+  encodeLossless,
+  concatBytes,
+  fromUtf8,
+  decodeLossless,
+  utf8,
+  type Bytes,
+} from '#base/bytes.ts';
 import { anyArgument, anyBytes, anyKey } from '#base/testing/any-bytes.ts';
 import { base64 } from '#base/text/base64.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
@@ -89,7 +96,7 @@ describe('commands of the data views', () => {
 
   it.each(['a', '-a', '--prefix \udcff', 'a\udcff', 'a\0b'])('watch the key %j', (text) => {
     const { lab } = cluster();
-    const key = bytesOfText(text);
+    const key = encodeLossless(text);
     const { printed } = lab.begin(watchLine(etcdctl, key, ['--prev-kv']), undefined);
     lab.pass(100);
     lab.finish(
@@ -126,7 +133,7 @@ describe('the shell', () => {
     const { run, drain } = cluster();
     fc.assert(
       fc.property(anyKey, (value) => {
-        const hex = hexEscapes(textOfBytes(value));
+        const hex = hexEscapes(decodeLossless(value));
         const octal = Array.from(value, (byte) => `\\${byte.toString(8).padStart(3, '0')}`).join(
           '',
         );
@@ -197,11 +204,11 @@ describe('a run with arbitrary bytes', () => {
         const { lab, run } = cluster();
         for (const { key, value } of pairs) {
           run(putLine(etcdctl, key, value));
-          run(`printf '${hexEscapes(textOfBytes(key))}' | tee f | etcdctl put input`);
+          run(`printf '${hexEscapes(decodeLossless(key))}' | tee f | etcdctl put input`);
         }
         const spec = lab.sim.spec();
         const given = { spec: { commands: spec.commands } };
-        expect(parseSharedRun(runToFragment(spec))).toMatchObject({ run: given });
+        expect(parseSharedRun(encodeLink(spec))).toMatchObject({ run: given });
         expect(parseSharedRun(fromUtf8(utf8(runToFile(spec))))).toMatchObject({ run: given });
         expect(
           loadScenario('saved.play', fromUtf8(utf8(formatRunAsScenario(lab.sim))), PROGRAMS),

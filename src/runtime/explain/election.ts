@@ -128,7 +128,9 @@ export async function winOf(
     );
   const here = find(context);
   if (here !== undefined) return { q: context, known: here };
-  const band = context.run.timeline.items.find((item) => item.type === 'term' && item.term === term);
+  const band = context.run.timeline.items.find(
+    (item) => item.type === 'term' && item.term === term,
+  );
   const at = band?.type === 'term' ? band.leaderFrom : undefined;
   const then = at === undefined || at > context.now ? undefined : await context.earlier(at);
   const known = then && find(then);

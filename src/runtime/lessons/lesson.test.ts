@@ -80,7 +80,9 @@ describe('lessons', () => {
     const read = play(lessonOf('understand: Look', 'draw: S1 leader 2: 1 2 ; S2: 1*'));
     if (typeof read === 'string') throw new Error(read);
     expect(read.lesson.beats[0]?.draw).toBe('S1 leader 2: 1 2\nS2: 1*');
-    expect(play(lessonOf('understand: Look', 'draw: S1: 1 x'))).toMatch(/^6: draw: x is not a term/);
+    expect(play(lessonOf('understand: Look', 'draw: S1: 1 x'))).toMatch(
+      /^6: draw: x is not a term/,
+    );
   });
 
   it('treat lines inside a loop as shell, even if they look like directives', () => {

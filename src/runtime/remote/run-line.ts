@@ -10,7 +10,7 @@ import { etcdctl } from '#terminal/etcdctl-program.ts';
 import { lex } from '#terminal/text/lexer.ts';
 import type { CallEvent, ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import { simTime } from '#base/brand.ts';
-import { bytesOfText, fromUtf8, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { DEFAULT_PROFILE } from '#base/etcd-version.ts';
 import type { EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
 import { fromJson, gatewayPathOf, toJson } from '#runtime/remote/call.ts';
@@ -51,7 +51,7 @@ export function runLine(
         'etcd-playground: an argument cannot contain a NUL byte. Use etcdctl txn, which accepts "\\x00".',
       ),
     );
-  return new LineRun(reader, agreed).run(words, bytesOfText(input));
+  return new LineRun(reader, agreed).run(words, encodeLossless(input));
 }
 
 /** A running command. Mutable. */

@@ -10,8 +10,8 @@ import { anySimCommand } from '#sim/testing/any-sim-command.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { SystemCommand } from '#terminal/sim-command.ts';
 import { FAULTS } from '#sim/faults/registry.ts';
-import { runToFile, runToFragment } from '#runtime/share/export-run.ts';
-import { parseSharedRun } from '#runtime/share/link.ts';
+import { runToFile, encodeLink } from '#runtime/share/export-run.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -117,7 +117,7 @@ describe('simulator commands', () => {
         const { hash } = sim.traceHash();
         for (const given of [
           parseSharedRun(runToFile(sim.spec())),
-          parseSharedRun(runToFragment(sim.spec())),
+          parseSharedRun(encodeLink(sim.spec())),
         ]) {
           if (given.type === 'error') throw new Error(`${given.where} ${given.message}`);
           expect(replayed(given.run.spec)).toBe(hash);

@@ -21,7 +21,7 @@ import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
-export interface ReplayedRun {
+export interface ReopenedRun {
   readonly resumed: ResumedRunState;
   readonly members: readonly MemberCheckpoint[];
 }
@@ -34,7 +34,7 @@ export function replayStored(
   run: StoredRun,
   programs: ProgramRegistry,
   kind: MemberKind<MemberMachine, MemoryDisk>,
-): ReplayedRun {
+): ReopenedRun {
   const host = new InProcessHost(kind);
   const { spec, checkpoint, present } = run;
   const view = parseCheckpointView(checkpoint?.view);
@@ -90,7 +90,7 @@ export function replayOlder(
   stored: StoredRun,
   programs: ProgramRegistry,
   kind: MemberKind<MemberMachine, MemoryDisk>,
-): { readonly replayed: ReplayedRun; readonly takeOver: EngineHandover } {
+): { readonly replayed: ReopenedRun; readonly takeOver: EngineHandover } {
   const { newest: checkpoint, origin, takeOver } = stored;
   try {
     const isPastLost = takeOver?.isPastLost ?? false;

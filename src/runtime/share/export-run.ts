@@ -5,7 +5,7 @@
  * - `view.NAME=…`: view options
  * - `marks=…`: bookmarks
  *
- * A file has the same content as JSON, with one command per line. `link.ts` reads both.
+ * A file has the same content as JSON, with one command per line. `parse-run.ts` reads both.
  */
 
 import { deflateSync } from 'fflate';
@@ -27,10 +27,10 @@ export interface RunExport {
   readonly state?: string | undefined;
 }
 
-export const PREFIX = 'run=';
-export const HEAD = 'head=';
-export const VIEW = 'view.';
-export const MARKS = 'marks=';
+export const RUN_PARAM = 'run=';
+export const HEAD_PARAM = 'head=';
+export const VIEW_PARAM_PREFIX = 'view.';
+export const BOOKMARKS_PARAM = 'marks=';
 /** Key that identifies a run file. Its value is the format version. */
 export const FILE_MARK = 'etcd-playground run';
 export const FILE_FORMAT_VERSION = 1;
@@ -39,15 +39,15 @@ type ShareOptions = Pick<RunExport, 'head' | 'view' | 'bookmarks' | 'state'>;
 const BARE: ShareOptions = { head: undefined, view: {} };
 
 /** Returns the link fragment, without `#` and with no length limit. */
-export function runToFragment(
+export function encodeLink(
   spec: RunSpec,
   { head, view, bookmarks = [] }: ShareOptions = BARE,
 ): string {
-  const parts = [PREFIX + toBase64url(deflateSync(encodeRunSpec(spec), { level: 9 }))];
-  if (head !== undefined) parts.push(`${HEAD}${head.at}.${head.trace}`);
+  const parts = [RUN_PARAM + toBase64url(deflateSync(encodeRunSpec(spec), { level: 9 }))];
+  if (head !== undefined) parts.push(`${HEAD_PARAM}${head.at}.${head.trace}`);
   for (const [name, value] of Object.entries(view))
-    parts.push(`${VIEW}${name}=${encodeURIComponent(value)}`);
-  if (bookmarks.length > 0) parts.push(MARKS + bookmarksToText(bookmarks));
+    parts.push(`${VIEW_PARAM_PREFIX}${name}=${encodeURIComponent(value)}`);
+  if (bookmarks.length > 0) parts.push(BOOKMARKS_PARAM + bookmarksToText(bookmarks));
   return parts.join('&');
 }
 
@@ -79,7 +79,7 @@ export function runToFile(
  */
 export function shareRun(spec: RunSpec, how: ShareOptions): SharedRun {
   const file = requireReadable(runToFile(spec, how));
-  const fragment = runToFragment(spec, how);
+  const fragment = encodeLink(spec, how);
   return {
     fragment: fragment.length <= LINK_CHARACTERS_MAX ? fragment : undefined,
     fragmentLength: fragment.length,

@@ -12,7 +12,7 @@ import {
   EMPTY_BYTES,
   equalBytes,
   fromUtf8,
-  textOfBytes,
+  decodeLossless,
   toHex,
   utf8,
   type Bytes,
@@ -116,7 +116,7 @@ function answerOf(bolt: BoltFile, prefix: Bytes): SnapshotImportResult {
     revision = Number(new DataView(at.buffer, at.byteOffset).getBigUint64(0));
     const key = keyIn(value);
     if (prefix.some((byte, i) => key[i] !== byte)) continue;
-    const id = textOfBytes(key);
+    const id = decodeLossless(key);
     if (at.length > REVISION_BYTES) newest.delete(id);
     else newest.set(id, { key, value });
   }

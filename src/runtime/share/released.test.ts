@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { unpack } from '#runtime/testing/packed-files.ts';
 import { resetEngine, setEngine } from '#runtime/testing/other-engine.ts';
-import { parseSharedRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 

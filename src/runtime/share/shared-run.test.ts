@@ -5,8 +5,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createController } from '#runtime/controller.ts';
-import { runToFile, runToFragment, shareRun, type RunExport } from '#runtime/share/export-run.ts';
-import { fragmentToRun, parseSharedRun } from '#runtime/share/link.ts';
+import { runToFile, encodeLink, shareRun, type RunExport } from '#runtime/share/export-run.ts';
+import { decodeLink, parseSharedRun } from '#runtime/share/parse-run.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -50,11 +50,11 @@ const given: RunExport = {
 describe('a shared run', () => {
   it('round-trips through a file and a link with its head and view options', () => {
     expect(parseSharedRun(runToFile(spec, given))).toEqual({ type: 'ok', run: given });
-    expect(parseSharedRun(`https://example.org/play/#${runToFragment(spec, given)}`)).toEqual({
+    expect(parseSharedRun(`https://example.org/play/#${encodeLink(spec, given)}`)).toEqual({
       type: 'ok',
       run: given,
     });
-    expect(parseSharedRun(runToFragment(spec, given))).toEqual({ type: 'ok', run: given });
+    expect(parseSharedRun(encodeLink(spec, given))).toEqual({ type: 'ok', run: given });
   });
 
   it('round-trips its bookmarks', () => {
@@ -66,7 +66,7 @@ describe('a shared run', () => {
       ],
     };
     expect(parseSharedRun(runToFile(spec, marked))).toEqual({ type: 'ok', run: marked });
-    expect(parseSharedRun(runToFragment(spec, marked))).toEqual({ type: 'ok', run: marked });
+    expect(parseSharedRun(encodeLink(spec, marked))).toEqual({ type: 'ok', run: marked });
   });
 
   it.each([
@@ -75,7 +75,7 @@ describe('a shared run', () => {
     [`1.a,2.${'b'.repeat(61)}`, 'bookmarks.1.name'],
     [Array.from({ length: 101 }, (_, at) => `${at}.a`).join(','), 'bookmarks'],
   ])('is rejected if its bookmarks are invalid: %#', (marks, where) => {
-    expect(parseSharedRun(`${runToFragment(spec, given)}&marks=${marks}`)).toMatchObject({
+    expect(parseSharedRun(`${encodeLink(spec, given)}&marks=${marks}`)).toMatchObject({
       type: 'error',
       where,
     });
@@ -175,7 +175,7 @@ describe('a shared run', () => {
   });
 
   it('never throws on a corrupted link', () => {
-    const link = runToFragment(spec, given);
+    const link = encodeLink(spec, given);
     const change = fc.record({
       at: fc.nat(link.length - 1),
       cut: fc.nat(3),
@@ -186,7 +186,7 @@ describe('a shared run', () => {
         let text = link;
         for (const { at, cut, put } of changes)
           text = text.slice(0, at) + put + text.slice(at + cut);
-        const read = fragmentToRun(text);
+        const read = decodeLink(text);
         return read === undefined || read.type === 'ok' || read.message !== '';
       }),
       { numRuns: 300 },
@@ -291,7 +291,7 @@ describe('a link from the first release', () => {
       () => page.timeline?.some((item) => item.type === 'term' && item.term === 3) ?? false,
       SECOND,
     );
-    const released = fragmentToRun(RELEASED_LINK);
+    const released = decodeLink(RELEASED_LINK);
     expect((await again()).head).toEqual(released?.type === 'ok' ? released.run.head : undefined);
   });
 

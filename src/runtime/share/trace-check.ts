@@ -1,7 +1,7 @@
 /** Verifies a shared run by replaying it headlessly and comparing trace hashes. */
 
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
-import { HeadlessRun, type HeadlessSetup } from '#runtime/time-travel/replay/headless-run.ts';
+import { HeadlessRun, type HeadlessRunSetup } from '#runtime/time-travel/replay/headless-run.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { RunExport } from '#runtime/share/export-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
@@ -15,7 +15,7 @@ import type { Notice } from '#protocol/controller.ts';
 export async function traceHashAt(
   at: number,
   spec: RunSpec,
-  how: Pick<HeadlessSetup, 'environment' | 'isStale'>,
+  how: Pick<HeadlessRunSetup, 'environment' | 'isStale'>,
 ): Promise<string | undefined> {
   const run = new HeadlessRun(at, { ...how, spec, past: CheckpointCache.begin(new ChunkPool()) });
   return (await run.playTo(at)) ? run.sim.traceHash().hash : undefined;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
-import { parseSharedRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { traceJson } from '#runtime/share/trace-json.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/commands/spec.ts';

@@ -6,7 +6,7 @@ import { resolvePath } from '#terminal/file-request.ts';
 import type { CompletionSources } from '#runtime/terminal/completion.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { readRange } from '#runtime/data/read-keys.ts';
-import { bytesOfText, textOfBytes, utf8 } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless, utf8 } from '#base/bytes.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
 
@@ -51,9 +51,11 @@ async function keysOf(
     limit: KEYS_MAX,
   });
   // An argument cannot contain a NUL, and a leading dash would make it a flag.
-  const texts = keys.map((stored) => textOfBytes(stored.key)).filter((text) => !/^-|\0/.test(text));
+  const texts = keys
+    .map((stored) => decodeLossless(stored.key))
+    .filter((text) => !/^-|\0/.test(text));
   // Only the special characters are quoted, so that the word still starts with the typed prefix.
   return texts.map((text) =>
-    text.replace(/[^\p{L}\p{N}_./:@%+=,-]+/gu, (special) => shellWord(bytesOfText(special))),
+    text.replace(/[^\p{L}\p{N}_./:@%+=,-]+/gu, (special) => shellWord(encodeLossless(special))),
   );
 }

@@ -3,7 +3,7 @@
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import type { Replay } from '#runtime/time-travel/replay/replica.ts';
+import type { ReplayToOptions } from '#runtime/time-travel/replay/replica.ts';
 import { CachedReplay } from '#runtime/time-travel/replay/cached-replay.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { LiveRun } from '#runtime/run/live-run.ts';
@@ -81,7 +81,7 @@ export class LiveRunFixture {
     return this.#askedInstant.at(at, this.#replay);
   }
 
-  get #replay(): Replay {
+  get #replay(): ReplayToOptions {
     return {
       environment: ENVIRONMENT,
       spec: this.run.sim.spec(),

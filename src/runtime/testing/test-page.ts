@@ -1,7 +1,7 @@
 /** An in-memory page for tests: a tab, its controller, and all updates received from it. */
 
 import { createController } from '#runtime/controller.ts';
-import { parseSharedRun } from '#runtime/share/link.ts';
+import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { keysOf, type TextKey } from '#runtime/testing/stored-keys.ts';
 import { TestTab, type FakeStorage, type TabOptions } from '#runtime/testing/test-tab.ts';
 import { traceHashAt } from '#runtime/share/trace-check.ts';

@@ -3,7 +3,11 @@
  * storage that survives a simulated reload.
  */
 
-import type { Environment, RecordStorage, Storage } from '#runtime/workers/environment.ts';
+import type {
+  WorkerEnvironment,
+  RecordStorage,
+  OpenStorageResult,
+} from '#runtime/workers/environment.ts';
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
 import { decodeRequest, encodeReply } from '#runtime/workers/node-message.ts';
 import { NodeRuntime } from '#runtime/workers/node-runtime.ts';
@@ -125,7 +129,7 @@ export interface TabOptions {
 
 /** A simulated browser tab. Mutable. */
 export class TestTab {
-  readonly environment: Environment;
+  readonly environment: WorkerEnvironment;
   readonly workers: ThreadWorker[] = [];
   readonly #timers: Timer[] = [];
   #wall = 0;
@@ -149,7 +153,7 @@ export class TestTab {
       shell: () => SHELL,
       loadCommands: () => Promise.resolve(),
       memberKind: ETCD_KIND,
-      openStorage: async (): Promise<Storage> => {
+      openStorage: async (): Promise<OpenStorageResult> => {
         if (refuses !== undefined) return { type: 'refused', detail: refuses };
         return owner ? { type: 'owned', records: storage } : { type: 'second-tab' };
       },

@@ -10,7 +10,7 @@ import type { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import {
   replayTo,
-  type Replay,
+  type ReplayToOptions,
   type ReplayEnvironment,
 } from '#runtime/time-travel/replay/replica.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
@@ -75,7 +75,7 @@ export class OlderPast {
    * Continues the replay until it has a result or `isStale` returns true. Does nothing if a call is
    * already in progress.
    */
-  async prove(environment: ReplayEnvironment, isStale: Replay['isStale']): Promise<void> {
+  async prove(environment: ReplayEnvironment, isStale: ReplayToOptions['isStale']): Promise<void> {
     if (this.#isUnderWay || !this.isOpen) return;
     this.#isUnderWay = true;
     try {

@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createController } from '#runtime/controller.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { runToFragment } from '#runtime/share/export-run.ts';
+import { encodeLink } from '#runtime/share/export-run.ts';
 import { keysOf } from '#runtime/testing/stored-keys.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
@@ -364,7 +364,7 @@ describe('a link with future commands', () => {
       },
     };
     const spec = { ...newRunSpec(3, defaultRunOptions()), commands: [put] };
-    const page = await Page.open(new FakeStorage(), `#${runToFragment(spec)}`);
+    const page = await Page.open(new FakeStorage(), `#${encodeLink(spec)}`);
     await page.until(() => page.frame.headline.type === 'leader');
     await page.run('etcdctl put mine 1');
     expect(page.notices.at(-1)).toMatchObject({ type: 'branched', left: 1, pending: 1 });

@@ -8,7 +8,7 @@ import { adoptBranchHistory } from '#runtime/time-travel/branch-history-cache.ts
 import { CheckpointedBranchTree } from '#runtime/time-travel/checkpointed-branch-tree.ts';
 import type { Branch, BranchState } from '#runtime/run/branches.ts';
 import { compareBranches } from '#runtime/time-travel/replay/compare-branches.ts';
-import type { Environment } from '#runtime/workers/environment.ts';
+import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import {
   sharesOlderPast,
@@ -20,7 +20,11 @@ import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { CheckpointBackfill } from '#runtime/time-travel/replay/checkpoint-backfill.ts';
 import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
 import { CachedReplay } from '#runtime/time-travel/replay/cached-replay.ts';
-import { verifyInterval, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
+import {
+  verifyInterval,
+  replayTo,
+  type ReplayToOptions,
+} from '#runtime/time-travel/replay/replica.ts';
 import { WholeBranch } from '#runtime/time-travel/whole-branch.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { playStep } from '#runtime/playback/playback.ts';
@@ -51,7 +55,7 @@ const IDLE_MILLIS = 300;
 
 /** Mutable. Owned by the controller, which serializes calls. */
 export class TimeTravel {
-  readonly #environment: Environment;
+  readonly #environment: WorkerEnvironment;
   #branches = new CheckpointedBranchTree();
   /** The current branch up to its head. */
   readonly whole = new WholeBranch(() => this.looking);
@@ -79,7 +83,7 @@ export class TimeTravel {
   readonly #onDiffers: (detail: string) => void;
 
   /** @param onDiffers called at most once per run if a replay diverges, which indicates a bug */
-  constructor(environment: Environment, onDiffers: (detail: string) => void) {
+  constructor(environment: WorkerEnvironment, onDiffers: (detail: string) => void) {
     this.#environment = environment;
     this.#onDiffers = (detail) => {
       if (!this.#isMismatchReported) onDiffers(detail);
@@ -202,7 +206,7 @@ export class TimeTravel {
    * Builds replay options. By default, a replay uses the current branch's checkpoints and is never
    * canceled.
    */
-  #replay(run: LiveRun, own: Partial<Replay> = {}): Replay {
+  #replay(run: LiveRun, own: Partial<ReplayToOptions> = {}): ReplayToOptions {
     return {
       environment: this.#environment,
       spec: run.sim.spec(),
@@ -295,7 +299,7 @@ export class TimeTravel {
    * After a short idle period, verifies the replay against the next checkpoint. Each checkpoint is
    * verified once.
    */
-  #verifyWhenIdle(at: number, replay: Replay): void {
+  #verifyWhenIdle(at: number, replay: ReplayToOptions): void {
     this.#environment.after(IDLE_MILLIS, () => {
       if (replay.isStale()) return;
       const gap = replay.past.takeUnverified(at);

@@ -25,14 +25,14 @@ export interface RecordStorage {
 }
 
 /** Result of opening this tab's storage. */
-export type Storage =
+export type OpenStorageResult =
   | { readonly type: 'owned'; readonly records: RecordStorage }
   /** Another tab owns the storage. */
   | { readonly type: 'second-tab' }
   /** The browser denied access. `detail` is its error message. */
   | { readonly type: 'refused'; readonly detail: string };
 
-export interface Environment extends MembersSetup {
+export interface WorkerEnvironment extends MembersSetup {
   /**
    * Waits for the page's first render, so that further loading does not compete with it for CPU.
    */
@@ -44,7 +44,7 @@ export interface Environment extends MembersSetup {
   /** Loads the programs and the shell, which are not needed until the user acts. */
   readonly loadCommands: () => Promise<void>;
   /** Opens the storage for a scope. */
-  readonly openStorage: (scope: string) => Promise<Storage>;
+  readonly openStorage: (scope: string) => Promise<OpenStorageResult>;
   /** Deletes everything that the site has stored in the browser. */
   readonly deleteStored: (scope: string) => Promise<void>;
   /** Returns a seed for a new cluster that does not specify one. */

@@ -11,7 +11,7 @@ import type { EventId } from '#base/brand.ts';
 import { extended } from '#base/serializable.ts';
 import type { Reply } from '#etcd/server/contract/step.ts';
 import type { SimEvent, CallItem, InFlightMessage } from '#sim/state/event-queue.ts';
-import { WINDOW_UPDATE_BYTES, type Call, type ClientActor } from '#sim/state/client.ts';
+import { WINDOW_UPDATE_BYTES, type ClientCall, type ClientActor } from '#sim/state/client.ts';
 import { startChild } from '#sim/clients/child-process.ts';
 import { stepProcess } from '#sim/clients/process.ts';
 import { retryCall, scheduleCallRetry } from '#sim/network/retry-policy.ts';
@@ -205,7 +205,7 @@ function acceptAfterHandshake(
     item,
     flight,
     call,
-  }: { readonly item: CallItem; readonly flight: InFlightMessage; readonly call: Call },
+  }: { readonly item: CallItem; readonly flight: InFlightMessage; readonly call: ClientCall },
 ): void {
   const { client } = item.id;
   const { endpoint, connection } = call;
@@ -351,7 +351,7 @@ function acceptReply(
 function takeBytes(
   core: SimState,
   client: ClientActor,
-  call: Call,
+  call: ClientCall,
   reply: Reply,
   cause: EventId,
 ): void {
@@ -370,14 +370,15 @@ function takeBytes(
   );
 }
 
-const isStream = (call: Call): boolean => (methodByPath(call.method)?.kind ?? 'unary') !== 'unary';
+const isStream = (call: ClientCall): boolean =>
+  (methodByPath(call.method)?.kind ?? 'unary') !== 'unary';
 
-function markOutcomeUnknown(client: ClientActor, call: Call): void {
+function markOutcomeUnknown(client: ClientActor, call: ClientCall): void {
   const process = client.processes.get(call.process);
   if (process !== undefined) process.doubt = true;
 }
 
-function closeCall(client: ClientActor, call: Call): void {
+function closeCall(client: ClientActor, call: ClientCall): void {
   client.calls.delete(call.call);
   client.processes.get(call.process)?.calls.delete(call.programCall);
 }

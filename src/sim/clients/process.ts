@@ -4,7 +4,7 @@ import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program
 import type { SystemCommand } from '#terminal/sim-command.ts';
 import { assertDefined, unreachable } from '#base/assert.ts';
 import { millis, type EventId } from '#base/brand.ts';
-import { bytesOfText, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { sendToChild, spawnChild } from '#sim/clients/child-requests.ts';
@@ -13,7 +13,7 @@ import type { CallItem } from '#sim/state/event-queue.ts';
 import {
   callFrom,
   processFrom,
-  type Call,
+  type ClientCall,
   type ClientActor,
   type Parent,
   type Process,
@@ -44,7 +44,7 @@ export function startProcess(
   cause: EventId,
 ): void {
   const client = getOrCreateClient(core, command.client);
-  const stdin = command.stdin === undefined ? undefined : bytesOfText(command.stdin);
+  const stdin = command.stdin === undefined ? undefined : encodeLossless(command.stdin);
   launchProcess(core, client, { ...command, stdin }, undefined, cause);
   settleProcesses(core, client);
 }
@@ -410,7 +410,7 @@ function onCall(
   );
 }
 
-function cancelCall(core: SimState, client: ClientActor, call: Call, cause: EventId): void {
+function cancelCall(core: SimState, client: ClientActor, call: ClientCall, cause: EventId): void {
   core.listener.call?.(client, call.call, { type: 'cancel' }, nowOf(core));
   const sent = client.events.emit('call-cancelled', nowOf(core), cause, {
     process: call.process,

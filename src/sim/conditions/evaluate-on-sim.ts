@@ -14,7 +14,7 @@ import {
 import type { JobStatus, Predicate } from '#terminal/predicate/predicate.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
-import { bytesOfText, EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES, decodeLossless } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { activeFaults } from '#sim/faults/registry.ts';
 import { momentOf, type MomentEvents } from '#sim/conditions/moment-events.ts';
@@ -36,7 +36,7 @@ export type ConditionQueryResults = Pick<ReadonlyMap<string, Serializable>, 'get
 export const conditionQueryKey = ({ actor, inspection }: ConditionQuery): string => {
   switch (inspection.type) {
     case 'keys':
-      return `${actor} keys ${inspection.limit} ${textOfBytes(inspection.key)} ${textOfBytes(inspection.rangeEnd)}`;
+      return `${actor} keys ${inspection.limit} ${decodeLossless(inspection.key)} ${decodeLossless(inspection.rangeEnd)}`;
     case 'log':
       return `${actor} log ${inspection.from} ${inspection.to}`;
     default:
@@ -143,7 +143,7 @@ class SimView implements PredicateSim {
   #key(member: number, key: string): Serializable {
     const keys = this.#ask(
       member,
-      { type: 'keys', key: bytesOfText(key), rangeEnd: EMPTY_BYTES, revision: 0, limit: 1 },
+      { type: 'keys', key: encodeLossless(key), rangeEnd: EMPTY_BYTES, revision: 0, limit: 1 },
       'keys',
     );
     // Array.isArray narrows to any[].
@@ -152,7 +152,7 @@ class SimView implements PredicateSim {
 
   keyValue(member: number, key: string): string | undefined {
     const value = fieldOf(this.#key(member, key), 'value');
-    return value instanceof Uint8Array ? textOfBytes(value) : undefined;
+    return value instanceof Uint8Array ? decodeLossless(value) : undefined;
   }
 
   leaseOf(member: number, key: string): string {
@@ -165,8 +165,8 @@ class SimView implements PredicateSim {
   owner(member: number, prefix: string): string {
     const inspection = {
       type: 'keys',
-      key: bytesOfText(prefix),
-      rangeEnd: prefixEnd(bytesOfText(prefix)),
+      key: encodeLossless(prefix),
+      rangeEnd: prefixEnd(encodeLossless(prefix)),
       revision: 0,
       limit: OWNER_KEYS_MAX,
     } as const;
@@ -178,7 +178,7 @@ class SimView implements PredicateSim {
       const [key, revision] = [fieldOf(found, 'key'), fieldOf(found, 'createRevision')];
       if (!(key instanceof Uint8Array) || typeof revision !== 'number') continue;
       if (first === undefined || revision < first.revision)
-        first = { key: textOfBytes(key), revision };
+        first = { key: decodeLossless(key), revision };
     }
     return first?.key ?? 'none';
   }

@@ -14,7 +14,7 @@ import {
   onMembersOrClients,
   syntaxError,
 } from '#sim/faults/definition.ts';
-import { forceTimeout, setTimers } from '#sim/faults/processes.ts';
+import { forceTimeout, setTimers } from '#sim/faults/process-control.ts';
 import { mustBeUp, ownerOf, planEach, planMembers } from '#sim/faults/targets.ts';
 import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { whole } from '#sim/run/options.ts';

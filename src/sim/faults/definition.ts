@@ -17,7 +17,7 @@ import type { NodeRef } from '#terminal/sim-command.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import type { Target } from '#sim/state/names.ts';
+import type { NamedActor } from '#sim/state/names.ts';
 import type { Plan } from '#sim/state/plan.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
@@ -50,11 +50,11 @@ interface Behavior<T> {
   /** Whether decision-point analysis treats the command as a disruption. Defaults to true. */
   disrupts?(command: T, options: RunOptions): boolean;
   /** Describes the fault if it is active on a member or client, for `play status`. */
-  active?(core: Readonly<SimState>, target: Target): readonly string[];
+  active?(core: Readonly<SimState>, target: NamedActor): readonly string[];
   /** Describes the fault if it is active in the network. */
   activeInNetwork?(core: Readonly<SimState>): readonly string[];
   /** Clears the fault from a member or client, for `play heal --all`. */
-  heal?(core: SimState, target: Target, cause: EventId): void;
+  heal?(core: SimState, target: NamedActor, cause: EventId): void;
   /** Whether to heal this fault last, so that a process resumes on a healthy machine. */
   readonly healsLast?: true;
 }

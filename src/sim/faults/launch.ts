@@ -17,8 +17,8 @@ import { isAtLeastVersion, releaseOf, type EtcdVersion } from '#base/etcd-versio
 import { newestRelease } from '#sim/state/releases.ts';
 import { portTlsError, type PortKind } from '#sim/network/secure.ts';
 import { listensAt } from '#sim/state/endpoint.ts';
-import { flushPendingExit } from '#sim/faults/disks.ts';
-import { startMember } from '#sim/faults/processes.ts';
+import { flushPendingExit } from '#sim/faults/disk-control.ts';
+import { startMember } from '#sim/faults/process-control.ts';
 import { dataDirectory, filesOf, folderOf, MEMBER_FOLDER } from '#sim/files/member-files.ts';
 import {
   createSimMember,

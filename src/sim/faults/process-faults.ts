@@ -27,7 +27,7 @@ import {
   killMember,
   thawClient,
   thawMember,
-} from '#sim/faults/processes.ts';
+} from '#sim/faults/process-control.ts';
 import {
   isFrozen,
   isRunning,
@@ -38,7 +38,7 @@ import {
 } from '#sim/faults/targets.ts';
 import { formatFaultSettings } from '#sim/run/format-settings.ts';
 import { checkRestart, restartSimMember } from '#sim/faults/launch.ts';
-import type { Target } from '#sim/state/names.ts';
+import type { NamedActor } from '#sim/state/names.ts';
 import { ok, planError } from '#sim/state/plan.ts';
 import { getOrCreateClient, nowOf, type SimState } from '#sim/state/sim-state.ts';
 
@@ -185,7 +185,7 @@ const thaw = defineFault({
   disrupts: () => false,
 });
 
-function thawTarget(core: SimState, target: Target, cause: EventId): void {
+function thawTarget(core: SimState, target: NamedActor, cause: EventId): void {
   if (target.type === 'member') thawMember(core, target.slot, cause);
   else thawClient(core, target.client, cause);
 }

@@ -24,7 +24,7 @@ import { DISK_FAULTS } from '#sim/faults/disk-faults.ts';
 import { healNetwork, NETWORK_FAULTS } from '#sim/faults/network-faults.ts';
 import { PROCESS_FAULTS } from '#sim/faults/process-faults.ts';
 import { targetName } from '#sim/faults/targets.ts';
-import type { Target } from '#sim/state/names.ts';
+import type { NamedActor } from '#sim/state/names.ts';
 import { ok, type Plan } from '#sim/state/plan.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
@@ -112,9 +112,9 @@ export function formatFault(command: FaultCommand): string {
 export const planFault = (core: SimState, command: FaultCommand): Plan =>
   faultOf(command).plan(core, command);
 
-const allTargets = (core: Readonly<SimState>): readonly Target[] => [
-  ...core.slots.map((slot): Target => ({ type: 'member', slot })),
-  ...[...core.clients.values()].map((client): Target => ({ type: 'client', client })),
+const allTargets = (core: Readonly<SimState>): readonly NamedActor[] => [
+  ...core.slots.map((slot): NamedActor => ({ type: 'member', slot })),
+  ...[...core.clients.values()].map((client): NamedActor => ({ type: 'client', client })),
 ];
 
 function healTargets(core: SimState, cause: EventId): void {

@@ -3,7 +3,7 @@
 import type { EventId } from '#base/brand.ts';
 import type { NodeRef } from '#terminal/sim-command.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import { resolveTargets, type Target } from '#sim/state/names.ts';
+import { resolveTargets, type NamedActor } from '#sim/state/names.ts';
 import { ok, planError, type Plan } from '#sim/state/plan.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import {
@@ -13,10 +13,10 @@ import {
   type SimState,
 } from '#sim/state/sim-state.ts';
 
-export const isRunning = (t: Target): boolean => t.type === 'client' || isSlotRunning(t.slot);
-export const isFrozen = (t: Target): boolean =>
+export const isRunning = (t: NamedActor): boolean => t.type === 'client' || isSlotRunning(t.slot);
+export const isFrozen = (t: NamedActor): boolean =>
   t.type === 'client' ? t.client.frozen : t.slot.life === 'frozen';
-export const targetName = (t: Target): string =>
+export const targetName = (t: NamedActor): string =>
   t.type === 'client' ? t.client.name : t.slot.name;
 
 /**
@@ -26,23 +26,23 @@ export const targetName = (t: Target): string =>
 export function planEach(
   core: SimState,
   refs: readonly NodeRef[],
-  what: string,
-  fits: (target: Target) => boolean,
-  why: string,
-  act: (target: Target, cause: EventId) => void,
+  verb: string,
+  isEligible: (target: NamedActor) => boolean,
+  reason: string,
+  act: (target: NamedActor, cause: EventId) => void,
 ): Plan {
   const resolved = resolveTargets(core, refs);
   if (resolved.type === 'error') return resolved;
-  const wrong = resolved.targets.find((t) => t.explicit && !fits(t.target));
-  if (wrong !== undefined) return planError(`${targetName(wrong.target)} ${why}`);
-  const targets = resolved.targets.filter((t) => fits(t.target)).map((t) => t.target);
-  if (targets.length === 0) return planError(`nothing to ${what}: no matching member`);
+  const wrong = resolved.targets.find((t) => t.explicit && !isEligible(t.target));
+  if (wrong !== undefined) return planError(`${targetName(wrong.target)} ${reason}`);
+  const targets = resolved.targets.filter((t) => isEligible(t.target)).map((t) => t.target);
+  if (targets.length === 0) return planError(`nothing to ${verb}: no matching member`);
   return ok((cause) => {
     for (const target of targets) act(target, cause);
   });
 }
 
-export const ownerOf = (t: Target): SimMember | ClientActor =>
+export const ownerOf = (t: NamedActor): SimMember | ClientActor =>
   t.type === 'client' ? t.client : t.slot;
 
 /** Rejects a member that is stopped or frozen. */
@@ -53,7 +53,7 @@ export const mustBeUp = (slot: SimMember): string | undefined =>
 export function planMembers(
   core: SimState,
   refs: readonly NodeRef[],
-  what: string,
+  verb: string,
   refuse: (slot: SimMember) => string | undefined,
   act: (slot: SimMember, cause: EventId) => void,
 ): Plan {
@@ -62,12 +62,12 @@ export function planMembers(
   const slots: SimMember[] = [];
   for (const { target, explicit } of resolved.targets) {
     if (target.type === 'client')
-      return planError(`${target.client.name} is a client: play ${what} takes members`);
+      return planError(`${target.client.name} is a client: play ${verb} takes members`);
     const refusal = refuse(target.slot);
     if (refusal === undefined) slots.push(target.slot);
     else if (explicit) return planError(refusal);
   }
-  if (slots.length === 0) return planError(`nothing to ${what}: no matching member`);
+  if (slots.length === 0) return planError(`nothing to ${verb}: no matching member`);
   return ok((cause) => {
     for (const slot of slots) act(slot, cause);
   });

@@ -7,7 +7,7 @@
 import { KVService, LeaseService } from '#etcd/api/rpc.ts';
 import { millis, type EventId } from '#base/brand.ts';
 import type { SimEvent } from '#sim/state/event-queue.ts';
-import type { Call, ClientActor } from '#sim/state/client.ts';
+import type { ClientCall, ClientActor } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
 import { nowOf, routeTo, type SimState } from '#sim/state/sim-state.ts';
@@ -38,7 +38,7 @@ export const canRetryCall = (client: ClientActor, method: string): boolean =>
 export function scheduleCallRetry(
   core: SimState,
   client: ClientActor,
-  call: Call,
+  call: ClientCall,
   cause: EventId,
 ): boolean {
   if (call.again === undefined || client.retry !== 'blind' || call.repeats >= REPEATS_MAX)

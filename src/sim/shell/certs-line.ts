@@ -16,7 +16,7 @@ import {
   pemBlocks,
 } from '#base/tls/certificate.ts';
 import { readKeyPair } from '#base/tls/files.ts';
-import { issueCertificate, makeAuthority, type Identity } from '#base/tls/issue.ts';
+import { issueCertificate, makeAuthority, type TlsIdentity } from '#base/tls/issue.ts';
 import { rfc3339 } from '#base/tls/verify.ts';
 
 /** The context in which the command runs. */
@@ -52,14 +52,14 @@ function* read({ file }: CertsContext, path: string): Task<string | undefined, J
 function* save(
   place: CertsContext,
   base: string,
-  { certificate, key }: Identity,
+  { certificate, key }: TlsIdentity,
 ): Task<void, JobWait> {
   yield* write(place, `${base}.pem`, encodeCertificatePem(certificate));
   yield* write(place, `${base}-key.pem`, encodeKeyPem(key));
 }
 
 /** Loads the CA from its files. Returns undefined if they do not exist. */
-function* authorityAt(place: CertsContext, base: string): Task<Identity | undefined, JobWait> {
+function* authorityAt(place: CertsContext, base: string): Task<TlsIdentity | undefined, JobWait> {
   const [text, secret] = [yield* read(place, `${base}.pem`), yield* read(place, `${base}-key.pem`)];
   if (text === undefined && secret === undefined) return undefined;
   const pair = readKeyPair(text ?? '', secret ?? '');

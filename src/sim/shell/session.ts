@@ -25,7 +25,7 @@ import {
   type TaskGroup,
   type TaskHandle,
 } from '#terminal/shell/task.ts';
-import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES, decodeLossless, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { withMemberEndpoint } from '#sim/shell/member-prefix.ts';
@@ -151,7 +151,7 @@ export class ShellSession {
   /** Starts a command line. */
   run(input: RunLineOptions): RunningLine {
     const group = this.#scheduler.newGroup(input.beside ?? 'line');
-    const stdin = input.stdin === undefined ? new Pipe() : Pipe.of(bytesOfText(input.stdin));
+    const stdin = input.stdin === undefined ? new Pipe() : Pipe.of(encodeLossless(input.stdin));
     const sink = (stderr: boolean): Sink => ({
       type: 'direct',
       write: (data) => input.say(stderr, data),
@@ -211,7 +211,7 @@ export class ShellSession {
 
   /** Sends typed text to a line's standard input. */
   input(run: RunningLine, text: string, end: boolean): void {
-    run.stdin.write(bytesOfText(text));
+    run.stdin.write(encodeLossless(text));
     if (end) run.stdin.end();
     this.#scheduler.run();
   }
@@ -284,7 +284,7 @@ export class ShellSession {
   #say(sink: Streams['stdout'], text: string): Task<void, JobWait> {
     // A scenario may filter or store this text, so its result must not depend on a rewording.
     const isCaptured = !this.#setting.interactive && !this.#transcripts.has(sink);
-    return this.#write(sink, bytesOfText(isCaptured ? withLegacyWording(text) : text));
+    return this.#write(sink, encodeLossless(isCaptured ? withLegacyWording(text) : text));
   }
 
   #play(
@@ -352,7 +352,7 @@ export class ShellSession {
     const whole =
       streams.stdin.isAtEnd &&
       (input.length === 0 || readsStdinFirst(sim().core, { argv, env, columns }));
-    const stdin = whole ? textOfBytes(input) : undefined;
+    const stdin = whole ? decodeLossless(input) : undefined;
     const started = sim().submit({
       type: 'start',
       process,
@@ -364,7 +364,7 @@ export class ShellSession {
     });
     if (started.type === 'error') {
       this.#attached.delete(process);
-      yield* this.#write(stderr, bytesOfText(`${started.message}\n`));
+      yield* this.#write(stderr, encodeLossless(`${started.message}\n`));
       return NOT_STARTED;
     }
     group.processes.set(
@@ -439,7 +439,7 @@ export class ShellSession {
       if (sim().core.exits.has(process)) return 0;
       const data = typed ? pipe.takeLine() : pipe.take();
       const end = pipe.isAtEnd;
-      const result = sim().submit({ type: 'stdin', process, data: textOfBytes(data), end });
+      const result = sim().submit({ type: 'stdin', process, data: decodeLossless(data), end });
       if (result.type === 'error' || end) return 0;
       yield { type: 'host', wait: { type: 'applied' } };
     }

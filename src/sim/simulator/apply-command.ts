@@ -2,7 +2,7 @@
 
 import { assert } from '#base/assert.ts';
 import type { EventId } from '#base/brand.ts';
-import { bytesOfText } from '#base/bytes.ts';
+import { encodeLossless } from '#base/bytes.ts';
 import { signalGroup } from '#sim/clients/child-process.ts';
 import { killProcess, startProcess, stepProcess } from '#sim/clients/process.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
@@ -77,7 +77,7 @@ function planProcess(
         core,
         owner,
         command.process,
-        { type: 'stdin', data: bytesOfText(command.data) },
+        { type: 'stdin', data: encodeLossless(command.data) },
         cause,
       );
     if (command.end) stepProcess(core, owner, command.process, { type: 'stdin-end' }, cause);

@@ -20,7 +20,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
 import { applyCommand, checkCommand } from '#sim/simulator/apply-command.ts';
 import { deliver } from '#sim/clients/delivery.ts';
-import { haltMember, startMember } from '#sim/faults/processes.ts';
+import { haltMember, startMember } from '#sim/faults/process-control.ts';
 import { canonicalCommand } from '#sim/commands/command-schema.ts';
 import { toGrid } from '#sim/state/links.ts';
 import {
@@ -36,7 +36,7 @@ import type { RunOptions } from '#sim/run/options.ts';
 import { COMMANDS_MAX, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 import { loadSim, saveSim } from '#sim/simulator/save.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
-import { scheduleSave } from '#sim/faults/disks.ts';
+import { scheduleSave } from '#sim/faults/disk-control.ts';
 import { sendPeerMessage, sendReply } from '#sim/network/sending.ts';
 import {
   createCore,

@@ -12,7 +12,7 @@ import { TraceWriter } from '#etcd/trace/event.ts';
 import type { SimEvent, CallItem } from '#sim/state/event-queue.ts';
 
 /** An unfinished call. Its state is `opening` until it reaches the member. */
-export interface Call {
+export interface ClientCall {
   readonly call: number;
   readonly process: string;
   /** The program's own number for the call. */
@@ -38,7 +38,7 @@ export interface Call {
 /**
  * Copies a call with a fixed property order, so that new and restored calls share one object shape.
  */
-export const callFrom = (from: Call): Call => ({
+export const callFrom = (from: ClientCall): ClientCall => ({
   call: from.call,
   process: from.process,
   programCall: from.programCall,
@@ -127,7 +127,7 @@ export interface ClientActor {
   clock: MemberClock;
   retry: RetryPolicy;
   nextCall: number;
-  readonly calls: Map<number, Call>;
+  readonly calls: Map<number, ClientCall>;
   /** Running processes in start order. */
   readonly processes: Map<string, Process>;
   /**
@@ -188,7 +188,7 @@ export interface ClientState extends Omit<
   ClientActor,
   'calls' | 'processes' | 'events' | 'between'
 > {
-  readonly calls: readonly Call[];
+  readonly calls: readonly ClientCall[];
   readonly processes: readonly ProcessState[];
   readonly nextEvent: number;
 }

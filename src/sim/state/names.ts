@@ -8,7 +8,7 @@ import type { ClientActor } from '#sim/state/client.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { findClient, type SimState } from '#sim/state/sim-state.ts';
 
-export type Target =
+export type NamedActor =
   | { readonly type: 'member'; readonly slot: SimMember }
   | { readonly type: 'client'; readonly client: ClientActor };
 
@@ -19,7 +19,7 @@ export type Target =
 export type TargetsResult =
   | {
       readonly type: 'ok';
-      readonly targets: readonly { readonly target: Target; readonly explicit: boolean }[];
+      readonly targets: readonly { readonly target: NamedActor; readonly explicit: boolean }[];
     }
   | { readonly type: 'error'; readonly message: string };
 
@@ -42,7 +42,7 @@ export function knownNames(core: SimState): string {
 
 /** Resolves references in order, without duplicates. */
 export function resolveTargets(core: SimState, refs: readonly NodeRef[]): TargetsResult {
-  const targets: { readonly target: Target; readonly explicit: boolean }[] = [];
+  const targets: { readonly target: NamedActor; readonly explicit: boolean }[] = [];
   const seen = new Set<unknown>();
   for (const ref of refs) {
     const found = resolveRef(core, ref);

@@ -8,7 +8,7 @@ import { decodeText } from '#base/files/text.ts';
 import { isYamlTooDeep } from '#base/files/yaml-depth.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
-import { flagKindOf, type FlagKind } from '#terminal/etcd-flags/flag-table.ts';
+import { flagKindOf, type EtcdFlagKind } from '#terminal/etcd-flags/flag-table.ts';
 import { flagValueError, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { TLS_KEYS, TLS_SECTIONS } from '#terminal/etcd-flags/tls-flags.ts';
 import { isAtLeastVersion } from '#base/etcd-version.ts';
@@ -138,7 +138,7 @@ function parsed(text: string): unknown {
   }
 }
 
-const GO_TYPES: Readonly<Record<FlagKind, string>> = {
+const GO_TYPES: Readonly<Record<EtcdFlagKind, string>> = {
   string: 'string',
   urls: 'string',
   ignored: 'string',
@@ -158,7 +158,7 @@ const LISTS: ReadonlySet<string> = new Set(['log-outputs', 'cipher-suites']);
 
 interface Field {
   readonly key: string;
-  readonly kind: FlagKind;
+  readonly kind: EtcdFlagKind;
   readonly profile: string;
   readonly section?: string;
 }
@@ -198,7 +198,7 @@ function textOf(field: Field, value: unknown): string {
  * Converts a value to its flag text, or returns undefined if it has the wrong type. A duration may
  * be a number of nanoseconds.
  */
-function plainText(kind: FlagKind, value: unknown): string | undefined {
+function plainText(kind: EtcdFlagKind, value: unknown): string | undefined {
   switch (kind) {
     case 'bool':
       // etcd parses YAML 1.1, which has more boolean spellings.

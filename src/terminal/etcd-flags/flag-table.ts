@@ -6,7 +6,7 @@
 import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 /** A flag's value type, as parsed by Go's flag package or etcd's custom flag types. */
-export type FlagKind =
+export type EtcdFlagKind =
   | 'string'
   | 'bool'
   | 'uint'
@@ -16,11 +16,11 @@ export type FlagKind =
   | 'cluster-state'
   | 'ignored';
 
-const kinds = (kind: FlagKind, names: string): readonly (readonly [string, FlagKind])[] =>
+const kinds = (kind: EtcdFlagKind, names: string): readonly (readonly [string, EtcdFlagKind])[] =>
   names.split(' ').map((name) => [name, kind]);
 
 /** Flags that have the same effect as in etcd. */
-const SUPPORTED_FLAGS: ReadonlyMap<string, FlagKind> = new Map([
+const SUPPORTED_FLAGS: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...kinds(
     'string',
     'name data-dir initial-cluster initial-cluster-token auto-compaction-mode auto-compaction-retention config-file',
@@ -68,7 +68,7 @@ const SUPPORTED_FLAGS: ReadonlyMap<string, FlagKind> = new Map([
 ]);
 
 /** Flags with no effect. Certificate revocation, proxies and log rotation are not simulated. */
-const NOOP_FLAGS: ReadonlyMap<string, FlagKind> = new Map([
+const NOOP_FLAGS: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...kinds('string', 'wal-dir cors host-whitelist cipher-suites auth-token discovery-proxy'),
   ...kinds('string', 'proxy logger log-package-levels log-rotation-config-json metrics'),
   ...kinds(
@@ -165,7 +165,7 @@ const FROM_36 = [
  * Deviation: both 3.4 and 3.5 accept every flag that has an effect, so that scripts relying on them
  * keep working.
  */
-const without = (names: readonly string[]): ReadonlyMap<string, FlagKind> =>
+const without = (names: readonly string[]): ReadonlyMap<string, EtcdFlagKind> =>
   new Map([...SUPPORTED_FLAGS, ...NOOP_FLAGS].filter(([name]) => !names.includes(name)));
 const OF_34 = without([...FROM_35, ...FROM_36]);
 const OF_35 = without([...ONLY_34, ...FROM_36]);
@@ -179,12 +179,12 @@ const REMOVED: ReadonlySet<string> = new Set(
 );
 
 /** Flags added in 3.6 that have an effect. */
-const SUPPORTED_FLAGS_3_6: ReadonlyMap<string, FlagKind> = new Map([
+const SUPPORTED_FLAGS_3_6: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...kinds('string', 'feature-gates discovery-endpoints discovery-token'),
   ...kinds('int', 'max-learners'),
 ]);
 /** Flags added in 3.6 that have no effect. */
-const NOOP_FLAGS_3_6: ReadonlyMap<string, FlagKind> = new Map([
+const NOOP_FLAGS_3_6: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...kinds(
     'string',
     'discovery-cert discovery-key discovery-cacert discovery-user discovery-password',
@@ -196,11 +196,11 @@ const NOOP_FLAGS_3_6: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('bool', 'discovery-insecure-transport discovery-insecure-skip-tls-verify'),
 ]);
 
-const LATEST: ReadonlyMap<string, FlagKind> = new Map([
+const LATEST: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...[...SUPPORTED_FLAGS, ...NOOP_FLAGS].filter(
     ([name]) => !REMOVED.has(name) && !ONLY_34.includes(name),
   ),
-  ...FLAGS_RENAMED_IN_3_6.flatMap((name): readonly (readonly [string, FlagKind])[] => {
+  ...FLAGS_RENAMED_IN_3_6.flatMap((name): readonly (readonly [string, EtcdFlagKind])[] => {
     const kind =
       SUPPORTED_FLAGS.get(`experimental-${name}`) ?? NOOP_FLAGS.get(`experimental-${name}`);
     return kind === undefined ? [] : [[name, kind]];
@@ -209,11 +209,11 @@ const LATEST: ReadonlyMap<string, FlagKind> = new Map([
   ...NOOP_FLAGS_3_6,
 ]);
 
-const flagsOf = (profile: string): ReadonlyMap<string, FlagKind> =>
+const flagsOf = (profile: string): ReadonlyMap<string, EtcdFlagKind> =>
   isAtLeastVersion(profile, '3.6') ? LATEST : isAtLeastVersion(profile, '3.5') ? OF_35 : OF_34;
 
 /** Returns a flag's value type, or undefined if this etcd release lacks the flag. */
-export const flagKindOf = (name: string, profile: string): FlagKind | undefined =>
+export const flagKindOf = (name: string, profile: string): EtcdFlagKind | undefined =>
   flagsOf(profile).get(name);
 
 /** Returns whether a flag is accepted but has no effect. */

@@ -5,7 +5,7 @@ import {
   flagNames,
   isNoopFlag,
   flagKindOf,
-  type FlagKind,
+  type EtcdFlagKind,
 } from '#terminal/etcd-flags/flag-table.ts';
 
 /** Printed to stderr when the command line cannot be parsed. */
@@ -24,7 +24,7 @@ export const USAGE = `Usage:
     Say what flags there are.
 `;
 
-const PLACEHOLDERS: Readonly<Record<FlagKind, string>> = {
+const PLACEHOLDERS: Readonly<Record<EtcdFlagKind, string>> = {
   string: 'TEXT',
   bool: '',
   ignored: '',

@@ -7,7 +7,7 @@
 import { elementAt } from '#base/assert.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
-import { isList, type FlagValue } from '#terminal/etcdctl/flags.ts';
+import { isList, type EtcdctlFlagValue } from '#terminal/etcdctl/flags.ts';
 import { parseBool } from '#base/text/go-bool.ts';
 
 export type V2FlagType = 'bool' | 'string' | 'strings' | 'int' | 'duration';
@@ -27,7 +27,7 @@ export type V2FlagResult =
   | {
       readonly type: 'ok';
       readonly args: readonly string[];
-      readonly values: Readonly<Record<string, FlagValue>>;
+      readonly values: Readonly<Record<string, EtcdctlFlagValue>>;
       readonly help: boolean;
     }
   | { readonly type: 'error'; readonly message: string };
@@ -35,7 +35,7 @@ export type V2FlagResult =
 const INT64_MAX = 2n ** 63n - 1n;
 
 type ValueResult =
-  | { readonly type: 'ok'; readonly value: FlagValue }
+  | { readonly type: 'ok'; readonly value: EtcdctlFlagValue }
   | { readonly type: 'error'; readonly why: 'parse error' | 'value out of range' };
 
 /**
@@ -110,8 +110,8 @@ export function reorder(words: readonly string[], flags: readonly V2Flag[]): rea
 function initialValues(
   flags: readonly V2Flag[],
   env: Readonly<Record<string, string>>,
-): Record<string, FlagValue> {
-  const values: Record<string, FlagValue> = {};
+): Record<string, EtcdctlFlagValue> {
+  const values: Record<string, EtcdctlFlagValue> = {};
   for (const flag of flags) {
     const fallback =
       flag.type === 'strings'

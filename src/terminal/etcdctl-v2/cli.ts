@@ -2,7 +2,7 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
-import type { FlagValue } from '#terminal/etcdctl/flags.ts';
+import type { EtcdctlFlagValue } from '#terminal/etcdctl/flags.ts';
 import { parseV2Flags, reorder, type V2Flag } from '#terminal/etcdctl-v2/cli-flags.ts';
 
 /** A command or, with children, a group of commands. */
@@ -29,8 +29,8 @@ export type V2Invocation =
       readonly type: 'run';
       readonly path: readonly string[];
       readonly args: readonly string[];
-      readonly flags: Readonly<Record<string, FlagValue>>;
-      readonly globals: Readonly<Record<string, FlagValue>>;
+      readonly flags: Readonly<Record<string, EtcdctlFlagValue>>;
+      readonly globals: Readonly<Record<string, EtcdctlFlagValue>>;
     }
   /** Print the output and exit. */
   | {
@@ -150,7 +150,7 @@ function helpTopic(app: V2App, name: string | undefined): V2Invocation {
   return say(command.children === undefined ? commandHelp([name], command) : groupHelp(command));
 }
 
-type Values = Readonly<Record<string, FlagValue>>;
+type Values = Readonly<Record<string, EtcdctlFlagValue>>;
 
 function runGroup(
   group: V2Command,

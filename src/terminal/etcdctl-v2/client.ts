@@ -5,7 +5,7 @@
  */
 
 import { base64 } from '#base/text/base64.ts';
-import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES, decodeLossless, type Bytes } from '#base/bytes.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import type { HttpOutcome } from '#terminal/etcdctl/connection/http-call.ts';
 import {
@@ -67,7 +67,7 @@ export interface V2Response {
   readonly body: Bytes;
 }
 
-export type V2Result =
+export type V2ClientResult =
   | { readonly ok: true; readonly client: Client; readonly response: V2Response }
   | { readonly ok: false; readonly client: Client; readonly failure: V2Failure };
 
@@ -168,7 +168,7 @@ export function* exchange(
         ? []
         : [['Content-Type', request.contentType] as const]),
     ],
-    body: request.body === undefined ? EMPTY_BYTES : bytesOfText(request.body),
+    body: request.body === undefined ? EMPTY_BYTES : encodeLossless(request.body),
     headMicros: options.headMicros,
     totalMicros: options.totalMicros,
     ...(ctx.start.hasTls === true
@@ -193,7 +193,7 @@ export function* send(
   client: Client,
   request: V2Request,
   onOther?: OtherEventHandler,
-): Generator<IoRequest, V2Result, IoResult> {
+): Generator<IoRequest, V2ClientResult, IoResult> {
   const errors: EndpointError[] = [];
   const total = Number(flagInt(ctx, 'total-timeout')) / MICROS;
   if (request.endless !== true && total <= 0) return expired(client);
@@ -228,7 +228,7 @@ export function* send(
   return { ok: false, client, failure: { type: 'cluster', errors } };
 }
 
-const expired = (client: Client): V2Result => ({
+const expired = (client: Client): V2ClientResult => ({
   ok: false,
   client,
   failure: { type: 'one', error: { message: 'context deadline exceeded', connection: true } },
@@ -266,7 +266,7 @@ function* authorization(ctx: ScriptContext): Generator<IoRequest, string, IoResu
   const user = flagString(ctx, 'username');
   if (user === '') return '';
   const full = user.includes(':') ? user : `${user}:${yield* readHidden(ctx, 'Password: ')}`;
-  return `Basic ${base64(bytesOfText(full))}`;
+  return `Basic ${base64(encodeLossless(full))}`;
 }
 
 /** Builds TLS settings from the certificate flags. SRV discovery always fails here. */
@@ -286,7 +286,7 @@ function* offerOf(ctx: ScriptContext): Generator<IoRequest, ClientTlsConfig | un
   for (const path of [cert, key, ca].filter((one) => one !== '')) {
     const answer = yield { type: 'file', request: { type: 'read', path } };
     if (answer.type === 'file' && answer.answer.type === 'data')
-      texts.set(path, textOfBytes(answer.answer.data));
+      texts.set(path, decodeLossless(answer.answer.data));
     else
       stop(
         1,
@@ -350,7 +350,7 @@ function* sync(
 
 /** Switches to the client URLs of all members, keeping the endpoint that responded pinned. */
 function publishedEndpoints(client: Client, body: Bytes): Client {
-  const members = itemsOf(fieldOf(parseJson(textOfBytes(body)), 'members'));
+  const members = itemsOf(fieldOf(parseJson(decodeLossless(body)), 'members'));
   const urls = members.flatMap((m) => itemsOf(fieldOf(m, 'clientURLs')).map(textOf));
   const endpoints = urls.flatMap((url) => {
     const parsed = parseEndpoint(url);

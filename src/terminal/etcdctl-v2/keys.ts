@@ -1,6 +1,6 @@
 /** The key and directory commands of the v2 etcdctl. */
 
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import {
   exit,
   flagBool,
@@ -81,7 +81,7 @@ function* valueOf(ctx: ScriptContext): Generator<IoRequest, string, IoResult> {
   const [, argument] = ctx.args;
   if (argument !== undefined) return argument;
   const input = yield { type: 'input' };
-  const text = input.type === 'input' ? textOfBytes(input.data) : '';
+  const text = input.type === 'input' ? decodeLossless(input.data) : '';
   return text === '' ? stop(badArguments(ctx), 'Error:  value required\n') : text;
 }
 

@@ -1,7 +1,7 @@
 /** The parts of Go's net/url that the v2 client needs. */
 
 import { goQuote } from '#base/text/go-quote.ts';
-import { bytesOfText } from '#base/bytes.ts';
+import { encodeLossless } from '#base/bytes.ts';
 
 /** An endpoint of the v2 client. */
 export type Endpoint = {
@@ -49,7 +49,7 @@ export function parseEndpoint(text: string): EndpointResult {
 
 const escapeBytes = (text: string, keep: RegExp): string => {
   let out = '';
-  for (const byte of bytesOfText(text)) {
+  for (const byte of encodeLossless(text)) {
     const ch = String.fromCharCode(byte);
     out += keep.test(ch) ? ch : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`;
   }

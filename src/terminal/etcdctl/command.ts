@@ -2,7 +2,7 @@
 
 import { elementAt } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { parseFlags, type FlagSpec, type FlagValue } from '#terminal/etcdctl/flags.ts';
+import { parseFlags, type FlagSpec, type EtcdctlFlagValue } from '#terminal/etcdctl/flags.ts';
 import type { Script, ScriptContext } from '#terminal/etcdctl/script.ts';
 
 export type Phase = (ctx: ScriptContext, data: Serializable) => Script;
@@ -34,7 +34,7 @@ export type Invocation =
       readonly type: 'run';
       readonly path: readonly string[];
       readonly args: readonly string[];
-      readonly flags: Readonly<Record<string, FlagValue>>;
+      readonly flags: Readonly<Record<string, EtcdctlFlagValue>>;
       readonly changed: readonly string[];
       readonly dash: number;
     }

@@ -26,16 +26,16 @@ export interface FlagSpec {
  * A parsed flag value: bool → boolean, int64 → bigint, int → number, duration → nanoseconds,
  * strings → list.
  */
-export type FlagValue = boolean | string | bigint | number | readonly string[];
+export type EtcdctlFlagValue = boolean | string | bigint | number | readonly string[];
 
 /** Narrows a flag value to a list. `Array.isArray` alone would widen it to `any`. */
-export const isList = (value: FlagValue | undefined): value is readonly string[] =>
+export const isList = (value: EtcdctlFlagValue | undefined): value is readonly string[] =>
   Array.isArray(value);
 
 export interface ParsedFlags {
   readonly type: 'ok';
   readonly args: readonly string[];
-  readonly values: Readonly<Record<string, FlagValue>>;
+  readonly values: Readonly<Record<string, EtcdctlFlagValue>>;
   /** Names of the flags set on the command line. */
   readonly changed: readonly string[];
   readonly help: boolean;
@@ -96,7 +96,7 @@ function literal(text: string): bigint | undefined {
 }
 
 type ValueResult =
-  | { readonly type: 'ok'; readonly value: FlagValue }
+  | { readonly type: 'ok'; readonly value: EtcdctlFlagValue }
   | { readonly type: 'error'; readonly message: string };
 
 /** Parses a flag's text as the given type. */
@@ -157,7 +157,13 @@ interface MatchedFlag {
 }
 
 /** The flag that every command accepts. */
-const HELP: FlagSpec = { name: 'help', shorthand: 'h', type: 'bool', defaultValue: 'false', usage: '' };
+const HELP: FlagSpec = {
+  name: 'help',
+  shorthand: 'h',
+  type: 'bool',
+  defaultValue: 'false',
+  usage: '',
+};
 
 /**
  * Parses flags and positional arguments.
@@ -168,7 +174,7 @@ export function parseFlags(
   specs: readonly FlagSpec[],
   interspersed = true,
 ): FlagResult {
-  const values: Record<string, FlagValue> = {};
+  const values: Record<string, EtcdctlFlagValue> = {};
   for (const spec of specs) {
     const defaultValue = flagValue(spec.type, spec.defaultValue);
     if (defaultValue.type === 'ok') values[spec.name] = defaultValue.value;

@@ -4,7 +4,7 @@
  * 3.4.23.
  */
 
-import { bytesOfText, concatBytes, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, decodeLossless, type Bytes } from '#base/bytes.ts';
 import { Exit, fail } from '#terminal/etcdctl/script.ts';
 
 const PLAIN_ESCAPES: ReadonlyMap<string, string> = new Map([
@@ -27,7 +27,7 @@ const RUNE_MAX = 0x10ffff;
  */
 function readEscape(text: string): { readonly bytes: Bytes; readonly length: number } | undefined {
   const plain = PLAIN_ESCAPES.get(text.slice(0, 1));
-  if (plain !== undefined) return { bytes: bytesOfText(plain), length: 1 };
+  if (plain !== undefined) return { bytes: encodeLossless(plain), length: 1 };
   const match = NUMBER_ESCAPE.exec(text);
   if (match === null) return undefined;
   const [whole, hex, octal, short, long] = match;
@@ -41,7 +41,7 @@ function readEscape(text: string): { readonly bytes: Bytes; readonly length: num
     return byte > 255 ? undefined : { bytes: Uint8Array.of(byte), length: whole.length };
   const rune = Number.parseInt(short ?? long ?? '', 16);
   if (rune > RUNE_MAX || (rune >= 0xd800 && rune <= 0xdfff)) return undefined;
-  return { bytes: bytesOfText(String.fromCodePoint(rune)), length: whole.length };
+  return { bytes: encodeLossless(String.fromCodePoint(rune)), length: whole.length };
 }
 
 /**
@@ -53,7 +53,7 @@ function unquote(inside: string): Bytes | undefined {
   for (let at = 0; at < inside.length;) {
     const slash = inside.indexOf('\\', at);
     const end = slash < 0 ? inside.length : slash;
-    if (end > at) pieces.push(bytesOfText(inside.slice(at, end)));
+    if (end > at) pieces.push(encodeLossless(inside.slice(at, end)));
     if (slash < 0) break;
     const escape = readEscape(inside.slice(slash + 1));
     if (escape === undefined) return undefined;
@@ -77,7 +77,7 @@ export function scanQuoted(text: string): Quoted | undefined {
   const match = /^[\t\v\f\r ]*(?:"((?:[^"\\]|\\.)*)"|`([^`]*)`)/su.exec(text);
   if (match === null) return undefined;
   const [whole, double, back = ''] = match;
-  const value = double === undefined ? bytesOfText(back) : unquote(double);
+  const value = double === undefined ? encodeLossless(back) : unquote(double);
   return value === undefined ? undefined : { value, rest: text.slice(whole.length) };
 }
 
@@ -95,12 +95,12 @@ export function lineWords(line: string): readonly string[] {
     const quoted = scanQuoted(word);
     return quoted === undefined
       ? fail(Exit.InvalidInput, 'invalid syntax')
-      : textOfBytes(quoted.value);
+      : decodeLossless(quoted.value);
   });
 }
 
 function singleQuoted(word: string, count: number): string {
-  const bytes = bytesOfText(word);
+  const bytes = encodeLossless(word);
   const end = count - 1;
-  return end < 1 || end > bytes.length ? word.slice(1, -1) : textOfBytes(bytes.slice(1, end));
+  return end < 1 || end > bytes.length ? word.slice(1, -1) : decodeLossless(bytes.slice(1, end));
 }

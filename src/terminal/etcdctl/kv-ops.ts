@@ -3,7 +3,7 @@
  * lines.
  */
 
-import { bytesOfText, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, type Bytes } from '#base/bytes.ts';
 import { isAtLeastVersion } from '#base/etcd-version.ts';
 import {
   DeleteRangeRequest,
@@ -12,10 +12,10 @@ import {
   RangeRequest_SortOrder,
   RangeRequest_SortTarget,
 } from '#etcd/api/gen/rpc.ts';
-import { parseGoInt, type FlagSpec, type FlagValue } from '#terminal/etcdctl/flags.ts';
+import { parseGoInt, type FlagSpec, type EtcdctlFlagValue } from '#terminal/etcdctl/flags.ts';
 import { Exit, fail } from '#terminal/etcdctl/script.ts';
 
-export type Flags = Readonly<Record<string, FlagValue>>;
+export type Flags = Readonly<Record<string, EtcdctlFlagValue>>;
 
 const bool = (name: string, usage: string): FlagSpec => ({
   name,
@@ -43,7 +43,12 @@ const GET_FLAGS: readonly FlagSpec[] = [
     defaultValue: 'l',
     usage: 'linearizable (l) or serializable (s)',
   },
-  { name: 'order', type: 'string', defaultValue: '', usage: 'order of the results: ASCEND or DESCEND' },
+  {
+    name: 'order',
+    type: 'string',
+    defaultValue: '',
+    usage: 'order of the results: ASCEND or DESCEND',
+  },
   {
     name: 'sort-by',
     type: 'string',
@@ -140,14 +145,14 @@ export function putRequest(
   if (ignoreValue && args.length > 1)
     fail(Exit.BadArgs, "put command needs only 1 argument when 'ignore-value' is set");
   const text = args[1];
-  const value = ignoreValue ? new Uint8Array(0) : text === undefined ? input : bytesOfText(text);
+  const value = ignoreValue ? new Uint8Array(0) : text === undefined ? input : encodeLossless(text);
   if (value === undefined) return fail(Exit.BadArgs, PUT_ARGS_ERROR);
   const leaseText = typeof flags['lease'] === 'string' ? flags['lease'] : '0';
   const lease = parseGoInt(leaseText, 16, 'int64');
   if (lease.type === 'error')
     return fail(Exit.BadArgs, `bad lease ID (${lease.message}), expecting ID in Hex`);
   return PutRequest.create({
-    key: bytesOfText(key),
+    key: encodeLossless(key),
     value,
     lease: lease.value,
     prevKv: flags['prev-kv'] === true,
@@ -189,7 +194,7 @@ export function getRequest(args: readonly string[], flags: Flags): RangeRequest 
   checkOrder('ModRev', revisions.minModRevision, revisions.maxModRevision);
   const target = sortTarget(flagText(flags, 'sort-by'), flagText(flags, 'order'));
   return RangeRequest.create({
-    ...keyRange(bytesOfText(key), bytesOfText(end), flags),
+    ...keyRange(encodeLossless(key), encodeLossless(end), flags),
     limit: typeof limit === 'bigint' ? limit : 0n,
     revision: typeof rev === 'bigint' && rev > 0n ? rev : 0n,
     ...target,
@@ -243,7 +248,7 @@ export function delRequest(args: readonly string[], flags: Flags): DeleteRangeRe
   if (flags['prefix'] === true && flags['from-key'] === true) fail(Exit.BadArgs, BOTH_RANGES);
   checkRangeFlags(args, flags);
   return DeleteRangeRequest.create({
-    ...keyRange(bytesOfText(key), bytesOfText(end), flags),
+    ...keyRange(encodeLossless(key), encodeLossless(end), flags),
     prevKv: flags['prev-kv'] === true,
   });
 }

@@ -5,7 +5,7 @@
 
 import { assert } from '#base/assert.ts';
 import type { SimTime } from '#base/brand.ts';
-import { bytesOfText, concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
 import { asSerializable, fromSerializable, type Serializable } from '#base/serializable.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
@@ -13,7 +13,7 @@ import { takeIoResult } from '#terminal/etcdctl/connection/take-io-result.ts';
 import type {
   Launch,
   LoginContext,
-  Operation,
+  ScriptOperation,
   RunnerState,
 } from '#terminal/etcdctl/connection/run-state.ts';
 import {
@@ -168,7 +168,7 @@ class Runner {
     const s = this.#state;
     const phase = this.#phases.get(s.phase);
     assert(phase !== undefined, () => `no phase ${s.phase}`);
-    let operations: Operation[] = [];
+    let operations: ScriptOperation[] = [];
     const script: Script = phase(
       this.#context((o) => operations.push(o)),
       s.data,
@@ -196,12 +196,12 @@ class Runner {
     } catch (error) {
       if (!(error instanceof CommandFailure)) throw error;
       this.#apply(operations);
-      if (error.message !== '') this.#emit({ type: 'stderr', data: bytesOfText(error.message) });
+      if (error.message !== '') this.#emit({ type: 'stderr', data: encodeLossless(error.message) });
       return { type: 'exit', code: error.code };
     }
   }
 
-  #context(record: (o: Operation) => void): LoginContext {
+  #context(record: (o: ScriptOperation) => void): LoginContext {
     const { start, args, flags, changed, dash, endpoints, timeoutMicros, phase } = this.#state;
     const effect = (e: ProgramEffect): void => record({ type: 'effect', effect: e });
     return {
@@ -214,8 +214,8 @@ class Runner {
       timeoutMicros,
       phase,
       stdout: (text) =>
-        effect({ type: 'stdout', data: typeof text === 'string' ? bytesOfText(text) : text }),
-      stderr: (text) => effect({ type: 'stderr', data: bytesOfText(text) }),
+        effect({ type: 'stdout', data: typeof text === 'string' ? encodeLossless(text) : text }),
+      stderr: (text) => effect({ type: 'stderr', data: encodeLossless(text) }),
       open: (stream, method, body, endpoint) =>
         record({ type: 'open', stream, method, body, endpoint }),
       send: (stream, body) => record({ type: 'send', stream, body }),
@@ -233,7 +233,7 @@ class Runner {
     };
   }
 
-  #apply(operations: readonly Operation[]): void {
+  #apply(operations: readonly ScriptOperation[]): void {
     const s = this.#state;
     for (const o of operations) {
       if (o.type === 'effect') this.#emit(o.effect);

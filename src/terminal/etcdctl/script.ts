@@ -15,7 +15,7 @@ import type { Method } from '#etcd/api/rpc.ts';
 import type { FileResponse, FileRequest } from '#terminal/file-request.ts';
 import type { ChildEvent, ProgramStart } from '#terminal/program.ts';
 import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
-import { isList, type FlagValue } from '#terminal/etcdctl/flags.ts';
+import { isList, type EtcdctlFlagValue } from '#terminal/etcdctl/flags.ts';
 
 /** An operation that a running command waits for. */
 export type IoRequest =
@@ -87,7 +87,7 @@ export type Script = Generator<IoRequest, PhaseResult, IoResult>;
 export interface CommandLine {
   readonly start: ProgramStart;
   readonly args: readonly string[];
-  readonly flags: Readonly<Record<string, FlagValue>>;
+  readonly flags: Readonly<Record<string, EtcdctlFlagValue>>;
   /** Names of the flags that were given. */
   readonly changed: readonly string[];
   /** Number of arguments before `--`, or -1 if there is none. */

@@ -2,7 +2,7 @@
  * etcdutl as a simulated program. Introduced in etcd 3.5, it operates on a stopped member's files.
  */
 
-import { bytesOfText } from '#base/bytes.ts';
+import { encodeLossless } from '#base/bytes.ts';
 import {
   DEFAULT_PROFILE,
   isAtLeastVersion,
@@ -161,8 +161,8 @@ function say(start: ProgramStart, stdout: string, stderr: string, code: number):
   return {
     state: { profile: start.profile },
     effects: [
-      ...(stdout === '' ? [] : [{ type: 'stdout', data: bytesOfText(stdout) } as const]),
-      ...(stderr === '' ? [] : [{ type: 'stderr', data: bytesOfText(stderr) } as const]),
+      ...(stdout === '' ? [] : [{ type: 'stdout', data: encodeLossless(stdout) } as const]),
+      ...(stderr === '' ? [] : [{ type: 'stderr', data: encodeLossless(stderr) } as const]),
       { type: 'exit', code },
     ],
   };

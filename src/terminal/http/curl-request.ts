@@ -1,7 +1,7 @@
 /** Builds curl's request and its `-v` output. */
 
 import { base64 } from '#base/text/base64.ts';
-import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES, decodeLossless, type Bytes } from '#base/bytes.ts';
 import type { Connection, ProgramEffect } from '#terminal/program.ts';
 import type { CurlOptions } from '#terminal/http/curl-options.ts';
 import { err, type CurlState, type Header } from '#terminal/http/curl-state.ts';
@@ -28,7 +28,7 @@ export function open(
   const data =
     options.data === undefined || state.asGet ? undefined : inputText(state) + options.data;
   const hasBody = data !== undefined && !options.get;
-  const body = hasBody ? bytesOfText(data) : EMPTY_BYTES;
+  const body = hasBody ? encodeLossless(data) : EMPTY_BYTES;
   const method = options.method ?? (options.head ? 'HEAD' : hasBody ? 'POST' : 'GET');
   const target =
     options.get && data !== undefined && state.redirects === 0
@@ -115,7 +115,7 @@ function requestHeaders(
     ['Host', host],
     ...(options.user === undefined
       ? []
-      : [['Authorization', `Basic ${base64(bytesOfText(options.user))}`] as const]),
+      : [['Authorization', `Basic ${base64(encodeLossless(options.user))}`] as const]),
     ['User-Agent', VERSION],
     ['Accept', '*/*'],
     ...(hasBody
@@ -134,6 +134,6 @@ function requestHeaders(
 
 /** Returns the input with line endings removed, except with `--data-binary`. */
 const inputText = (state: CurlState): string => {
-  const text = textOfBytes(state.input);
+  const text = decodeLossless(state.input);
   return state.options.dataBinary ? text : text.replace(/[\r\n]/g, '');
 };

@@ -1,6 +1,6 @@
 /** curl's runtime state and helpers for building its steps. */
 
-import { bytesOfText, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, type Bytes } from '#base/bytes.ts';
 import type { ProgramEffect, ProgramStep } from '#terminal/program.ts';
 import type { CurlOptions } from '#terminal/http/curl-options.ts';
 import type { CurlFiles } from '#terminal/http/curl-tls.ts';
@@ -64,9 +64,12 @@ export const HEADERS_FILE = 3;
 
 export const out = (data: string | Bytes): ProgramEffect => ({
   type: 'stdout',
-  data: typeof data === 'string' ? bytesOfText(data) : data,
+  data: typeof data === 'string' ? encodeLossless(data) : data,
 });
-export const err = (text: string): ProgramEffect => ({ type: 'stderr', data: bytesOfText(text) });
+export const err = (text: string): ProgramEffect => ({
+  type: 'stderr',
+  data: encodeLossless(text),
+});
 export const step = (state: CurlState | null, effects: readonly ProgramEffect[]): ProgramStep => ({
   state,
   effects,

@@ -1,6 +1,6 @@
 /** The subset of curl used in etcd's documentation and tutorials. */
 
-import { bytesOfText, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { FileResponse } from '#terminal/file-request.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
@@ -395,7 +395,7 @@ function dumped({ options, redirects }: CurlState, head: string): ProgramEffect[
     {
       type: 'file',
       file: HEADERS_FILE,
-      request: { type: 'write', path, data: bytesOfText(head), append: redirects > 0 },
+      request: { type: 'write', path, data: encodeLossless(head), append: redirects > 0 },
     },
   ];
 }

@@ -3,7 +3,7 @@
  * members, or return a syntax error.
  */
 
-import type { Comparison, Scope } from '#terminal/predicate/predicate.ts';
+import type { ComparisonOperator, MemberScope } from '#terminal/predicate/predicate.ts';
 import type { PredicateSyntaxError, PredicateToken } from '#terminal/predicate/predicate-tokens.ts';
 
 /** Names that a condition may use. Omitted lists are not validated. */
@@ -73,7 +73,7 @@ export class PredicateCursor {
     return this.peek()?.type === 'sign' && this.#comparison() !== undefined;
   }
 
-  #comparison(): Comparison | undefined {
+  #comparison(): ComparisonOperator | undefined {
     const text = this.peek()?.text;
     return COMPARISONS.find((c) => c === (text === '==' ? '=' : text));
   }
@@ -84,14 +84,14 @@ export class PredicateCursor {
    */
   compared(
     what: string,
-  ): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
+  ): CursorResult<{ readonly comparison: ComparisonOperator; readonly value: number }> {
     return this.#compared(what, /^\d{1,15}$/, 'a whole number');
   }
 
   /** Parses a comparison with a decimal number. */
   comparedDecimal(
     what: string,
-  ): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
+  ): CursorResult<{ readonly comparison: ComparisonOperator; readonly value: number }> {
     return this.#compared(what, /^\d{1,15}(?:\.\d{1,9})?$/, 'a number');
   }
 
@@ -99,7 +99,7 @@ export class PredicateCursor {
     what: string,
     pattern: RegExp,
     kind: string,
-  ): CursorResult<{ readonly comparison: Comparison; readonly value: number }> {
+  ): CursorResult<{ readonly comparison: ComparisonOperator; readonly value: number }> {
     const token = this.peek();
     const comparison = this.#comparison();
     if (token?.type !== 'sign' || comparison === undefined)
@@ -131,7 +131,7 @@ export class PredicateCursor {
   }
 
   /** Parses `on MEMBER`. Defaults to any member. */
-  scope(): CursorResult<Scope> {
+  scope(): CursorResult<MemberScope> {
     if (!this.accept('on')) return { type: 'ok', value: { type: 'any' } };
     const node = this.node();
     if (node.type === 'error') return node;

@@ -4,11 +4,11 @@ import { unreachable } from '#base/assert.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import type {
   ChangeSubject,
-  Comparison,
+  ComparisonOperator,
   NumberQuantity,
   JobStatus,
   Predicate,
-  Scope,
+  MemberScope,
 } from '#terminal/predicate/predicate.ts';
 
 /** The member status fields that conditions use. A member's own status satisfies this type. */
@@ -141,7 +141,7 @@ export function resolveNodes(members: readonly PredicateMember[], node: string):
   return number >= 1 && number <= members.length ? [number - 1] : [];
 }
 
-function compare(a: number, comparison: Comparison, b: number): boolean {
+function compare(a: number, comparison: ComparisonOperator, b: number): boolean {
   switch (comparison) {
     case '=':
       return a === b;
@@ -161,7 +161,7 @@ function compare(a: number, comparison: Comparison, b: number): boolean {
 /** Returns whether a test holds in a scope. It never holds if the scope has no live members. */
 function holds(
   sim: PredicateSim,
-  scope: Scope,
+  scope: MemberScope,
   test: (member: PredicateMember, index: number) => boolean,
 ): boolean {
   const members = sim.members();
@@ -448,7 +448,7 @@ function evaluateStatement(
  * Checks for an event in a scope. Includes members that are not live, such as one that crashed in
  * this step.
  */
-function happened(sim: PredicateSim, kind: string, scope: Scope): boolean {
+function happened(sim: PredicateSim, kind: string, scope: MemberScope): boolean {
   if (scope.type === 'any') return sim.happened(kind, undefined);
   const members = sim.members();
   const chosen = scope.type === 'node' ? resolveNodes(members, scope.node) : [...members.keys()];

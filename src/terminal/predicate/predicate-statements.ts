@@ -5,10 +5,10 @@ import {
   OUTCOMES,
   ROLES,
   type ChangeSubject,
-  type Comparison,
+  type ComparisonOperator,
   type NumberQuantity,
   type Predicate,
-  type Scope,
+  type MemberScope,
 } from '#terminal/predicate/predicate.ts';
 import type { PredicateCursor, CursorResult } from '#terminal/predicate/predicate-cursor.ts';
 import type { PredicateSyntaxError } from '#terminal/predicate/predicate-tokens.ts';
@@ -72,7 +72,7 @@ export function readStatement(cursor: PredicateCursor): StatementResult {
 }
 
 /** Parses the trailing scope and builds the statement. */
-function scoped(cursor: PredicateCursor, make: (scope: Scope) => Predicate): StatementResult {
+function scoped(cursor: PredicateCursor, make: (scope: MemberScope) => Predicate): StatementResult {
   const scope = cursor.scope();
   return scope.type === 'error' ? scope : ok(make(scope.value));
 }
@@ -85,7 +85,7 @@ function changes(cursor: PredicateCursor, of: ChangeSubject): StatementResult | 
 }
 
 interface Compared {
-  readonly comparison: Comparison;
+  readonly comparison: ComparisonOperator;
   readonly value: number;
 }
 

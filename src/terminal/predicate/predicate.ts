@@ -23,7 +23,7 @@
  * step's for a breakpoint.
  */
 
-export type Comparison = '=' | '!=' | '<' | '<=' | '>' | '>=';
+export type ComparisonOperator = '=' | '!=' | '<' | '<=' | '>' | '>=';
 
 /** Per-member integer values. `timeout` is the randomized election timeout, in ticks. */
 export const NUMBER_QUANTITIES = [
@@ -49,7 +49,7 @@ export const OUTCOMES = ['running', 'ok', 'failed', 'unknown'] as const;
 export type JobStatus = (typeof OUTCOMES)[number];
 
 /** The live members that a predicate applies to. `node` is a member name or number. */
-export type Scope =
+export type MemberScope =
   | { readonly type: 'any' | 'all' | 'majority' }
   | { readonly type: 'node'; readonly node: string };
 
@@ -64,33 +64,38 @@ export type Predicate =
   | {
       readonly type: 'number';
       readonly quantity: NumberQuantity;
-      readonly comparison: Comparison;
+      readonly comparison: ComparisonOperator;
       readonly value: number;
-      readonly scope: Scope;
+      readonly scope: MemberScope;
     }
   | {
       readonly type: 'role';
       readonly role: RoleName;
       readonly equal: boolean;
-      readonly scope: Scope;
+      readonly scope: MemberScope;
     }
   /** The member's vote in its current term, or `none` if it has not voted. */
-  | { readonly type: 'vote'; readonly node: string; readonly equal: boolean; readonly scope: Scope }
+  | {
+      readonly type: 'vote';
+      readonly node: string;
+      readonly equal: boolean;
+      readonly scope: MemberScope;
+    }
   /** If `value` is undefined, tests whether the key exists. */
   | {
       readonly type: 'key';
       readonly key: string;
       readonly value: string | undefined;
       readonly equal: boolean;
-      readonly scope: Scope;
+      readonly scope: MemberScope;
     }
   /** Compares the term of the log entry at an index; an absent entry has term 0. */
   | {
       readonly type: 'entry';
       readonly index: number;
-      readonly comparison: Comparison;
+      readonly comparison: ComparisonOperator;
       readonly value: number;
-      readonly scope: Scope;
+      readonly scope: MemberScope;
     }
   /** Number of peer messages in flight. An undefined `from` or `to` matches any member. */
   | {
@@ -98,7 +103,7 @@ export type Predicate =
       readonly kind: string;
       readonly from: string | undefined;
       readonly to: string | undefined;
-      readonly comparison: Comparison;
+      readonly comparison: ComparisonOperator;
       readonly value: number;
     }
   /**
@@ -107,13 +112,17 @@ export type Predicate =
    */
   | {
       readonly type: 'faults';
-      readonly comparison: Comparison;
+      readonly comparison: ComparisonOperator;
       readonly value: number;
       readonly node: string | undefined;
     }
-  | { readonly type: 'alarm'; readonly alarm: 'NOSPACE' | 'CORRUPT' | 'any'; readonly scope: Scope }
+  | {
+      readonly type: 'alarm';
+      readonly alarm: 'NOSPACE' | 'CORRUPT' | 'any';
+      readonly scope: MemberScope;
+    }
   /** `id` is lowercase hex. */
-  | { readonly type: 'lease'; readonly id: string; readonly scope: Scope }
+  | { readonly type: 'lease'; readonly id: string; readonly scope: MemberScope }
   /** `process` is a process name or `any`. */
   | {
       readonly type: 'outcome';
@@ -125,18 +134,18 @@ export type Predicate =
   | {
       readonly type: 'outcomes';
       readonly outcome: JobStatus;
-      readonly comparison: Comparison;
+      readonly comparison: ComparisonOperator;
       readonly value: number;
     }
   /** Number of live members in the leader role, with or without followers. */
-  | { readonly type: 'leaders'; readonly comparison: Comparison; readonly value: number }
+  | { readonly type: 'leaders'; readonly comparison: ComparisonOperator; readonly value: number }
   /** The key's lease ID in lowercase hex, or `none` if the key is missing or has no lease. */
   | {
       readonly type: 'lease-of';
       readonly key: string;
       readonly lease: string;
       readonly equal: boolean;
-      readonly scope: Scope;
+      readonly scope: MemberScope;
     }
   /**
    * The oldest key under a prefix, which identifies the holder of an etcd lock or the leader of an
@@ -147,30 +156,30 @@ export type Predicate =
       readonly prefix: string;
       readonly key: string;
       readonly equal: boolean;
-      readonly scope: Scope;
+      readonly scope: MemberScope;
     }
   /** A `/metrics` sample, with labels written as in that output. A missing sample counts as 0. */
   | {
       readonly type: 'metric';
       readonly name: string;
-      readonly comparison: Comparison;
+      readonly comparison: ComparisonOperator;
       readonly value: number;
-      readonly scope: Scope;
+      readonly scope: MemberScope;
     }
   /** A checker reported a violation. An undefined `property` matches any. */
   | { readonly type: 'violated'; readonly property: string | undefined }
   /** A running member stepped down as leader in this step. */
-  | { readonly type: 'steps-down'; readonly scope: Scope }
+  | { readonly type: 'steps-down'; readonly scope: MemberScope }
   /**
    * A trace event of this kind occurred at, or targeted, a member in this step. The `any` scope
    * matches all such events.
    */
-  | { readonly type: 'event'; readonly kind: string; readonly scope: Scope }
+  | { readonly type: 'event'; readonly kind: string; readonly scope: MemberScope }
   /**
    * A member wrote an etcd log line in this step, matched by ID or by a substring of its message.
    */
-  | { readonly type: 'log'; readonly line: number | string; readonly scope: Scope }
-  | { readonly type: 'changes'; readonly of: ChangeSubject; readonly scope: Scope };
+  | { readonly type: 'log'; readonly line: number | string; readonly scope: MemberScope }
+  | { readonly type: 'changes'; readonly of: ChangeSubject; readonly scope: MemberScope };
 
 /** The values that `changes` can track. */
 export type ChangeSubject =

@@ -50,7 +50,7 @@ import {
 import { readAll, type Streams } from '#terminal/shell/streams.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 import { linesBefore, parseShell } from '#terminal/shell/parse.ts';
-import { concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { concatBytes, EMPTY_BYTES, decodeLossless, type Bytes } from '#base/bytes.ts';
 import { testExpression } from '#terminal/shell/words/test-expression.ts';
 
 /** Exit code for a syntax error. */
@@ -169,7 +169,7 @@ function* substitute<W>(script: ParsedScript, frame: ExecContext<W>): Task<strin
   if (error !== undefined) throw new CommandError(`syntax error in $(…): ${error.message}`, SYNTAX);
   frame.state.status = yield* withDepthLimit(inner, () => subshellWithTrap(inner, run));
   frame.state.substitutions++;
-  return textOfBytes(concatBytes(parts)).replace(/(?<!\n)\n+$/, '');
+  return decodeLossless(concatBytes(parts)).replace(/(?<!\n)\n+$/, '');
 }
 
 /** Highest descriptor for process substitutions. Like bash, we count down from here. */

@@ -2,7 +2,7 @@
 
 import type { TaskGroup, TaskHandle } from '#terminal/shell/task.ts';
 
-export interface Job {
+export interface ShellJob {
   /** The job number, as in `%1`. */
   readonly number: number;
   /** The process ID used by `$!` and `kill`. */
@@ -24,7 +24,7 @@ const FIRST_PID = 1000;
 
 /** A shell's job table. */
 export class Jobs {
-  #jobs: Job[] = [];
+  #jobs: ShellJob[] = [];
   #nextPid = FIRST_PID;
 
   get isFull(): boolean {
@@ -32,13 +32,13 @@ export class Jobs {
   }
 
   /** Returns all tracked jobs in order of job number. */
-  list(): readonly Job[] {
+  list(): readonly ShellJob[] {
     return this.#jobs;
   }
 
-  add(text: string, parent: Job['parent'], group: TaskGroup, task: TaskHandle): Job {
+  add(text: string, parent: ShellJob['parent'], group: TaskGroup, task: TaskHandle): ShellJob {
     const number = Math.max(0, ...this.#jobs.map((j) => j.number)) + 1;
-    const job: Job = {
+    const job: ShellJob = {
       number,
       pid: String(++this.#nextPid),
       text,
@@ -52,7 +52,7 @@ export class Jobs {
   }
 
   /** Finds a job by `%1`, `%%`, `%+`, `%name` or PID. Defaults to the most recent job. */
-  find(name: string | undefined): Job | undefined {
+  find(name: string | undefined): ShellJob | undefined {
     if (name === undefined || name === '%%' || name === '%+' || name === '%')
       return this.#jobs.at(-1);
     if (name.startsWith('%')) {
@@ -65,12 +65,12 @@ export class Jobs {
     return this.#jobs.find((j) => j.pid === name);
   }
 
-  forget(job: Job): void {
+  forget(job: ShellJob): void {
     this.#jobs = this.#jobs.filter((j) => j !== job);
   }
 
   /** Removes all finished jobs and returns those that have not been reported. */
-  takeEnded(): readonly Job[] {
+  takeEnded(): readonly ShellJob[] {
     const ended = this.#jobs.filter((j) => j.task.done);
     this.#jobs = this.#jobs.filter((j) => !j.task.done);
     return ended.filter((j) => !j.told);
@@ -78,7 +78,7 @@ export class Jobs {
 }
 
 /** Formats a job the way bash lists it. */
-export function formatJob(job: Job, latest: boolean): string {
+export function formatJob(job: ShellJob, latest: boolean): string {
   const { task } = job;
   const state = !task.done
     ? 'Running'

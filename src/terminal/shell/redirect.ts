@@ -10,7 +10,7 @@ import { Pipe } from '#terminal/shell/pipe.ts';
 import { tryOpenTcp, specialFile } from '#terminal/shell/special-files.ts';
 import { writeTo, type OpenFile, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { bytesOfText, EMPTY_BYTES } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES } from '#base/bytes.ts';
 import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { setVariable, variable } from '#terminal/shell/state.ts';
 
@@ -89,7 +89,7 @@ export function* closeOutputSubstitutions<W>(
 }
 
 function withInput({ descriptor }: Redirection, streams: Streams, text: string): Streams {
-  const input = Pipe.of(bytesOfText(text));
+  const input = Pipe.of(encodeLossless(text));
   return descriptor?.type === 'FileDescriptor' && descriptor.value > 0
     ? withDescriptor(streams, descriptor.value, input)
     : { ...streams, stdin: input, typed: false };

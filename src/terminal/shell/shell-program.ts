@@ -23,7 +23,7 @@ import { Pipe } from '#terminal/shell/pipe.ts';
 import { createState } from '#terminal/shell/state.ts';
 import { writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import { Scheduler, type Task, type TaskGroup, type TaskHandle } from '#terminal/shell/task.ts';
-import { bytesOfText, EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
 
 /** Maximum number of events over a shell's lifetime. */
@@ -271,7 +271,7 @@ class ShellRun {
       for (let chunk = child.chunks.shift(); chunk !== undefined; chunk = child.chunks.shift())
         yield* write(chunk.stderr ? streams.stderr : streams.stdout, chunk.data);
       if (child.failure !== undefined) {
-        yield* write(streams.stderr, bytesOfText(`${name}: ${child.failure}\n`));
+        yield* write(streams.stderr, encodeLossless(`${name}: ${child.failure}\n`));
         return 126;
       }
       if (child.code !== undefined) return child.code;

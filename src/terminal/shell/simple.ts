@@ -32,7 +32,7 @@ import {
   variable,
 } from '#terminal/shell/state.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 const NOT_FOUND = 127;
 
@@ -272,7 +272,7 @@ function* runFile<W>(
   state.isFile = true;
   for (const [key, value] of Object.entries(env)) setVariable(state, key, value, true);
   const own = { ...frame, state };
-  const text = textOfBytes(answer.data);
+  const text = decodeLossless(answer.data);
   const [, program = 'sh', options = ''] =
     /^#! *(?:\S*\/env +(?:-S +)?)?(\S+)(.*)/.exec(text) ?? [];
   const words = options.match(/\S+/g) ?? [];

@@ -1,6 +1,12 @@
 /** Standard input, output and error for shell commands. */
 
-import { bytesOfText, concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
+import {
+  encodeLossless,
+  concatBytes,
+  EMPTY_BYTES,
+  decodeLossless,
+  type Bytes,
+} from '#base/bytes.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 import type { Pipe } from '#terminal/shell/pipe.ts';
 import type { FileResponse } from '#terminal/file-request.ts';
@@ -48,7 +54,7 @@ export const BROKEN_PIPE = 141;
  * @throws Interrupted if the reader has closed the pipe, like SIGPIPE.
  */
 export function* writeTo<W>(sink: Sink, data: Bytes | string, write: FileWriter<W>): Task<void, W> {
-  const bytes = typeof data === 'string' ? bytesOfText(data) : data;
+  const bytes = typeof data === 'string' ? encodeLossless(data) : data;
   switch (sink.type) {
     case 'direct':
       sink.write(bytes);
@@ -113,10 +119,10 @@ export function* readLine<W>(
     const cut = data.indexOf(end);
     if (cut >= 0) {
       pipe.unread(data.subarray(cut + 1));
-      return { text: textOfBytes(concatBytes([held, data.subarray(0, cut)])), complete: true };
+      return { text: decodeLossless(concatBytes([held, data.subarray(0, cut)])), complete: true };
     }
     held = concatBytes([held, data]);
     if (pipe.isAtEnd)
-      return held.length === 0 ? undefined : { text: textOfBytes(held), complete: false };
+      return held.length === 0 ? undefined : { text: decodeLossless(held), complete: false };
   }
 }

@@ -1,7 +1,7 @@
-/** Bash's `$'…'` quoting. Bytes that are not valid UTF-8 are represented as in `textOfBytes`. */
+/** Bash's `$'…'` quoting. Bytes that are not valid UTF-8 are represented as in `decodeLossless`. */
 
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 /** The value of a quoted part of a word. `end` is the index after it. */
 export type QuotedPart =
@@ -35,7 +35,7 @@ export function decodeAnsiQuoted(body: string): string {
   // Consecutive byte escapes are decoded together, so that `\xc3\xbf` equals `ÿ`.
   const bytes: number[] = [];
   const append = (more: string): void => {
-    text += textOfBytes(Uint8Array.from(bytes.splice(0))) + more;
+    text += decodeLossless(Uint8Array.from(bytes.splice(0))) + more;
   };
   for (const match of body.matchAll(ESCAPE)) {
     const [escape, hex, octal, unicode, control] = match;

@@ -82,7 +82,7 @@ export function parseMicros(text: string): MicrosResult {
   return { type: 'ok', micros: parsed.nanos / 1000 };
 }
 
-export type RangeResult =
+export type LatencyRangeResult =
   | { readonly type: 'ok'; readonly range: LatencyRange }
   | { readonly type: 'error'; readonly message: string };
 
@@ -98,13 +98,13 @@ export function parseJump(text: string): MicrosResult {
 const SPIKY = 'spiky:';
 
 /** Parses `5ms` (constant), `2ms..8ms` (uniform) or `spiky:2ms..800ms` (heavy-tailed). */
-export function parseLatency(text: string): RangeResult {
+export function parseLatency(text: string): LatencyRangeResult {
   if (!text.startsWith(SPIKY)) return parseRange(text);
   const parsed = parseRange(text.slice(SPIKY.length));
   return parsed.type === 'error' ? parsed : { type: 'ok', range: { ...parsed.range, spiky: true } };
 }
 
-function parseRange(text: string): RangeResult {
+function parseRange(text: string): LatencyRangeResult {
   const [low = '', high = low, ...more] = text.split('..');
   if (more.length > 0)
     return { type: 'error', message: `bad range ${goQuote(text)}: write it as 2ms..8ms` };

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import { anyBytes } from '#base/testing/any-bytes.ts';
 import { quoteWord, quoteWords } from '#base/text/shell-quote.ts';
 import { lex } from '#terminal/text/lexer.ts';
@@ -26,7 +26,7 @@ describe('lexer', () => {
     expect(quoteWord('a\udcff')).toBe(String.raw`$'a\xff'`);
     expect(texts(String.raw`$'a\xff' $'\377' $'\xc3\xbf'`)).toEqual(['a\udcff', '\udcff', 'ÿ']);
     fc.assert(
-      fc.property(fc.array(anyBytes.map(textOfBytes)), (pieces) => {
+      fc.property(fc.array(anyBytes.map(decodeLossless)), (pieces) => {
         const words = [...pieces, pieces.join(''), '\udcc3\udcbf'];
         expect(texts(quoteWords(words))).toEqual(words);
       }),

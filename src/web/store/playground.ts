@@ -7,7 +7,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { DataSource } from '#protocol/data/data.ts';
 import { createActions, type Actions } from '#web/store/actions/actions.ts';
-import type { Environment, LessonFiles, ActionContext } from '#web/store/actions/action-context.ts';
+import type {
+  PageEnvironment,
+  LessonFiles,
+  ActionContext,
+} from '#web/store/actions/action-context.ts';
 import { simulatedSource } from '#web/store/actions/data-actions.ts';
 import { readProgress } from '#web/store/saved/course-progress.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
@@ -31,7 +35,7 @@ export interface Playground {
   readonly readStorage: () => void;
 }
 
-function createTools(given: Environment): ActionContext {
+function createTools(given: PageEnvironment): ActionContext {
   const noteLoadFailure = (error: unknown): void => {
     if (isLoadFailure(error)) store.setState({ loadFailed: true });
   };
@@ -90,7 +94,7 @@ function createTools(given: Environment): ActionContext {
 }
 
 /** Creates the store and actions for a controller. Nothing runs until `actions.open` is called. */
-export function createPlayground(env: Environment): Playground {
+export function createPlayground(env: PageEnvironment): Playground {
   const tools = createTools(env);
   const { store, clock } = tools;
   const readStorage = syncWithStorage(store, env.storage);

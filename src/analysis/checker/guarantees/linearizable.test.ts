@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#analysis/checker/guarantees/all.ts';
 import type {
-  Action,
+  TxnAction,
   ActionResult,
   Guard,
   Operation,
@@ -14,14 +14,14 @@ import { searchOrder, type Interval, type Model } from '#analysis/checker/guaran
 import { evaluate, type KeyState } from '#analysis/checker/history/txn-model.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 
-const put = (key: string, value: string): Action => ({
+const put = (key: string, value: string): TxnAction => ({
   type: 'put',
   key,
   value,
   lease: 0n,
   prevKv: false,
 });
-const get = (key: string): Action => ({
+const get = (key: string): TxnAction => ({
   type: 'range',
   range: { start: key, end: undefined },
   revision: 0,
@@ -29,15 +29,15 @@ const get = (key: string): Action => ({
   countOnly: false,
   keysOnly: false,
 });
-const remove = (key: string): Action => ({
+const remove = (key: string): TxnAction => ({
   type: 'delete',
   range: { start: key, end: undefined },
   prevKv: false,
 });
 const txn = (
-  success: readonly Action[],
+  success: readonly TxnAction[],
   guards: readonly Guard[] = [],
-  failure: readonly Action[] = [],
+  failure: readonly TxnAction[] = [],
 ): TxnRequest => ({
   type: 'txn',
   guards,
@@ -54,7 +54,7 @@ type Line = readonly [
   client: string,
   from: number,
   to: number | undefined,
-  action: Action,
+  action: TxnAction,
   shown?: string | number | undefined,
 ];
 
@@ -308,7 +308,7 @@ describe('the exhaustive search and the revision-based fast path', () => {
 
   function drawRequest(random: Prng, n: number): TxnRequest {
     const key = KEYS[random.nextBelow(3)] ?? 'a';
-    const list: Action = {
+    const list: TxnAction = {
       type: 'range',
       range: { start: 'a', end: 'z' },
       revision: 0,

@@ -9,10 +9,10 @@
  */
 
 import { simTime } from '#base/brand.ts';
-import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { isInRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import {
   operationName,
-  type Action,
+  type TxnAction,
   type OperationResponse,
   type Operation,
   type TxnRequest,
@@ -180,9 +180,9 @@ function partition(operations: readonly TxnOperation[]): readonly (readonly TxnO
   return [...groups.values()];
 }
 
-const rangesOf = ({ guards, success, failure }: TxnRequest): readonly KeyRange[] => [
-  ...guards.map(({ key }): KeyRange => ({ start: key, end: undefined })),
-  ...[...success, ...failure].map((action: Action): KeyRange =>
+const rangesOf = ({ guards, success, failure }: TxnRequest): readonly ByteKeyRange[] => [
+  ...guards.map(({ key }): ByteKeyRange => ({ start: key, end: undefined })),
+  ...[...success, ...failure].map((action: TxnAction): ByteKeyRange =>
     action.type === 'put' ? { start: action.key, end: undefined } : action.range,
   ),
 ];

@@ -6,7 +6,7 @@
  */
 
 import type { SimTime } from '#base/brand.ts';
-import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import type { ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import {
   operationName,
   type OperationResponse,
@@ -39,7 +39,7 @@ export function stateAt(replay: ChangeLog, revision: number): KeyState {
   return {
     at: (key) => replay.at(key, revision),
     range: (range) => replay.range(range, revision),
-    past: (range: KeyRange, at: number): readonly KeyVersion[] | undefined =>
+    past: (range: ByteKeyRange, at: number): readonly KeyVersion[] | undefined =>
       at <= replay.revision ? replay.range(range, at) : undefined,
   };
 }

@@ -16,7 +16,7 @@ import type {
 import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/format.ts';
 import {
   isSameVersion,
-  type Change,
+  type KeyChange,
   type ChangeLog,
 } from '#analysis/checker/history/change-log.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
@@ -106,7 +106,7 @@ const firstRevision = ({ startRevision, createdRevision }: Watch): number =>
   startRevision > 0 ? startRevision : createdRevision + 1;
 
 /** Returns the changes that pass the watcher's filters. */
-const wantedBy = (watch: Watch, changes: readonly Change[]): readonly Change[] =>
+const wantedBy = (watch: Watch, changes: readonly KeyChange[]): readonly KeyChange[] =>
   changes.filter(({ after }) => (after === undefined ? !watch.noDelete : !watch.noPut));
 
 /**

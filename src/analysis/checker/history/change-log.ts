@@ -5,14 +5,14 @@
  */
 
 import { elementAt } from '#base/assert.ts';
-import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { isInRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { KeyVersion } from '#analysis/checker/history/operations.ts';
 
 /**
  * A change to one key. `after` is undefined for a delete, and `before` is undefined if the key did
  * not exist.
  */
-export interface Change {
+export interface KeyChange {
   readonly key: string;
   readonly revision: number;
   /** Zero-based position within its revision. */
@@ -24,7 +24,7 @@ export interface Change {
 /** A revision's changes, and the time a member first applied it (virtual µs). */
 export interface RevisionChanges {
   readonly revision: number;
-  readonly changes: readonly Change[];
+  readonly changes: readonly KeyChange[];
   readonly at: number;
 }
 
@@ -39,7 +39,7 @@ export interface ReportedChange {
 export class ChangeLog {
   readonly #steps: RevisionChanges[] = [];
   /** Each key's changes, oldest first. */
-  readonly #byKey = new Map<string, Change[]>();
+  readonly #byKey = new Map<string, KeyChange[]>();
   #keys: string[] = [];
   #keysSorted = true;
 
@@ -58,10 +58,10 @@ export class ChangeLog {
 
   /** Adds the changes of the next revision. */
   append(revision: number, shown: readonly ReportedChange[], at: number): void {
-    const changes = shown.map(({ version, sub, tombstone }): Change => {
+    const changes = shown.map(({ version, sub, tombstone }): KeyChange => {
       const list = this.#historyOf(version.key);
       const before = list.at(-1)?.after;
-      const change: Change = {
+      const change: KeyChange = {
         key: version.key,
         revision,
         sub,
@@ -74,10 +74,10 @@ export class ChangeLog {
     this.#steps.push({ revision, changes, at });
   }
 
-  #historyOf(key: string): Change[] {
+  #historyOf(key: string): KeyChange[] {
     const known = this.#byKey.get(key);
     if (known !== undefined) return known;
-    const fresh: Change[] = [];
+    const fresh: KeyChange[] = [];
     this.#byKey.set(key, fresh);
     this.#keys.push(key);
     this.#keysSorted = false;
@@ -98,7 +98,7 @@ export class ChangeLog {
   }
 
   /** Returns the keys in a range at a revision, sorted. */
-  range(range: KeyRange, revision: number): readonly KeyVersion[] {
+  range(range: ByteKeyRange, revision: number): readonly KeyVersion[] {
     if (range.end === undefined) {
       const one = this.at(range.start, revision);
       return one === undefined ? [] : [one];
@@ -115,8 +115,8 @@ export class ChangeLog {
   }
 
   /** Returns the changes to a range with revisions in [from, to], in order. */
-  changes(range: KeyRange, from: number, to: number): readonly Change[] {
-    const found: Change[] = [];
+  changes(range: ByteKeyRange, from: number, to: number): readonly KeyChange[] {
+    const found: KeyChange[] = [];
     for (let revision = Math.max(2, from); revision <= Math.min(to, this.revision); revision++)
       for (const change of this.step(revision)?.changes ?? [])
         if (isInRange(change.key, range)) found.push(change);

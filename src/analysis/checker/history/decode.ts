@@ -24,7 +24,7 @@ import { unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { bytesToKey, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type {
-  Action,
+  TxnAction,
   ActionResult,
   OperationResponse,
   Guard,
@@ -49,7 +49,7 @@ export const toVersion = ({
 });
 
 /** Returns undefined for requests that the model does not cover. */
-function rangeAction(r: RangeRequest): Action | undefined {
+function rangeAction(r: RangeRequest): TxnAction | undefined {
   const isPlain =
     r.sortOrder === RangeRequest_SortOrder.NONE &&
     r.sortTarget === RangeRequest_SortTarget.KEY &&
@@ -70,7 +70,7 @@ function rangeAction(r: RangeRequest): Action | undefined {
   };
 }
 
-function putAction(r: PutRequest): Action | undefined {
+function putAction(r: PutRequest): TxnAction | undefined {
   if (r.ignoreValue || r.ignoreLease) return undefined;
   return {
     type: 'put',
@@ -81,13 +81,13 @@ function putAction(r: PutRequest): Action | undefined {
   };
 }
 
-const deleteAction = (r: DeleteRangeRequest): Action => ({
+const deleteAction = (r: DeleteRangeRequest): TxnAction => ({
   type: 'delete',
   range: keyRange(r.key, r.rangeEnd),
   prevKv: r.prevKv,
 });
 
-function actionOf({ request }: RequestOp): Action | undefined {
+function actionOf({ request }: RequestOp): TxnAction | undefined {
   switch (request?.type) {
     case 'requestRange':
       return rangeAction(request.value);
@@ -130,7 +130,7 @@ function guardOf({ key, rangeEnd, target, result, targetUnion }: Compare): Guard
   };
 }
 
-const single = (action: Action | undefined, serializable = false): Request | undefined =>
+const single = (action: TxnAction | undefined, serializable = false): Request | undefined =>
   action === undefined
     ? undefined
     : { type: 'txn', guards: [], success: [action], failure: [], serializable };

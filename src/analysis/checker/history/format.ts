@@ -2,13 +2,13 @@
 
 import {
   operationName,
-  type Action,
+  type TxnAction,
   type Operation,
   type Request,
   type KeyVersion,
 } from '#analysis/checker/history/operations.ts';
-import type { Change } from '#analysis/checker/history/change-log.ts';
-import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import type { KeyChange } from '#analysis/checker/history/change-log.ts';
+import type { ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 
 /** Longer values are truncated. */
 const VALUE_MAX = 24;
@@ -18,7 +18,7 @@ const quoted = (text: string): string =>
 const millisText = (micros: number): string =>
   micros === Infinity ? 'never' : `${(micros / 1000).toFixed(3)} ms`;
 
-export const formatKeyRange = ({ start, end }: KeyRange): string =>
+export const formatKeyRange = ({ start, end }: ByteKeyRange): string =>
   end === undefined
     ? quoted(start)
     : end === ''
@@ -30,10 +30,10 @@ export const formatKeyVersion = (v: KeyVersion | undefined): string =>
     ? 'absent'
     : `${quoted(v.value)} (create ${v.create}, mod ${v.mod}, version ${v.version})`;
 
-export const formatKeyChange = ({ key, after }: Change): string =>
+export const formatKeyChange = ({ key, after }: KeyChange): string =>
   after === undefined ? `delete ${quoted(key)}` : `put ${quoted(key)} = ${formatKeyVersion(after)}`;
 
-function actionText(action: Action): string {
+function actionText(action: TxnAction): string {
   switch (action.type) {
     case 'put':
       return `put ${quoted(action.key)} ${quoted(action.value)}`;

@@ -5,7 +5,7 @@
  * API guarantees: a request that times out has an unknown outcome).
  */
 
-import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import type { ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 
 /** A key at a revision, as returned in a response. */
 export interface KeyVersion {
@@ -20,7 +20,7 @@ export interface KeyVersion {
 
 export interface ReadAction {
   readonly type: 'range';
-  readonly range: KeyRange;
+  readonly range: ByteKeyRange;
   /** 0 means the latest revision. */
   readonly revision: number;
   /** 0 means no limit. */
@@ -37,10 +37,10 @@ export interface PutAction {
 }
 export interface DeleteAction {
   readonly type: 'delete';
-  readonly range: KeyRange;
+  readonly range: ByteKeyRange;
   readonly prevKv: boolean;
 }
-export type Action = ReadAction | PutAction | DeleteAction;
+export type TxnAction = ReadAction | PutAction | DeleteAction;
 
 /** A transaction comparison. A missing key has no value, and its numeric fields are 0. */
 export interface Guard {
@@ -54,8 +54,8 @@ export interface Guard {
 export interface TxnRequest {
   readonly type: 'txn';
   readonly guards: readonly Guard[];
-  readonly success: readonly Action[];
-  readonly failure: readonly Action[];
+  readonly success: readonly TxnAction[];
+  readonly failure: readonly TxnAction[];
   /** Whether it is served from one member's local, possibly stale, state. */
   readonly serializable: boolean;
 }
@@ -131,7 +131,7 @@ export interface Watch {
   readonly call: number;
   readonly member: number;
   readonly id: number;
-  readonly range: KeyRange;
+  readonly range: ByteKeyRange;
   /** The requested start revision. 0 means "from now on". */
   readonly startRevision: number;
   readonly noPut: boolean;

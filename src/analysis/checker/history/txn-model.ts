@@ -3,9 +3,9 @@
  * Histories are checked against it.
  */
 
-import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { isInRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type {
-  Action,
+  TxnAction,
   ActionResult,
   OperationResponse,
   Guard,
@@ -18,9 +18,9 @@ import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/c
 export interface KeyState {
   at(key: string): KeyVersion | undefined;
   /** Returns the keys in a range, sorted. */
-  range(range: KeyRange): readonly KeyVersion[];
+  range(range: ByteKeyRange): readonly KeyVersion[];
   /** Like `range`, but at a given revision. Returns undefined if the result cannot be known. */
-  past(range: KeyRange, revision: number): readonly KeyVersion[] | undefined;
+  past(range: ByteKeyRange, revision: number): readonly KeyVersion[] | undefined;
 }
 
 export interface ModelChange {
@@ -76,7 +76,7 @@ function orderOf({ target, wanted }: Guard, version: KeyVersion | undefined): nu
 }
 
 function perform(
-  action: Action,
+  action: TxnAction,
   state: KeyState,
   written: Map<string, KeyVersion | undefined>,
   revision: number,
@@ -118,7 +118,7 @@ function perform(
 }
 
 function currentRange(
-  range: KeyRange,
+  range: ByteKeyRange,
   state: KeyState,
   written: ReadonlyMap<string, KeyVersion | undefined>,
 ): readonly KeyVersion[] {

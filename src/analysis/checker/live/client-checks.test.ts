@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ClientChecks } from '#analysis/checker/live/client-checks.ts';
 import type {
-  Action,
+  TxnAction,
   ActionResult,
   Operation,
   Request,
@@ -21,14 +21,14 @@ const version = (key: string, value: string, mod: number, create = mod, count = 
   version: count,
   lease: 0n,
 });
-const put = (key: string, value: string): Action => ({
+const put = (key: string, value: string): TxnAction => ({
   type: 'put',
   key,
   value,
   lease: 0n,
   prevKv: false,
 });
-const get = (key: string): Action => ({
+const get = (key: string): TxnAction => ({
   type: 'range',
   range: { start: key, end: undefined },
   revision: 0,
@@ -48,7 +48,7 @@ class FakeClients {
   op(
     client: string,
     times: readonly [number, number],
-    action: Action,
+    action: TxnAction,
     revision: number,
     result: ActionResult,
     serializable = false,

@@ -9,7 +9,7 @@ import { simTime } from '#base/brand.ts';
 import {
   mayWrite,
   operationName,
-  type Action,
+  type TxnAction,
   type OperationResponse,
   type Operation,
   type TxnRequest,
@@ -195,7 +195,7 @@ export class ClientChecks {
 
   #takeWrite(
     op: Operation,
-    actions: readonly Action[],
+    actions: readonly TxnAction[],
     { revision, results }: TxnResult,
     by: string,
   ): void {
@@ -243,7 +243,7 @@ export class ClientChecks {
   #checkRead(
     op: Operation,
     request: TxnRequest,
-    action: Action,
+    action: TxnAction,
     result: TxnResult['results'][number] | undefined,
     answered: number,
   ): void {
@@ -327,7 +327,7 @@ const leasesOf = ({ success, failure }: TxnRequest): readonly bigint[] =>
     action.type === 'put' && action.lease !== 0n ? [action.lease] : [],
   );
 
-const hasWritten = (actions: readonly Action[], { results }: TxnResult): boolean =>
+const hasWritten = (actions: readonly TxnAction[], { results }: TxnResult): boolean =>
   actions.some(({ type }, i) => {
     const result = results[i];
     return type === 'put' || (type === 'delete' && result?.type === 'delete' && result.deleted > 0);

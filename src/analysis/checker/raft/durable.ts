@@ -3,7 +3,7 @@
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 
 /** An in-progress WAL write. */
-export interface PendingSave {
+export interface PendingWalWrite {
   /** 0 if the write does not wait for an fsync. */
   readonly op: number;
   readonly bytes: number;
@@ -19,7 +19,7 @@ export interface SavedDurable extends Pick<
   DurableState,
   'term' | 'vote' | 'commit' | 'to' | 'isKnown'
 > {
-  readonly pending: readonly PendingSave[];
+  readonly pending: readonly PendingWalWrite[];
 }
 
 /** The durable state of one member process. Unknown until the trace reveals it. */
@@ -31,7 +31,7 @@ export class DurableState {
   /** The log is durable up to this index. */
   to = 0;
   isKnown = false;
-  #pending: PendingSave[] = [];
+  #pending: PendingWalWrite[] = [];
 
   save(): SavedDurable {
     const { term, vote, commit, to, isKnown } = this;
@@ -60,7 +60,7 @@ export class DurableState {
     if (term === this.term) this.vote = vote;
   }
 
-  submitted(save: PendingSave): void {
+  submitted(save: PendingWalWrite): void {
     if (save.op === 0) return;
     // The overwritten entries on disk no longer match the log.
     if (save.entries > 0) this.to = Math.min(this.to, save.last - save.entries);

@@ -4,10 +4,10 @@
  */
 
 import { elementAt } from '#base/assert.ts';
-import { field, type LogLine } from '#analysis/incident/log/log-line.ts';
+import { field, type ParsedLogLine } from '#analysis/incident/log/log-line.ts';
 import { goMillis } from '#analysis/incident/log/time.ts';
 
-export type Role = 'leader' | 'follower' | 'candidate' | 'pre-candidate';
+export type LoggedRole = 'leader' | 'follower' | 'candidate' | 'pre-candidate';
 
 /**
  * How a connection was lost: closed cleanly (`goodbye`), ended abruptly (`broken`) or timed out
@@ -20,7 +20,7 @@ export type ConnectionLoss = 'goodbye' | 'broken' | 'silent' | 'other';
  * to, not its writer.
  */
 export type LogEvent =
-  | { readonly type: 'role'; readonly role: Role; readonly term: number }
+  | { readonly type: 'role'; readonly role: LoggedRole; readonly term: number }
   | { readonly type: 'leader'; readonly peer: string; readonly term: number }
   | { readonly type: 'leader-lost'; readonly peer: string; readonly term: number }
   /** `term` is the term before the election. */
@@ -117,8 +117,8 @@ export interface ParsedLogEvent {
   readonly name?: string;
 }
 
-const ROLES: readonly Role[] = ['leader', 'candidate', 'pre-candidate'];
-const roleOf = (text: string | undefined): Role =>
+const ROLES: readonly LoggedRole[] = ['leader', 'candidate', 'pre-candidate'];
+const roleOf = (text: string | undefined): LoggedRole =>
   ROLES.find((role) => role === text) ?? 'follower';
 
 const ID = '([0-9a-f]{1,16})';
@@ -260,7 +260,7 @@ function reachOf(error: string): 'refused' | 'no-way' | 'no-answer' | 'other' {
   return /dial tcp.{0,1000}(?:timeout|no route|unreachable)/.test(error) ? 'no-way' : 'other';
 }
 
-type Reader = (line: LogLine) => ParsedLogEvent | undefined;
+type Reader = (line: ParsedLogLine) => ParsedLogEvent | undefined;
 
 const peerOf = (fields: string): string =>
   field(fields, 'remote-peer-id') ??
@@ -289,12 +289,12 @@ const start = (isNamed: boolean, fields = ''): Extract<LogEvent, { readonly type
 const FORCED: LogEvent = { ...start(false), isForced: true };
 
 /** Parses the process's command line. */
-function readArguments({ fields }: LogLine): ParsedLogEvent {
+function readArguments({ fields }: ParsedLogLine): ParsedLogEvent {
   const name = /"--?name(?:=|", ?")([^"]+)"/.exec(fields)?.[1];
   return { told: { type: 'boot', cluster: fields }, ...(name === undefined ? {} : { name }) };
 }
 
-const readEnding = ({ fields }: LogLine): ParsedLogEvent | undefined => {
+const readEnding = ({ fields }: ParsedLogLine): ParsedLogEvent | undefined => {
   const isRemoved = (field(fields, 'error') ?? '').includes('permanently removed');
   return isRemoved ? { told: { type: 'ending', how: 'removed' } } : undefined;
 };
@@ -469,7 +469,7 @@ const CRASHED = /^(?:panic|fatal error): /;
 const FATAL = /^\{"level":"(?:fatal|panic)"|^\S+ \S+ C \| |\s(?:fatal|panic)\s/;
 
 /** Returns a line's event, or undefined if it is irrelevant. */
-export function parseLogEvent(line: LogLine): ParsedLogEvent | undefined {
+export function parseLogEvent(line: ParsedLogLine): ParsedLogEvent | undefined {
   const { message, fields, speaker, isCut } = line;
   if (speaker === 'system')
     return /status=9\/KILL|Killed process|Kill process/.test(message)

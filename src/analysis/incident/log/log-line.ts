@@ -7,7 +7,7 @@
 import { elementAt } from '#base/assert.ts';
 import { unwrapped } from '#analysis/incident/log/wrapped-line.ts';
 
-export interface LogLine {
+export interface ParsedLogLine {
   /** The container, pod or host named in the prefix, or empty if there is none. */
   readonly source: string;
   /** The text containing the timestamp. */
@@ -65,7 +65,7 @@ const etcd = (
   message: string,
   fields: string,
   isCut = false,
-): LogLine => ({
+): ParsedLogLine => ({
   source: sourceOf(prefix),
   time,
   message,
@@ -86,7 +86,7 @@ function quoteEnd(text: string, from: number): number {
 
 const MESSAGE = '"msg":"';
 
-function readJson(text: string, at: number): LogLine {
+function readJson(text: string, at: number): ParsedLogLine {
   const from = at + MESSAGE.length;
   const end = quoteEnd(text, from);
   const brace = text.indexOf('{"');
@@ -109,7 +109,7 @@ function readJson(text: string, at: number): LogLine {
 /**
  * Parses a journal line, which holds a bare 3.4 message, or a systemd or kernel message about etcd.
  */
-function readJournal(text: string): LogLine | undefined {
+function readJournal(text: string): ParsedLogLine | undefined {
   const found = JOURNAL.exec(text);
   if (found === null || !/^ *(?:(?:[A-Z][a-z]{2}|\d+月) +\d|\d{4}-\d\d-\d\d[T ])/.test(text))
     return undefined;
@@ -123,7 +123,7 @@ function readJournal(text: string): LogLine | undefined {
 }
 
 /** Parses a line. Returns undefined if it is not from an etcd log. */
-export function readLine(text: string): LogLine | undefined {
+export function readLine(text: string): ParsedLogLine | undefined {
   const json = text.indexOf(MESSAGE);
   if (json >= 0) return readJson(text, json);
   const inner = unwrapped(text);

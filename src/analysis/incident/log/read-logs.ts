@@ -6,7 +6,7 @@
 import { detectFileType, type UnsupportedFileType } from '#base/files/file-type.ts';
 import { readTextChunks } from '#base/files/text-chunks.ts';
 import { LOG_BYTES_MAX, type FileReadError } from '#base/files/read-error.ts';
-import { readLine, type LogLine } from '#analysis/incident/log/log-line.ts';
+import { readLine, type ParsedLogLine } from '#analysis/incident/log/log-line.ts';
 import { parseLogEvent, type LogEvent } from '#analysis/incident/log/log-event.ts';
 import { JsonLineJoiner } from '#analysis/incident/log/wrapped-line.ts';
 import {
@@ -111,7 +111,7 @@ class Source {
     return part;
   }
 
-  take(line: LogLine, number: number): void {
+  take(line: ParsedLogLine, number: number): void {
     const stamp = this.dated(parseLogTimestamp(line.time));
     if (stamp !== undefined) this.goOn(stamp, number);
     const reading = parseLogEvent(line);
@@ -231,7 +231,7 @@ class Sources {
 
   constructor(private readonly file: number) {}
 
-  take(line: LogLine, number: number): void {
+  take(line: ParsedLogLine, number: number): void {
     let source = this.byName.get(line.source);
     if (source === undefined)
       this.byName.set(line.source, (source = new Source(this.file, line.source)));
@@ -253,7 +253,7 @@ class Sources {
 function* eachLine(
   given: LogFile,
   file: number,
-  take: (line: LogLine, number: number) => void,
+  take: (line: ParsedLogLine, number: number) => void,
 ): Generator<ReadingProgress, FileCount | LogReadError> {
   const joiner = new JsonLineJoiner();
   const pieces = readTextChunks(given.bytes, LOG_BYTES_MAX);
@@ -293,7 +293,7 @@ function* eachLine(
  * Returns whether a line is specific to etcd. Panics do not count, since all Go programs print them
  * the same way.
  */
-function isEtcdLine(line: LogLine, text: string): boolean {
+function isEtcdLine(line: ParsedLogLine, text: string): boolean {
   const told = parseLogEvent(line)?.told;
   return (
     CALLER.test(text) || (told !== undefined && !(told.type === 'ending' && told.how === 'panic'))
@@ -308,7 +308,7 @@ function* readFile(
   const count = yield* eachLine(given, file, (line, number) => sources.take(line, number));
   if ('type' in count) return count;
   if (!sources.isNewestFirst) return { count, parts: sources.end() };
-  const lines: (readonly [LogLine, number])[] = [];
+  const lines: (readonly [ParsedLogLine, number])[] = [];
   yield* eachLine(given, file, (line, number) => lines.push([line, number]));
   const turned = new Sources(file);
   for (const [line, number] of lines.toReversed()) turned.take(line, number);

@@ -5,13 +5,13 @@
 
 import type {
   ElectionCause,
-  Election,
+  ElectionAttempt,
   IncidentEvent,
   RoleSpan,
 } from '#analysis/incident/incident.ts';
 import type { NoScenarioReason, ScenarioNotes } from '#analysis/incident/scenario.ts';
 
-const outcomes: Readonly<Record<Election['outcome'], string>> = {
+const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
   won: 'and was elected',
   behind: 'and was rejected: its log lacks entries that the others have',
   leader: 'and was rejected: the others still had an active leader',
@@ -205,7 +205,7 @@ export const englishIncident = {
   succession: (leader: string, term: number): string => `${leader} is leader in term ${term}.`,
   likely: 'Likely: ',
   advised: 'Advice: ',
-  election: ({ member, tries, term, outcome }: Election, seconds: string): string =>
+  election: ({ member, tries, term, outcome }: ElectionAttempt, seconds: string): string =>
     `${member} ${tries === 1 ? 'requested votes' : `requested votes ${tries} times in ${seconds} s`} (up to term ${term}), ${outcomes[outcome]}.`,
   clock: (member: string, shift: string, doubt: string | undefined): string =>
     `${member}’s clock was ${shift.replace('-', '')} ms ${shift.startsWith('-') ? 'ahead of' : 'behind'} the others and is corrected${doubt === undefined ? '' : `, to within ${doubt} ms`}.`,

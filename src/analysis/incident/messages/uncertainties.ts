@@ -3,7 +3,7 @@
  * analysis.
  */
 
-import type { Election, Incident, IncidentEvent } from '#analysis/incident/incident.ts';
+import type { ElectionAttempt, Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 
 type IncidentMessages = typeof englishIncident;
@@ -11,7 +11,7 @@ type IncidentMessages = typeof englishIncident;
 /** Clock shifts up to this many milliseconds are not worth reporting. */
 const CLOCKS_AGREE = 50;
 
-export const formatElection = (election: Election, words: IncidentMessages): string =>
+export const formatElection = (election: ElectionAttempt, words: IncidentMessages): string =>
   words.election(election, ((election.to - election.from) / 1000).toFixed(1));
 
 /** @param told formats an event that only one log reports */

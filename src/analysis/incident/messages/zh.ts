@@ -1,7 +1,7 @@
 /** Simplified Chinese messages for incident reports. See en.ts. */
 
 import type {
-  Election,
+  ElectionAttempt,
   ElectionCause,
   IncidentEvent,
   RoleSpan,
@@ -9,7 +9,7 @@ import type {
 import type { NoScenarioReason } from '#analysis/incident/scenario.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 
-const outcomes: Readonly<Record<Election['outcome'], string>> = {
+const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
   won: '并当选',
   behind: '但被拒绝：它的日志缺少其他成员已有的条目',
   leader: '但被拒绝：其他成员仍能收到领导者的消息',

@@ -9,7 +9,7 @@ import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { fromBase64 } from '#base/text/base64.ts';
 import { ENUMS, MESSAGES } from '#etcd/api/gen/schema.ts';
-import { zeroMessage, type DecodeResult, type Message } from '#etcd/api/json/decode.ts';
+import { zeroMessage, type DecodeResult, type ProtoMessage } from '#etcd/api/json/decode.ts';
 import { scanJson } from '#etcd/api/json/scan.ts';
 import type { FieldSchema } from '#etcd/api/schema.ts';
 
@@ -134,7 +134,7 @@ export function messageFromProtoJson(type: string, text: string, isSpaced: boole
 
 const textOf = (token: Token): string => String(JSON.parse(token.raw));
 
-function readMessage(type: string, tokens: Tokens): Message {
+function readMessage(type: string, tokens: Tokens): ProtoMessage {
   const out = zeroMessage(type);
   const open = tokens.take();
   if (open.raw !== '{') tokens.unexpected(open);

@@ -12,9 +12,9 @@ import { scanJson, scanWholeJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import type { FieldSchema } from '#etcd/api/schema.ts';
 
 /** A message in the form that its codec accepts. */
-export type Message = Readonly<Record<string, unknown>>;
+export type ProtoMessage = Readonly<Record<string, unknown>>;
 export type DecodeResult =
-  | { readonly type: 'ok'; readonly message: Message }
+  | { readonly type: 'ok'; readonly message: ProtoMessage }
   | { readonly type: 'error'; readonly message: string };
 
 /** Never escapes this file. */
@@ -72,7 +72,7 @@ const mismatch = (node: JsonNode, goType: string): never => {
   );
 };
 
-function readMessage(type: string, node: JsonNode): Message {
+function readMessage(type: string, node: JsonNode): ProtoMessage {
   const out = zeroMessage(type);
   if (node.type === 'null') return out;
   if (node.type !== 'object') return mismatch(node, 'map[string]json.RawMessage');

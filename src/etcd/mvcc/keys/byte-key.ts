@@ -17,7 +17,7 @@ export function keyToBytes(key: string): Bytes {
 }
 
 /** The key range [start, end). `end` is undefined for a single key, or '' for no upper bound. */
-export interface KeyRange {
+export interface ByteKeyRange {
   readonly start: string;
   readonly end: string | undefined;
 }
@@ -27,14 +27,14 @@ export interface KeyRange {
  * @param rangeEnd absent or empty for a single key, one zero byte for all keys from `key` onward,
  * otherwise the exclusive end
  */
-export function keyRange(key: Bytes, rangeEnd?: Bytes): KeyRange {
+export function keyRange(key: Bytes, rangeEnd?: Bytes): ByteKeyRange {
   const start = bytesToKey(key);
   if (rangeEnd === undefined || rangeEnd.length === 0) return { start, end: undefined };
   if (rangeEnd.length === 1 && rangeEnd[0] === 0) return { start, end: '' };
   return { start, end: bytesToKey(rangeEnd) };
 }
 
-export function isInRange(key: string, range: KeyRange): boolean {
+export function isInRange(key: string, range: ByteKeyRange): boolean {
   if (range.end === undefined) return key === range.start;
   return key >= range.start && (range.end === '' || key < range.end);
 }

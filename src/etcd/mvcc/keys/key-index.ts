@@ -8,7 +8,7 @@
  */
 
 import { assert, assertDefined } from '#base/assert.ts';
-import { bytesToKey, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { bytesToKey, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { createOrderedMap, type OrderedMap } from '#etcd/mvcc/keys/ordered-map.ts';
 import { isEarlier, type StoredRevision } from '#etcd/mvcc/keys/record.ts';
 
@@ -71,7 +71,7 @@ export class KeyIndex {
    * Visits the histories in a range in key order. The index must not change during iteration.
    * @param visit returns false to stop
    */
-  visit(range: KeyRange, visit: (history: KeyHistory) => boolean | void): void {
+  visit(range: ByteKeyRange, visit: (history: KeyHistory) => boolean | void): void {
     if (range.end === undefined) {
       const one = this.#byKey.get(range.start);
       if (one !== undefined) visit(one);

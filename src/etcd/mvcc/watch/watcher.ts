@@ -1,7 +1,7 @@
 /** Watcher types and event batching. */
 
 import type { Revision } from '#base/brand.ts';
-import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import type { ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { StoredRevision, WatchEvent } from '#etcd/mvcc/keys/record.ts';
 
 /** Responses that a stream can buffer before its watchers become victims (etcd's chanBufLen). */
@@ -28,7 +28,7 @@ export type WatcherState = 'synced' | 'unsynced' | 'victim' | 'ended';
 export interface Watcher {
   readonly stream: number;
   readonly id: number;
-  readonly range: KeyRange;
+  readonly range: ByteKeyRange;
   readonly startRevision: number;
   readonly noPut: boolean;
   readonly noDelete: boolean;

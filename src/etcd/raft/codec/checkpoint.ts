@@ -16,7 +16,7 @@ import {
   type LeaderRole,
   type RaftSettings,
   type Role,
-} from '#etcd/raft/core.ts';
+} from '#etcd/raft/raft-state.ts';
 import { readConfiguration, writeConfiguration } from '#etcd/raft/codec/event-codec.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { Inflights, type InflightLimits } from '#etcd/raft/replication/inflights.ts';
@@ -210,18 +210,18 @@ function readLog(r: Reader, settings: RaftSettings): RaftLog {
   return log;
 }
 
-function writeCore(w: Writer, core: RaftState): void {
-  for (const word of core.settings.prng.save()) w.u32(word);
-  w.u64(core.id).varint(core.term).u64(core.vote).u64(core.lead);
-  w.varint(core.electionElapsed).varint(core.randomizedElectionTimeout);
-  writeRole(w, core.role);
-  writeConfiguration(w, core.config);
-  writeLog(w, core.log);
-  codec.writeList(w, core.readStates, (out, { index, context }) =>
+function writeCore(w: Writer, raft: RaftState): void {
+  for (const word of raft.settings.prng.save()) w.u32(word);
+  w.u64(raft.id).varint(raft.term).u64(raft.vote).u64(raft.lead);
+  w.varint(raft.electionElapsed).varint(raft.randomizedElectionTimeout);
+  writeRole(w, raft.role);
+  writeConfiguration(w, raft.config);
+  writeLog(w, raft.log);
+  codec.writeList(w, raft.readStates, (out, { index, context }) =>
     out.varint(index).bytes(context),
   );
-  codec.writeList(w, core.messages, writeMessage);
-  codec.writeList(w, core.messagesAfterAppend, writeMessage);
+  codec.writeList(w, raft.messages, writeMessage);
+  codec.writeList(w, raft.messagesAfterAppend, writeMessage);
 }
 
 /**
@@ -277,7 +277,7 @@ export function restoreState(
     index: codec.readIndex(inner),
     context: inner.copy(),
   });
-  const core = createRaftState({
+  const raft = createRaftState({
     settings,
     id,
     emit: settings.onEvent,
@@ -295,7 +295,11 @@ export function restoreState(
     messagesAfterAppend: codec.readList(r, readMessage),
   });
   const marks = { softState: readSoftState(r), hardState: codec.readHardState(r) };
-  const node = RawNode.resume({ core, marks, stepsOnAdvance: codec.readList(r, readMessage) });
+  const node = RawNode.resume({
+    core: raft,
+    marks,
+    stepsOnAdvance: codec.readList(r, readMessage),
+  });
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after the checkpoint`);
   return { node, storage };
 }

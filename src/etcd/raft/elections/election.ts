@@ -6,7 +6,7 @@
 import { assert } from '#base/assert.ts';
 import { logIndex, term as termOf } from '#base/brand.ts';
 import { isLearner, isVoter, voterIds } from '#etcd/raft/membership/configuration.ts';
-import type { CandidateRole, RaftState } from '#etcd/raft/core.ts';
+import type { CandidateRole, RaftState } from '#etcd/raft/raft-state.ts';
 import type { RaftEventFields } from '#etcd/raft/event.ts';
 import type { MsgVoteResp } from '#etcd/raft/message.ts';
 import { jointVote, type VoteResult } from '#etcd/raft/membership/quorum.ts';
@@ -17,34 +17,34 @@ export type ElectionReason = RaftEventFields<'election-started'>['reason'];
 
 /** Returns why this node cannot become leader, or undefined if it can. */
 export function unpromotableReason(
-  core: RaftState,
+  raft: RaftState,
 ): RaftEventFields<'unpromotable'>['reason'] | undefined {
-  if (isLearner(core.config, core.id)) return 'learner';
-  if (!isVoter(core.config, core.id)) return 'not-in-configuration';
-  return core.log.hasPendingSnapshot() ? 'snapshot-pending' : undefined;
+  if (isLearner(raft.config, raft.id)) return 'learner';
+  if (!isVoter(raft.config, raft.id)) return 'not-in-configuration';
+  return raft.log.hasPendingSnapshot() ? 'snapshot-pending' : undefined;
 }
 
 /**
  * Starts an election if this node is allowed to campaign.
  * @param ticks ticks since the last contact with a leader
  */
-export function startElection(core: RaftState, reason: ElectionReason, ticks: number): void {
-  if (core.role.type === 'leader') {
-    core.emit({ type: 'campaign-ignored-by-leader' });
+export function startElection(raft: RaftState, reason: ElectionReason, ticks: number): void {
+  if (raft.role.type === 'leader') {
+    raft.emit({ type: 'campaign-ignored-by-leader' });
     return;
   }
-  const obstacle = unpromotableReason(core);
+  const obstacle = unpromotableReason(raft);
   if (obstacle !== undefined) {
-    core.emit({ type: 'unpromotable', reason: obstacle });
+    raft.emit({ type: 'unpromotable', reason: obstacle });
     return;
   }
-  if (hasUnappliedConfChange(core)) {
-    core.emit({ type: 'campaign-blocked-by-conf-change', term: core.term });
+  if (hasUnappliedConfChange(raft)) {
+    raft.emit({ type: 'campaign-blocked-by-conf-change', term: raft.term });
     return;
   }
-  core.emit({ type: 'election-started', term: core.term, reason, ticks });
-  if (reason === 'transfer') campaign(core, 'transfer');
-  else campaign(core, core.settings.preVote ? 'pre-election' : 'election');
+  raft.emit({ type: 'election-started', term: raft.term, reason, ticks });
+  if (reason === 'transfer') campaign(raft, 'transfer');
+  else campaign(raft, raft.settings.preVote ? 'pre-election' : 'election');
 }
 
 /** Page size for {@link hasUnappliedConfChange}, because the backlog can be long. */
@@ -54,8 +54,8 @@ const SCAN_PAGE_BYTES = 1 << 20;
  * Returns whether a committed configuration change is still unapplied, in which case this node does
  * not know the current voters.
  */
-function hasUnappliedConfChange(core: RaftState): boolean {
-  const { log } = core;
+function hasUnappliedConfChange(raft: RaftState): boolean {
+  const { log } = raft;
   for (let lo = log.applied + 1; lo <= log.committed;) {
     const page = log.slice(logIndex(lo), logIndex(log.committed + 1), SCAN_PAGE_BYTES);
     assert(page.ok, () => `entries from ${lo} on are committed and not applied, but compacted`);
@@ -69,19 +69,19 @@ function hasUnappliedConfChange(core: RaftState): boolean {
  * Becomes a candidate or pre-candidate and requests votes from all voters. Requests for a
  * leadership transfer bypass the voters' leader leases.
  */
-export function campaign(core: RaftState, kind: 'pre-election' | 'election' | 'transfer'): void {
+export function campaign(raft: RaftState, kind: 'pre-election' | 'election' | 'transfer'): void {
   const isPre = kind === 'pre-election';
-  if (isPre) becomePreCandidate(core);
-  else becomeCandidate(core);
+  if (isPre) becomePreCandidate(raft);
+  else becomeCandidate(raft);
   // A pre-vote carries the term of the prospective election.
-  const term = isPre ? termOf(core.term + 1) : core.term;
-  const last = core.log.lastId();
-  for (const to of voterIds(core.config)) {
-    if (to === core.id) {
+  const term = isPre ? termOf(raft.term + 1) : raft.term;
+  const last = raft.log.lastId();
+  for (const to of voterIds(raft.config)) {
+    if (to === raft.id) {
       // Like any other vote, the self-vote counts only once it is durable.
-      sendAfterAppend(core, {
+      sendAfterAppend(raft, {
         type: isPre ? 'MsgPreVoteResp' : 'MsgVoteResp',
-        from: core.id,
+        from: raft.id,
         to,
         term,
         reject: false,
@@ -89,17 +89,17 @@ export function campaign(core: RaftState, kind: 'pre-election' | 'election' | 't
       continue;
     }
     const type = isPre ? 'MsgPreVote' : 'MsgVote';
-    core.emit({
+    raft.emit({
       type: 'vote-requested',
       message: type,
       peer: to,
       logTerm: last.term,
       index: last.index,
-      term: core.term,
+      term: raft.term,
     });
-    send(core, {
+    send(raft, {
       type,
-      from: core.id,
+      from: raft.id,
       to,
       term,
       logTerm: last.term,
@@ -110,17 +110,17 @@ export function campaign(core: RaftState, kind: 'pre-election' | 'election' | 't
 }
 
 /** Records a vote response and returns the tally. Only each voter's first response counts. */
-export function countVote(core: RaftState, role: CandidateRole, message: MsgVoteResp): VoteResult {
+export function countVote(raft: RaftState, role: CandidateRole, message: MsgVoteResp): VoteResult {
   const { from, type, reject } = message;
-  core.emit({
+  raft.emit({
     type: 'vote-received',
     message: type,
     peer: from,
     rejected: reject,
-    term: core.term,
+    term: raft.term,
   });
   if (!role.votes.has(from)) role.votes.set(from, !reject);
-  const { config } = core;
+  const { config } = raft;
   let granted = 0;
   let rejected = 0;
   for (const id of voterIds(config)) {
@@ -128,8 +128,8 @@ export function countVote(core: RaftState, role: CandidateRole, message: MsgVote
     if (vote === true) granted += 1;
     else if (vote === false) rejected += 1;
   }
-  const outgoing = core.settings.broken.ignoreOutgoing === true ? [] : config.outgoing;
+  const outgoing = raft.settings.broken.ignoreOutgoing === true ? [] : config.outgoing;
   const result = jointVote(config.voters, outgoing, role.votes);
-  core.emit({ type: 'votes-counted', message: type, granted, rejected, result });
+  raft.emit({ type: 'votes-counted', message: type, granted, rejected, result });
   return result;
 }

@@ -5,7 +5,7 @@
 
 import { assert } from '#base/assert.ts';
 import { NO_NODE, type NodeId, type Term } from '#base/brand.ts';
-import type { RaftState } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/raft-state.ts';
 import type { RaftEventFields } from '#etcd/raft/event.ts';
 import type { MsgVote } from '#etcd/raft/message.ts';
 import { sendAfterAppend } from '#etcd/raft/send.ts';
@@ -13,17 +13,17 @@ import { sendAfterAppend } from '#etcd/raft/send.ts';
 type Ballot = RaftEventFields<'vote-cast'>;
 
 /** Collects the candidate's and the voter's state for a vote event. */
-export function ballotOf(core: RaftState, message: MsgVote): Ballot {
-  const last = core.log.lastId();
+export function ballotOf(raft: RaftState, message: MsgVote): Ballot {
+  const last = raft.log.lastId();
   return {
     logTerm: last.term,
     index: last.index,
-    vote: core.vote,
+    vote: raft.vote,
     message: message.type,
     peer: message.from,
     peerLogTerm: message.logTerm,
     peerIndex: message.index,
-    term: core.term,
+    term: raft.term,
   };
 }
 
@@ -31,30 +31,30 @@ export function ballotOf(core: RaftState, message: MsgVote): Ballot {
  * Returns whether to ignore a request, despite its higher term, because a leader was active within
  * the last election timeout.
  */
-export function ignoresInLease(core: RaftState, message: MsgVote): boolean {
-  const { checkQuorum, electionTicks } = core.settings;
-  const inLease = checkQuorum && core.lead !== NO_NODE && core.electionElapsed < electionTicks;
+export function ignoresDuringLeaderLease(raft: RaftState, message: MsgVote): boolean {
+  const { checkQuorum, electionTicks } = raft.settings;
+  const inLease = checkQuorum && raft.lead !== NO_NODE && raft.electionElapsed < electionTicks;
   if (!inLease || message.transfer) return false;
-  const remainingTicks = electionTicks - core.electionElapsed;
-  core.emit({
+  const remainingTicks = electionTicks - raft.electionElapsed;
+  raft.emit({
     type: 'vote-ignored-in-lease',
-    ...ballotOf(core, message),
-    lead: core.lead,
+    ...ballotOf(raft, message),
+    lead: raft.lead,
     remainingTicks,
   });
   return true;
 }
 
 function sendVoteResponse(
-  core: RaftState,
+  raft: RaftState,
   message: MsgVote,
   to: NodeId,
   term: Term,
   reject: boolean,
 ): void {
-  sendAfterAppend(core, {
+  sendAfterAppend(raft, {
     type: message.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp',
-    from: core.id,
+    from: raft.id,
     to,
     term,
     reject,
@@ -62,26 +62,26 @@ function sendVoteResponse(
 }
 
 /** Rejects a pre-vote for a stale term, so that the sender learns the current one. */
-export function rejectOldPreVote(core: RaftState, message: MsgVote): void {
-  core.emit({ type: 'vote-rejected', ...ballotOf(core, message), reason: 'lower-term' });
-  sendVoteResponse(core, message, message.from, core.term, true);
+export function rejectOldPreVote(raft: RaftState, message: MsgVote): void {
+  raft.emit({ type: 'vote-rejected', ...ballotOf(raft, message), reason: 'lower-term' });
+  sendVoteResponse(raft, message, message.from, raft.term, true);
 }
 
 /** Returns why the vote must be rejected, or undefined if it can be granted. */
 function rejectionReason(
-  core: RaftState,
+  raft: RaftState,
   message: MsgVote,
 ): RaftEventFields<'vote-rejected'>['reason'] | undefined {
-  const { broken } = core.settings;
-  const isFuturePreVote = message.type === 'MsgPreVote' && message.term > core.term;
+  const { broken } = raft.settings;
+  const isFuturePreVote = message.type === 'MsgPreVote' && message.term > raft.term;
   const isFree =
-    core.vote === message.from ||
-    (core.vote === NO_NODE && core.lead === NO_NODE) ||
+    raft.vote === message.from ||
+    (raft.vote === NO_NODE && raft.lead === NO_NODE) ||
     isFuturePreVote ||
     broken.voteTwice === true;
-  if (!isFree) return core.vote === NO_NODE ? 'follows-a-leader' : 'voted-for-other';
+  if (!isFree) return raft.vote === NO_NODE ? 'follows-a-leader' : 'voted-for-other';
   const isUpToDate =
-    core.log.isUpToDate({ term: message.logTerm, index: message.index }) ||
+    raft.log.isUpToDate({ term: message.logTerm, index: message.index }) ||
     broken.voteForOutdatedLog === true;
   return isUpToDate ? undefined : 'log-not-up-to-date';
 }
@@ -90,26 +90,26 @@ function rejectionReason(
  * Grants or rejects a vote in the current term, or a pre-vote for the current or a later term.
  * Learners vote too, because they may have been promoted without knowing it yet.
  */
-export function handleVote(core: RaftState, message: MsgVote): void {
-  const reason = rejectionReason(core, message);
+export function handleVote(raft: RaftState, message: MsgVote): void {
+  const reason = rejectionReason(raft, message);
   if (reason !== undefined) {
-    core.emit({ type: 'vote-rejected', ...ballotOf(core, message), reason });
-    sendVoteResponse(core, message, message.from, core.term, true);
+    raft.emit({ type: 'vote-rejected', ...ballotOf(raft, message), reason });
+    sendVoteResponse(raft, message, message.from, raft.term, true);
     return;
   }
-  core.emit({ type: 'vote-cast', ...ballotOf(core, message) });
+  raft.emit({ type: 'vote-cast', ...ballotOf(raft, message) });
   // A granted pre-vote carries the requested term. Ours may be lower, and the candidate would then
   // ignore the response.
-  sendVoteResponse(core, message, message.from, message.term, false);
+  sendVoteResponse(raft, message, message.from, message.term, false);
   if (message.type === 'MsgVote') {
-    const { broken } = core.settings;
+    const { broken } = raft.settings;
     const isFirst =
-      core.vote === NO_NODE || core.vote === message.from || broken.voteTwice === true;
+      raft.vote === NO_NODE || raft.vote === message.from || broken.voteTwice === true;
     assert(
       isFirst,
-      () => `second vote in term ${core.term}: for ${message.from} after ${core.vote}`,
+      () => `second vote in term ${raft.term}: for ${message.from} after ${raft.vote}`,
     );
-    core.electionElapsed = 0;
-    core.vote = message.from;
+    raft.electionElapsed = 0;
+    raft.vote = message.from;
   }
 }

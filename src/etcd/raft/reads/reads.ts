@@ -3,7 +3,7 @@
 import { NO_NODE, type LogIndex, type NodeId } from '#base/brand.ts';
 import { hasCommittedInTerm } from '#etcd/raft/replication/commit.ts';
 import { isJoint } from '#etcd/raft/membership/configuration.ts';
-import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
 import type { MsgReadIndex } from '#etcd/raft/message.ts';
 import type { ReadRequest } from '#etcd/raft/reads/read-only.ts';
 import { broadcastHeartbeatWith } from '#etcd/raft/replication/replicate.ts';
@@ -11,20 +11,20 @@ import { send } from '#etcd/raft/send.ts';
 
 /** Delivers the read index to the local application or the requesting node. */
 export function respondToRead(
-  core: RaftState,
+  raft: RaftState,
   request: ReadRequest,
   index: LogIndex,
   acks: readonly NodeId[],
 ): void {
-  core.emit({ type: 'read-confirmed', index, acks });
+  raft.emit({ type: 'read-confirmed', index, acks });
   const { from, context } = request;
-  if (from === NO_NODE || from === core.id) core.readStates.push({ index, context });
+  if (from === NO_NODE || from === raft.id) raft.readStates.push({ index, context });
   else
-    send(core, {
+    send(raft, {
       type: 'MsgReadIndexResp',
-      from: core.id,
+      from: raft.id,
       to: from,
-      term: core.term,
+      term: raft.term,
       index,
       context,
     });
@@ -34,34 +34,34 @@ export function respondToRead(
  * Handles a read request on the leader. A sole voter responds immediately. Otherwise, the read
  * waits for the first commit in this term.
  */
-export function handleReadIndex(core: RaftState, role: LeaderRole, message: MsgReadIndex): void {
+export function handleReadIndex(raft: RaftState, role: LeaderRole, message: MsgReadIndex): void {
   const request = { from: message.from, context: message.context };
-  const isSingle = core.config.voters.length === 1 && !isJoint(core.config);
+  const isSingle = raft.config.voters.length === 1 && !isJoint(raft.config);
   if (isSingle) {
-    respondToRead(core, request, core.log.committed, [core.id]);
-  } else if (hasCommittedInTerm(core)) {
-    startRead(core, role, request);
+    respondToRead(raft, request, raft.log.committed, [raft.id]);
+  } else if (hasCommittedInTerm(raft)) {
+    startRead(raft, role, request);
   } else {
     // A new leader's commit index may lag behind its predecessor's.
-    core.emit({ type: 'read-postponed', term: core.term });
+    raft.emit({ type: 'read-postponed', term: raft.term });
     role.postponedReads.push(request);
   }
 }
 
-function startRead(core: RaftState, role: LeaderRole, request: ReadRequest): void {
-  if (core.settings.readOnly === 'lease-based' || core.settings.broken.readWithoutQuorum === true) {
-    respondToRead(core, request, core.log.committed, []);
+function startRead(raft: RaftState, role: LeaderRole, request: ReadRequest): void {
+  if (raft.settings.readOnly === 'lease-based' || raft.settings.broken.readWithoutQuorum === true) {
+    respondToRead(raft, request, raft.log.committed, []);
     return;
   }
-  role.reads.add(request, core.log.committed);
-  role.reads.acknowledge(core.id, request.context);
-  broadcastHeartbeatWith(core, role, request.context);
+  role.reads.add(request, raft.log.committed);
+  role.reads.acknowledge(raft.id, request.context);
+  broadcastHeartbeatWith(raft, role, request.context);
 }
 
 /** Starts the reads that were waiting for this leader's first commit. */
-export function releasePostponedReads(core: RaftState, role: LeaderRole): void {
-  if (role.postponedReads.length === 0 || !hasCommittedInTerm(core)) return;
+export function releasePostponedReads(raft: RaftState, role: LeaderRole): void {
+  if (role.postponedReads.length === 0 || !hasCommittedInTerm(raft)) return;
   const requests = role.postponedReads;
   role.postponedReads = [];
-  for (const request of requests) startRead(core, role, request);
+  for (const request of requests) startRead(raft, role, request);
 }

@@ -2,18 +2,18 @@
 
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
 import { compareIds, isVoter, voterIds } from '#etcd/raft/membership/configuration.ts';
-import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
 import { jointCommitted, majorityOf } from '#etcd/raft/membership/quorum.ts';
 
 /** Returns the highest index replicated on a quorum, or Infinity if there are no voters. */
-export function quorumIndex(core: RaftState, role: LeaderRole): number {
+export function quorumIndex(raft: RaftState, role: LeaderRole): number {
   const acked = (id: NodeId): number | undefined => role.progress.get(id)?.match;
-  const { broken } = core.settings;
+  const { broken } = raft.settings;
   if (broken.commitWithoutMajority === true) {
-    const ids = voterIds(core.config);
+    const ids = voterIds(raft.config);
     return heldBy(ids, Math.max(1, majorityOf(ids.length) - 1), acked);
   }
-  const { voters, outgoing, learners } = core.config;
+  const { voters, outgoing, learners } = raft.config;
   if (broken.countLearners === true)
     return heldBy([...voters, ...learners], majorityOf(voters.length), acked);
   return jointCommitted(voters, broken.ignoreOutgoing === true ? [] : outgoing, acked);
@@ -38,22 +38,22 @@ function heldBy(
  * figure 8).
  * @returns whether the commit index advanced
  */
-export function maybeCommit(core: RaftState, role: LeaderRole): boolean {
-  const at = quorumIndex(core, role);
-  const { log } = core;
+export function maybeCommit(raft: RaftState, role: LeaderRole): boolean {
+  const at = quorumIndex(raft, role);
+  const { log } = raft;
   if (at <= log.committed || at > log.lastIndex()) return false;
   const index: LogIndex = logIndex(at);
   if (
-    log.termOrZero(index) !== core.term &&
-    core.settings.broken.commitOlderTermByCounting !== true
+    log.termOrZero(index) !== raft.term &&
+    raft.settings.broken.commitOlderTermByCounting !== true
   )
     return false;
   const previous = log.committed;
   log.advanceCommit(index);
   const acks: NodeId[] = [];
   for (const [id, { match }] of role.progress)
-    if (match >= index && isVoter(core.config, id)) acks.push(id);
-  core.emit({
+    if (match >= index && isVoter(raft.config, id)) acks.push(id);
+  raft.emit({
     type: 'commit-advanced',
     previous,
     index,
@@ -67,5 +67,5 @@ export function maybeCommit(core: RaftState, role: LeaderRole): boolean {
  * Returns whether this leader has committed an entry in its term. Only then is its commit index
  * known to be up to date (paper §8).
  */
-export const hasCommittedInTerm = (core: RaftState): boolean =>
-  core.log.termOrZero(core.log.committed) === core.term;
+export const hasCommittedInTerm = (raft: RaftState): boolean =>
+  raft.log.termOrZero(raft.log.committed) === raft.term;

@@ -1,18 +1,18 @@
 /** A follower's handling of messages from its leader (paper §5.3, §7). */
 
 import { logIndex, term as termOf, type LogIndex, type NodeId } from '#base/brand.ts';
-import type { RaftState } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/raft-state.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import type { MsgApp, MsgHeartbeat } from '#etcd/raft/message.ts';
 import { send, sendAfterAppend } from '#etcd/raft/send.ts';
 
 /** Acknowledges the log up to `index`. The response is sent once the entries are durable. */
-export function acknowledge(core: RaftState, to: NodeId, index: LogIndex): void {
-  sendAfterAppend(core, {
+export function acknowledge(raft: RaftState, to: NodeId, index: LogIndex): void {
+  sendAfterAppend(raft, {
     type: 'MsgAppResp',
-    from: core.id,
+    from: raft.id,
     to,
-    term: core.term,
+    term: raft.term,
     index,
     reject: false,
     rejectHint: logIndex(0),
@@ -21,27 +21,27 @@ export function acknowledge(core: RaftState, to: NodeId, index: LogIndex): void 
 }
 
 /** Appends the leader's entries, or rejects them with a hint about where the logs may match. */
-export function handleAppend(core: RaftState, message: MsgApp): void {
-  const { log } = core;
+export function handleAppend(raft: RaftState, message: MsgApp): void {
+  const { log } = raft;
   const previous = { term: message.logTerm, index: message.index };
   if (previous.index < log.committed) {
     // The message is stale. Committed entries match every leader's log.
-    core.emit({
+    raft.emit({
       type: 'stale-append-answered',
       peer: message.from,
       index: message.index,
       commit: log.committed,
     });
-    acknowledge(core, message.from, log.committed);
+    acknowledge(raft, message.from, log.committed);
     return;
   }
   const entries =
-    core.settings.broken.keepConflicting === true
-      ? keepLocalEntries(core, message)
+    raft.settings.broken.keepConflicting === true
+      ? keepLocalEntries(raft, message)
       : message.entries;
-  const last = log.maybeAppend(previousEntryId(core, message), entries, message.commit);
+  const last = log.maybeAppend(previousEntryId(raft, message), entries, message.commit);
   if (last !== undefined) {
-    acknowledge(core, message.from, last);
+    acknowledge(raft, message.from, last);
     return;
   }
   const ownTerm = log.termOrZero(message.index);
@@ -49,7 +49,7 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
   // before them.
   const end = log.lastIndex();
   const hint = log.findConflictByTerm(message.index < end ? message.index : end, message.logTerm);
-  core.emit({
+  raft.emit({
     type: 'append-rejected',
     ownTerm,
     index: message.index,
@@ -58,11 +58,11 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
     hint: hint.index,
     hintTerm: hint.term,
   });
-  sendAfterAppend(core, {
+  sendAfterAppend(raft, {
     type: 'MsgAppResp',
-    from: core.id,
+    from: raft.id,
     to: message.from,
-    term: core.term,
+    term: raft.term,
     index: message.index,
     reject: true,
     rejectHint: hint.index,
@@ -75,20 +75,20 @@ export function handleAppend(core: RaftState, message: MsgApp): void {
  * local term at that index.
  */
 function previousEntryId(
-  core: RaftState,
+  raft: RaftState,
   message: MsgApp,
 ): { readonly term: MsgApp['logTerm']; readonly index: LogIndex } {
   const isBroken =
-    core.settings.broken.skipLogMatching === true && message.index <= core.log.lastIndex();
+    raft.settings.broken.skipLogMatching === true && message.index <= raft.log.lastIndex();
   return {
-    term: isBroken ? core.log.termOrZero(message.index) : message.logTerm,
+    term: isBroken ? raft.log.termOrZero(message.index) : message.logTerm,
     index: message.index,
   };
 }
 
 /** Implements `keepConflicting` by substituting existing local entries for the leader's. */
-function keepLocalEntries(core: RaftState, { entries }: MsgApp): readonly Entry[] {
-  const { log } = core;
+function keepLocalEntries(raft: RaftState, { entries }: MsgApp): readonly Entry[] {
+  const { log } = raft;
   return entries.map((entry) => {
     const own =
       entry.index > log.lastIndex()
@@ -99,13 +99,13 @@ function keepLocalEntries(core: RaftState, { entries }: MsgApp): readonly Entry[
 }
 
 /** Responds to a heartbeat, which may also advance the commit index. */
-export function handleHeartbeat(core: RaftState, message: MsgHeartbeat): void {
-  core.log.commitTo(message.commit, 'told-by-leader');
-  send(core, {
+export function handleHeartbeat(raft: RaftState, message: MsgHeartbeat): void {
+  raft.log.commitTo(message.commit, 'told-by-leader');
+  send(raft, {
     type: 'MsgHeartbeatResp',
-    from: core.id,
+    from: raft.id,
     to: message.from,
-    term: core.term,
+    term: raft.term,
     context: message.context,
   });
 }

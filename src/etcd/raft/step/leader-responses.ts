@@ -2,7 +2,7 @@
 
 import type { LogIndex } from '#base/brand.ts';
 import { maybeCommit } from '#etcd/raft/replication/commit.ts';
-import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
 import type {
   MsgAppResp,
   MsgHeartbeatResp,
@@ -32,24 +32,24 @@ import { compareIds } from '#etcd/raft/membership/configuration.ts';
 
 /** Handles an append acknowledgment or rejection. */
 export function handleAppendResponse(
-  core: RaftState,
+  raft: RaftState,
   role: LeaderRole,
   message: MsgAppResp,
   progress: Progress,
 ): void {
   progress.recentActive = true;
-  if (message.reject) handleRejection(core, role, message, progress);
-  else handleAcknowledgement(core, role, message, progress);
+  if (message.reject) handleRejection(raft, role, message, progress);
+  else handleAcknowledgement(raft, role, message, progress);
 }
 
 function handleRejection(
-  core: RaftState,
+  raft: RaftState,
   role: LeaderRole,
   message: MsgAppResp,
   progress: Progress,
 ): void {
   const { from: peer, index, rejectHint, logTerm } = message;
-  core.emit({
+  raft.emit({
     type: 'append-rejection-received',
     peer,
     hint: rejectHint,
@@ -59,23 +59,23 @@ function handleRejection(
   // The peer has `logTerm` at the hint, so our log can match only where its term is no higher. This
   // skips whole terms at once.
   const hint: LogIndex =
-    logTerm > 0 ? core.log.findConflictByTerm(rejectHint, logTerm).index : rejectHint;
+    logTerm > 0 ? raft.log.findConflictByTerm(rejectHint, logTerm).index : rejectHint;
   if (!lowerNext(progress, index, hint)) return;
-  core.emit({ type: 'progress-decreased', peer, progress: peerProgressView(core, peer, progress) });
+  raft.emit({ type: 'progress-decreased', peer, progress: peerProgressView(raft, peer, progress) });
   if (progress.flow.type === 'replicate') {
     becomeProbe(progress);
-    core.emit({
+    raft.emit({
       type: 'progress-changed',
       peer,
-      progress: peerProgressView(core, peer, progress),
+      progress: peerProgressView(raft, peer, progress),
       reason: 'rejected',
     });
   }
-  maybeSendAppend(core, role, peer, 'send');
+  maybeSendAppend(raft, role, peer, 'send');
 }
 
 function handleAcknowledgement(
-  core: RaftState,
+  raft: RaftState,
   role: LeaderRole,
   message: MsgAppResp,
   progress: Progress,
@@ -85,21 +85,21 @@ function handleAcknowledgement(
   const isNews =
     raiseMatch(progress, index) || (progress.match === index && progress.flow.type === 'probe');
   if (!isNews) return;
-  resumeFlow(core, message, progress);
-  if (maybeCommit(core, role)) {
-    releasePostponedReads(core, role);
-    broadcastAppend(core, role);
-  } else if (peer !== core.id && canBumpCommit(progress, core.log.committed)) {
+  resumeFlow(raft, message, progress);
+  if (maybeCommit(raft, role)) {
+    releasePostponedReads(raft, role);
+    broadcastAppend(raft, role);
+  } else if (peer !== raft.id && canBumpCommit(progress, raft.log.committed)) {
     // The peer has the entries but does not know that they are committed.
-    maybeSendAppend(core, role, peer, 'send');
+    maybeSendAppend(raft, role, peer, 'send');
   }
-  if (peer === core.id) return;
-  while (maybeSendAppend(core, role, peer, 'skip'));
-  continueTransfer(core, role, peer, progress);
+  if (peer === raft.id) return;
+  while (maybeSendAppend(raft, role, peer, 'skip'));
+  continueTransfer(raft, role, peer, progress);
 }
 
 /** Frees in-flight messages or switches the peer to replicate state after an acknowledgment. */
-export function resumeFlow(core: RaftState, message: MsgAppResp, progress: Progress): void {
+export function resumeFlow(raft: RaftState, message: MsgAppResp, progress: Progress): void {
   const { from: peer, index } = message;
   const { flow } = progress;
   if (flow.type === 'replicate') {
@@ -109,19 +109,19 @@ export function resumeFlow(core: RaftState, message: MsgAppResp, progress: Progr
   if (flow.type === 'snapshot') {
     // Any match from which the log can continue is enough. The peer may have received the entries
     // another way.
-    if (progress.match + 1 < core.log.firstIndex()) return;
-    core.emit({
+    if (progress.match + 1 < raft.log.firstIndex()) return;
+    raft.emit({
       type: 'replication-resumed',
       peer,
-      progress: peerProgressView(core, peer, progress),
+      progress: peerProgressView(raft, peer, progress),
     });
     becomeProbe(progress);
   }
-  becomeReplicate(progress, core.inflightLimits);
-  core.emit({
+  becomeReplicate(progress, raft.inflightLimits);
+  raft.emit({
     type: 'progress-changed',
     peer,
-    progress: peerProgressView(core, peer, progress),
+    progress: peerProgressView(raft, peer, progress),
     reason: flow.type === 'snapshot' ? 'caught-up' : 'matched',
   });
 }
@@ -131,7 +131,7 @@ export function resumeFlow(core: RaftState, message: MsgAppResp, progress: Progr
  * toward pending reads.
  */
 export function handleHeartbeatResponse(
-  core: RaftState,
+  raft: RaftState,
   role: LeaderRole,
   message: MsgHeartbeatResp,
   progress: Progress,
@@ -139,20 +139,20 @@ export function handleHeartbeatResponse(
   const { from: peer, context } = message;
   progress.recentActive = true;
   unpause(progress);
-  if (progress.match < core.log.lastIndex() || progress.flow.type === 'probe')
-    maybeSendAppend(core, role, peer, 'send');
+  if (progress.match < raft.log.lastIndex() || progress.flow.type === 'probe')
+    maybeSendAppend(raft, role, peer, 'send');
   // The context is empty, and matches nothing, if no read is pending or reads are lease-based.
   const acks = role.reads.acknowledge(peer, context);
-  if (acks === undefined || jointVote(core.config.voters, core.config.outgoing, acks) !== 'won')
+  if (acks === undefined || jointVote(raft.config.voters, raft.config.outgoing, acks) !== 'won')
     return;
   const ids = [...acks.keys()].sort(compareIds);
   for (const { request, index } of role.reads.confirm(context))
-    respondToRead(core, request, index, ids);
+    respondToRead(raft, request, index, ids);
 }
 
 /** Handles the application's report on a snapshot transfer. */
 export function handleSnapshotStatus(
-  core: RaftState,
+  raft: RaftState,
   message: MsgSnapStatus,
   progress: Progress,
 ): void {
@@ -160,11 +160,11 @@ export function handleSnapshotStatus(
   const { from: peer, reject } = message;
   if (reject) becomeProbeAfterFailure(progress);
   else becomeProbe(progress);
-  core.emit({
+  raft.emit({
     type: 'snapshot-reported',
     peer,
     failed: reject,
-    progress: peerProgressView(core, peer, progress),
+    progress: peerProgressView(raft, peer, progress),
   });
   // Wait for an append or heartbeat response before sending again.
   pauseProbe(progress);
@@ -175,11 +175,11 @@ export function handleSnapshotStatus(
  * probing.
  */
 export function handleUnreachable(
-  core: RaftState,
+  raft: RaftState,
   message: MsgUnreachable,
   progress: Progress,
 ): void {
   const { from: peer } = message;
   if (progress.flow.type === 'replicate') becomeProbe(progress);
-  core.emit({ type: 'peer-unreachable', peer, progress: peerProgressView(core, peer, progress) });
+  raft.emit({ type: 'peer-unreachable', peer, progress: peerProgressView(raft, peer, progress) });
 }

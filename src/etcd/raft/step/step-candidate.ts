@@ -1,7 +1,7 @@
 /** Message handling for candidates and pre-candidates (paper §5.2). */
 
 import { NO_NODE } from '#base/brand.ts';
-import type { CandidateRole, RaftState } from '#etcd/raft/core.ts';
+import type { CandidateRole, RaftState } from '#etcd/raft/raft-state.ts';
 import { campaign, countVote } from '#etcd/raft/elections/election.ts';
 import { dropped, type StepResult } from '#etcd/raft/error.ts';
 import type { Message, MsgVoteResp } from '#etcd/raft/message.ts';
@@ -10,26 +10,26 @@ import { becomeFollower, becomeLeader } from '#etcd/raft/roles.ts';
 import { handleFromLeader } from '#etcd/raft/step/step-follower.ts';
 
 /** Handles a message in the current term. */
-export function stepCandidate(core: RaftState, role: CandidateRole, message: Message): StepResult {
+export function stepCandidate(raft: RaftState, role: CandidateRole, message: Message): StepResult {
   switch (message.type) {
     case 'MsgProp':
-      core.emit({ type: 'proposal-dropped-without-leader', term: core.term });
+      raft.emit({ type: 'proposal-dropped-without-leader', term: raft.term });
       return dropped('no-leader');
     case 'MsgApp':
     case 'MsgHeartbeat':
     case 'MsgSnap':
       // Another node won this term's election.
-      becomeFollower(core, message.term, message.from, 'leader-of-this-term');
-      handleFromLeader(core, message);
+      becomeFollower(raft, message.term, message.from, 'leader-of-this-term');
+      handleFromLeader(raft, message);
       return undefined;
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
-      handleVoteResponse(core, role, message);
+      handleVoteResponse(raft, role, message);
       return undefined;
     case 'MsgTimeoutNow':
-      core.emit({
+      raft.emit({
         type: 'timeout-now-ignored',
-        term: core.term,
+        term: raft.term,
         role: role.type,
         peer: message.from,
       });
@@ -39,16 +39,16 @@ export function stepCandidate(core: RaftState, role: CandidateRole, message: Mes
   }
 }
 
-function handleVoteResponse(core: RaftState, role: CandidateRole, message: MsgVoteResp): void {
+function handleVoteResponse(raft: RaftState, role: CandidateRole, message: MsgVoteResp): void {
   const isMine =
     message.type === (role.type === 'pre-candidate' ? 'MsgPreVoteResp' : 'MsgVoteResp');
   if (!isMine) return; // a response from the other election phase
-  const result = countVote(core, role, message);
+  const result = countVote(raft, role, message);
   if (result === 'lost') {
     // Keep the current term, because a pre-vote response may carry a future one.
-    becomeFollower(core, core.term, NO_NODE, 'election-lost');
+    becomeFollower(raft, raft.term, NO_NODE, 'election-lost');
   } else if (result === 'won') {
-    if (role.type === 'pre-candidate') campaign(core, 'election');
-    else broadcastAppend(core, becomeLeader(core));
+    if (role.type === 'pre-candidate') campaign(raft, 'election');
+    else broadcastAppend(raft, becomeLeader(raft));
   }
 }

@@ -1,7 +1,7 @@
 /** Message handling for followers. */
 
 import { NO_NODE, term as termOf } from '#base/brand.ts';
-import type { RaftState } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/raft-state.ts';
 import { startElection } from '#etcd/raft/elections/election.ts';
 import { dropped, type StepResult } from '#etcd/raft/error.ts';
 import { handleAppend, handleHeartbeat } from '#etcd/raft/replication/follow.ts';
@@ -10,41 +10,41 @@ import { send } from '#etcd/raft/send.ts';
 import { handleSnapshot } from '#etcd/raft/step/snapshot.ts';
 
 /** Handles a message in the current term. */
-export function stepFollower(core: RaftState, message: Message): StepResult {
+export function stepFollower(raft: RaftState, message: Message): StepResult {
   switch (message.type) {
     case 'MsgProp':
-      return forwardProposal(core, message);
+      return forwardProposal(raft, message);
     case 'MsgApp':
     case 'MsgHeartbeat':
     case 'MsgSnap':
-      recordLeaderContact(core, message);
+      recordLeaderContact(raft, message);
       return undefined;
     case 'MsgTransferLeader':
-      if (core.lead === NO_NODE)
-        core.emit({ type: 'transfer-dropped-without-leader', term: core.term });
-      else send(core, { ...message, to: core.lead, term: core.term });
+      if (raft.lead === NO_NODE)
+        raft.emit({ type: 'transfer-dropped-without-leader', term: raft.term });
+      else send(raft, { ...message, to: raft.lead, term: raft.term });
       return undefined;
     case 'MsgForgetLeader':
-      forgetLeader(core);
+      forgetLeader(raft);
       return undefined;
     case 'MsgTimeoutNow':
-      core.emit({ type: 'timeout-now-received', term: core.term, peer: message.from });
+      raft.emit({ type: 'timeout-now-received', term: raft.term, peer: message.from });
       // Skip the pre-vote, because the leader requested this election and gives up its lease.
-      startElection(core, 'transfer', core.electionElapsed);
+      startElection(raft, 'transfer', raft.electionElapsed);
       return undefined;
     case 'MsgReadIndex':
-      if (core.lead === NO_NODE)
-        core.emit({ type: 'read-dropped-without-leader', term: core.term });
+      if (raft.lead === NO_NODE)
+        raft.emit({ type: 'read-dropped-without-leader', term: raft.term });
       else
-        send(core, {
+        send(raft, {
           ...message,
-          from: message.from === NO_NODE ? core.id : message.from,
-          to: core.lead,
+          from: message.from === NO_NODE ? raft.id : message.from,
+          to: raft.lead,
           term: termOf(0),
         });
       return undefined;
     case 'MsgReadIndexResp':
-      core.readStates.push({ index: message.index, context: message.context });
+      raft.readStates.push({ index: message.index, context: message.context });
       return undefined;
     default:
       // Late responses to requests that this node sent in another role.
@@ -52,46 +52,46 @@ export function stepFollower(core: RaftState, message: Message): StepResult {
   }
 }
 
-function forwardProposal(core: RaftState, message: MsgProp): StepResult {
-  if (core.lead === NO_NODE) {
-    core.emit({ type: 'proposal-dropped-without-leader', term: core.term });
+function forwardProposal(raft: RaftState, message: MsgProp): StepResult {
+  if (raft.lead === NO_NODE) {
+    raft.emit({ type: 'proposal-dropped-without-leader', term: raft.term });
     return dropped('no-leader');
   }
-  if (core.settings.disableProposalForwarding) {
-    core.emit({ type: 'proposal-not-forwarded', leader: core.lead, term: core.term });
+  if (raft.settings.disableProposalForwarding) {
+    raft.emit({ type: 'proposal-not-forwarded', leader: raft.lead, term: raft.term });
     return dropped('forwarding-disabled');
   }
-  send(core, {
+  send(raft, {
     ...message,
-    from: message.from === NO_NODE ? core.id : message.from,
-    to: core.lead,
+    from: message.from === NO_NODE ? raft.id : message.from,
+    to: raft.lead,
     term: termOf(0),
   });
   return undefined;
 }
 
-function recordLeaderContact(core: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): void {
-  core.electionElapsed = 0;
-  if (core.lead !== message.from) {
-    core.lead = message.from;
-    core.emit({ type: 'leader-found', leader: message.from, term: core.term });
+function recordLeaderContact(raft: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): void {
+  raft.electionElapsed = 0;
+  if (raft.lead !== message.from) {
+    raft.lead = message.from;
+    raft.emit({ type: 'leader-found', leader: message.from, term: raft.term });
   }
-  handleFromLeader(core, message);
+  handleFromLeader(raft, message);
 }
 
 /** Handles a leader's message without updating the known leader. */
-export function handleFromLeader(core: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): void {
-  if (message.type === 'MsgApp') handleAppend(core, message);
-  else if (message.type === 'MsgHeartbeat') handleHeartbeat(core, message);
-  else handleSnapshot(core, message);
+export function handleFromLeader(raft: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): void {
+  if (message.type === 'MsgApp') handleAppend(raft, message);
+  else if (message.type === 'MsgHeartbeat') handleHeartbeat(raft, message);
+  else handleSnapshot(raft, message);
 }
 
-function forgetLeader(core: RaftState): void {
-  if (core.settings.readOnly === 'lease-based') {
+function forgetLeader(raft: RaftState): void {
+  if (raft.settings.readOnly === 'lease-based') {
     // This would break the lease, which assumes that no follower votes before its election timeout.
-    core.emit({ type: 'forget-leader-ignored' });
-  } else if (core.lead !== NO_NODE) {
-    core.emit({ type: 'leader-forgotten', leader: core.lead, term: core.term });
-    core.lead = NO_NODE;
+    raft.emit({ type: 'forget-leader-ignored' });
+  } else if (raft.lead !== NO_NODE) {
+    raft.emit({ type: 'leader-forgotten', leader: raft.lead, term: raft.term });
+    raft.lead = NO_NODE;
   }
 }

@@ -2,7 +2,7 @@
 
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import { compareIds } from '#etcd/raft/membership/configuration.ts';
-import type { RaftState, LeaderRole, Votes } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole, Votes } from '#etcd/raft/raft-state.ts';
 import type { StepResult } from '#etcd/raft/error.ts';
 import {
   handleAppendResponse,
@@ -19,28 +19,28 @@ import { becomeFollower } from '#etcd/raft/roles.ts';
 import { handleTransferLeader } from '#etcd/raft/elections/transfer.ts';
 
 /** Handles a message in the current term. */
-export function stepLeader(core: RaftState, role: LeaderRole, message: Message): StepResult {
+export function stepLeader(raft: RaftState, role: LeaderRole, message: Message): StepResult {
   switch (message.type) {
     case 'MsgBeat':
-      broadcastHeartbeat(core, role);
+      broadcastHeartbeat(raft, role);
       return undefined;
     case 'MsgCheckQuorum':
-      checkQuorum(core, role);
+      checkQuorum(raft, role);
       return undefined;
     case 'MsgProp': {
-      const error = propose(core, role, message.entries);
-      if (error === undefined) broadcastAppend(core, role);
+      const error = propose(raft, role, message.entries);
+      if (error === undefined) broadcastAppend(raft, role);
       return error;
     }
     case 'MsgReadIndex':
-      handleReadIndex(core, role, message);
+      handleReadIndex(raft, role, message);
       return undefined;
     case 'MsgAppResp':
     case 'MsgHeartbeatResp':
     case 'MsgSnapStatus':
     case 'MsgUnreachable':
     case 'MsgTransferLeader':
-      stepPeer(core, role, message);
+      stepPeer(raft, role, message);
       return undefined;
     default:
       // Ignore MsgForgetLeader and late votes. No other node can be the leader in this term.
@@ -50,7 +50,7 @@ export function stepLeader(core: RaftState, role: LeaderRole, message: Message):
 
 /** Handles messages that concern one peer's progress. */
 function stepPeer(
-  core: RaftState,
+  raft: RaftState,
   role: LeaderRole,
   message: Extract<
     Message,
@@ -66,34 +66,34 @@ function stepPeer(
 ): void {
   const progress = role.progress.get(message.from);
   if (progress === undefined) {
-    core.emit({ type: 'progress-missing', peer: message.from });
+    raft.emit({ type: 'progress-missing', peer: message.from });
     return;
   }
   switch (message.type) {
     case 'MsgAppResp':
-      return handleAppendResponse(core, role, message, progress);
+      return handleAppendResponse(raft, role, message, progress);
     case 'MsgHeartbeatResp':
-      return handleHeartbeatResponse(core, role, message, progress);
+      return handleHeartbeatResponse(raft, role, message, progress);
     case 'MsgSnapStatus':
-      return handleSnapshotStatus(core, message, progress);
+      return handleSnapshotStatus(raft, message, progress);
     case 'MsgUnreachable':
-      return handleUnreachable(core, message, progress);
+      return handleUnreachable(raft, message, progress);
     case 'MsgTransferLeader':
-      return handleTransferLeader(core, role, message, progress);
+      return handleTransferLeader(raft, role, message, progress);
   }
 }
 
 /** Steps down unless a quorum has been active since the last check (dissertation §6.2). */
-export function checkQuorum(core: RaftState, role: LeaderRole): void {
+export function checkQuorum(raft: RaftState, role: LeaderRole): void {
   const heard: Votes = new Map();
   const active: NodeId[] = [];
   for (const [id, progress] of role.progress) {
-    const isActive = id === core.id || progress.recentActive;
+    const isActive = id === raft.id || progress.recentActive;
     heard.set(id, isActive);
     if (isActive) active.push(id);
-    if (id !== core.id) progress.recentActive = false;
+    if (id !== raft.id) progress.recentActive = false;
   }
-  if (jointVote(core.config.voters, core.config.outgoing, heard) === 'won') return;
-  core.emit({ type: 'quorum-not-active', active: active.sort(compareIds) });
-  becomeFollower(core, core.term, NO_NODE, 'quorum-not-active');
+  if (jointVote(raft.config.voters, raft.config.outgoing, heard) === 'won') return;
+  raft.emit({ type: 'quorum-not-active', active: active.sort(compareIds) });
+  becomeFollower(raft, raft.term, NO_NODE, 'quorum-not-active');
 }

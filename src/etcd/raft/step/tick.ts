@@ -1,44 +1,44 @@
 /** Advances the logical clock that drives election timeouts and heartbeats (paper §5.2). */
 
 import { NO_NODE } from '#base/brand.ts';
-import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
 import { startElection, unpromotableReason } from '#etcd/raft/elections/election.ts';
 import { broadcastHeartbeat } from '#etcd/raft/replication/replicate.ts';
 import { checkQuorum } from '#etcd/raft/step/step-leader.ts';
 
-export function tick(core: RaftState): void {
-  const { role } = core;
-  if (role.type === 'leader') tickLeader(core, role);
-  else tickElection(core);
+export function tick(raft: RaftState): void {
+  const { role } = raft;
+  if (role.type === 'leader') tickLeader(raft, role);
+  else tickElection(raft);
 }
 
-function tickElection(core: RaftState): void {
-  core.electionElapsed += 1;
+function tickElection(raft: RaftState): void {
+  raft.electionElapsed += 1;
   if (
-    core.electionElapsed < core.randomizedElectionTimeout ||
-    unpromotableReason(core) !== undefined
+    raft.electionElapsed < raft.randomizedElectionTimeout ||
+    unpromotableReason(raft) !== undefined
   )
     return;
-  const ticks = core.electionElapsed;
-  core.electionElapsed = 0;
-  startElection(core, 'timeout', ticks);
+  const ticks = raft.electionElapsed;
+  raft.electionElapsed = 0;
+  startElection(raft, 'timeout', ticks);
 }
 
-function tickLeader(core: RaftState, role: LeaderRole): void {
+function tickLeader(raft: RaftState, role: LeaderRole): void {
   role.heartbeatElapsed += 1;
-  core.electionElapsed += 1;
-  if (core.electionElapsed >= core.settings.electionTicks) {
-    core.electionElapsed = 0;
-    if (core.settings.checkQuorum) checkQuorum(core, role);
-    if (core.role !== role) return; // stepped down
+  raft.electionElapsed += 1;
+  if (raft.electionElapsed >= raft.settings.electionTicks) {
+    raft.electionElapsed = 0;
+    if (raft.settings.checkQuorum) checkQuorum(raft, role);
+    if (raft.role !== role) return; // stepped down
     if (role.transferee !== NO_NODE) {
       // The transfer timed out, so accept proposals again (dissertation §3.10).
-      core.emit({ type: 'transfer-expired', term: core.term, peer: role.transferee });
+      raft.emit({ type: 'transfer-expired', term: raft.term, peer: role.transferee });
       role.transferee = NO_NODE;
     }
   }
-  if (role.heartbeatElapsed >= core.settings.heartbeatTicks) {
+  if (role.heartbeatElapsed >= raft.settings.heartbeatTicks) {
     role.heartbeatElapsed = 0;
-    broadcastHeartbeat(core, role);
+    broadcastHeartbeat(raft, role);
   }
 }

@@ -5,7 +5,7 @@
 
 import { DecodeError } from '#base/codec.ts';
 import { decodeConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
-import type { RaftState } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/raft-state.ts';
 import { malformed, type StepResult } from '#etcd/raft/error.ts';
 import {
   MESSAGE_TYPES,
@@ -19,10 +19,10 @@ import {
 const KNOWN_TYPES: ReadonlySet<string> = new Set(MESSAGE_TYPES);
 
 /** Checks that a peer's message is consistent with itself and with this node's state. */
-export function checkMessage(core: RaftState, message: Message): StepResult {
+export function checkMessage(raft: RaftState, message: Message): StepResult {
   if (!KNOWN_TYPES.has(message.type))
     return { type: 'unknown-message', message: String(message.type) };
-  if (message.term === 0 && isBoundToTerm(core, message.type))
+  if (message.term === 0 && isBoundToTerm(raft, message.type))
     return malformed(message.type, 'term', 1, 0);
   switch (message.type) {
     case 'MsgApp':
@@ -31,8 +31,8 @@ export function checkMessage(core: RaftState, message: Message): StepResult {
       return checkSnapshot(message);
     case 'MsgAppResp': {
       // A leader's log only grows, so no peer can acknowledge or reject an index beyond its end.
-      const last = core.log.lastIndex();
-      if (core.role.type !== 'leader' || message.term !== core.term || message.index <= last)
+      const last = raft.log.lastIndex();
+      if (raft.role.type !== 'leader' || message.term !== raft.term || message.index <= last)
         return undefined;
       return malformed(
         message.type,
@@ -57,7 +57,7 @@ export function checkMessage(core: RaftState, message: Message): StepResult {
  * correct only for term-independent messages. A node that has never seen an election may reject a
  * pre-vote with term 0, or send its first snapshot to another such node.
  */
-function isBoundToTerm(core: RaftState, type: MessageType): boolean {
+function isBoundToTerm(raft: RaftState, type: MessageType): boolean {
   switch (type) {
     case 'MsgApp':
     case 'MsgAppResp':
@@ -70,7 +70,7 @@ function isBoundToTerm(core: RaftState, type: MessageType): boolean {
     case 'MsgReadIndexResp':
       return true;
     case 'MsgSnap':
-      return core.term > 0;
+      return raft.term > 0;
     default:
       return false;
   }

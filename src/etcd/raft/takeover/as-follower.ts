@@ -5,7 +5,7 @@
 
 import type { ManualAction } from '#base/manual-action.ts';
 import { logIndex, term as termOf, type LogIndex } from '#base/brand.ts';
-import type { RaftState } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/raft-state.ts';
 import type { MsgApp, MsgHeartbeat, MsgSnap } from '#etcd/raft/message.ts';
 import { becomeFollower } from '#etcd/raft/roles.ts';
 import { send, sendAfterAppend } from '#etcd/raft/send.ts';
@@ -16,35 +16,35 @@ type FromLeader = MsgApp | MsgHeartbeat | MsgSnap;
  * Accepts the sender as leader. The term never decreases, so a stale leader is followed in the
  * current term.
  */
-function follow(core: RaftState, { from, term }: FromLeader): void {
-  if (term > core.term) becomeFollower(core, term, from, 'higher-term');
-  else if (core.role.type !== 'follower')
-    becomeFollower(core, core.term, from, 'leader-of-this-term');
-  core.electionElapsed = 0;
-  if (core.lead === from) return;
-  core.lead = from;
-  core.emit({ type: 'leader-found', leader: from, term: core.term });
+function follow(raft: RaftState, { from, term }: FromLeader): void {
+  if (term > raft.term) becomeFollower(raft, term, from, 'higher-term');
+  else if (raft.role.type !== 'follower')
+    becomeFollower(raft, raft.term, from, 'leader-of-this-term');
+  raft.electionElapsed = 0;
+  if (raft.lead === from) return;
+  raft.lead = from;
+  raft.emit({ type: 'leader-found', leader: from, term: raft.term });
 }
 
 /** Acknowledges up to `index` in the message's term, because the sender accepts no other. */
-function acknowledgeAs(core: RaftState, { from, term }: FromLeader, index: LogIndex): void {
+function acknowledgeAs(raft: RaftState, { from, term }: FromLeader, index: LogIndex): void {
   const nothing = { reject: false, rejectHint: logIndex(0), logTerm: termOf(0) };
-  sendAfterAppend(core, { type: 'MsgAppResp', from: core.id, to: from, term, index, ...nothing });
+  sendAfterAppend(raft, { type: 'MsgAppResp', from: raft.id, to: from, term, index, ...nothing });
 }
 
 const lastOf = ({ index, entries }: MsgApp): LogIndex => logIndex(index + entries.length);
 
 /** Appends mismatched entries, acknowledges without storing, or rejects valid entries. */
-export function decideAppend(core: RaftState, message: MsgApp, { does }: ManualAction): boolean {
+export function decideAppend(raft: RaftState, message: MsgApp, { does }: ManualAction): boolean {
   switch (does) {
     case 'append':
-      return forceAppend(core, message);
+      return forceAppend(raft, message);
     case 'acknowledge':
-      follow(core, message);
-      acknowledgeAs(core, message, lastOf(message));
+      follow(raft, message);
+      acknowledgeAs(raft, message, lastOf(message));
       return true;
     case 'refuse':
-      return message.term >= core.term && message.index > 0 && forceReject(core, message);
+      return message.term >= raft.term && message.index > 0 && forceReject(raft, message);
     default:
       return false;
   }
@@ -54,26 +54,26 @@ export function decideAppend(core: RaftState, message: MsgApp, { does }: ManualA
  * Appends entries without checking the previous entry's term. Committed entries are kept because
  * they are already applied, and gaps are not allowed.
  */
-function forceAppend(core: RaftState, message: MsgApp): boolean {
-  const { log } = core;
+function forceAppend(raft: RaftState, message: MsgApp): boolean {
+  const { log } = raft;
   const news = message.entries.filter(({ index }) => index > log.committed);
   const before = logIndex((news[0]?.index ?? message.index + 1) - 1);
   if (before > log.lastIndex() || before < log.firstIndex() - 1) return false;
-  follow(core, message);
+  follow(raft, message);
   log.maybeAppend({ index: before, term: log.termOrZero(before) }, news, message.commit);
-  acknowledgeAs(core, message, lastOf(message));
+  acknowledgeAs(raft, message, lastOf(message));
   return true;
 }
 
-function forceReject(core: RaftState, message: MsgApp): boolean {
-  follow(core, message);
+function forceReject(raft: RaftState, message: MsgApp): boolean {
+  follow(raft, message);
   const { index, logTerm, from } = message;
-  const hint = core.log.findConflictByTerm(
-    logIndex(Math.min(index - 1, core.log.lastIndex())),
+  const hint = raft.log.findConflictByTerm(
+    logIndex(Math.min(index - 1, raft.log.lastIndex())),
     logTerm,
   );
-  const ownTerm = core.log.termOrZero(index);
-  core.emit({
+  const ownTerm = raft.log.termOrZero(index);
+  raft.emit({
     type: 'append-rejected',
     ownTerm,
     index,
@@ -83,28 +83,28 @@ function forceReject(core: RaftState, message: MsgApp): boolean {
     hintTerm: hint.term,
   });
   const answer = {
-    term: core.term,
+    term: raft.term,
     index,
     reject: true,
     rejectHint: hint.index,
     logTerm: hint.term,
   };
-  sendAfterAppend(core, { type: 'MsgAppResp', from: core.id, to: from, ...answer });
+  sendAfterAppend(raft, { type: 'MsgAppResp', from: raft.id, to: from, ...answer });
   return true;
 }
 
 /** Accepts a heartbeat from a stale leader. */
 export function decideHeartbeat(
-  core: RaftState,
+  raft: RaftState,
   message: MsgHeartbeat,
   { does }: ManualAction,
 ): boolean {
-  if (does !== 'append' || message.term >= core.term) return false;
-  follow(core, message);
-  core.log.commitTo(logIndex(Math.min(message.commit, core.log.lastIndex())), 'told-by-leader');
-  send(core, {
+  if (does !== 'append' || message.term >= raft.term) return false;
+  follow(raft, message);
+  raft.log.commitTo(logIndex(Math.min(message.commit, raft.log.lastIndex())), 'told-by-leader');
+  send(raft, {
     type: 'MsgHeartbeatResp',
-    from: core.id,
+    from: raft.id,
     to: message.from,
     term: message.term,
     context: message.context,
@@ -113,9 +113,9 @@ export function decideHeartbeat(
 }
 
 /** Acknowledges a snapshot without installing it. */
-export function decideSnapshot(core: RaftState, message: MsgSnap, { does }: ManualAction): boolean {
+export function decideSnapshot(raft: RaftState, message: MsgSnap, { does }: ManualAction): boolean {
   if (does !== 'acknowledge') return false;
-  follow(core, message);
-  acknowledgeAs(core, message, message.snapshot.index);
+  follow(raft, message);
+  acknowledgeAs(raft, message, message.snapshot.index);
   return true;
 }

@@ -6,7 +6,7 @@
 import type { ManualAction } from '#base/manual-action.ts';
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
 import { compareIds, isVoter } from '#etcd/raft/membership/configuration.ts';
-import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
 import { handleAppendResponse, resumeFlow } from '#etcd/raft/step/leader-responses.ts';
 import type { MsgAppResp, MsgProp, MsgReadIndex } from '#etcd/raft/message.ts';
 import { raiseMatch } from '#etcd/raft/replication/progress.ts';
@@ -18,75 +18,75 @@ import { broadcastAppend, maybeSendAppend } from '#etcd/raft/replication/replica
  * Commits up to `index` regardless of replication.
  * @returns whether the commit index advanced
  */
-function commitUpTo(core: RaftState, role: LeaderRole, index: number): boolean {
-  const { log } = core;
+function commitUpTo(raft: RaftState, role: LeaderRole, index: number): boolean {
+  const { log } = raft;
   const to: LogIndex = logIndex(Math.min(index, log.lastIndex()));
   if (to <= log.committed) return false;
   const previous = log.committed;
   log.advanceCommit(to);
   const acks: NodeId[] = [];
   for (const [id, { match }] of role.progress)
-    if (match >= to && isVoter(core.config, id)) acks.push(id);
-  core.emit({
+    if (match >= to && isVoter(raft.config, id)) acks.push(id);
+  raft.emit({
     type: 'commit-advanced',
     previous,
     index: to,
     reason: 'quorum',
     acks: acks.sort(compareIds),
   });
-  releasePostponedReads(core, role);
+  releasePostponedReads(raft, role);
   return true;
 }
 
 /** Commits an index other than the quorum's, or counts a rejection as an acknowledgment. */
 export function decideAppendResponse(
-  core: RaftState,
+  raft: RaftState,
   message: MsgAppResp,
   { does, index }: ManualAction,
 ): boolean {
-  const { role } = core;
+  const { role } = raft;
   const progress = role.type === 'leader' ? role.progress.get(message.from) : undefined;
-  if (role.type !== 'leader' || progress === undefined || message.term !== core.term) return false;
+  if (role.type !== 'leader' || progress === undefined || message.term !== raft.term) return false;
   if (does === 'count' && message.reject) {
     handleAppendResponse(
-      core,
+      raft,
       role,
-      { ...message, reject: false, index: core.log.lastIndex() },
+      { ...message, reject: false, index: raft.log.lastIndex() },
       progress,
     );
     return true;
   }
   if (does !== 'commit' || message.reject || index === undefined) return false;
   progress.recentActive = true;
-  if (raiseMatch(progress, message.index)) resumeFlow(core, message, progress);
-  if (commitUpTo(core, role, index)) broadcastAppend(core, role);
-  while (maybeSendAppend(core, role, message.from, 'skip'));
+  if (raiseMatch(progress, message.index)) resumeFlow(raft, message, progress);
+  if (commitUpTo(raft, role, index)) broadcastAppend(raft, role);
+  while (maybeSendAppend(raft, role, message.from, 'skip'));
   return true;
 }
 
 /** Commits a proposal as soon as it is in the leader's log. */
-export function decideProposal(core: RaftState, message: MsgProp, { does }: ManualAction): boolean {
-  const { role } = core;
+export function decideProposal(raft: RaftState, message: MsgProp, { does }: ManualAction): boolean {
+  const { role } = raft;
   if (
     role.type !== 'leader' ||
     does !== 'commit' ||
-    propose(core, role, message.entries) !== undefined
+    propose(raft, role, message.entries) !== undefined
   )
     return false;
-  commitUpTo(core, role, core.log.lastIndex());
-  broadcastAppend(core, role);
+  commitUpTo(raft, role, raft.log.lastIndex());
+  broadcastAppend(raft, role);
   return true;
 }
 
 /** Serves a read without confirming leadership. */
 export function decideRead(
-  core: RaftState,
+  raft: RaftState,
   message: MsgReadIndex,
   { does }: ManualAction,
 ): boolean {
-  if (core.role.type !== 'leader' || does !== 'answer') return false;
-  respondToRead(core, { from: message.from, context: message.context }, core.log.committed, [
-    core.id,
+  if (raft.role.type !== 'leader' || does !== 'answer') return false;
+  respondToRead(raft, { from: message.from, context: message.context }, raft.log.committed, [
+    raft.id,
   ]);
   return true;
 }

@@ -5,7 +5,7 @@
  */
 
 import type { ManualAction } from '#base/manual-action.ts';
-import type { RaftState } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/raft-state.ts';
 import { decideAppendResponse, decideProposal, decideRead } from '#etcd/raft/takeover/as-leader.ts';
 import { decideAppend, decideHeartbeat, decideSnapshot } from '#etcd/raft/takeover/as-follower.ts';
 import { decideVoteResponse, decideTerm, decideVote } from '#etcd/raft/takeover/in-election.ts';
@@ -14,33 +14,33 @@ import type { Message } from '#etcd/raft/message.ts';
 import { step } from '#etcd/raft/step/step.ts';
 
 /** Handles one message according to a manual decision. */
-export function decide(core: RaftState, message: Message, decision: ManualAction): StepResult {
+export function decide(raft: RaftState, message: Message, decision: ManualAction): StepResult {
   if (decision.does === 'ignore') return undefined;
-  return tryApplyDecision(core, message, decision) ? undefined : step(core, message);
+  return tryApplyDecision(raft, message, decision) ? undefined : step(raft, message);
 }
 
 /** @returns false if the decision does not apply and the node should step normally */
-function tryApplyDecision(core: RaftState, message: Message, decision: ManualAction): boolean {
-  if (decideTerm(core, message, decision)) return true;
+function tryApplyDecision(raft: RaftState, message: Message, decision: ManualAction): boolean {
+  if (decideTerm(raft, message, decision)) return true;
   switch (message.type) {
     case 'MsgVote':
     case 'MsgPreVote':
-      return decideVote(core, message, decision);
+      return decideVote(raft, message, decision);
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
-      return decideVoteResponse(core, message, decision);
+      return decideVoteResponse(raft, message, decision);
     case 'MsgApp':
-      return decideAppend(core, message, decision);
+      return decideAppend(raft, message, decision);
     case 'MsgHeartbeat':
-      return decideHeartbeat(core, message, decision);
+      return decideHeartbeat(raft, message, decision);
     case 'MsgSnap':
-      return decideSnapshot(core, message, decision);
+      return decideSnapshot(raft, message, decision);
     case 'MsgAppResp':
-      return decideAppendResponse(core, message, decision);
+      return decideAppendResponse(raft, message, decision);
     case 'MsgProp':
-      return decideProposal(core, message, decision);
+      return decideProposal(raft, message, decision);
     case 'MsgReadIndex':
-      return decideRead(core, message, decision);
+      return decideRead(raft, message, decision);
     default:
       return false;
   }

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { NO_NODE } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import { parseChanges } from '#etcd/raft/membership/conf-change-entry.ts';
-import type { BrokenRules } from '#etcd/raft/core.ts';
+import type { BrokenRules } from '#etcd/raft/raft-state.ts';
 import {
   entriesOf,
   TestNode,

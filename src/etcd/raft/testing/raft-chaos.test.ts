@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { BrokenRules } from '#etcd/raft/core.ts';
+import type { BrokenRules } from '#etcd/raft/raft-state.ts';
 import { runChaos, type ChaosOptions } from '#etcd/raft/testing/chaos.ts';
 
 const SEEDS = 40;

@@ -19,13 +19,13 @@ import {
 } from '#etcd/raft/event.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 
-export interface LogLine {
+export interface RaftLogLine {
   readonly level: Exclude<LogLevel, 'none'>;
   readonly text: string;
 }
 
 /** Returns the line that etcd logs for an event on node `id`, or undefined if it logs none. */
-export function logLine(event: RaftEvent, id: NodeId): LogLine | undefined {
+export function logLine(event: RaftEvent, id: NodeId): RaftLogLine | undefined {
   const { level } = RAFT_EVENTS[event.type];
   const text = level === 'none' ? undefined : formatEvent(event, hexId(id));
   return level === 'none' || text === undefined ? undefined : { level, text };

@@ -22,7 +22,7 @@ import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-st
 import { onFirstEntryOfTerm } from '#etcd/server/cluster/leadership.ts';
 import { onAppliedForLeases } from '#etcd/server/lease/forwarding.ts';
 import { onAppliedForReads } from '#etcd/server/kv/read-index.ts';
-import type { Proposal } from '#etcd/server/state/proposals.ts';
+import type { PendingProposal } from '#etcd/server/state/proposals.ts';
 import { corruptHistory } from '#etcd/server/kv/injected-bugs.ts';
 import type { AppliedEntry } from '#etcd/server/logging/slow-request.ts';
 import { finishRenewal } from '#etcd/server/lease/forwarding.ts';
@@ -111,7 +111,7 @@ function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedE
 /** Delivers a proposal's outcome to its waiter. */
 function notifyWaiter(
   server: ServerState,
-  proposal: Proposal,
+  proposal: PendingProposal,
   outcome: AppliedRequest['outcome'],
   event: EventId,
 ): void {

@@ -9,7 +9,7 @@ import { respondUnary, respondWithoutHeader, fail } from '#etcd/server/responses
 import { sendHealth } from '#etcd/server/responses/gateway.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
-import type { Proposal } from '#etcd/server/state/proposals.ts';
+import type { PendingProposal } from '#etcd/server/state/proposals.ts';
 import { respondToDowngrade } from '#etcd/server/cluster/downgrade.ts';
 import { completeV2Call } from '#etcd/server/v2/success.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -68,7 +68,7 @@ export function respondToProposal(
 
 export function failProposal(
   server: ServerState,
-  proposal: Proposal,
+  proposal: PendingProposal,
   error: Pick<ApiError, 'code' | 'message'>,
   cause: EventId,
 ): void {
@@ -82,7 +82,7 @@ export function failProposal(
  */
 export function proposalTimeoutError(
   server: ServerState,
-  proposal: Proposal,
+  proposal: PendingProposal,
   isQueued: boolean,
 ): Pick<ApiError, 'code' | 'message'> {
   // The v2 API uses its own timeout rather than the proposal's.

@@ -4,7 +4,7 @@
  */
 
 import { logStorageChange, reportNewerVersion } from '#etcd/server/cluster/version-monitor.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import type { Request } from '#etcd/api/gen/raft-internal.ts';
 import type { EventId, NodeId } from '#base/brand.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -80,11 +80,11 @@ export interface Attributes {
 
 /** Parses the attributes in a publish request. Returns undefined for any other request. */
 export function parseAttributes(r: Request): Attributes | undefined {
-  const [, zero, members, hex = '', attributes, ...more] = textOfBytes(r.Path).split('/');
+  const [, zero, members, hex = '', attributes, ...more] = decodeLossless(r.Path).split('/');
   if (`/${zero}/${members}` !== MEMBERS || attributes !== ATTRIBUTES || more.length > 0)
     return undefined;
   if (!/^[0-9a-f]{1,16}$/.test(hex)) return undefined;
-  const value: unknown = JSON.parse(textOfBytes(r.Val));
+  const value: unknown = JSON.parse(decodeLossless(r.Val));
   if (typeof value !== 'object' || value === null) return undefined;
   const name = 'name' in value && typeof value.name === 'string' ? value.name : '';
   const urls: readonly unknown[] =

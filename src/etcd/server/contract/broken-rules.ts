@@ -6,7 +6,7 @@
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
-import type { BrokenRules as CoreBroken } from '#etcd/raft/core.ts';
+import type { BrokenRules as CoreBroken } from '#etcd/raft/raft-state.ts';
 
 interface Breakable {
   readonly broken: readonly BrokenRule[];

@@ -9,7 +9,7 @@ import { KVService } from '#etcd/api/rpc.ts';
 import { NO_NODE, simTime, type EventId } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import type { HttpCall } from '#etcd/server/state/calls.ts';
+import type { HttpResponseState } from '#etcd/server/state/calls.ts';
 import { sendHealth, sendProbe } from '#etcd/server/responses/gateway.ts';
 import { alarmName } from '#etcd/server/backend/maintenance.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
@@ -74,7 +74,7 @@ export function serveHealth(server: ServerState, id: CallId, query: string, even
   server.forwarded.splice(later < 0 ? server.forwarded.length : later, 0, { call: id, deadline });
 }
 
-const open = (server: ServerState, id: CallId, http: HttpCall, event: EventId): void =>
+const open = (server: ServerState, id: CallId, http: HttpResponseState, event: EventId): void =>
   server.calls.open({ id, method: KVService.Range.path, token: '', event, http });
 
 const LIVE = ['serializable_read'] as const;

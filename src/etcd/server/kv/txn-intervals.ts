@@ -6,11 +6,11 @@
 
 import type { RequestOp } from '#etcd/api/gen/rpc.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { bytesToKey, isInRange, keyRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { bytesToKey, isInRange, keyRange, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 
 interface Writes {
   readonly puts: Set<string>;
-  readonly deletes: KeyRange[];
+  readonly deletes: ByteKeyRange[];
 }
 
 export const hasOverlappingWrites = (ops: readonly RequestOp[]): boolean =>
@@ -24,7 +24,7 @@ const isFromKey = (rangeEnd: Bytes): boolean => rangeEnd.length === 1 && rangeEn
 
 /** Collects the operations' writes. Returns undefined if they overlap. */
 function writesOf(ops: readonly RequestOp[]): Writes | undefined {
-  const deletes: KeyRange[] = [];
+  const deletes: ByteKeyRange[] = [];
   for (const { request } of ops) {
     if (request?.type === 'requestDeleteRange' && !isFromKey(request.value.rangeEnd))
       deletes.push(keyRange(request.value.key, request.value.rangeEnd));

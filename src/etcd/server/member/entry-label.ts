@@ -2,7 +2,7 @@
 
 import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { WireError } from '#etcd/api/wire.ts';
-import { bytesOfText, fromUtf8Between, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, fromUtf8Between, decodeLossless, type Bytes } from '#base/bytes.ts';
 import { decodeConfChange, toV2 } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -89,8 +89,9 @@ function describeRequest(
     return normal(`checkpoint ${r.leaseCheckpoint.checkpoints.length}`);
   if (r.alarm !== undefined) return normal('alarm');
   if (r.v2 !== undefined) {
-    const path = textOfBytes(r.v2.Path);
-    if (path === VERSION_KEY) return { kind: 'cluster', label: `version ${textOfBytes(r.v2.Val)}` };
+    const path = decodeLossless(r.v2.Path);
+    if (path === VERSION_KEY)
+      return { kind: 'cluster', label: `version ${decodeLossless(r.v2.Val)}` };
     const attributes = parseAttributes(r.v2);
     if (attributes !== undefined)
       return {
@@ -98,7 +99,7 @@ function describeRequest(
         label: `publish ${attributes.name === '' ? nameOf(attributes.id) : attributes.name}`,
       };
     const key = path.startsWith(KEYS) ? ` ${path.slice(KEYS.length) || '/'}` : '';
-    return normal(shortText(bytesOfText(`v2 ${r.v2.Method}${key}`)));
+    return normal(shortText(encodeLossless(`v2 ${r.v2.Method}${key}`)));
   }
   return normal('auth');
 }

@@ -1,4 +1,4 @@
-import { bytesOfText } from '#base/bytes.ts';
+import { encodeLossless } from '#base/bytes.ts';
 import { InternalRaftRequest, Request } from '#etcd/api/gen/raft-internal.ts';
 import type { EventId } from '#base/brand.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
@@ -21,9 +21,9 @@ export function proposeV2(
 ): void {
   const id = server.ids.next();
   const bytes = {
-    Path: bytesOfText(path),
-    Val: bytesOfText(value),
-    PrevValue: bytesOfText(prevValue),
+    Path: encodeLossless(path),
+    Val: encodeLossless(value),
+    PrevValue: encodeLossless(prevValue),
   };
   const v2 = Request.create({ ...fields, ...bytes, ID: id });
   registerProposal(

@@ -15,7 +15,7 @@ import { ANONYMOUS, ROOT, type AuthInfo } from '#etcd/auth/auth-store.ts';
 import { fail } from '#etcd/server/responses/respond.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
-import type { Proposal, Waiter } from '#etcd/server/state/proposals.ts';
+import type { PendingProposal, Waiter } from '#etcd/server/state/proposals.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /**
@@ -28,7 +28,7 @@ interface NewProposal {
   readonly id: bigint;
   readonly waiter: Waiter;
   readonly data: Bytes;
-  readonly entry?: Proposal['entry'];
+  readonly entry?: PendingProposal['entry'];
 }
 
 /** Registers a proposal; {@link proposeQueued} hands it to the core. */

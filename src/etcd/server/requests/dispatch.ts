@@ -24,7 +24,7 @@ import { AUTH_HANDLERS } from '#etcd/server/requests/auth.ts';
 import { startDefragment } from '#etcd/server/apply/queue.ts';
 import { isReadOnlyTxn, isSerializableTxn } from '#etcd/server/kv/txn.ts';
 import { CLUSTER_HANDLERS } from '#etcd/server/cluster/member-changes.ts';
-import { callKey, type HttpCall, type OpenCall } from '#etcd/server/state/calls.ts';
+import { callKey, type HttpResponseState, type OpenCall } from '#etcd/server/state/calls.ts';
 import { CONCURRENCY_HANDLERS } from '#etcd/server/requests/lock-and-election.ts';
 import type { InboxItem } from '#etcd/server/contract/step.ts';
 import { checkMethodAccess } from '#etcd/server/auth/access.ts';
@@ -111,7 +111,7 @@ export function onClientItem(
 export function openCall(
   server: ServerState,
   { id, method, body, token, cause, requireLeader = false }: CallItem,
-  http?: HttpCall,
+  http?: HttpResponseState,
 ): void {
   const event = server.out.emit(
     'request-received',

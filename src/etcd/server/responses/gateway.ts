@@ -15,7 +15,7 @@ import { goJsonString, messageToJson, messageToProtoJson } from '#etcd/api/json/
 import { methodByPath } from '#etcd/api/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import type { HttpCall, OpenCall } from '#etcd/server/state/calls.ts';
+import type { HttpResponseState, OpenCall } from '#etcd/server/state/calls.ts';
 import {
   sendHead,
   sendPlainError,
@@ -36,7 +36,7 @@ const TRAILER: Header = ['Trailer', 'Grpc-Trailer-Content-Type'];
 export function httpMessage(
   server: ServerState,
   call: OpenCall,
-  http: HttpCall,
+  http: HttpResponseState,
   response: object,
   event: EventId,
 ): void {
@@ -78,7 +78,7 @@ export function httpMessage(
 export function httpEnd(
   server: ServerState,
   call: OpenCall,
-  http: HttpCall,
+  http: HttpResponseState,
   error: Pick<ApiError, 'code' | 'message'>,
   event: EventId,
 ): void {
@@ -158,7 +158,7 @@ interface StreamHead {
 function openStream(
   server: ServerState,
   call: OpenCall,
-  http: HttpCall,
+  http: HttpResponseState,
   { status, hasMessage }: StreamHead,
   event: EventId,
 ): void {
@@ -183,7 +183,7 @@ function openStream(
 export function sendProbe(
   server: ServerState,
   call: Pick<OpenCall, 'id'>,
-  { verbose, lines = [] }: HttpCall,
+  { verbose, lines = [] }: HttpResponseState,
   event: EventId,
 ): void {
   const text = lines.map((line) => `${line}\n`).join('');

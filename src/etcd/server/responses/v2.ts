@@ -5,7 +5,7 @@
 
 import { Code } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
-import { bytesOfText, utf8 } from '#base/bytes.ts';
+import { encodeLossless, utf8 } from '#base/bytes.ts';
 import { eventJson, isCreated, type V2Event } from '#etcd/v2store/event.ts';
 import { goTextJson } from '#etcd/v2store/go-text.ts';
 import { v2ErrorJson, v2Status, type V2Error } from '#etcd/v2store/error.ts';
@@ -148,7 +148,7 @@ export const traceRequest = (
       client: item.id.client,
       call: item.id.call,
       method: `${item.method} ${route}`,
-      key: bytesOfText(key),
+      key: encodeLossless(key),
       bytes: item.body.length,
     },
     event,

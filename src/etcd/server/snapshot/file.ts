@@ -34,7 +34,7 @@ export function encodeDatabase(image: Bytes, bytes: number): Bytes {
 export const encodeSnapshotFile = (database: Bytes): Bytes =>
   concatBytes([database, sha256(database)]);
 
-export type SnapshotFile =
+export type ParsedSnapshotFile =
   | {
       readonly type: 'snapshot';
       readonly image: Bytes;
@@ -48,7 +48,7 @@ export type SnapshotFile =
  * Reads a snapshot file or a bare database.
  * @param skipHashCheck `--skip-hash-check`, which accepts a missing or incorrect hash
  */
-export function decodeSnapshotFile(file: Bytes, skipHashCheck = false): SnapshotFile {
+export function decodeSnapshotFile(file: Bytes, skipHashCheck = false): ParsedSnapshotFile {
   const hasHash = file.length % SECTOR_BYTES === HASH_BYTES;
   const databaseBytes = hasHash ? file.length - HASH_BYTES : file.length;
   const database = file.subarray(0, databaseBytes);

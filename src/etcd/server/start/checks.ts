@@ -25,7 +25,7 @@ export class StartError extends Error {
 }
 
 /** Member and cluster IDs, fixed when the data directory is created. */
-export interface Identity {
+export interface MemberIdentity {
   readonly self: NodeId;
   readonly clusterId: ClusterId;
 }
@@ -65,7 +65,10 @@ function assertNoDuplicateUrls({ initialCluster }: MemberConfig): void {
  * Derives the identity of a member of a new cluster from `--initial-cluster`.
  * @throws StartError
  */
-export function identityOfNew(config: MemberConfig, remote: RemoteCluster | undefined): Identity {
+export function identityOfNew(
+  config: MemberConfig,
+  remote: RemoteCluster | undefined,
+): MemberIdentity {
   const own = ownEntry(config);
   assertNoDuplicateUrls(config);
   if (!sameUrls(own.peerUrls, config.peerUrls))
@@ -105,7 +108,7 @@ function formatUrlMismatch({ name, peerUrls }: MemberConfig, own: InitialMember)
 export function identityOfJoining(
   config: MemberConfig,
   remote: RemoteCluster | undefined,
-): Identity {
+): MemberIdentity {
   const own = ownEntry(config);
   assertNoDuplicateUrls(config);
   if (remote === undefined)

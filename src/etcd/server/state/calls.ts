@@ -8,7 +8,7 @@ import type { Reader, Writer } from '#base/codec.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 
 /** Response state of a call that arrived over HTTP. */
-export interface HttpCall {
+export interface HttpResponseState {
   readonly kind: 'unary' | 'stream' | 'health' | 'probe' | 'v2' | 'peer';
   /** Whether the response head has been sent. */
   readonly started: boolean;
@@ -32,7 +32,7 @@ export interface OpenCall {
   /** Metadata `hasleader: true`. */
   readonly requireLeader?: boolean;
   /** Absent for a call over gRPC. */
-  readonly http?: HttpCall;
+  readonly http?: HttpResponseState;
 }
 
 /**

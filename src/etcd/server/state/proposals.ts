@@ -42,7 +42,7 @@ export type Waiter =
       readonly lease: bigint;
     };
 
-export interface Proposal {
+export interface PendingProposal {
   readonly id: bigint;
   readonly waiter: Waiter;
   readonly startedAt: SimTime;
@@ -69,11 +69,11 @@ export class Proposals {
    * In registration order, which is also deadline order because all proposals have the same
    * timeout.
    */
-  readonly #byId = new Map<bigint, Proposal>();
+  readonly #byId = new Map<bigint, PendingProposal>();
   /** Proposals not yet submitted to the core, oldest first. */
-  #queue: Proposal[] = [];
+  #queue: PendingProposal[] = [];
 
-  add(proposal: Proposal): void {
+  add(proposal: PendingProposal): void {
     this.#byId.set(proposal.id, proposal);
     this.#queue.push(proposal);
   }
@@ -87,19 +87,19 @@ export class Proposals {
   }
 
   /** Drains the queue, skipping proposals that were dropped while queued. */
-  takeQueued(): readonly Proposal[] {
+  takeQueued(): readonly PendingProposal[] {
     const queued = this.#queue.filter((p) => this.#byId.has(p.id));
     this.#queue = [];
     return queued;
   }
 
   /** Requeues proposals that the core did not accept. */
-  requeue(proposals: readonly Proposal[]): void {
+  requeue(proposals: readonly PendingProposal[]): void {
     this.#queue = [...proposals, ...this.#queue];
   }
 
   /** Removes and returns a pending proposal. */
-  take(id: bigint): Proposal | undefined {
+  take(id: bigint): PendingProposal | undefined {
     const proposal = this.#byId.get(id);
     if (proposal !== undefined) this.#byId.delete(id);
     return proposal;
@@ -123,8 +123,8 @@ export class Proposals {
   }
 
   /** Returns the expired proposals without removing them. */
-  expired(now: SimTime): readonly Proposal[] {
-    const late: Proposal[] = [];
+  expired(now: SimTime): readonly PendingProposal[] {
+    const late: PendingProposal[] = [];
     for (const proposal of this.#byId.values()) {
       if (proposal.deadline > now) break;
       late.push(proposal);

@@ -13,7 +13,7 @@ import type {
 } from '#etcd/server/state/waits.ts';
 import type { EventId, LogIndex, NodeId, SimTime, Term } from '#base/brand.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
-import type { RaftState } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/raft-state.ts';
 import type { MemoryStorage } from '#etcd/raft/log/memory-storage.ts';
 import type { RawNode } from '#etcd/raft/raw-node.ts';
 import type { Disk } from '#etcd/wal/disk.ts';

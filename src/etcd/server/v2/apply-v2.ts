@@ -1,6 +1,6 @@
 /** Applies v2 API requests from the log (server/etcdserver/apply_v2.go). */
 
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import type { Request } from '#etcd/api/gen/raft-internal.ts';
 import { nodeId, simTime, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -30,18 +30,18 @@ export interface V2Applied {
  * Applies a v2 request. Published attributes and the cluster version also update the membership.
  */
 export function applyV2(server: ServerState, r: Request): V2Applied {
-  const path = textOfBytes(r.Path);
+  const path = decodeLossless(r.Path);
   if (r.Method === 'PUT' && isPlainSet(r)) {
     if (path === VERSION_KEY) {
-      onVersionSet(server, textOfBytes(r.Val));
-      storeClusterValue(server, path, textOfBytes(r.Val));
+      onVersionSet(server, decodeLossless(r.Val));
+      storeClusterValue(server, path, decodeLossless(r.Val));
       return { what: 'cluster-version', key: undefined, result: undefined };
     }
     const attributes = parseAttributes(r);
     if (attributes !== undefined) {
       server.machine.cluster.publish(nodeId(attributes.id), attributes.name, attributes.clientUrls);
       if (server.machine.cluster.get(nodeId(attributes.id)) !== undefined)
-        storeClusterValue(server, path, textOfBytes(r.Val));
+        storeClusterValue(server, path, decodeLossless(r.Val));
       return { what: 'publish', key: undefined, result: undefined };
     }
   }
@@ -67,9 +67,9 @@ const isPlainSet = (r: Request): boolean =>
 function changeStore(server: ServerState, r: Request, path: string): V2Result | undefined {
   const { v2 } = server.machine;
   const now = wallNanos(server);
-  const value = textOfBytes(r.Val);
+  const value = decodeLossless(r.Val);
   const lifetime: Lifetime = { expiration: r.Expiration, refresh: r.Refresh ?? false };
-  const expected = { prevValue: textOfBytes(r.PrevValue), prevIndex: r.PrevIndex };
+  const expected = { prevValue: decodeLossless(r.PrevValue), prevIndex: r.PrevIndex };
   const compares = r.PrevIndex > 0n || expected.prevValue !== '';
   switch (r.Method) {
     case 'POST':

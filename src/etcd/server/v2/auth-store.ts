@@ -40,14 +40,14 @@ export type AuthStoreTask<T> = Generator<AuthStoreRequest, T, V2Result>;
 export type AuthStoreFailure =
   | { readonly ok: false; readonly status: number; readonly message: string }
   | { readonly ok: false; readonly error: V2Error };
-type Outcome<T> = { readonly ok: true; readonly value: T } | AuthStoreFailure;
+type AuthStoreResult<T> = { readonly ok: true; readonly value: T } | AuthStoreFailure;
 
 const refuse = (status: number, message: string): AuthStoreFailure => ({
   ok: false,
   status,
   message: `auth: ${message}`,
 });
-const ok = <T>(value: T): Outcome<T> => ({ ok: true, value });
+const ok = <T>(value: T): AuthStoreResult<T> => ({ ok: true, value });
 
 const ROOT = '/2';
 
@@ -99,7 +99,7 @@ function* remove(path: string, ensured: boolean): AuthStoreTask<V2Result> {
   );
 }
 
-const done = (result: V2Result): Outcome<undefined> =>
+const done = (result: V2Result): AuthStoreResult<undefined> =>
   result.ok ? ok(undefined) : { ok: false, error: result.error };
 const isMissing = (result: V2Result): boolean =>
   !result.ok && result.error.code === V2Code.KeyNotFound;
@@ -111,7 +111,7 @@ export function* isEnabled(): AuthStoreTask<boolean> {
   return result.ok && result.event.node.value === 'true';
 }
 
-export function* getUser(name: string, quorum = false): AuthStoreTask<Outcome<V2User>> {
+export function* getUser(name: string, quorum = false): AuthStoreTask<AuthStoreResult<V2User>> {
   const result = yield* get(`/users/${name}`, quorum);
   if (isMissing(result)) return refuse(404, `User ${name} does not exist.`);
   if (!result.ok) return { ok: false, error: result.error };
@@ -131,7 +131,7 @@ const withRoot = (user: V2User): V2User =>
     ? user
     : { ...user, roles: [...(user.roles ?? []), ROOT_NAME] };
 
-export function* getRole(name: string, quorum = false): AuthStoreTask<Outcome<V2Role>> {
+export function* getRole(name: string, quorum = false): AuthStoreTask<AuthStoreResult<V2Role>> {
   if (name === ROOT_NAME) return ok(fullAccessRole(ROOT_NAME));
   const result = yield* get(`/roles/${name}`, quorum);
   if (isMissing(result)) return refuse(404, `Role ${name} does not exist.`);
@@ -148,7 +148,9 @@ const namesIn = (nodes: readonly NodeView[] | undefined): readonly string[] =>
   (nodes ?? []).map(({ key }) => key.slice(key.lastIndexOf('/') + 1));
 
 /** Returns the sorted names of all users or roles. The root role is always included. */
-export function* allNames(kind: 'users' | 'roles'): AuthStoreTask<Outcome<readonly string[]>> {
+export function* allNames(
+  kind: 'users' | 'roles',
+): AuthStoreTask<AuthStoreResult<readonly string[]>> {
   const always = kind === 'roles' ? [ROOT_NAME] : [];
   const result = yield* get(`/${kind}/`, false);
   if (isMissing(result)) return ok(always);
@@ -156,7 +158,10 @@ export function* allNames(kind: 'users' | 'roles'): AuthStoreTask<Outcome<readon
   return ok([...always, ...namesIn(result.event.node.nodes)].sort());
 }
 
-export function* createUser(user: V2User, ensured: boolean): AuthStoreTask<Outcome<V2User>> {
+export function* createUser(
+  user: V2User,
+  ensured: boolean,
+): AuthStoreTask<AuthStoreResult<V2User>> {
   if (user.password === '')
     return refuse(400, `Cannot create user ${user.user} with an empty password`);
   const stored = { ...withRoot(user), password: passwordHash(user.user, user.password) };
@@ -165,7 +170,10 @@ export function* createUser(user: V2User, ensured: boolean): AuthStoreTask<Outco
   return result.ok ? ok(stored) : { ok: false, error: result.error };
 }
 
-export function* updateUser(user: V2User, ensured: boolean): AuthStoreTask<Outcome<V2User>> {
+export function* updateUser(
+  user: V2User,
+  ensured: boolean,
+): AuthStoreTask<AuthStoreResult<V2User>> {
   const old = yield* getUser(user.user, true);
   if (!old.ok) return old;
   const before = old.value;
@@ -186,7 +194,10 @@ export function* updateUser(user: V2User, ensured: boolean): AuthStoreTask<Outco
   return result.ok ? ok(changed) : { ok: false, error: result.error };
 }
 
-export function* deleteUser(name: string, ensured: boolean): AuthStoreTask<Outcome<undefined>> {
+export function* deleteUser(
+  name: string,
+  ensured: boolean,
+): AuthStoreTask<AuthStoreResult<undefined>> {
   if ((yield* isEnabled()) && name === ROOT_NAME)
     return refuse(403, 'Cannot delete root user while auth is enabled.');
   const result = yield* remove(`/users/${name}`, ensured);
@@ -196,14 +207,20 @@ export function* deleteUser(name: string, ensured: boolean): AuthStoreTask<Outco
 const refuseRoot = (role: string): AuthStoreFailure =>
   refuse(403, `Cannot modify role ${role}: is root role.`);
 
-export function* createRole(role: V2Role, ensured: boolean): AuthStoreTask<Outcome<V2Role>> {
+export function* createRole(
+  role: V2Role,
+  ensured: boolean,
+): AuthStoreTask<AuthStoreResult<V2Role>> {
   if (role.role === ROOT_NAME) return refuseRoot(role.role);
   const result = yield* put(`/roles/${role.role}`, roleJson(role), false, ensured);
   if (exists(result)) return refuse(409, `Role ${role.role} already exists.`);
   return result.ok ? ok(role) : { ok: false, error: result.error };
 }
 
-export function* updateRole(role: V2Role, ensured: boolean): AuthStoreTask<Outcome<V2Role>> {
+export function* updateRole(
+  role: V2Role,
+  ensured: boolean,
+): AuthStoreTask<AuthStoreResult<V2Role>> {
   if (role.role === ROOT_NAME) return refuseRoot(role.role);
   const old = yield* getRole(role.role, true);
   if (!old.ok) return old;
@@ -223,13 +240,16 @@ export function* updateRole(role: V2Role, ensured: boolean): AuthStoreTask<Outco
   return result.ok ? ok(changed) : { ok: false, error: result.error };
 }
 
-export function* deleteRole(name: string, ensured: boolean): AuthStoreTask<Outcome<undefined>> {
+export function* deleteRole(
+  name: string,
+  ensured: boolean,
+): AuthStoreTask<AuthStoreResult<undefined>> {
   if (name === ROOT_NAME) return refuseRoot(name);
   const result = yield* remove(`/roles/${name}`, ensured);
   return isMissing(result) ? refuse(404, `Role ${name} doesn't exist.`) : done(result);
 }
 
-export function* enable(ensured: boolean): AuthStoreTask<Outcome<undefined>> {
+export function* enable(ensured: boolean): AuthStoreTask<AuthStoreResult<undefined>> {
   if (yield* isEnabled()) return refuse(409, 'already enabled');
   if (!(yield* getUser(ROOT_NAME, true)).ok)
     return refuse(409, 'No root user available, please create one');
@@ -242,7 +262,7 @@ export function* enable(ensured: boolean): AuthStoreTask<Outcome<undefined>> {
   return done(yield* put('/enabled', 'true', true, isThere));
 }
 
-export function* disable(ensured: boolean): AuthStoreTask<Outcome<undefined>> {
+export function* disable(ensured: boolean): AuthStoreTask<AuthStoreResult<undefined>> {
   if (!(yield* isEnabled())) return refuse(409, 'already disabled');
   return done(yield* put('/enabled', 'false', true, ensured));
 }

@@ -29,7 +29,7 @@ import { SensitiveContent, sensitiveWarning } from '#base/files/sensitive-conten
 import { HOST_PORTS_MAX, hostPortsFrom } from '#base/text/host-ports.ts';
 import type { HeadlessArguments } from '#node/server/arguments.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
-import { HeadlessCluster, type HeadlessSetup } from '#node/server/headless.ts';
+import { HeadlessCluster, type HeadlessServerSetup } from '#node/server/headless.ts';
 
 const CTRL_C_MILLIS = 2000;
 
@@ -69,7 +69,7 @@ function isWritable(file: string | undefined): boolean {
 async function choosePorts(
   { cluster: given }: HeadlessArguments,
   text: string,
-): Promise<Pick<HeadlessSetup, 'cluster' | 'hostPort'>> {
+): Promise<Pick<HeadlessServerSetup, 'cluster' | 'hostPort'>> {
   const { clientPort, ...cluster } = given;
   if (clientPort === undefined) return { cluster };
   if (clientPort === 0) return { cluster, hostPort: await freeClientPort(HOST_PORTS_MAX) };

@@ -17,7 +17,7 @@ import { substitute, type Bindings } from '#node/conformance/etcd/placeholders.t
 import {
   isBusy,
   Processes,
-  type Invocation,
+  type ProcessInvocation,
   type RunningProcess,
 } from '#node/conformance/etcd/processes.ts';
 import { differences, filesUnder, stepLabel } from '#node/conformance/etcd/run.ts';
@@ -95,7 +95,7 @@ const timesOut = ({ stderr, code }: ExpectedOutput): boolean =>
   stderr.includes('deadline exceeded') || code === '28';
 
 /** Returns the command with timeouts long enough for a heavily loaded machine. */
-function withLongTimeouts(given: Invocation, isTimeoutWanted: boolean): Invocation {
+function withLongTimeouts(given: ProcessInvocation, isTimeoutWanted: boolean): ProcessInvocation {
   const { program, args, env } = given;
   if (program === 'curl') {
     const seconds = isTimeoutWanted ? CURL_SECONDS : TIMEOUT_SECONDS;
@@ -151,7 +151,7 @@ class PortSession {
     this.#processes.end();
   }
 
-  #invocation(line: string, stdin: string): Invocation {
+  #invocation(line: string, stdin: string): ProcessInvocation {
     const { ports, etcdctl } = this.#setup;
     const lexed = lex(ports.toHere(substitute(line, this.#bindings)));
     if (lexed.type === 'error') throw new Error(lexed.message);

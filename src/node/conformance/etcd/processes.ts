@@ -18,7 +18,7 @@ const END = randomUUID();
 const CODE_DIGITS = 3;
 const INPUT = '.input';
 
-export interface Invocation {
+export interface ProcessInvocation {
   readonly program: string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -76,7 +76,7 @@ export class Processes {
    * Runs a program to completion, one at a time. A persistent shell starts it, because forking Node
    * costs as much as running the program.
    */
-  async run({ program, args, env, stdin }: Invocation): Promise<ProcessOutput> {
+  async run({ program, args, env, stdin }: ProcessInvocation): Promise<ProcessOutput> {
     if (process.platform === 'win32') {
       // Windows has neither sh nor process groups.
       const { child, outcome } = this.start({ program, args, env, stdin });
@@ -110,7 +110,7 @@ export class Processes {
   }
 
   /** Starts a program in the background and leaves its stdin open. */
-  start({ program, args, env, stdin }: Invocation): RunningProcess {
+  start({ program, args, env, stdin }: ProcessInvocation): RunningProcess {
     const child = spawn(program, args, {
       cwd: this.#folder,
       env: { ...ENVIRONMENT, ...env },

@@ -3,9 +3,9 @@
 import { logIndex, nodeId, term, type NodeId } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import { sortedIds } from '#etcd/raft/membership/configuration.ts';
-import type { ReadOnlyOption } from '#etcd/raft/core.ts';
+import type { ReadOnlyOption } from '#etcd/raft/raft-state.ts';
 import { EMPTY_SNAPSHOT, type Snapshot } from '#etcd/raft/state.ts';
-import type { Command, NodeOptions } from '#node/conformance/raft/environment.ts';
+import type { DirectiveHandler, NodeOptions } from '#node/conformance/raft/environment.ts';
 import {
   argumentOf,
   flagOf,
@@ -40,7 +40,7 @@ function optionsOf(directive: Directive, readOnly: ReadOnlyOption): NodeOptions 
 }
 
 /** `add-nodes N`: starts N nodes, from a snapshot if the arguments describe one. */
-export const addNodes: Command = (env, directive) => {
+export const addNodes: DirectiveHandler = (env, directive) => {
   const count = parseNumber(positionals(directive)[0], directive.command);
   const hasBootstrap = ['voters', 'learners', 'index', 'content'].some(
     (key) => argumentOf(directive, key) !== undefined,

@@ -32,7 +32,7 @@ export type NodeOptions = Partial<Omit<RaftConfig, 'id' | 'storage' | 'prng' | '
 /** Result of a command: undefined on success, or an error message that a script can expect. */
 export type DirectiveError = string | undefined;
 /** A script command. It writes its output to the environment. */
-export type Command = (env: Environment, directive: Directive) => DirectiveError;
+export type DirectiveHandler = (env: Environment, directive: Directive) => DirectiveError;
 
 export class Environment {
   readonly nodes: ScriptNode[] = [];

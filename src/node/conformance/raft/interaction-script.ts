@@ -21,7 +21,7 @@ import { addNodes } from '#node/conformance/raft/add-nodes.ts';
 import {
   Environment,
   LEVELS,
-  type Command,
+  type DirectiveHandler,
   type Level,
   type DirectiveError,
 } from '#node/conformance/raft/environment.ts';
@@ -54,7 +54,7 @@ const firstNumber = (directive: Directive): number =>
 const errorOf = (result: StepResult): DirectiveError =>
   result === undefined ? undefined : formatRaftError(result);
 
-const writeLog: Command = (env, directive) => {
+const writeLog: DirectiveHandler = (env, directive) => {
   const { storage } = env.node(firstNumber(directive));
   const first = storage.firstIndex();
   const last = storage.lastIndex();
@@ -68,7 +68,7 @@ const writeLog: Command = (env, directive) => {
   return undefined;
 };
 
-const compact: Command = (env, directive) => {
+const compact: DirectiveHandler = (env, directive) => {
   const [id, index] = numbersOf(directive);
   if (id === undefined || index === undefined)
     throw new ScriptError('compact needs a node and an index');
@@ -76,7 +76,7 @@ const compact: Command = (env, directive) => {
   return error === undefined ? writeLog(env, directive) : formatStorageError(error);
 };
 
-const deliverMessages: Command = (env, directive) => {
+const deliverMessages: DirectiveHandler = (env, directive) => {
   const typeName = valueOf(directive, 'type');
   const type = MESSAGE_TYPES.find((candidate) => candidate === typeName);
   if (typeName !== undefined && type === undefined)
@@ -99,7 +99,10 @@ const deliverMessages: Command = (env, directive) => {
  * Creates a command that runs on each listed node. With several nodes, each one's output is
  * indented under a header.
  */
-function forEachNode(header: string, run: (env: Environment, id: number) => void): Command {
+function forEachNode(
+  header: string,
+  run: (env: Environment, id: number) => void,
+): DirectiveHandler {
   return (env, directive) => {
     const ids = numbersOf(directive);
     if (ids.length === 0) throw new ScriptError(`${directive.command} needs a node`);
@@ -123,7 +126,7 @@ function setLevel(env: Environment, name: string | undefined): DirectiveError {
   return undefined;
 }
 
-const stabilizeNodes: Command = (env, directive) => {
+const stabilizeNodes: DirectiveHandler = (env, directive) => {
   const before = env.level;
   const level = valueOf(directive, 'log-level');
   if (level !== undefined) {
@@ -139,7 +142,7 @@ const stabilizeNodes: Command = (env, directive) => {
   return undefined;
 };
 
-const writeState: Command = (env) => {
+const writeState: DirectiveHandler = (env) => {
   for (const node of env.nodes) {
     const { id, role, term: at, lead } = node.raw.basicStatus();
     env.write(
@@ -149,13 +152,13 @@ const writeState: Command = (env) => {
   return undefined;
 };
 
-const writeStatus: Command = (env, directive) => {
+const writeStatus: DirectiveHandler = (env, directive) => {
   for (const [id, progress] of env.node(firstNumber(directive)).raw.basicStatus().progressById)
     env.write(`${id}: ${describeProgress(progress)}\n`);
   return undefined;
 };
 
-const sendSnapshot: Command = (env, directive) => {
+const sendSnapshot: DirectiveHandler = (env, directive) => {
   const [from, to] = numbersOf(directive);
   if (from === undefined || to === undefined)
     throw new ScriptError('send-snapshot needs two nodes');
@@ -174,7 +177,7 @@ const sendSnapshot: Command = (env, directive) => {
   return undefined;
 };
 
-const propose: Command = (env, directive) => {
+const propose: DirectiveHandler = (env, directive) => {
   const [id, data] = directive.args;
   if (directive.args.length !== 2 || id === undefined || data === undefined || data.hasValue)
     throw new ScriptError('propose needs a node and one key');
@@ -204,7 +207,7 @@ function confChangeOf(directive: Directive): ConfChange {
 
 /** Creates a command that acts on the node in its first argument and prints nothing itself. */
 const onNode =
-  (run: (env: Environment, id: number, directive: Directive) => void): Command =>
+  (run: (env: Environment, id: number, directive: Directive) => void): DirectiveHandler =>
   (env, directive) => {
     run(env, firstNumber(directive), directive);
     return undefined;
@@ -212,14 +215,14 @@ const onNode =
 
 function ticks(
   count: (settings: { readonly electionTicks: number; readonly heartbeatTicks: number }) => number,
-): Command {
+): DirectiveHandler {
   return onNode((env, id) => {
     const { raw } = env.node(id);
     for (let i = count(raw.settings); i > 0; i--) raw.tick();
   });
 }
 
-const COMMANDS: Readonly<Record<string, Command>> = {
+const COMMANDS: Readonly<Record<string, DirectiveHandler>> = {
   _breakpoint: () => undefined,
   'add-nodes': addNodes,
   campaign: onNode((env, id) => env.node(id).raw.campaign()),

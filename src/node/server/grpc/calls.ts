@@ -8,7 +8,7 @@ import { Code } from '#etcd/api/errors.ts';
 import { methodByPath } from '#etcd/api/rpc.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
-import type { Call, Connection } from '#node/server/connection.ts';
+import type { CallHandle, Connection } from '#node/server/connection.ts';
 import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
 import {
   contentTypeOf,
@@ -38,7 +38,7 @@ export class GrpcCall {
   readonly #connection: Connection;
   readonly #method: string;
   readonly #isUnary: boolean;
-  #call: Call | undefined;
+  #call: CallHandle | undefined;
   #timer: NodeJS.Timeout | undefined;
   /**
    * Applies to both request and response, because Go's server compresses whenever the client does.
@@ -143,7 +143,7 @@ export class GrpcCall {
     } else this.#call.message(body);
   }
 
-  #open(body: Uint8Array, isOpen: boolean): Call {
+  #open(body: Uint8Array, isOpen: boolean): CallHandle {
     const token = headerText(this.#headers, 'token') || headerText(this.#headers, 'authorization');
     return (this.#call = this.#connection.open(
       headerText(this.#headers, 'user-agent'),

@@ -7,7 +7,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 
 import { Code } from '#etcd/api/errors.ts';
 import type { CallEvent } from '#terminal/program.ts';
-import type { Call, Connection } from '#node/server/connection.ts';
+import type { CallHandle, Connection } from '#node/server/connection.ts';
 
 /** Allowance for base64 and field names. */
 const JSON_FACTOR = 1.5;
@@ -34,7 +34,7 @@ export function serveHttp(
   const max = Math.ceil(connection.requestBytesMax * JSON_FACTOR) + JSON_BYTES;
   const parts: Buffer[] = [];
   let bytes = 0;
-  let call: Call | undefined;
+  let call: CallHandle | undefined;
   response.sendDate = false;
   // Go's server sends `Connection` only where it differs from the default of the HTTP version.
   if ((request.httpVersion === '1.0') !== response.shouldKeepAlive)

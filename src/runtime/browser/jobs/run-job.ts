@@ -2,7 +2,7 @@
 
 import { releaseProxy, wrap, type Endpoint, type Remote } from 'comlink';
 
-export interface Job<T> {
+export interface WorkerJob<T> {
   readonly answer: Promise<T>;
   /** Cancels the job. */
   readonly end: () => void;
@@ -15,7 +15,10 @@ export interface JobWorker {
   readonly close: () => void;
 }
 
-export function runJob<Api, T>(worker: JobWorker, call: (api: Remote<Api>) => Promise<T>): Job<T> {
+export function runJob<Api, T>(
+  worker: JobWorker,
+  call: (api: Remote<Api>) => Promise<T>,
+): WorkerJob<T> {
   const api = wrap<Api>(worker.connect());
   const failure = worker.lost.then((reason) => Promise.reject(new Error(reason)));
   const answer = Promise.race([call(api), failure]).finally(() => {

@@ -6,16 +6,16 @@ import type { ReachabilityResult } from '#analysis/reachability/check.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
-import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decision-point.ts';
+import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/decision-point.ts';
 import type { Jobs } from '#runtime/browser/jobs/job-worker.ts';
-import { runJob, type Job } from '#runtime/browser/jobs/run-job.ts';
+import { runJob, type WorkerJob } from '#runtime/browser/jobs/run-job.ts';
 import type { Replayer } from '#runtime/browser/simulation-thread.ts';
 import { startEngine } from '#runtime/browser/start-engine.ts';
 
 /** Receives the completed fraction of a job, from 0 to 1. */
 type OnProgress = (part: number) => void;
 
-function start<T>(call: (jobs: Remote<Jobs>) => Promise<T>): Job<T> {
+function start<T>(call: (jobs: Remote<Jobs>) => Promise<T>): WorkerJob<T> {
   const worker = new Worker(new URL('./job-worker.ts', import.meta.url), { type: 'module' });
   const lost = new Promise<string>((resolve) => {
     worker.onerror = ({ message }) => resolve(message || 'the worker could not be loaded');
@@ -24,20 +24,23 @@ function start<T>(call: (jobs: Remote<Jobs>) => Promise<T>): Job<T> {
 }
 
 /** Turns a job's failure into a result. */
-const recover = <T>({ answer, end }: Job<T>, toResult: (message: string) => T): Job<T> => ({
+const recover = <T>(
+  { answer, end }: WorkerJob<T>,
+  toResult: (message: string) => T,
+): WorkerJob<T> => ({
   answer: answer.catch((error: unknown) =>
     toResult(error instanceof Error ? error.message : String(error)),
   ),
   end,
 });
 
-export const startSketchCheck = (sketch: StateSketch): Job<ReachabilityResult> =>
+export const startSketchCheck = (sketch: StateSketch): WorkerJob<ReachabilityResult> =>
   start<ReachabilityResult>((jobs) => jobs.checkSketch(sketch));
 
 export const startHistoryCheck = (
   file: Uint8Array,
   options: HistoryOptions,
-): Job<HistoryCheckResult> =>
+): WorkerJob<HistoryCheckResult> =>
   recover(
     start<HistoryCheckResult>((jobs) => jobs.checkHistory(file, options)),
     (message) => ({ type: 'error', line: 0, message }),
@@ -46,10 +49,10 @@ export const startHistoryCheck = (
 export const startIncidentImport = (
   files: readonly File[],
   onProgress: OnProgress,
-): Job<IncidentReportResult> =>
+): WorkerJob<IncidentReportResult> =>
   start<IncidentReportResult>((jobs) => jobs.readIncident(files, proxy(onProgress)));
 
-export const startSnapshotImport = (file: File, prefix: string): Job<SnapshotImportResult> =>
+export const startSnapshotImport = (file: File, prefix: string): WorkerJob<SnapshotImportResult> =>
   recover(
     start<SnapshotImportResult>((jobs) => jobs.readSnapshot(file, prefix)),
     // The worker most likely ran out of memory.
@@ -58,9 +61,9 @@ export const startSnapshotImport = (file: File, prefix: string): Job<SnapshotImp
 
 /** Replays the run many times, so it needs a worker with the whole engine. */
 export const startDecisionPointSearch = (
-  run: ReplayedRun,
+  run: DecisionPointInput,
   onProgress: OnProgress,
-): Job<DecisionPointResult> =>
+): WorkerJob<DecisionPointResult> =>
   runJob<Replayer, DecisionPointResult>(startEngine(), (replayer) =>
     replayer.findDecision(run, proxy(onProgress)),
   );

@@ -5,14 +5,14 @@
 
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
+import { replayTo, type ReplayToOptions } from '#runtime/time-travel/replay/replica.ts';
 
 /** Mutable. One per run. */
 export class CachedReplay {
   #last: { readonly past: CheckpointCache; readonly run: LiveRun } | undefined;
 
   /** @param at time in virtual µs, not before the checkpoint cache's floor */
-  async at(at: number, replay: Replay): Promise<LiveRun | undefined> {
+  async at(at: number, replay: ReplayToOptions): Promise<LiveRun | undefined> {
     const last = this.#last?.past === replay.past ? this.#last.run : undefined;
     if (last?.playhead === at) return last;
     this.#last = undefined;

@@ -8,7 +8,7 @@ import {
   CHECKPOINT_GAP_SOFT_MAX,
   type CheckpointCache,
 } from '#runtime/time-travel/checkpoint-cache.ts';
-import { replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
+import { replayTo, type ReplayToOptions } from '#runtime/time-travel/replay/replica.ts';
 
 /** Throttled, because the live run may be playing in this thread too. */
 const SPEED = { turnMicros: 8_000, restMillis: 16 };
@@ -54,7 +54,7 @@ export class CheckpointBackfill {
    * called again.
    * @param present time of the last step, in virtual µs
    */
-  async fill(replay: Replay, present: number): Promise<void> {
+  async fill(replay: ReplayToOptions, present: number): Promise<void> {
     const { past } = replay;
     if (!this.wants(past)) return;
     this.#until ??= present;

@@ -17,7 +17,7 @@ import {
   DIFFERENCES_MAX,
   type BranchComparison,
   type ComparedMember,
-  type Difference,
+  type BranchDifference,
   type MemberComparison,
 } from '#protocol/branch-comparison.ts';
 
@@ -209,7 +209,7 @@ function textOf(bytes: Bytes): string {
   return text.includes('\ufffd') ? toHex(bytes) : text;
 }
 
-function differences(a: ValuesByName, b: ValuesByName): readonly Difference[] {
+function differences(a: ValuesByName, b: ValuesByName): readonly BranchDifference[] {
   const names = [...new Set([...a.keys(), ...b.keys()])];
   const isNumbers = names.every((name) => /^\d+$/.test(name));
   names.sort((x, y) => (isNumbers ? Number(x) - Number(y) : x < y ? -1 : x > y ? 1 : 0));

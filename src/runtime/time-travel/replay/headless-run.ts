@@ -21,7 +21,7 @@ import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 /** Wall time to run before yielding, in µs. */
 const TURN_MICROS = 40_000;
 
-export interface HeadlessSetup {
+export interface HeadlessRunSetup {
   readonly environment: ReplayEnvironment;
   /** Excludes the commands after the fork. */
   readonly spec: RunSpec;
@@ -38,13 +38,13 @@ export class HeadlessRun {
   /** Time of the starting checkpoint in virtual µs, or -1 if it started from scratch. */
   readonly begunAt: number;
   readonly #host: InProcessHost<MemberMachine, MemoryDisk>;
-  readonly #setup: HeadlessSetup;
+  readonly #setup: HeadlessRunSetup;
 
   /**
    * Starts from the latest checkpoint at or before `at` (virtual µs).
    * @throws DecodeError
    */
-  constructor(at: number, setup: HeadlessSetup) {
+  constructor(at: number, setup: HeadlessRunSetup) {
     const { environment, spec, past, onTrace } = setup;
     this.#setup = setup;
     this.#host = new InProcessHost(environment.memberKind);

@@ -2,7 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { verifyInterval, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
+import {
+  verifyInterval,
+  replayTo,
+  type ReplayToOptions,
+} from '#runtime/time-travel/replay/replica.ts';
 import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
@@ -35,7 +39,7 @@ const ENVIRONMENT = {
 async function played() {
   const told: string[] = [];
   const past = CheckpointCache.begin(new ChunkPool());
-  const replay: Replay = {
+  const replay: ReplayToOptions = {
     environment: ENVIRONMENT,
     spec: {
       ...newRunSpec(4, defaultRunOptions()),
@@ -54,7 +58,7 @@ async function played() {
   await replayTo(18 * SECOND, { ...replay, known: marked });
   return { replay, past, told };
 }
-const other = (replay: Replay): Replay => ({
+const other = (replay: ReplayToOptions): ReplayToOptions => ({
   ...replay,
   spec: { ...replay.spec, commands: [put(4 * SECOND, '1'), put(10 * SECOND, '3')] },
 });

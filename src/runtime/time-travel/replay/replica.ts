@@ -3,7 +3,7 @@
  * workers or storage. Program output is discarded because it was already shown.
  */
 
-import type { Environment } from '#runtime/workers/environment.ts';
+import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import { LiveRun, type ResumedRunState } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
@@ -32,7 +32,7 @@ const FOREGROUND_SPEED: ReplaySpeed = { turnMicros: 40_000, restMillis: 0 };
 const FEED_MICROS = 3_000_000;
 
 export type ReplayEnvironment = Pick<
-  Environment,
+  WorkerEnvironment,
   'now' | 'after' | 'programs' | 'shell' | 'memberKind'
 >;
 
@@ -79,7 +79,7 @@ async function replicaAt(
 }
 
 /** Options for {@link replayTo}. */
-export interface Replay {
+export interface ReplayToOptions {
   readonly environment: ReplayEnvironment;
   readonly spec: RunSpec;
   /** Provides the starting checkpoint and receives new ones. */
@@ -102,7 +102,7 @@ export interface Replay {
  */
 export async function verifyInterval(
   { from, to }: { readonly from: number; readonly to: number },
-  replay: Replay,
+  replay: ReplayToOptions,
 ): Promise<void> {
   const { environment, spec, past, onDiffers } = replay;
   const recorded = past.nearest(to);
@@ -128,7 +128,7 @@ export async function verifyInterval(
  * Returns the run after all steps up to and including `at` (virtual µs), or undefined if the
  * request became stale.
  */
-export async function replayTo(at: number, replay: Replay): Promise<LiveRun | undefined> {
+export async function replayTo(at: number, replay: ReplayToOptions): Promise<LiveRun | undefined> {
   const { environment, spec, past, known } = replay;
   const start = Math.min(at, replay.startBy ?? at);
   const base = past.times.findLast((time) => time <= start) ?? -1;
@@ -147,7 +147,7 @@ export async function replayTo(at: number, replay: Replay): Promise<LiveRun | un
 async function advanceReplica(
   run: LiveRun,
   at: number,
-  { environment, past, isStale, onDiffers, pace = FOREGROUND_SPEED }: Replay,
+  { environment, past, isStale, onDiffers, pace = FOREGROUND_SPEED }: ReplayToOptions,
 ): Promise<LiveRun | undefined> {
   const spacing = new CheckpointSpacing(environment.now, run, past);
   let turn = environment.now();

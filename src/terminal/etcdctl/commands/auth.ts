@@ -13,7 +13,7 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import {
   requireArgCount,
   group,
@@ -94,7 +94,7 @@ function* authStatus(ctx: ScriptContext): Script {
 function* readPassword(ctx: ScriptContext, name: string): Generator<IoRequest, string, IoResult> {
   if (!flagBool(ctx, 'interactive')) {
     const line = yield { type: 'line' };
-    return line.type === 'line' ? textOfBytes(line.data) : '';
+    return line.type === 'line' ? decodeLossless(line.data) : '';
   }
   const password = yield* readHidden(ctx, `Password of ${name}: `);
   if (password === '') return fail(Exit.BadArgs, 'empty password');
@@ -249,7 +249,12 @@ export const authCommands = (newer: boolean): readonly Command[] => [
     leaf('add', '<user name or user:password> [options]', 'Adds a user', userAdd, [
       INTERACTIVE,
       { name: 'new-user-password', type: 'string', defaultValue: '', usage: 'the password' },
-      { name: 'no-password', type: 'bool', defaultValue: 'false', usage: 'a user without a password' },
+      {
+        name: 'no-password',
+        type: 'bool',
+        defaultValue: 'false',
+        usage: 'a user without a password',
+      },
     ]),
     leaf('delete', '<user name>', 'Deletes a user', userDelete),
     leaf('get', '<user name> [options]', 'Shows a user', userGet, [

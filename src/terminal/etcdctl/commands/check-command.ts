@@ -6,7 +6,12 @@ import type { Command } from '#terminal/etcdctl/command.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 
 const flags = (prefix: string): readonly FlagSpec[] => [
-  { name: 'auto-compact', type: 'bool', defaultValue: 'false', usage: 'compact the store afterwards' },
+  {
+    name: 'auto-compact',
+    type: 'bool',
+    defaultValue: 'false',
+    usage: 'compact the store afterwards',
+  },
   {
     name: 'auto-defrag',
     type: 'bool',

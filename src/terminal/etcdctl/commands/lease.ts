@@ -1,7 +1,7 @@
 /** The `etcdctl lease` commands. */
 
 import { goQuoteBytes } from '#base/text/go-quote.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import {
   LeaseGrantRequest,
   LeaseKeepAliveRequest,
@@ -118,7 +118,7 @@ function* timetolive(ctx: ScriptContext): Script {
       ctx.stdout(`lease ${leaseHex(r.ID)} already expired\n`);
     else
       ctx.stdout(
-        `lease ${leaseHex(r.ID)} granted with TTL(${r.grantedTTL}s), remaining(${r.TTL}s)${keys ? `, attached keys([${r.keys.map(textOfBytes).join(' ')}])` : ''}\n`,
+        `lease ${leaseHex(r.ID)} granted with TTL(${r.grantedTTL}s), remaining(${r.TTL}s)${keys ? `, attached keys([${r.keys.map(decodeLossless).join(' ')}])` : ''}\n`,
       );
   } else if (format === 'json') {
     printJson(
@@ -268,7 +268,12 @@ export const leaseCommand: Command = {
       use: '<leaseID> [options]',
       short: 'Shows how long a lease has left',
       flags: [
-        { name: 'keys', type: 'bool', defaultValue: 'false', usage: 'show the keys that hang on it' },
+        {
+          name: 'keys',
+          type: 'bool',
+          defaultValue: 'false',
+          usage: 'show the keys that hang on it',
+        },
       ],
       run: timetolive,
     },

@@ -1,6 +1,6 @@
 /** The etcdctl lock and elect commands. */
 
-import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import {
   RangeRequest,
@@ -67,13 +67,13 @@ function* elect(ctx: ScriptContext): Script {
   if (listen) {
     yield* reauthenticate(ctx); // Authenticates the watch stream.
     return enterPhase('elect observe', {
-      prefix: bytesOfText(`${name}/`),
+      prefix: encodeLossless(`${name}/`),
       seen: 0n,
       watching: false,
       lease,
     } satisfies Observation);
   }
-  return enterPhase('lock wait', yield* makeClaim(name, lease, bytesOfText(proposal ?? '')));
+  return enterPhase('lock wait', yield* makeClaim(name, lease, encodeLossless(proposal ?? '')));
 }
 
 /** Checks whether our claim is now the oldest. */
@@ -108,7 +108,7 @@ function* acquired(ctx: ScriptContext, data: Serializable): Script {
   if (command.length > 0 && !('listen' in ctx.flags)) {
     ctx.spawn(CHILD, command, {
       ...ctx.start.env,
-      ETCD_LOCK_KEY: textOfBytes(claim.key),
+      ETCD_LOCK_KEY: decodeLossless(claim.key),
       ETCD_LOCK_REV: String(r.header?.revision ?? 0n),
     });
     return enterPhase('lock run', { claim, signalled: false });
@@ -221,7 +221,9 @@ export const lockCommands: readonly Command[] = [
     name: 'elect',
     use: '<election-name> [proposal]',
     short: 'Takes part in an election, or observes it',
-    flags: [{ name: 'listen', shorthand: 'l', type: 'bool', defaultValue: 'false', usage: 'observe' }],
+    flags: [
+      { name: 'listen', shorthand: 'l', type: 'bool', defaultValue: 'false', usage: 'observe' },
+    ],
     run: elect,
     phases: { 'elect observe': observe, 'elect events': observeEvents },
   },

@@ -38,7 +38,7 @@ import {
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
-import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, type Bytes } from '#base/bytes.ts';
 import { fromSerializable, type Serializable } from '#base/serializable.ts';
 import { isAtLeastVersion } from '#base/etcd-version.ts';
 
@@ -70,13 +70,13 @@ type CopyState = Mirror & {
   readonly more: boolean;
 };
 
-const prefixOf = (ctx: ScriptContext): Bytes => bytesOfText(flagString(ctx, 'prefix'));
+const prefixOf = (ctx: ScriptContext): Bytes => encodeLossless(flagString(ctx, 'prefix'));
 
 /** Returns a key's name at the destination. */
 function renamed(ctx: ScriptContext, key: Bytes): Bytes {
   const to = flagString(ctx, 'dest-prefix');
   if (to === '' && !flagBool(ctx, 'no-dest-prefix')) return key;
-  return concatBytes([bytesOfText(to), key.subarray(prefixOf(ctx).length)]);
+  return concatBytes([encodeLossless(to), key.subarray(prefixOf(ctx).length)]);
 }
 
 /** Makes a call without a deadline, printing the count periodically while it waits. */
@@ -152,7 +152,7 @@ function* makeMirror(ctx: ScriptContext): Script {
     ctx,
     { total: 0 },
     KVService.Range,
-    RangeRequest.create({ key: bytesOfText('foo') }),
+    RangeRequest.create({ key: encodeLossless('foo') }),
   );
   const first = prefixOf(ctx).length === 0 ? FROM_FIRST : prefixOf(ctx);
   return enterPhase('make-mirror copy', {

@@ -12,7 +12,7 @@ import {
   type AuthRoleGetResponse,
 } from '#etcd/api/gen/rpc.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
-import { bytesOfText, equalBytes, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, equalBytes, decodeLossless, type Bytes } from '#base/bytes.ts';
 import {
   requireArgCount,
   group,
@@ -103,10 +103,10 @@ const TYPE_NAMES: ReadonlyMap<number, string> = new Map(
 
 /** Formats a key range as `k`, `[a, m)` or `[z, <open ended>`. */
 function rangeText(key: Bytes, end: Bytes): string {
-  if (end.length === 0) return textOfBytes(key);
+  if (end.length === 0) return decodeLossless(key);
   return equalBytes(end, OPEN_END)
-    ? `[${textOfBytes(key)}, <open ended>`
-    : `[${textOfBytes(key)}, ${textOfBytes(end)})`;
+    ? `[${decodeLossless(key)}, <open ended>`
+    : `[${decodeLossless(key)}, ${decodeLossless(end)})`;
 }
 
 const permissionText = (p: Permission): string =>
@@ -115,7 +115,7 @@ const permissionText = (p: Permission): string =>
   p.key.length > 0 &&
   !equalBytes(p.rangeEnd, OPEN_END) &&
   equalBytes(prefixEnd(p.key), p.rangeEnd)
-    ? ` (prefix ${textOfBytes(p.key)})`
+    ? ` (prefix ${decodeLossless(p.key)})`
     : '');
 
 /** Prints a role's permissions. */
@@ -162,8 +162,8 @@ function permissionRange(
     fail(Exit.BadArgs, 'unexpected endkey argument with --from-key flag');
   // In a permission's key range, a single zero byte means the start of the keyspace.
   return keyRange(
-    bytesOfText(key === '' ? '\0' : key),
-    bytesOfText(end ?? ''),
+    encodeLossless(key === '' ? '\0' : key),
+    encodeLossless(end ?? ''),
     key === '' && (prefix === true || fromKey === true) ? FROM_KEY : ctx.flags,
   );
 }
@@ -210,13 +210,18 @@ function* roleRevoke(ctx: ScriptContext): Script {
     ctx,
     'AuthRoleRevokePermissionResponse',
     r,
-    `Permission of ${rangeEnd.length === 0 ? 'key' : 'range'} ${rangeText(bytesOfText(range[0] ?? ''), rangeEnd)} is revoked from role ${role}`,
+    `Permission of ${rangeEnd.length === 0 ? 'key' : 'range'} ${rangeText(encodeLossless(range[0] ?? ''), rangeEnd)} is revoked from role ${role}`,
   );
   return exit();
 }
 
 const RANGE_FLAGS = [
-  { name: 'prefix', type: 'bool', defaultValue: 'false', usage: 'all keys that begin with the key' },
+  {
+    name: 'prefix',
+    type: 'bool',
+    defaultValue: 'false',
+    usage: 'all keys that begin with the key',
+  },
   { name: 'from-key', type: 'bool', defaultValue: 'false', usage: 'all keys from the key on' },
 ] as const;
 

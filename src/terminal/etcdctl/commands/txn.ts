@@ -3,7 +3,7 @@
  * empty line.
  */
 
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import type { TxnRequest, Compare, RequestOp } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
@@ -33,7 +33,7 @@ function* section<T>(
   for (;;) {
     const line = yield { type: 'line' };
     if (line.type !== 'line' || line.end) return fail(Exit.InvalidInput, 'EOF');
-    const text = textOfBytes(line.data).trim();
+    const text = decodeLossless(line.data).trim();
     if (text === '') return items;
     items.push(yield* parse(ctx, text));
   }

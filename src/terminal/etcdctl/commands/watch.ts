@@ -3,7 +3,7 @@
  * stream resumes at the revision after the last event, so no event is lost or printed twice.
  */
 
-import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { WatchCreateRequest, WatchRequest, WatchResponse } from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
@@ -65,7 +65,12 @@ const REOPEN_TIMER = 1;
 const REOPEN_MICROS = 100_000;
 
 const FLAGS: readonly FlagSpec[] = [
-  { name: 'prefix', type: 'bool', defaultValue: 'false', usage: 'all keys that begin with the key' },
+  {
+    name: 'prefix',
+    type: 'bool',
+    defaultValue: 'false',
+    usage: 'all keys that begin with the key',
+  },
   { name: 'rev', type: 'int64', defaultValue: '0', usage: 'begin with this revision' },
   { name: 'prev-kv', type: 'bool', defaultValue: 'false', usage: 'print what each event replaced' },
 ];
@@ -112,10 +117,10 @@ const hasTwoEnds = (args: readonly string[], flags: Flags): boolean =>
 function makeWatcher(args: readonly string[], flags: Flags, exec: readonly string[]): Watcher {
   const [key = '', end] = args;
   // A range needs exactly two arguments. With more, the extra ones are ignored.
-  const rangeEnd = args.length === 2 && end !== undefined ? bytesOfText(end) : new Uint8Array(0);
+  const rangeEnd = args.length === 2 && end !== undefined ? encodeLossless(end) : new Uint8Array(0);
   const { rev } = flags;
   return {
-    ...keyRange(bytesOfText(key), rangeEnd, { prefix: flags['prefix'] === true }),
+    ...keyRange(encodeLossless(key), rangeEnd, { prefix: flags['prefix'] === true }),
     prevKv: flags['prev-kv'] === true,
     progress: flags['progress-notify'] === true,
     nextRevision: typeof rev === 'bigint' ? rev : 0n,
@@ -172,7 +177,7 @@ function* watchEvents(ctx: ScriptContext, plain: Serializable): Script {
       reopen(ctx, data);
       return again({ ...data, watchers: data.watchers.map((w) => ({ ...w, id: undefined })) });
     case 'line':
-      return onLine(ctx, data, textOfBytes(event.data), event.end);
+      return onLine(ctx, data, decodeLossless(event.data), event.end);
     case 'stream-end':
       return onStreamEnd(ctx, data, event.error);
     case 'stream':

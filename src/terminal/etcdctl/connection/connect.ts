@@ -15,7 +15,7 @@ import { rejectShadowedEnv } from '#terminal/etcdctl/connection/shadowed.ts';
 import { lookUpService, ZONE_FILE, ZONE_HINT } from '#terminal/dns-zone.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
-import { isList, variableOf, type FlagValue } from '#terminal/etcdctl/flags.ts';
+import { isList, variableOf, type EtcdctlFlagValue } from '#terminal/etcdctl/flags.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import {
   call,
@@ -97,7 +97,7 @@ function* discovered(
  * omitted.
  */
 function printSettings(ctx: ScriptContext): void {
-  const shown = (value: FlagValue | undefined): string =>
+  const shown = (value: EtcdctlFlagValue | undefined): string =>
     isList(value)
       ? `[${value.join(',')}]`
       : typeof value === 'number'

@@ -1,6 +1,6 @@
 /** Password prompts, including the side effects of hiding the input. */
 
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import type { IoResult, IoRequest, ScriptContext } from '#terminal/etcdctl/script.ts';
 
 /** Prints the side effects of hidden input: a newline and, without a terminal, stty's errors. */
@@ -18,5 +18,5 @@ export function* readHidden(
   ctx.stdout(prompt);
   const line = yield { type: 'line' };
   printSttyOutput(ctx);
-  return line.type === 'line' ? textOfBytes(line.data) : '';
+  return line.type === 'line' ? decodeLossless(line.data) : '';
 }

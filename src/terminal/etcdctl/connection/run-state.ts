@@ -66,7 +66,7 @@ export interface RunnerState extends CommandLine {
 }
 
 /** An operation that a script performed since it was last resumed. */
-export type Operation =
+export type ScriptOperation =
   | { readonly type: 'effect'; readonly effect: ProgramEffect }
   | {
       readonly type: 'open';

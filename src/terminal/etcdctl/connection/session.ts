@@ -3,7 +3,7 @@
  * wait until no older key remains. The key with the lowest create revision is the owner.
  */
 
-import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import {
   Compare,
@@ -116,8 +116,8 @@ export function* makeClaim(
   lease: bigint,
   value: Bytes,
 ): Generator<IoRequest, Claim, IoResult> {
-  const prefix = bytesOfText(`${name}/`);
-  const key = concatBytes([prefix, bytesOfText(lease.toString(16))]);
+  const prefix = encodeLossless(`${name}/`);
+  const key = concatBytes([prefix, encodeLossless(lease.toString(16))]);
   const put: RequestOp = {
     request: { type: 'requestPut', value: PutRequest.create({ key, value, lease }) },
   };

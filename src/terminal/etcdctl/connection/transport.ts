@@ -4,7 +4,7 @@
  */
 
 import type { SimTime } from '#base/brand.ts';
-import { bytesOfText, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { Code, errorFromStatus } from '#etcd/api/errors.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
 import type { CallEvent, ProgramEffect } from '#terminal/program.ts';
@@ -19,7 +19,11 @@ import {
 import { failureLine } from '#terminal/etcdctl/connection/client-log.ts';
 import { dial } from '#terminal/etcdctl/connection/secure.ts';
 import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
-import type { Operation, RunnerState, Stream } from '#terminal/etcdctl/connection/run-state.ts';
+import type {
+  ScriptOperation,
+  RunnerState,
+  Stream,
+} from '#terminal/etcdctl/connection/run-state.ts';
 import type { IoResult, IoRequest, UnaryCallOptions } from '#terminal/etcdctl/script.ts';
 
 /**
@@ -91,7 +95,12 @@ export class Transport {
   }
 
   /** Starts a call whose result is delivered through `next`. */
-  startLane({ lane, method, body, manner }: Extract<Operation, { readonly type: 'call' }>): void {
+  startLane({
+    lane,
+    method,
+    body,
+    manner,
+  }: Extract<ScriptOperation, { readonly type: 'call' }>): void {
     const { destination, pinned } = this.#state;
     const endpoints = endpointsOf(this.#state);
     const isOther = manner?.side === 'destination' && destination !== undefined;
@@ -181,7 +190,7 @@ export class Transport {
       step.error === undefined
         ? ''
         : failureLine(s, this.#now, call, step.error, dial(s, s.offer, endpoint).endpoint);
-    if (said !== '') this.#emit({ type: 'stderr', data: bytesOfText(said) });
+    if (said !== '') this.#emit({ type: 'stderr', data: encodeLossless(said) });
     if (step.error === undefined && call.endpoints === endpointsOf(s)) s.pinned = call.index;
     const answer = {
       type: 'call',

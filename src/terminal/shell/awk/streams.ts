@@ -14,7 +14,7 @@ import { openSink } from '#terminal/shell/redirect.ts';
 import { readAll, readLine, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
-import { bytesOfText, textOfBytes } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless } from '#base/bytes.ts';
 
 /** Record reader. Streams lines, but reads the entire input first for any other separator. */
 class Records {
@@ -28,7 +28,7 @@ class Records {
 
   *next<W>(separator: string): Task<string | undefined, W> {
     if (separator !== '\n' && this.#ahead.length === 0) {
-      const text = textOfBytes(yield* readAll(this.#pipe));
+      const text = decodeLossless(yield* readAll(this.#pipe));
       const records =
         separator === '' ? text.replace(/^\n+/, '').split(/\n{2,}|\n$/) : split(text, separator);
       this.#ahead = (records.at(-1) === '' ? records.slice(0, -1) : records).toReversed();
@@ -150,7 +150,7 @@ export class AwkStreams<W> {
     for (const open of [this.#commands, this.#files, this.#read]) open.delete(name);
     return text === undefined
       ? (code ?? 0)
-      : yield* this.system(name, { stdin: Pipe.of(bytesOfText(text)), typed: false });
+      : yield* this.system(name, { stdin: Pipe.of(encodeLossless(text)), typed: false });
   }
 
   *closeAll(): Task<void, W> {

@@ -1,6 +1,6 @@
 /** Tokenizer for awk. */
 
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 
@@ -100,6 +100,6 @@ export const unescape = (text: string): string =>
       (all, octal: string | undefined, ch: string | undefined) =>
         octal === undefined
           ? (ESCAPES[ch ?? ''] ?? all)
-          : textOfBytes(Uint8Array.of(Number.parseInt(octal, 8))),
+          : decodeLossless(Uint8Array.of(Number.parseInt(octal, 8))),
     ),
   );

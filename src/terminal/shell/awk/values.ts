@@ -3,7 +3,7 @@
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import { format, formatGeneral } from '#terminal/shell/tools/format.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 /** An input string that looks like a number. It compares as a number but prints unchanged. */
 interface Numeric {
@@ -71,14 +71,14 @@ export function awkSprintf(values: readonly AwkValue[]): string {
     const kind = kinds[i] ?? 's';
     if (kind === 'c')
       return typeof value !== 'string'
-        ? textOfBytes(Uint8Array.of(numberOf(value)))
+        ? decodeLossless(Uint8Array.of(numberOf(value)))
         : textOf(value);
     if (kind === 's') return textOf(value);
     return String(
       'diouxX'.includes(kind) ? BigInt(Math.trunc(numberOf(value)) || 0) : numberOf(value),
     );
   });
-  return textOfBytes(
+  return decodeLossless(
     format(text.replaceAll('\\', '\\\\'), [...args, ...kinds.slice(args.length).map(() => '')]),
   );
 }

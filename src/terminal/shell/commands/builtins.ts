@@ -33,7 +33,7 @@ import { readAll } from '#terminal/shell/streams.ts';
 import { trap } from '#terminal/shell/commands/traps.ts';
 import { testWords } from '#terminal/shell/words/test-expression.ts';
 import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 const cd: ShellCommand = function* (frame, args, name) {
   const { state } = frame;
@@ -181,7 +181,7 @@ const source: ShellCommand = function* (frame, args, name) {
   frame.state.sourced = [file, ...frame.state.sourced];
   let code: number;
   try {
-    code = yield* frame.script(textOfBytes(answer.data), frame, file);
+    code = yield* frame.script(decodeLossless(answer.data), frame, file);
   } catch (error) {
     if (!(error instanceof ReturnFunction)) throw error;
     ({ code } = error);

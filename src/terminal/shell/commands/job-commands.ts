@@ -11,7 +11,7 @@ import {
   signalScript,
 } from '#terminal/shell/commands/traps.ts';
 import { printError, print } from '#terminal/shell/exec-context.ts';
-import { formatJob, type Job } from '#terminal/shell/jobs.ts';
+import { formatJob, type ShellJob } from '#terminal/shell/jobs.ts';
 import { Interrupted } from '#terminal/shell/task.ts';
 import { SHELL_PID } from '#terminal/shell/state.ts';
 
@@ -70,7 +70,7 @@ const wait: ShellCommand = function* (frame, args) {
   const { jobs: all } = frame.state.shared;
   const { flags, rest: names } = readOptions('wait', args, 'nf');
   const { state } = frame;
-  const isOwn = (job: Job): boolean =>
+  const isOwn = (job: ShellJob): boolean =>
     state.script === undefined ? !state.within.includes(job.group) : job.parent === state;
   const own = all.list().filter((job) => job.isDisowned !== true && isOwn(job));
   const chosen = names.length === 0 ? own : names.map((name) => all.find(name));
@@ -126,7 +126,7 @@ const kill: ShellCommand = function* (frame, args) {
   const isSent = given !== '0';
   let code = 0;
   for (const name of names) {
-    const job: Job | undefined = shared.jobs.find(name);
+    const job: ShellJob | undefined = shared.jobs.find(name);
     const member = membersOf(frame).find(({ pid }) => pid === name);
     if (member !== undefined && shared.host.play !== undefined) {
       const words = playWords(signal, member.name).map(

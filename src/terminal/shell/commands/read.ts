@@ -11,7 +11,7 @@ import { readLine } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { parseIntervalMicros } from '#terminal/shell/tools/interval.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
-import { bytesOfText } from '#base/bytes.ts';
+import { encodeLossless } from '#base/bytes.ts';
 
 const TIMED_OUT = 142;
 const INPUT_POLL_MICROS = 50_000;
@@ -45,7 +45,7 @@ export const read: ShellCommand = function* (frame, args) {
   if (flags.has('N')) throw unsupported('read', '-N', 'use -n, or head -c');
   let line = yield* readLine(
     input,
-    delimiter === undefined ? undefined : (bytesOfText(delimiter)[0] ?? 0),
+    delimiter === undefined ? undefined : (encodeLossless(delimiter)[0] ?? 0),
   );
   const goesOn = (part: string): boolean =>
     !flags.has('r') && delimiter === undefined && part.replaceAll('\\\\', '').endsWith('\\');
@@ -63,7 +63,9 @@ export const read: ShellCommand = function* (frame, args) {
   const isCut = taken.length < whole.length;
   if (isCut && !frame.streams.typed)
     input.unread(
-      bytesOfText(whole.slice(taken.length) + (line?.complete === true ? (delimiter ?? '\n') : '')),
+      encodeLossless(
+        whole.slice(taken.length) + (line?.complete === true ? (delimiter ?? '\n') : ''),
+      ),
     );
   const wanted = names.length === 0 ? ['REPLY'] : names;
   const separators = names.length === 0 ? '' : (variable(frame.state, 'IFS') ?? ' \t\n');

@@ -7,7 +7,7 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { printError } from '#terminal/shell/exec-context.ts';
 import { putArray, setVariable, variable } from '#terminal/shell/state.ts';
 import { readAll } from '#terminal/shell/streams.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 /** Parses the next option. `OPTPOS` tracks the position within a group of combined options. */
 export const getopts: ShellCommand = function* (frame, args) {
@@ -56,7 +56,7 @@ export const getopts: ShellCommand = function* (frame, args) {
 export const mapfile: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('mapfile', args, 'td:n:s:');
   const end = (flags.get('d') ?? '\n')[0] ?? '\0';
-  const lines = textOfBytes(yield* readAll(frame.streams.stdin)).split(end);
+  const lines = decodeLossless(yield* readAll(frame.streams.stdin)).split(end);
   if (lines.at(-1) === '') lines.pop();
   const skipped = lines.slice(Number(flags.get('s') ?? '0'));
   const count = Number(flags.get('n') ?? '0');

@@ -17,7 +17,7 @@ import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { ExitShell } from '#terminal/shell/control-flow.ts';
 import { parse } from 'unbash';
 import { parseIntervalMicros } from '#terminal/shell/tools/interval.ts';
-import { EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
+import { EMPTY_BYTES, decodeLossless } from '#base/bytes.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 
 /** Runs a command as a disowned background job. */
@@ -276,13 +276,13 @@ function* sh<W>(frame: ExecContext<W>, args: readonly string[], name: string): T
         `${name}: ${first}: ${answer.type === 'error' ? capitalizeError(answer.message) : 'cannot be read'}`,
         127,
       );
-    return yield* run(textOfBytes(answer.data), first, rest.slice(1));
+    return yield* run(decodeLossless(answer.data), first, rest.slice(1));
   }
   if (frame.streams.typed) {
     yield* printError(frame, `${name}: this is a shell already\n`);
     return 0;
   }
-  return yield* run(textOfBytes(yield* readAll(frame.streams.stdin)), name, rest);
+  return yield* run(decodeLossless(yield* readAll(frame.streams.stdin)), name, rest);
 }
 
 export const WRAPPERS: Readonly<Record<string, ShellCommand>> = {

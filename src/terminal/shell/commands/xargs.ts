@@ -7,7 +7,7 @@ import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
-import { EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
+import { EMPTY_BYTES, decodeLossless } from '#base/bytes.ts';
 
 const LONG =
   'null=0 no-run-if-empty=r max-args=n max-procs=P delimiter=d arg-file=a verbose=t replace=i';
@@ -23,10 +23,10 @@ export function* xargs<W>(frame: ExecContext<W>, args: readonly string[]): Task<
   const per = Math.max(1, Number(flags.get('n') ?? flags.get('L') ?? ARGUMENTS_MAX) || 1);
   const lines = Number(flags.get('L') ?? 0);
   const replace = flags.get('i') === '' ? '{}' : (flags.get('i') ?? flags.get('I'));
-  const delimiter = flags.has('d') ? textOfBytes(unescape(flags.get('d') ?? '')) : undefined;
+  const delimiter = flags.has('d') ? decodeLossless(unescape(flags.get('d') ?? '')) : undefined;
   const [input] = (yield* openInputs(frame, 'xargs', all('a'))).inputs;
   if (input === undefined) return 1;
-  const text = textOfBytes(yield* readAll(input.pipe));
+  const text = decodeLossless(yield* readAll(input.pipe));
   const quiet = {
     ...frame,
     streams: { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false },

@@ -17,7 +17,13 @@ import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { unpack } from '#base/files/unpack.ts';
-import { bytesOfText, concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
+import {
+  encodeLossless,
+  concatBytes,
+  EMPTY_BYTES,
+  decodeLossless,
+  type Bytes,
+} from '#base/bytes.ts';
 import { exists, overwriteFile } from '#terminal/shell/tools/whole-file.ts';
 import { requestFile, changedAt, setTime } from '#terminal/shell/tools/file-tools.ts';
 
@@ -106,7 +112,7 @@ function memberBytes({ name, isFolder, data }: ArchiveEntry, seconds: number): B
   const full = isFolder && !name.endsWith('/') ? `${name}/` : name;
   const cut = full.length > 100 ? full.indexOf('/', full.length - 101) : -1;
   const header = new Uint8Array(BLOCK);
-  const put = (at: number, text: string): void => header.set(bytesOfText(text), at);
+  const put = (at: number, text: string): void => header.set(encodeLossless(text), at);
   const octal = (value: number, digits: number): string =>
     `${value.toString(8).padStart(digits, '0')}\0`;
   put(0, full.slice(cut + 1).slice(0, 100));
@@ -127,7 +133,7 @@ function membersOf(archive: Bytes): readonly ArchiveEntry[] {
   if (archive.length % BLOCK !== 0) throw notAnArchive();
   const members: ArchiveEntry[] = [];
   const text = (at: number, from: number, length: number): string =>
-    textOfBytes(archive.subarray(at + from, at + from + length)).replace(/\0.*/s, '');
+    decodeLossless(archive.subarray(at + from, at + from + length)).replace(/\0.*/s, '');
   for (let at = 0; at + BLOCK <= archive.length && archive[at] !== 0;) {
     if (!text(at, 257, 6).startsWith('ustar')) throw notAnArchive();
     const size = parseInt(text(at, 124, 12), 8) || 0;

@@ -8,7 +8,7 @@ import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { print } from '#terminal/shell/exec-context.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
-import { textOfBytes, type Bytes } from '#base/bytes.ts';
+import { decodeLossless, type Bytes } from '#base/bytes.ts';
 import { format } from '#terminal/shell/tools/format.ts';
 
 const SEQUENCE_MAX = 1_000_000;
@@ -47,7 +47,7 @@ const seq: ShellCommand = function* (frame, args) {
   const text = (i: number): string =>
     form === undefined
       ? (first + i * step).toFixed(digits)
-      : textOfBytes(format(form, [String(first + i * step)]));
+      : decodeLossless(format(form, [String(first + i * step)]));
   const longest = width && count > 0 ? Math.max(text(0).length, text(count - 1).length) : 0;
   for (let from = 0; from < count; from += SEQUENCE_PIECE) {
     const until = Math.min(count, from + SEQUENCE_PIECE);
@@ -76,7 +76,7 @@ const base64Tool: ShellCommand = function* (frame, args) {
     const data: Bytes = yield* readAll(pipe);
     if (flags.has('d') || flags.has('D')) {
       // Accept several concatenated values, as printed by `jq -r '.kvs[].key'`.
-      for (const value of textOfBytes(data)
+      for (const value of decodeLossless(data)
         .replace(flags.has('i') ? /[^A-Za-z\d+/=]/g : /\s/g, '')
         .split(/(?<==)(?!=)/)) {
         const decoded = fromBase64(value);

@@ -7,7 +7,7 @@ import { printError, print } from '#terminal/shell/exec-context.ts';
 import { basicToExtended, regexOf } from '#terminal/shell/regex/regex.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 /** The value `units` × 10^-`scale`. */
 interface Decimal {
@@ -264,7 +264,7 @@ const bc: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('bc', args, 'lqsw', 'mathlib=l quiet=q standard=s warn=w');
   const { inputs, missing } = yield* openInputs(frame, 'bc', rest);
   for (const { pipe } of inputs) {
-    const machine = new Bc(textOfBytes(yield* readAll(pipe)), flags.has('l') ? 20 : 0);
+    const machine = new Bc(decodeLossless(yield* readAll(pipe)), flags.has('l') ? 20 : 0);
     try {
       for (const line of machine.lines()) yield* print(frame, line);
     } catch (error) {

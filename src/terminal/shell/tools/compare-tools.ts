@@ -12,7 +12,7 @@ import type { Task } from '#terminal/shell/task.ts';
 import { linesOf, openInputs } from '#terminal/shell/tools/inputs.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { formatDate } from '#terminal/text/dates.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 interface TwoFiles {
   readonly names: readonly [string, string];
@@ -35,8 +35,8 @@ function* readBoth<W>(
   return {
     names: [left, right],
     lines: [
-      linesIn(textOfBytes(yield* readAll(a.pipe))),
-      linesIn(textOfBytes(yield* readAll(b.pipe))),
+      linesIn(decodeLossless(yield* readAll(a.pipe))),
+      linesIn(decodeLossless(yield* readAll(b.pipe))),
     ],
   };
 }

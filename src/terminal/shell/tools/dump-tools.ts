@@ -5,7 +5,7 @@ import { readOptions, unsupported, type Options } from '#terminal/shell/commands
 import { print } from '#terminal/shell/exec-context.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
-import { textOfBytes, toHex, type Bytes } from '#base/bytes.ts';
+import { decodeLossless, toHex, type Bytes } from '#base/bytes.ts';
 
 type Show = (data: Bytes, flags: Options['flags']) => string | Bytes;
 
@@ -38,8 +38,8 @@ function rows(
 const xxd: Show = (data, flags) => {
   if (flags.has('r')) {
     const digits = flags.has('p')
-      ? textOfBytes(data)
-      : textOfBytes(data).replace(/^\w+:| {2}.*/gm, '');
+      ? decodeLossless(data)
+      : decodeLossless(data).replace(/^\w+:| {2}.*/gm, '');
     return Uint8Array.from(digits.match(/[0-9a-f]{2}/gi) ?? [], (pair) =>
       Number.parseInt(pair, 16),
     );
@@ -129,7 +129,7 @@ const od: Show = (data, flags) => {
 };
 
 const strings: Show = (data, flags) =>
-  textOfBytes(data)
+  decodeLossless(data)
     .split(/[^\t -~]+/)
     .flatMap((text) => (text.length >= Number(flags.get('n') ?? '4') ? [`${text}\n`] : []))
     .join('');

@@ -18,7 +18,7 @@ import {
   type WalkEntry,
 } from '#terminal/shell/tools/file-tools.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 
 type Test = (found: WalkEntry) => boolean;
@@ -163,7 +163,7 @@ class Reader {
     if (word === '-print') return PRINT;
     if (word === '-print0') return { type: 'print', form: '%p\0' };
     if (word === '-printf')
-      return { type: 'print', form: textOfBytes(unescape(this.#words.shift() ?? '')) };
+      return { type: 'print', form: decodeLossless(unescape(this.#words.shift() ?? '')) };
     if (word === '-delete') return { type: 'delete' };
     if (word === '-newer' || word === '-newermt')
       return { type: word, than: this.#words.shift() ?? '' };

@@ -2,7 +2,7 @@
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { decodeAnsiQuoted } from '#terminal/text/ansi-quote.ts';
-import { bytesOfText, concatBytes, utf8, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 
 const ESCAPES: Readonly<Record<string, number>> = {
   n: 10,
@@ -27,14 +27,14 @@ export function unescape(text: string): Bytes {
     /\\(x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{1,4}|U[0-9a-fA-F]{1,8}|0?[0-7]{1,3}|[ntrabfveE\\"'])/g,
   )) {
     const [whole, code = ''] = match;
-    parts.push(bytesOfText(text.slice(last, match.index)));
+    parts.push(encodeLossless(text.slice(last, match.index)));
     last = match.index + whole.length;
-    if (/^u/i.test(code)) parts.push(bytesOfText(decodeAnsiQuoted(whole)));
+    if (/^u/i.test(code)) parts.push(encodeLossless(decodeAnsiQuoted(whole)));
     else if (code.startsWith('x')) parts.push(Uint8Array.of(Number.parseInt(code.slice(1), 16)));
     else if (/^\d/.test(code)) parts.push(Uint8Array.of(Number.parseInt(code, 8) & 255));
     else parts.push(Uint8Array.of(ESCAPES[code] ?? 0));
   }
-  return concatBytes([...parts, bytesOfText(text.slice(last))]);
+  return concatBytes([...parts, encodeLossless(text.slice(last))]);
 }
 
 /**
@@ -52,7 +52,7 @@ export function formatEcho(args: readonly string[]): Bytes {
   const cut = flags.includes('e') ? text.replaceAll('\\\\', '  ').indexOf('\\c') : -1;
   const body = flags.includes('e')
     ? unescape(keepingBackslashes(cut < 0 ? text : text.slice(0, cut)))
-    : bytesOfText(text);
+    : encodeLossless(text);
   return flags.includes('n') || cut >= 0 ? body : concatBytes([body, utf8('\n')]);
 }
 
@@ -144,40 +144,43 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
     throw new CommandError(`printf: ${arg}: invalid number`);
   switch (kind) {
     case 's':
-      return bytesOfText(arg).subarray(0, precision === undefined ? undefined : Number(precision));
+      return encodeLossless(arg).subarray(
+        0,
+        precision === undefined ? undefined : Number(precision),
+      );
     case 'b':
       return unescape(arg);
     case 'q':
       if (arg === '') return utf8("''");
       // Like bash, escape special characters with backslashes.
-      return bytesOfText(
+      return encodeLossless(
         /[\0-\x1f\udc80-\udcff]/u.test(arg)
           ? `$'${escaped(arg)}'`
           : arg.replace(/[^\w@%+=:,./\u0080-\uffff-]/g, '\\$&'),
       );
     case 'c':
-      return bytesOfText(arg).subarray(0, 1);
+      return encodeLossless(arg).subarray(0, 1);
     case 'd':
     case 'i':
-      return bytesOfText(
+      return encodeLossless(
         String(numberOf(arg)).replace(/\d+/, (digits) =>
           digits.padStart(Math.min(Number(precision ?? 0), WIDTH_MAX), '0'),
         ),
       );
     case 'u':
-      return bytesOfText(String(unsigned(arg)));
+      return encodeLossless(String(unsigned(arg)));
     case 'x':
-      return bytesOfText(unsigned(arg).toString(16));
+      return encodeLossless(unsigned(arg).toString(16));
     case 'X':
-      return bytesOfText(unsigned(arg).toString(16).toUpperCase());
+      return encodeLossless(unsigned(arg).toString(16).toUpperCase());
     case 'o':
-      return bytesOfText(numberOf(arg).toString(8));
+      return encodeLossless(numberOf(arg).toString(8));
     case 'f':
-      return bytesOfText(fixed(Number(arg), Number(precision ?? '6')));
+      return encodeLossless(fixed(Number(arg), Number(precision ?? '6')));
     case 'e':
-      return bytesOfText(scientific(Number(arg), Number(precision ?? '6')));
+      return encodeLossless(scientific(Number(arg), Number(precision ?? '6')));
     case 'g':
-      return bytesOfText(formatGeneral(Number(arg), Math.max(1, Number(precision ?? '6'))));
+      return encodeLossless(formatGeneral(Number(arg), Math.max(1, Number(precision ?? '6'))));
     default:
       throw new CommandError(`printf: '${kind}': invalid format character`);
   }
@@ -193,7 +196,7 @@ const WRITTEN: Readonly<Record<string, string>> = {
 const escaped = (text: string): string =>
   text.replace(
     /[\0-\x1f\udc80-\udcff'\\]/gu,
-    (ch) => WRITTEN[ch] ?? `\\${(bytesOfText(ch)[0] ?? 0).toString(8).padStart(3, '0')}`,
+    (ch) => WRITTEN[ch] ?? `\\${(encodeLossless(ch)[0] ?? 0).toString(8).padStart(3, '0')}`,
   );
 
 function numberOf(text: string): bigint {
@@ -201,7 +204,7 @@ function numberOf(text: string): bigint {
   if (/^\s/.test(text)) return numberOf(text.trimStart());
   if (/^["']/.test(text))
     return BigInt(
-      (/^.[\udc80-\udcff]/u.test(text) ? bytesOfText(text)[1] : text.codePointAt(1)) ?? 0,
+      (/^.[\udc80-\udcff]/u.test(text) ? encodeLossless(text)[1] : text.codePointAt(1)) ?? 0,
     );
   if (/^0[0-7]+$/.test(text)) return BigInt(`0o${text}`);
   if (/^-?(0[xX][0-9a-fA-F]+|\d+)$/.test(text))

@@ -7,7 +7,7 @@ import { Pipe } from '#terminal/shell/pipe.ts';
 import { specialFile } from '#terminal/shell/special-files.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 export interface Input {
   /** The name as typed, or `-` for stdin. */
@@ -58,6 +58,6 @@ export function linesOf(text: string, end = '\n'): readonly string[] {
 export function* readLines<W>(inputs: readonly Input[]): Task<readonly string[], W> {
   const out: string[] = [];
   for (const { pipe } of inputs)
-    for (const line of linesOf(textOfBytes(yield* readAll(pipe)))) out.push(line);
+    for (const line of linesOf(decodeLossless(yield* readAll(pipe)))) out.push(line);
   return out;
 }

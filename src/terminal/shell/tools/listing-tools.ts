@@ -10,7 +10,7 @@ import { unescape } from '#terminal/shell/tools/format.ts';
 import { formatHumanSize } from '#terminal/shell/tools/size-tools.ts';
 import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { calendar, formatDate } from '#terminal/text/dates.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 /** A directory occupies one block. */
 const diskUsage = ({ folder, bytes }: FolderEntry): number => (folder ? 4096 : bytes);
@@ -108,7 +108,7 @@ function longList<W>(
 const stat: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('stat', args, 'Lc:', 'format=c printf:');
   const form = flags.has('printf')
-    ? textOfBytes(unescape(flags.get('printf') ?? ''))
+    ? decodeLossless(unescape(flags.get('printf') ?? ''))
     : flags.get('c');
   const { host } = frame.state.shared;
   for (const name of rest)

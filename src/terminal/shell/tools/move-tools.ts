@@ -19,7 +19,7 @@ import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { capitalizeError } from '#terminal/shell/words/capitalize-error.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 
-type Outcome = 'done' | 'kept' | 'failed';
+type MoveResult = 'done' | 'kept' | 'failed';
 
 const LONG =
   'recursive=r archive=a force=f verbose=v preserve=p no-clobber=n interactive=i update=u backup=b suffix=S ' +
@@ -99,7 +99,7 @@ function* backupPath<W>(
   return `${path}.~${number}~`;
 }
 
-function* failed<W>(frame: ExecContext<W>, text: string): Task<Outcome, W> {
+function* failed<W>(frame: ExecContext<W>, text: string): Task<MoveResult, W> {
   yield* printError(frame, `${text}\n`);
   return 'failed';
 }
@@ -109,7 +109,7 @@ function* copy<W>(
   flags: Options['flags'],
   name: string,
   to: string,
-): Task<Outcome, W> {
+): Task<MoveResult, W> {
   const [from, path] = [fullPath(frame, name), fullPath(frame, to)];
   const there = yield* requestFile(frame, { type: 'list', path: from });
   if (there.type === 'names' && there.folder) {
@@ -123,7 +123,7 @@ function* copy<W>(
         frame,
         `cp: cannot create directory '${to}': ${capitalizeError(made.message)}`,
       );
-    const outcomes: Outcome[] = [];
+    const outcomes: MoveResult[] = [];
     for (const entry of there.entries)
       outcomes.push(yield* copy(frame, flags, `${name}/${entry.name}`, `${to}/${entry.name}`));
     if (outcomes.includes('failed')) return 'failed';
@@ -156,7 +156,7 @@ function* move<W>(
   flags: Options['flags'],
   name: string,
   to: string,
-): Task<Outcome, W> {
+): Task<MoveResult, W> {
   if (!(yield* prepareDestination(frame, flags, name, fullPath(frame, to)))) return 'kept';
   const answer = yield* requestFile(frame, {
     type: 'rename',

@@ -13,7 +13,7 @@ import {
 } from '#web/features/analysis/explain/DecisionPointPanel.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
-interface Outcome {
+interface TimedOutcome {
   readonly asked: QueriedOutcome;
   /** Virtual time in microseconds. */
   readonly at: number;
@@ -22,7 +22,7 @@ interface Outcome {
 function outcomeOf(
   { members, safety, now }: Frame,
   about: DecisionPointQuestion,
-): Outcome | undefined {
+): TimedOutcome | undefined {
   if (about === 'leader') {
     const [leader] = members
       .filter(({ life, role }) => life === 'up' && role === 'leader')

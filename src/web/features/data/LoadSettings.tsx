@@ -9,7 +9,7 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 const ALL_MEMBERS = 'all';
 
 /** Raw field values, as typed. */
-export interface LoadSettings {
+export interface LoadFormValues {
   readonly clients: string;
   readonly rate: string;
   readonly mix: string;
@@ -18,7 +18,7 @@ export interface LoadSettings {
   readonly through: string;
 }
 
-export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadSettings>> = {
+export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadFormValues>> = {
   gentle: {
     clients: '2',
     rate: '10',
@@ -46,12 +46,12 @@ export const LOAD_PRESETS: Readonly<Record<'gentle' | 'mixed' | 'heavy', LoadSet
 };
 
 /** Returns the command that starts the load. */
-export const loadLine = ({ clients, rate, mix, keys, size, through }: LoadSettings): string =>
+export const loadLine = ({ clients, rate, mix, keys, size, through }: LoadFormValues): string =>
   `play traffic start --clients ${clients} --rate ${rate} --mix ${mix} --keys ${keys} --size ${size}${through === ALL_MEMBERS ? '' : ` --through ${through}`}`;
 
 interface LoadFormProps {
-  readonly settings: LoadSettings;
-  readonly onChange: (changed: Partial<LoadSettings>) => void;
+  readonly settings: LoadFormValues;
+  readonly onChange: (changed: Partial<LoadFormValues>) => void;
   readonly onSubmit: (event: SubmitEvent) => void;
 }
 

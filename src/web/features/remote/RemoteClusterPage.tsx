@@ -40,7 +40,10 @@ interface PollState {
 
 /** Polls the cluster while the page is visible, and immediately after each command. */
 function useCluster(look: () => Promise<RemoteClusterView>, kept: SampleStore): PollState {
-  const [seen, setSeen] = useState<PollState>({ timeline: EMPTY_SAMPLE_HISTORY, isServerDown: false });
+  const [seen, setSeen] = useState<PollState>({
+    timeline: EMPTY_SAMPLE_HISTORY,
+    isServerDown: false,
+  });
   const isBegun = useRef(false);
   const ended = useAppState(
     ({ data }) => data.runs.filter(({ output }) => !output.busy).at(-1)?.id,
@@ -60,7 +63,10 @@ function useCluster(look: () => Promise<RemoteClusterView>, kept: SampleStore): 
         .then((cluster) => {
           if (isOver) return;
           const sample = { at: Date.now(), cluster };
-          setSeen(({ timeline }) => ({ timeline: withSample(timeline, sample), isServerDown: false }));
+          setSeen(({ timeline }) => ({
+            timeline: withSample(timeline, sample),
+            isServerDown: false,
+          }));
           if (!isBegun.current)
             void kept
               .earlier(cluster)
@@ -162,7 +168,12 @@ export function RemoteClusterPage({
                 <RemoteMembers cluster={cluster} messages={messages} />
               </div>
             )}
-            <SampleTimeline timeline={timeline} shown={at} onShow={setAt} messages={messages.timeline} />
+            <SampleTimeline
+              timeline={timeline}
+              shown={at}
+              onShow={setAt}
+              messages={messages.timeline}
+            />
           </div>
           {past !== undefined && <p className="card quiet">{messages.past}</p>}
           {newest !== undefined && newest.members.length > 0 && (

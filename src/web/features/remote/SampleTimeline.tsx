@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
-import type { Change, SampleHistory } from '#web/features/remote/sample-history.ts';
+import type { ClusterChange, SampleHistory } from '#web/features/remote/sample-history.ts';
 
 /** A longer interval between two samples is reported as a gap. */
 const GAP_MILLIS_MIN = 6000;
@@ -15,7 +15,7 @@ function timeText(at: number): string {
   return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}`;
 }
 
-function changeText(change: Change, messages: RemoteMessages['timeline']): string {
+function changeText(change: ClusterChange, messages: RemoteMessages['timeline']): string {
   switch (change.type) {
     case 'leader':
       return messages.leader(change.member, change.term);

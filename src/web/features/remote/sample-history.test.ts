@@ -67,10 +67,19 @@ describe('remote cluster sample history', () => {
   it('retains at most SAMPLES_MAX samples and their changes', () => {
     let timeline: SampleHistory = EMPTY_SAMPLE_HISTORY;
     for (let at = 1; at <= SAMPLES_MAX + 5; at++)
-      timeline = withSample(timeline, { at, cluster: cluster(member('1', status('1', at < 4 ? 2 : 3))) });
-    expect([timeline.samples.length, timeline.samples[0]?.at, timeline.changes]).toEqual([SAMPLES_MAX, 6, []]);
+      timeline = withSample(timeline, {
+        at,
+        cluster: cluster(member('1', status('1', at < 4 ? 2 : 3))),
+      });
+    expect([timeline.samples.length, timeline.samples[0]?.at, timeline.changes]).toEqual([
+      SAMPLES_MAX,
+      6,
+      [],
+    ]);
     timeline = withSample(timeline, { at: 9e9, cluster: cluster(member('1', status('1', 4))) });
-    expect(timeline.changes).toEqual([{ at: 9e9, change: { type: 'leader', member: 'm1', term: 4 } }]);
+    expect(timeline.changes).toEqual([
+      { at: 9e9, change: { type: 'leader', member: 'm1', term: 4 } },
+    ]);
   });
 
   it('restores samples after a reload, except those of a different cluster at the same endpoints', () => {

@@ -12,7 +12,7 @@ export interface Sample {
   readonly cluster: RemoteClusterView;
 }
 
-export type Change =
+export type ClusterChange =
   | { readonly type: 'leader'; readonly member: string; readonly term: number }
   | {
       readonly type: 'no-leader' | 'silent' | 'answers' | 'joined' | 'left';
@@ -24,7 +24,7 @@ export type Change =
 /** A change and the timestamp of the first sample that shows it. */
 export interface ObservedChange {
   readonly at: number;
-  readonly change: Change;
+  readonly change: ClusterChange;
 }
 
 export interface SampleHistory {
@@ -49,8 +49,8 @@ function changesOf(
   before: RemoteMemberView,
   after: RemoteMemberView,
   member: string,
-): readonly Change[] {
-  const changes: Change[] = [];
+): readonly ClusterChange[] {
+  const changes: ClusterChange[] = [];
   if (before.status !== undefined && after.status === undefined)
     changes.push({ type: 'silent', member });
   if (before.status === undefined && after.status !== undefined)
@@ -75,8 +75,8 @@ function changesOf(
 export function changesBetween(
   before: RemoteClusterView,
   after: RemoteClusterView,
-): readonly Change[] {
-  const changes: Change[] = [];
+): readonly ClusterChange[] {
+  const changes: ClusterChange[] = [];
   const [old, now] = [leaderOf(before), leaderOf(after)];
   if (now !== undefined && (old?.id !== now.id || old.term !== now.term))
     changes.push({ type: 'leader', member: now.name, term: now.term });

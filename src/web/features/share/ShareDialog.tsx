@@ -22,7 +22,7 @@ import { formatMermaid } from '#web/features/share/drawing/mermaid-text.ts';
 import { formatShiviz } from '#web/features/share/drawing/shiviz-text.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
-import type { SharedRun } from '#web/store/actions/action-context.ts';
+import type { ExportedRun } from '#web/store/actions/action-context.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import '#web/shared/styles/share.css';
 
@@ -85,7 +85,7 @@ function FilesPart({
   shared,
   onSaveTrace,
 }: {
-  readonly shared: SharedRun;
+  readonly shared: ExportedRun;
   readonly onSaveTrace: () => void;
 }): JSX.Element {
   const messages = useMessages();
@@ -211,7 +211,7 @@ export function ShareDialog(): JSX.Element {
   const messages = useMessages();
   const { copy: copyText, sharedRun, show, traceJson, setLoadFailed } = useActions();
   const generation = useAppState((state) => state.frame?.run.generation);
-  const [shared, setShared] = useState<SharedRun>();
+  const [shared, setShared] = useState<ExportedRun>();
   const [said, setSaid] = useState<ShareStatus>({ type: 'none' });
   const [playing, setPlaying] = useState(false);
   const act = (work: () => Promise<void>): void => {
@@ -229,7 +229,7 @@ export function ShareDialog(): JSX.Element {
       setSaid(done ? { type: 'copied' } : { type: 'failed', reason: text }),
     );
   };
-  const saveTrace = async (known: SharedRun): Promise<void> => {
+  const saveTrace = async (known: ExportedRun): Promise<void> => {
     const trace = await traceJson();
     // The run goes on behind the dialog, so a client may have sent credentials since it was opened.
     const latest = await sharedRun(playing);

@@ -7,7 +7,7 @@ import { useEffect, useState, type JSX } from 'react';
 import type {
   BranchComparison,
   ComparedMember,
-  Difference,
+  BranchDifference,
   MemberComparison,
   TraceLine,
 } from '#protocol/branch-comparison.ts';
@@ -84,7 +84,7 @@ function Differences({
   list,
 }: {
   readonly title: string;
-  readonly list: readonly Difference[];
+  readonly list: readonly BranchDifference[];
 }): JSX.Element | undefined {
   const messages = useMessages();
   if (list.length === 0) return undefined;

@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { latestQueryRunner } from '#web/shared/hooks/latest-query.ts';
 
-interface Question {
+interface TestQuery {
   readonly about: string;
   readonly at: number;
 }
@@ -16,7 +16,7 @@ function line(millis: number, failing: readonly number[] = []) {
   const asked: string[] = [];
   let under = 0;
   let most = 0;
-  const setQuestion = latestQueryRunner<Question>({
+  const setQuestion = latestQueryRunner<TestQuery>({
     ask: async ({ about, at }) => {
       asked.push(`${about} ${at}`);
       most = Math.max(most, ++under);

@@ -7,7 +7,7 @@ import type { ReachabilityResult } from '#analysis/reachability/check.ts';
 import type { StoreApi } from 'zustand/vanilla';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { SimController } from '#protocol/controller.ts';
-import type { DecisionPointResult, ReplayedRun } from '#protocol/explain/decision-point.ts';
+import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/decision-point.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { CallQueue } from '#web/store/call-queue.ts';
 import type { Preferences, PreferenceStorage } from '#web/store/saved/preferences.ts';
@@ -15,7 +15,7 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import type { VirtualClock } from '#web/store/virtual-clock.ts';
 
 /** Browser services used by the page, abstracted so that tests can run without a browser. */
-export interface Environment {
+export interface PageEnvironment {
   /** Navigates to a remote cluster's page. Undefined if there is no server to proxy requests. */
   readonly attach?: ((query: AttachQuery) => Promise<AttachResponse>) | undefined;
   /** The host port of the first member; undefined if no server opens client ports for this page. */
@@ -52,7 +52,7 @@ export interface Environment {
   };
   /** Replays a run to find when its outcome was decided, and reports progress from 0 to 1. */
   readonly findDecision: (
-    run: ReplayedRun,
+    run: DecisionPointInput,
     onProgress: (part: number) => void,
   ) => { readonly answer: Promise<DecisionPointResult>; readonly end: () => void };
   readonly storage: PreferenceStorage | undefined;
@@ -72,7 +72,7 @@ export interface Environment {
 }
 
 /** A run exported as a link and a file. */
-export interface SharedRun {
+export interface ExportedRun {
   /** Undefined if the run is too long for a link. */
   readonly address: string | undefined;
   /** Length of the link's fragment, even if it is too long to use. */
@@ -92,7 +92,7 @@ export interface LessonFiles {
 
 /** Context shared by all action groups. */
 export interface ActionContext {
-  readonly env: Environment;
+  readonly env: PageEnvironment;
   readonly store: StoreApi<PlaygroundState>;
   readonly clock: VirtualClock;
   /** Awaits a call in the background and shows its error if it fails. */

@@ -1,5 +1,5 @@
 /** Test store backed by a fake controller that records its calls. */
-import type { Environment } from '#web/store/actions/action-context.ts';
+import type { PageEnvironment } from '#web/store/actions/action-context.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { SimController, Update } from '#protocol/controller.ts';
 import type { FeedItem } from '#protocol/feed.ts';
@@ -94,7 +94,7 @@ export interface TestPlayground extends Playground {
 export function testPlayground({
   stored = new Map<string, string>(),
   ...env
-}: Partial<Environment> & { readonly stored?: Map<string, string> } = {}): TestPlayground {
+}: Partial<PageEnvironment> & { readonly stored?: Map<string, string> } = {}): TestPlayground {
   const sent: string[] = [];
   const note =
     (name: string) =>

@@ -21,13 +21,13 @@ import {
   numberOf,
   type JqResults,
 } from '#terminal/shell/tools/jq/jq-values.ts';
-import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
+import type { JqValue } from '#terminal/shell/tools/jq/json-text.ts';
 
 /** A `def` function or a filter argument, with its captured scope. */
 interface Closure {
   readonly parameters: readonly string[];
   readonly body: JqNode;
-  readonly scope: Scope;
+  readonly scope: JqScope;
   /**
    * A filter argument is not in its own scope, because the caller may have a parameter with the
    * same name.
@@ -36,11 +36,11 @@ interface Closure {
 }
 
 /** The names visible to a filter. Functions are keyed by name and arity. */
-export interface Scope {
-  readonly variables: ReadonlyMap<string, Json>;
+export interface JqScope {
+  readonly variables: ReadonlyMap<string, JqValue>;
   readonly functions: ReadonlyMap<string, Closure>;
   /** Values not yet consumed by `input` and `inputs`. Set only with `-n`. */
-  readonly inputs: Json[] | undefined;
+  readonly inputs: JqValue[] | undefined;
 }
 
 /** Functions that yield one result per argument value, as in `startswith("a", "b")`. */
@@ -48,11 +48,11 @@ const FOR_EACH_VALUE = /^(?:contains|inside|startswith|endswith|has)$/;
 const DEPTH_MAX = 500;
 const TEXTS_MAX = 1_000_000;
 
-export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0): JqResults {
+export function* evaluateJq(node: JqNode, input: JqValue, scope: JqScope, depth = 0): JqResults {
   if (depth > DEPTH_MAX) throw new JqError('nested too deeply');
-  const run = (inner: JqNode, value: Json = input): JqResults =>
+  const run = (inner: JqNode, value: JqValue = input): JqResults =>
     evaluateJq(inner, value, scope, depth + 1);
-  const bound = (pattern: JqPattern, value: Json): Scope => ({
+  const bound = (pattern: JqPattern, value: JqValue): JqScope => ({
     ...scope,
     variables: new Map([
       ...scope.variables,
@@ -202,17 +202,17 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
   }
 }
 
-function takeInputs(name: string, { inputs }: Scope): readonly Json[] {
+function takeInputs(name: string, { inputs }: JqScope): readonly JqValue[] {
   if (inputs === undefined) throw new JqError(`${name} needs -n here`);
   if (name === 'input' && inputs.length === 0) throw new JqError('No more inputs');
   return inputs.splice(0, name === 'input' ? 1 : inputs.length);
 }
 
 const withFunction = (
-  scope: Scope,
+  scope: JqScope,
   name: string,
   { parameters, body }: Omit<Closure, 'scope'>,
-): Scope => ({
+): JqScope => ({
   ...scope,
   functions: new Map([
     ...scope.functions,
@@ -227,9 +227,9 @@ const withFunction = (
 function withArguments(
   own: Closure,
   { name, args }: Extract<JqNode, { readonly type: 'call' }>,
-  caller: Scope,
+  caller: JqScope,
   run: FilterRunner,
-): Scope {
+): JqScope {
   if (own.isArgument === true) return own.scope;
   const variables = new Map(own.scope.variables);
   const functions = new Map([...own.scope.functions, [`${name}/${args.length}`, own]]);
@@ -245,7 +245,7 @@ function withArguments(
 function* objects(
   entries: readonly (readonly [JqNode, JqNode])[],
   run: FilterRunner,
-  made: ReadonlyMap<string, Json>,
+  made: ReadonlyMap<string, JqValue>,
   at: number,
 ): JqResults {
   const entry = entries[at];

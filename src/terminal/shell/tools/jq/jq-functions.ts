@@ -28,18 +28,18 @@ import {
   formatJqJson,
   InvalidJsonError,
   readJsonTexts,
-  type Json,
+  type JqValue,
 } from '#terminal/shell/tools/jq/json-text.ts';
 import { daysSinceEpoch, formatDate } from '#terminal/text/dates.ts';
 
 /** Runs a filter on `value`, which defaults to the current input. */
-export type FilterRunner = (node: JqNode, value?: Json) => JqResults;
+export type FilterRunner = (node: JqNode, value?: JqValue) => JqResults;
 
 const DEPTH_MAX = 500;
 const RANGE_MAX = 1_000_000;
 
 /** Yields a value and all its descendants. */
-export function* recurse(value: Json, depth: number): JqResults {
+export function* recurse(value: JqValue, depth: number): JqResults {
   if (depth > DEPTH_MAX) throw new JqError('nested too deeply');
   yield value;
   if (isList(value)) for (const item of value) yield* recurse(item, depth + 1);
@@ -60,13 +60,13 @@ const KINDS: Readonly<Record<string, readonly string[]>> = {
 
 const SECONDS_MAX = 1e12;
 
-function dateText(seconds: Json, format: string): string {
+function dateText(seconds: JqValue, format: string): string {
   if (!(Math.abs(numberOf(seconds)) < SECONDS_MAX))
     throw new JqError(`${describeJqValue(seconds)} is no time`);
   return formatDate(numberOf(seconds) * 1000, 0, format);
 }
 
-function secondsOf(date: Json): number {
+function secondsOf(date: JqValue): number {
   const found = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)Z$/.exec(textOf(date));
   if (found === null)
     throw new JqError(`date "${textOf(date)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
@@ -74,14 +74,14 @@ function secondsOf(date: Json): number {
   return daysSinceEpoch(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second;
 }
 
-const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
+const PLAIN: Readonly<Record<string, (input: JqValue) => JqValue>> = {
   length: lengthOf,
   keys: keysOf,
   keys_unsorted: (v) => (isObject(v) ? [...v.keys()] : keysOf(v)),
   values: (v) => v,
   not: (v) => !isTrue(v),
   type: kindOf,
-  add: (v) => listOf(v).reduce<Json>((sum, x) => applyOperator('+', sum, x), null),
+  add: (v) => listOf(v).reduce<JqValue>((sum, x) => applyOperator('+', sum, x), null),
   tostring: (v) => (typeof v === 'string' ? v : formatJqJson(v, 0)),
   tojson: (v) => formatJqJson(v, 0),
   ascii_downcase: (v) => textOf(v).replace(/[A-Z]/g, (ch) => ch.toLowerCase()),
@@ -115,8 +115,8 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
   flatten: (v) => listOf(v).flatMap((x) => (isList(x) ? listOf(PLAIN['flatten']?.(x) ?? x) : [x])),
   to_entries: (v) =>
     (isObject(v) ? [...v] : listOf(v).map((value, i) => [i, value] as const)).map(
-      ([key, value]: readonly [Json, Json]) =>
-        new Map<string, Json>([
+      ([key, value]: readonly [JqValue, JqValue]) =>
+        new Map<string, JqValue>([
           ['key', key],
           ['value', value],
         ]),
@@ -149,10 +149,10 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
 
 /** Returns the values sorted and paired with their keys, for `sort_by(f)` and similar functions. */
 function keyed(
-  input: Json,
+  input: JqValue,
   by: JqNode | undefined,
   run: FilterRunner,
-): readonly { readonly key: Json; readonly value: Json }[] {
+): readonly { readonly key: JqValue; readonly value: JqValue }[] {
   const pairs = listOf(input).map((value) => ({
     key: by === undefined ? value : [...run(by, value)],
     value,
@@ -167,7 +167,7 @@ function keyed(
 export function* callBuiltin(
   name: string,
   args: readonly JqNode[],
-  input: Json,
+  input: JqValue,
   run: FilterRunner,
 ): JqResults {
   const [a, b] = args;
@@ -185,7 +185,7 @@ export function* callBuiltin(
     if (kinds.includes(kindOf(input))) yield input;
     return;
   }
-  const argument = (): Json => (a === undefined ? null : first(run(a)));
+  const argument = (): JqValue => (a === undefined ? null : first(run(a)));
   switch (name) {
     case 'empty':
       return;
@@ -198,7 +198,7 @@ export function* callBuiltin(
       yield listOf(input).flatMap((value) => (a === undefined ? [value] : [...run(a, value)]));
       return;
     case 'map_values': {
-      const changed = (value: Json): readonly Json[] =>
+      const changed = (value: JqValue): readonly JqValue[] =>
         a === undefined ? [value] : [...run(a, value)].slice(0, 1);
       yield isObject(input)
         ? new Map(
@@ -276,7 +276,7 @@ export function* callBuiltin(
     case 'unique':
     case 'unique_by':
     case 'group_by': {
-      const groups: { readonly key: Json; readonly values: Json[] }[] = [];
+      const groups: { readonly key: JqValue; readonly values: JqValue[] }[] = [];
       for (const { key, value } of keyed(input, a, run)) {
         const last = groups.at(-1);
         if (last !== undefined && compareJson(last.key, key) === 0) last.values.push(value);

@@ -15,12 +15,12 @@ import {
   compareJson,
   type JqResults,
 } from '#terminal/shell/tools/jq/jq-values.ts';
-import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
+import type { JqValue } from '#terminal/shell/tools/jq/json-text.ts';
 
 /** Keys and indexes, outermost first. */
 type Path = readonly (string | number)[];
 /** A path and the value at that path. */
-type PathValue = readonly [path: Path, value: Json];
+type PathValue = readonly [path: Path, value: JqValue];
 
 const LENGTH_MAX = 100_000;
 
@@ -106,7 +106,11 @@ function ofCall(
 }
 
 /** Yields the direct children of an array or object. */
-export function* childPaths(path: Path, value: Json, isQuiet: boolean): Generator<PathValue, void> {
+export function* childPaths(
+  path: Path,
+  value: JqValue,
+  isQuiet: boolean,
+): Generator<PathValue, void> {
   if (isList(value)) for (const [i, item] of value.entries()) yield [[...path, i], item];
   else if (isObject(value)) for (const [key, item] of value) yield [[...path, key], item];
   else if (!isQuiet) throw new JqError(`Cannot iterate over ${describeJqValue(value)}`);
@@ -117,11 +121,11 @@ function* below(place: PathValue): Generator<PathValue, void> {
   for (const inner of childPaths(...place, true)) yield* below(inner);
 }
 
-const valueAt = (value: Json, path: Path): Json =>
-  path.reduce<Json>((at, key) => (at === null ? null : indexValue(at, key, true)), value);
+const valueAt = (value: JqValue, path: Path): JqValue =>
+  path.reduce<JqValue>((at, key) => (at === null ? null : indexValue(at, key, true)), value);
 
 /** Returns a copy with the value at a path replaced, creating missing containers. */
-function put(value: Json, [key, ...rest]: Path, change: Json): Json {
+function put(value: JqValue, [key, ...rest]: Path, change: JqValue): JqValue {
   if (key === undefined) return change;
   if (typeof key === 'string') {
     if (value !== null && !isObject(value))
@@ -139,7 +143,7 @@ function put(value: Json, [key, ...rest]: Path, change: Json): Json {
   return list;
 }
 
-function without(value: Json, [key, ...rest]: Path): Json {
+function without(value: JqValue, [key, ...rest]: Path): JqValue {
   if (key === undefined || value === null) return null;
   if (rest.length > 0) {
     const inner = indexValue(value, key, true);
@@ -151,13 +155,13 @@ function without(value: Json, [key, ...rest]: Path): Json {
 }
 
 /** Deletes paths from last to first, so that earlier indexes stay valid. */
-const withoutAll = (value: Json, paths: readonly Path[]): Json =>
+const withoutAll = (value: JqValue, paths: readonly Path[]): JqValue =>
   paths.toSorted((a, b) => compareJson(b, a)).reduce(without, value);
 
 /** Evaluates an assignment, `PATHS operator FILTER`. */
 export function* evaluateAssignment(
   { operator, left, right }: Extract<JqNode, { readonly type: 'assign' }>,
-  input: Json,
+  input: JqValue,
   run: FilterRunner,
 ): JqResults {
   const places = [...evaluatePaths(left, [[], input], run)].map(([path]) => path);
@@ -174,7 +178,7 @@ export function* evaluateAssignment(
   }
   const sign = operator.slice(0, -1);
   for (const operand of run(right, input))
-    yield places.reduce<Json>((value, path) => {
+    yield places.reduce<JqValue>((value, path) => {
       const old = valueAt(value, path);
       const change =
         sign === ''
@@ -192,11 +196,11 @@ export function* evaluateAssignment(
 export function callPathFunction(
   name: string,
   args: readonly JqNode[],
-  input: Json,
+  input: JqValue,
   run: FilterRunner,
 ): JqResults | undefined {
   const [a, b] = args;
-  const pathOf = (value: Json): Path =>
+  const pathOf = (value: JqValue): Path =>
     isList(value)
       ? value.flatMap((key) => (typeof key === 'string' || typeof key === 'number' ? [key] : []))
       : [];
@@ -248,7 +252,7 @@ export function callPathFunction(
   }
 }
 
-function walked(value: Json, filter: JqNode, run: FilterRunner): Json {
+function walked(value: JqValue, filter: JqNode, run: FilterRunner): JqValue {
   const inner = isList(value)
     ? value.map((item) => walked(item, filter, run))
     : isObject(value)
@@ -257,9 +261,9 @@ function walked(value: Json, filter: JqNode, run: FilterRunner): Json {
   return first(run(filter, inner));
 }
 
-function* one(value: Json): JqResults {
+function* one(value: JqValue): JqResults {
   yield value;
 }
-function* all(values: readonly Json[]): JqResults {
+function* all(values: readonly JqValue[]): JqResults {
   yield* values;
 }

@@ -1,9 +1,9 @@
 /** jq builtins that are defined in jq itself. */
 
-import type { Scope } from '#terminal/shell/tools/jq/jq-eval.ts';
+import type { JqScope } from '#terminal/shell/tools/jq/jq-eval.ts';
 import { parseJq } from '#terminal/shell/tools/jq/jq-parse.ts';
 
-const scope: Scope = { variables: new Map(), functions: new Map(), inputs: undefined };
+const scope: JqScope = { variables: new Map(), functions: new Map(), inputs: undefined };
 
 /** Each takes one filter, `f`. */
 const TEXTS = {
@@ -12,7 +12,7 @@ const TEXTS = {
   recurse: '., (f | recurse(f))',
 };
 
-const FILTERS: Scope['functions'] = new Map(
+const FILTERS: JqScope['functions'] = new Map(
   Object.entries(TEXTS).map(([name, text]) => {
     const body = parseJq(text);
     if (typeof body === 'string') throw new TypeError(`${name}: ${body}`);
@@ -21,7 +21,7 @@ const FILTERS: Scope['functions'] = new Map(
 );
 
 /** @param now Unix time in seconds. */
-export const preludeFunctions = (now: number): Scope['functions'] =>
+export const preludeFunctions = (now: number): JqScope['functions'] =>
   new Map([
     ...FILTERS,
     ['now/0', { parameters: [], body: { type: 'literal', value: now }, scope }],

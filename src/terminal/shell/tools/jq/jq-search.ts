@@ -10,20 +10,20 @@ import {
   textOf,
   type JqResults,
 } from '#terminal/shell/tools/jq/jq-values.ts';
-import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
+import type { JqValue } from '#terminal/shell/tools/jq/json-text.ts';
 
 export const REGEX_FUNCTIONS = /^(?:test|match|capture|scan|splits?|g?sub)$/;
 
 /** Returns the named captures as an object. */
-const namedGroups = ({ names }: Regex, { groups }: Match): Json =>
+const namedGroups = ({ names }: Regex, { groups }: Match): JqValue =>
   new Map(
     names.flatMap((name, i) =>
       name === undefined ? [] : [[name, groups[i]?.text ?? null] as const],
     ),
   );
 
-function matchObject({ names }: Regex, match: Match, text: string): Json {
-  const place = (span: Span | undefined): readonly (readonly [string, Json])[] => [
+function matchObject({ names }: Regex, match: Match, text: string): JqValue {
+  const place = (span: Span | undefined): readonly (readonly [string, JqValue])[] => [
     ['offset', span === undefined ? -1 : lengthOf(text.slice(0, span.at))],
     ['length', lengthOf(span?.text ?? '')],
     ['string', span?.text ?? null],
@@ -37,7 +37,7 @@ function matchObject({ names }: Regex, match: Match, text: string): Json {
 export function* callRegexFunction(
   name: string,
   [pattern, second, third]: readonly JqNode[],
-  input: Json,
+  input: JqValue,
   run: FilterRunner,
 ): JqResults {
   if (pattern === undefined) throw new JqUndefinedError(`${name}/0 is not defined`);

@@ -2,7 +2,7 @@
 
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
-import { formatJqJson, type Json } from '#terminal/shell/tools/jq/json-text.ts';
+import { formatJqJson, type JqValue } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { encodeUriBytes } from '#base/text/byte-escapes.ts';
 
@@ -18,26 +18,27 @@ export class JqUndefinedError extends JqError {}
 export class JqHalt extends CommandError {}
 
 /** All results of a filter, in order. */
-export type JqResults = Generator<Json, void>;
+export type JqResults = Generator<JqValue, void>;
 
-export const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
-export const isObject = (value: Json): value is ReadonlyMap<string, Json> => value instanceof Map;
-export const isTrue = (value: Json): boolean => value !== null && value !== false;
-export const first = (results: JqResults): Json => {
+export const isList = (value: JqValue): value is readonly JqValue[] => Array.isArray(value);
+export const isObject = (value: JqValue): value is ReadonlyMap<string, JqValue> =>
+  value instanceof Map;
+export const isTrue = (value: JqValue): boolean => value !== null && value !== false;
+export const first = (results: JqResults): JqValue => {
   for (const value of results) return value;
   return null;
 };
 
-export function kindOf(value: Json): string {
+export function kindOf(value: JqValue): string {
   if (value === null) return 'null';
   if (isList(value)) return 'array';
   if (isObject(value)) return 'object';
   return typeof value === 'bigint' ? 'number' : typeof value;
 }
-export const describeJqValue = (value: Json): string =>
+export const describeJqValue = (value: JqValue): string =>
   `${kindOf(value)} (${formatJqJson(value, 0).slice(0, 40)})`;
 
-export function indexValue(from: Json, at: Json, quiet: boolean): Json {
+export function indexValue(from: JqValue, at: JqValue, quiet: boolean): JqValue {
   if (from === null) return null;
   if (isList(from)) {
     if (typeof at === 'number') return from.at(Math.floor(at)) ?? null;
@@ -48,7 +49,7 @@ export function indexValue(from: Json, at: Json, quiet: boolean): Json {
   );
 }
 
-export function numberOf(value: Json): number {
+export function numberOf(value: JqValue): number {
   if (typeof value === 'number') return value;
   if (typeof value === 'bigint') return Number(value);
   throw new JqError(`${describeJqValue(value)} is not a number`);
@@ -56,7 +57,7 @@ export function numberOf(value: Json): number {
 
 const RANKS = ['null', 'boolean', 'number', 'string', 'array', 'object'];
 
-export function compareJson(a: Json, b: Json): number {
+export function compareJson(a: JqValue, b: JqValue): number {
   const rank = RANKS.indexOf(kindOf(a)) - RANKS.indexOf(kindOf(b));
   if (rank !== 0) return rank;
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0;
@@ -68,7 +69,7 @@ export function compareJson(a: Json, b: Json): number {
     return a < b ? -1 : a > b ? 1 : 0;
   if (isList(a) && isList(b)) return firstOrder(a, b);
   if (isObject(a) && isObject(b)) {
-    const valuesOf = (object: ReadonlyMap<string, Json>): readonly Json[] =>
+    const valuesOf = (object: ReadonlyMap<string, JqValue>): readonly JqValue[] =>
       [...object].toSorted(([x], [y]) => (x < y ? -1 : 1)).map(([, value]) => value);
     return firstOrder(keysOf(a), keysOf(b)) || firstOrder(valuesOf(a), valuesOf(b));
   }
@@ -76,7 +77,7 @@ export function compareJson(a: Json, b: Json): number {
 }
 
 /** Compares two arrays lexicographically. */
-function firstOrder(a: readonly Json[], b: readonly Json[]): number {
+function firstOrder(a: readonly JqValue[], b: readonly JqValue[]): number {
   for (const [i, left] of a.entries()) {
     const right = b[i];
     if (right === undefined) return 1;
@@ -88,9 +89,9 @@ function firstOrder(a: readonly Json[], b: readonly Json[]): number {
 
 /** Deep-merges two objects for `*`. The right side wins. */
 function merged(
-  a: ReadonlyMap<string, Json>,
-  b: ReadonlyMap<string, Json>,
-): ReadonlyMap<string, Json> {
+  a: ReadonlyMap<string, JqValue>,
+  b: ReadonlyMap<string, JqValue>,
+): ReadonlyMap<string, JqValue> {
   const out = new Map(a);
   for (const [key, value] of b) {
     const old = out.get(key) ?? null;
@@ -102,7 +103,7 @@ function merged(
 /** Maximum length of a string repeated with `*`. */
 const REPEATED_MAX = 10_000_000;
 
-export function applyOperator(operator: string, a: Json, b: Json): Json {
+export function applyOperator(operator: string, a: JqValue, b: JqValue): JqValue {
   switch (operator) {
     case '==':
       return compareJson(a, b) === 0;
@@ -159,7 +160,7 @@ const HTML: Readonly<Record<string, string>> = {
   '"': 'quot',
 };
 
-export function applyFormat(format: string, value: Json): string {
+export function applyFormat(format: string, value: JqValue): string {
   const text = typeof value === 'string' ? value : formatJqJson(value, 0);
   switch (format) {
     case '':
@@ -206,28 +207,28 @@ export function applyFormat(format: string, value: Json): string {
 }
 
 /** Returns the elements of an array or the values of an object. */
-export function listOf(value: Json): readonly Json[] {
+export function listOf(value: JqValue): readonly JqValue[] {
   if (isList(value)) return value;
   if (isObject(value)) return [...value.values()];
   throw new JqError(`Cannot iterate over ${describeJqValue(value)}`);
 }
-export const keysOf = (value: Json): readonly Json[] => {
+export const keysOf = (value: JqValue): readonly JqValue[] => {
   if (isObject(value)) return [...value.keys()].toSorted((a, b) => (a < b ? -1 : 1));
   return listOf(value).map((_, i) => i);
 };
-export function textOf(value: Json): string {
+export function textOf(value: JqValue): string {
   if (typeof value === 'string') return value;
   throw new JqError(`${describeJqValue(value)} is not a string`);
 }
 
-export function lengthOf(value: Json): number {
+export function lengthOf(value: JqValue): number {
   if (value === null) return 0;
   if (typeof value === 'string') return Array.from(value).length;
   if (isList(value)) return value.length;
   return isObject(value) ? value.size : Math.abs(numberOf(value));
 }
 
-export function contains(outer: Json, inner: Json): boolean {
+export function contains(outer: JqValue, inner: JqValue): boolean {
   if (typeof outer === 'string' && typeof inner === 'string') return outer.includes(inner);
   if (isList(outer) && isList(inner)) return inner.every((x) => outer.some((y) => contains(y, x)));
   if (isObject(outer) && isObject(inner))

@@ -17,7 +17,7 @@ import {
   formatJqJson,
   InvalidJsonError,
   readJsonTexts,
-  type Json,
+  type JqValue,
 } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -30,8 +30,8 @@ interface JqOptions {
   readonly indent: number | 'tab';
   readonly sorted: boolean;
   readonly ascii: boolean;
-  readonly variables: ReadonlyMap<string, Json>;
-  readonly inputs: Json[] | undefined;
+  readonly variables: ReadonlyMap<string, JqValue>;
+  readonly inputs: JqValue[] | undefined;
   /**
    * For `-e`: whether the last output was neither false nor null. Undefined before the first
    * output.
@@ -52,7 +52,7 @@ export function* jq<W>(
   args: readonly string[],
   _name: string,
 ): Task<number, W> {
-  const variables = new Map<string, Json>([
+  const variables = new Map<string, JqValue>([
     ['ENV', new Map(Object.entries(loginEnvironment(frame.state)))],
   ]);
   const plain: string[] = [];
@@ -179,7 +179,7 @@ function* readInputs<W>(
   frame: ExecContext<W>,
   files: readonly string[],
   isRaw: boolean,
-): Task<Json[], W> {
+): Task<JqValue[], W> {
   const lines = yield* readLines((yield* openInputs(frame, 'jq', files)).inputs);
   const values = isRaw ? lines : tryRead(lines.join('\n'));
   if (values === undefined)
@@ -187,7 +187,7 @@ function* readInputs<W>(
   return [...values];
 }
 
-function tryRead(text: string): readonly Json[] | undefined {
+function tryRead(text: string): readonly JqValue[] | undefined {
   try {
     return readJsonTexts(text);
   } catch (error) {
@@ -209,7 +209,7 @@ function* all<W>(frame: ExecContext<W>, text: string, setting: JqOptions): Task<
   }
 }
 
-function* one<W>(frame: ExecContext<W>, input: Json, setting: JqOptions): Task<number, W> {
+function* one<W>(frame: ExecContext<W>, input: JqValue, setting: JqOptions): Task<number, W> {
   const { host } = frame.state.shared;
   try {
     for (const value of evaluateJq(setting.filter, input, {

@@ -5,14 +5,14 @@
 
 import { scanJsonSequence, type JsonNode } from '#etcd/api/json/scan.ts';
 
-export type Json =
+export type JqValue =
   | null
   | boolean
   | number
   | bigint
   | string
-  | readonly Json[]
-  | ReadonlyMap<string, Json>;
+  | readonly JqValue[]
+  | ReadonlyMap<string, JqValue>;
 
 /** Thrown for invalid JSON. */
 export class InvalidJsonError extends Error {
@@ -23,13 +23,13 @@ export class InvalidJsonError extends Error {
  * Parses a sequence of JSON values.
  * @throws JsonProblem
  */
-export function readJsonTexts(text: string): readonly Json[] {
+export function readJsonTexts(text: string): readonly JqValue[] {
   const scanned = scanJsonSequence(text);
   if (scanned.type === 'error') throw new InvalidJsonError('Invalid JSON text');
   return scanned.nodes.map(valueOf);
 }
 
-function valueOf(node: JsonNode): Json {
+function valueOf(node: JsonNode): JqValue {
   switch (node.type) {
     case 'object':
       return new Map(node.entries.map(([key, value]) => [key, valueOf(value)] as const));
@@ -51,14 +51,14 @@ function valueOf(node: JsonNode): Json {
 }
 
 const isList = (
-  value: Exclude<Json, string | number | bigint | boolean | null>,
-): value is readonly Json[] => Array.isArray(value);
-const byText = ([a]: readonly [string, Json], [b]: readonly [string, Json]): number =>
+  value: Exclude<JqValue, string | number | bigint | boolean | null>,
+): value is readonly JqValue[] => Array.isArray(value);
+const byText = ([a]: readonly [string, JqValue], [b]: readonly [string, JqValue]): number =>
   a < b ? -1 : a > b ? 1 : 0;
 
 /** @param indent Spaces per level, or 0 for compact output. */
 export function formatJqJson(
-  value: Json,
+  value: JqValue,
   indent: number | 'tab',
   sorted = false,
   level = 1,
@@ -72,7 +72,7 @@ export function formatJqJson(
   const step = indent === 'tab' ? '\t' : ' '.repeat(indent);
   const gap = indent === 0 ? '' : `\n${step.repeat(level)}`;
   const end = indent === 0 ? '' : `\n${step.repeat(level - 1)}`;
-  const inner = (v: Json): string => formatJqJson(v, indent, sorted, level + 1);
+  const inner = (v: JqValue): string => formatJqJson(v, indent, sorted, level + 1);
   if (!isList(value)) {
     const entries = sorted ? [...value].toSorted(byText) : [...value];
     const colon = indent === 0 ? ':' : ': ';

@@ -1,6 +1,6 @@
 /** Character sets for `tr`: ranges, classes and escapes. */
 
-import { bytesOfText, fromLatin1 } from '#base/bytes.ts';
+import { encodeLossless, fromLatin1 } from '#base/bytes.ts';
 
 const CLASSES: Readonly<Record<string, string>> = {
   lower: 'abcdefghijklmnopqrstuvwxyz',
@@ -30,7 +30,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
  * separate bytes.
  */
 export function bytesOfSet(text: string): readonly number[] {
-  const bytes = bytesOfText(text);
+  const bytes = encodeLossless(text);
   const set = fromLatin1(bytes, 0, bytes.length);
   const classes: Readonly<Record<string, string>> = {
     ...CLASSES,

@@ -17,7 +17,7 @@ import { closeOutputSubstitutions, openSink } from '#terminal/shell/redirect.ts'
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
 import { bytesOfSet } from '#terminal/shell/tools/text/character-sets.ts';
 import { sort } from '#terminal/shell/tools/text/sort.ts';
-import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless, type Bytes } from '#base/bytes.ts';
 import { parseSizeArgument } from '#terminal/shell/tools/size-tools.ts';
 import { assignTo } from '#terminal/shell/words/numbers.ts';
 
@@ -47,7 +47,7 @@ const printf: ShellCommand = function* (frame, args) {
     );
   const text = format(first, rest, time);
   if (name === undefined) yield* print(frame, text);
-  else assignTo(frame, name, textOfBytes(text));
+  else assignTo(frame, name, decodeLossless(text));
   return 0;
 };
 
@@ -71,7 +71,7 @@ const cat: ShellCommand = function* (frame, args) {
           ? `${String(++number).padStart(6)}\t`
           : '';
         const text = line.text + (line.complete ? '\n' : '');
-        yield* print(frame, label + (isShown ? visible(bytesOfText(text), flags) : text));
+        yield* print(frame, label + (isShown ? visible(encodeLossless(text), flags) : text));
       }
       continue;
     }
@@ -103,7 +103,7 @@ function visible(data: Bytes, flags: ReadonlyMap<string, string>): string {
   return Array.from(data, (byte) => {
     if (byte === 10) return ends ? '$\n' : '\n';
     if (byte === 9) return tabs ? '^I' : '\t';
-    if (!others) return textOfBytes(Uint8Array.of(byte));
+    if (!others) return decodeLossless(Uint8Array.of(byte));
     return byte < 128 ? plain(byte) : `M-${plain(byte - 128)}`;
   }).join('');
 }
@@ -195,7 +195,7 @@ const tail: ShellCommand = function* (frame, args) {
         fromStart ? data.subarray(wanted - 1) : data.subarray(Math.max(0, data.length - wanted)),
       );
     else {
-      const lines = textOfBytes(data).split(/(?<=\n)/);
+      const lines = decodeLossless(data).split(/(?<=\n)/);
       yield* print(
         frame,
         (fromStart
@@ -233,7 +233,7 @@ const wc: ShellCommand = function* (frame, args) {
   let bytes = 0;
   for (const { name, pipe } of inputs) {
     const data: Bytes = yield* readAll(pipe);
-    const text = textOfBytes(data);
+    const text = decodeLossless(data);
     const counted: Readonly<Record<string, number>> = {
       l: text.split('\n').length - 1,
       w: text.split(/\s+/).filter((w) => w !== '').length,
@@ -316,7 +316,7 @@ const cut: ShellCommand = function* (frame, args) {
   for (const { pipe } of inputs)
     for (let line = yield* readLine(pipe); line !== undefined; line = yield* readLine(pipe)) {
       const pieces = flags.has('b')
-        ? Array.from(bytesOfText(line.text), (byte) => textOfBytes(Uint8Array.of(byte)))
+        ? Array.from(encodeLossless(line.text), (byte) => decodeLossless(Uint8Array.of(byte)))
         : delimiter === ''
           ? Array.from(line.text)
           : line.text.split(delimiter);
@@ -410,7 +410,7 @@ const overLines = (
     for (const { pipe } of inputs)
       yield* print(
         frame,
-        change(textOfBytes(yield* readAll(pipe)).match(/[^\n]+\n?|\n/g) ?? []).join(''),
+        change(decodeLossless(yield* readAll(pipe)).match(/[^\n]+\n?|\n/g) ?? []).join(''),
       );
     return missing > 0 ? 1 : 0;
   };
@@ -431,7 +431,7 @@ const nl: ShellCommand = (frame, args, name) => {
   );
 };
 
-const byteSize = (text: string): number => bytesOfText(text).length;
+const byteSize = (text: string): number => encodeLossless(text).length;
 
 /** Implements `column -t`. `-s` sets the input separators. */
 const column: ShellCommand = function* (frame, args) {
@@ -495,7 +495,7 @@ const fold: ShellCommand = function* (frame, args) {
 const envsubst: ShellCommand = function* (frame, args) {
   const env = loginEnvironment(frame.state);
   const only = readOptions('envsubst', args, '').rest[0]?.match(/\w+/g);
-  const text = textOfBytes(yield* readAll(frame.streams.stdin));
+  const text = decodeLossless(yield* readAll(frame.streams.stdin));
   const value = (all: string, braced?: string, plain?: string): string => {
     const name = braced ?? plain ?? '';
     return only?.includes(name) === false ? all : (env[name] ?? '');

@@ -5,7 +5,7 @@ import { unsupported } from '#terminal/shell/commands/options.ts';
 import { basicToExtended, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
 import { POSIX_SET } from '#terminal/shell/regex/sets.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';
-import { textOfBytes } from '#base/bytes.ts';
+import { decodeLossless } from '#base/bytes.ts';
 
 export type Address =
   | { readonly type: 'line'; readonly line: number }
@@ -59,7 +59,7 @@ export function parseSed(script: string, extended: boolean): readonly SedCommand
 const problem = (message: string): CommandError => new CommandError(`sed: ${message}`);
 
 const characterOf = (escape: string): string =>
-  textOfBytes(unescape(escape)).replace(/[\\.*[^$]/g, '\\$&');
+  decodeLossless(unescape(escape)).replace(/[\\.*[^$]/g, '\\$&');
 
 class Reader {
   readonly #text: string;
@@ -222,8 +222,8 @@ class Reader {
 
   #transliteration(): ReadonlyMap<string, string> {
     const delimiter = this.#text[this.#at++] ?? '/';
-    const from = Array.from(textOfBytes(unescape(this.#delimited(delimiter))));
-    const to = Array.from(textOfBytes(unescape(this.#delimited(delimiter))));
+    const from = Array.from(decodeLossless(unescape(this.#delimited(delimiter))));
+    const to = Array.from(decodeLossless(unescape(this.#delimited(delimiter))));
     if (from.length !== to.length) throw problem("strings for `y' command are different lengths");
     return new Map(from.map((ch, i) => [ch, to[i] ?? '']));
   }
@@ -237,7 +237,7 @@ function pieces(by: string): readonly ReplacementPart[] {
     if (part === '&') out.push(0);
     else if (/^\\\d$/.test(part)) out.push(Number(part.slice(1)));
     else if (/^\\[ULEul]$/.test(part)) out.push({ letter: part.slice(1) });
-    else if (/^\\x../.test(part)) out.push(textOfBytes(unescape(part)));
+    else if (/^\\x../.test(part)) out.push(decodeLossless(unescape(part)));
     else if (part === '\\r') out.push('\r');
     else if (part === '\\n') out.push('\n');
     else if (part === '\\t') out.push('\t');

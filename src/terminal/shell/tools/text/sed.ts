@@ -13,7 +13,13 @@ import {
   type SedCommand,
   type ReplacementPart,
 } from '#terminal/shell/tools/text/sed-parse.ts';
-import { bytesOfText, textOfBytes, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import {
+  encodeLossless,
+  decodeLossless,
+  concatBytes,
+  EMPTY_BYTES,
+  type Bytes,
+} from '#base/bytes.ts';
 import { overwriteFile } from '#terminal/shell/tools/whole-file.ts';
 
 export function* sed<W>(
@@ -49,10 +55,10 @@ export function* sed<W>(
   for (const { name, pipe } of inputs) {
     const data: Bytes = yield* readAll(pipe);
     const editor = newEditor();
-    editor.give(textOfBytes(data), true);
+    editor.give(decodeLossless(data), true);
     editor.run().next();
     if (backup !== '') yield* overwriteFile(frame, 'sed', name + backup, data);
-    yield* overwriteFile(frame, 'sed', name, bytesOfText(editor.take()));
+    yield* overwriteFile(frame, 'sed', name, encodeLossless(editor.take()));
   }
   return missing > 0 ? 2 : 0;
 }
@@ -74,7 +80,7 @@ function* edit<W>(
       begun.push(data);
       continue;
     }
-    editor.give(textOfBytes(concatBytes([...begun, data.subarray(0, end)])), pipes.length === 0);
+    editor.give(decodeLossless(concatBytes([...begun, data.subarray(0, end)])), pipes.length === 0);
     begun = [data.subarray(end)];
     isDone = steps.next().done === true;
     const text = editor.take();

@@ -10,7 +10,7 @@ import { print } from '#terminal/shell/exec-context.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
 import { overwriteFile } from '#terminal/shell/tools/whole-file.ts';
 import { MONTHS } from '#terminal/text/dates.ts';
-import { bytesOfText, compareBytes } from '#base/bytes.ts';
+import { encodeLossless, compareBytes } from '#base/bytes.ts';
 
 const LONG =
   'numeric-sort=n human-numeric-sort=h version-sort=V reverse=r check=c unique=u stable=s key=k output=o field-separator=t parallel: ' +
@@ -42,7 +42,7 @@ export const sort: ShellCommand = function* (frame, args) {
   const text = kept.map((line) => line + end).join('');
   const file = flags.get('o');
   if (file === undefined) yield* print(frame, text);
-  else if (missing === 0) yield* overwriteFile(frame, 'sort', file, bytesOfText(text));
+  else if (missing === 0) yield* overwriteFile(frame, 'sort', file, encodeLossless(text));
   return missing > 0 ? 2 : 0;
 };
 
@@ -95,7 +95,7 @@ const numberIn = (text: string): number => Number(/^\s*-?\d*\.?\d*/.exec(text)?.
 /** etcd IDs need more precision than a float has. */
 const wholeIn = (text: string): bigint => BigInt(/^\s*-?\d+/.exec(text)?.[0] ?? 0);
 
-const byText = (a: string, b: string): number => compareBytes(bytesOfText(a), bytesOfText(b));
+const byText = (a: string, b: string): number => compareBytes(encodeLossless(a), encodeLossless(b));
 
 function byVersion(a: string, b: string): number {
   const x = a.match(/\d+|\D+/g) ?? [];

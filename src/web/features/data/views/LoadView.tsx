@@ -7,19 +7,19 @@ import {
   LOAD_PRESETS,
   LoadForm,
   loadLine,
-  type LoadSettings,
+  type LoadFormValues,
 } from '#web/features/data/LoadSettings.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { useData, useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
 
-const useSettings = createPageStateHook<LoadSettings>(LOAD_PRESETS.mixed);
+const useSettings = createPageStateHook<LoadFormValues>(LOAD_PRESETS.mixed);
 
 export function LoadView(): JSX.Element {
   const messages = useDataMessages();
   const { run, last } = useViewCommands('load');
   const [settings, setSettings] = useSettings();
-  const set = (changed: Partial<LoadSettings>): void => setSettings({ ...settings, ...changed });
+  const set = (changed: Partial<LoadFormValues>): void => setSettings({ ...settings, ...changed });
   const traffic = useData({ type: 'traffic' }, 'time');
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();

@@ -232,7 +232,9 @@ describe('timeline', () => {
     expect(timelineScene(timeline, 4_500_000, 1026, 4_500_000, 2_000_000).since).toBeGreaterThan(0);
     expect(draw(2_000_000)).toContain('>history starts here</text>');
     // The cutoff is out of view, so all visible history is available.
-    expect(timelineScene(timeline, 300_000_000, 1026, 300_000_000, 2_000_000).since).toBeUndefined();
+    expect(
+      timelineScene(timeline, 300_000_000, 1026, 300_000_000, 2_000_000).since,
+    ).toBeUndefined();
   });
 
   it('exposes the current time to screen readers', () => {

@@ -7,7 +7,7 @@ import type {
   FlightBundle,
   FlightLine,
 } from '#web/features/space-time/drawing/space-time-flights.ts';
-import type { Lane, LaneSpan } from '#web/features/space-time/drawing/space-time-lanes.ts';
+import type { SpaceTimeLane, LaneSpan } from '#web/features/space-time/drawing/space-time-lanes.ts';
 import type { SpaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
@@ -52,7 +52,7 @@ function LaneLabels({
   lane,
   messages,
 }: {
-  readonly lane: Lane;
+  readonly lane: SpaceTimeLane;
   readonly messages: LocaleMessages;
 }): JSX.Element {
   return (
@@ -81,7 +81,7 @@ function LaneRow({
   label,
   messages,
 }: {
-  readonly lane: Lane;
+  readonly lane: SpaceTimeLane;
   readonly scene: SpaceTimeScene;
   readonly label: string;
   readonly messages: LocaleMessages;

@@ -19,7 +19,7 @@ export interface LaneSpan {
   readonly life: ProcessStatus;
 }
 
-export interface Lane {
+export interface SpaceTimeLane {
   readonly name: string;
   readonly isClient: boolean;
   readonly y: number;
@@ -90,7 +90,7 @@ function appliedOf(
   history: SpaceTimeData,
   x: (at: number) => number,
   domain: AxisTimeRange,
-): Lane['applied'] {
+): SpaceTimeLane['applied'] {
   const marks: { x: number; first: number; index: number }[] = [];
   for (const record of history.applied) {
     if (record.lane !== lane || record.at < domain.from || record.at > domain.to) continue;
@@ -109,7 +109,7 @@ function savesOf(
   { saves }: SpaceTimeData,
   now: number,
   { x, domain }: SpaceTimeScale,
-): Lane['saves'] {
+): SpaceTimeLane['saves'] {
   const left = x(domain.from);
   return saves
     .filter(
@@ -126,11 +126,11 @@ function savesOf(
 
 /** Builds the lane of a member or client up to `now`. */
 export function laneOf(
-  lane: Pick<Lane, 'name' | 'isClient' | 'y'>,
+  lane: Pick<SpaceTimeLane, 'name' | 'isClient' | 'y'>,
   history: SpaceTimeData,
   now: number,
   scale: SpaceTimeScale,
-): Lane {
+): SpaceTimeLane {
   const { x, domain } = scale;
   const { name, isClient } = lane;
   return {

@@ -13,7 +13,7 @@ import {
   type FlightFilter,
   type FlightLine,
 } from '#web/features/space-time/drawing/space-time-flights.ts';
-import { laneOf, type Lane } from '#web/features/space-time/drawing/space-time-lanes.ts';
+import { laneOf, type SpaceTimeLane } from '#web/features/space-time/drawing/space-time-lanes.ts';
 import {
   mergeTimeRanges,
   spaceTimeScale,
@@ -36,7 +36,7 @@ export interface SpaceTimeScene {
   readonly width: number;
   readonly height: number;
   readonly left: number;
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly SpaceTimeLane[];
   readonly gaps: readonly IdleGap[];
   readonly terms: readonly TermBand[];
   /**

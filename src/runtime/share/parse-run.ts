@@ -11,10 +11,10 @@ import { FILE_CHARACTERS_MAX } from '#runtime/share/file-size.ts';
 import {
   FILE_FORMAT_VERSION,
   FILE_MARK,
-  HEAD,
-  MARKS,
-  PREFIX,
-  VIEW,
+  HEAD_PARAM,
+  BOOKMARKS_PARAM,
+  RUN_PARAM,
+  VIEW_PARAM_PREFIX,
   type RunExport,
 } from '#runtime/share/export-run.ts';
 import { inflate } from '#runtime/share/inflate.ts';
@@ -56,8 +56,8 @@ export function parseSharedRun(text: string): SharedRunResult {
   if (trimmed.startsWith('{')) return fileToRun(text);
   const hash = trimmed.indexOf('#');
   return (
-    fragmentToRun(trimmed.slice(hash + 1)) ??
-    failed(`neither a link to a run (…#${PREFIX}…) nor the file of one ({"${FILE_MARK}": …)`)
+    decodeLink(trimmed.slice(hash + 1)) ??
+    failed(`neither a link to a run (…#${RUN_PARAM}…) nor the file of one ({"${FILE_MARK}": …)`)
   );
 }
 
@@ -65,34 +65,36 @@ export function parseSharedRun(text: string): SharedRunResult {
  * Parses the run in a fragment, from any engine version. Returns undefined if the fragment has no
  * run.
  */
-export function fragmentToRun(fragment: string): SharedRunResult | undefined {
+export function decodeLink(fragment: string): SharedRunResult | undefined {
   const parts = fragment.replace(/^#/, '').split('&');
-  const part = parts.find((p) => p.startsWith(PREFIX));
+  const part = parts.find((p) => p.startsWith(RUN_PARAM));
   if (part === undefined) return undefined;
-  const bytes = fromBase64url(part.slice(PREFIX.length));
+  const bytes = fromBase64url(part.slice(RUN_PARAM.length));
   if (bytes === undefined || bytes.length === 0) return failed('the link is truncated or invalid');
   const inflated = inflate(bytes);
   if (typeof inflated === 'string') return failed(inflated);
   const decoded = decodeRunSpec(inflated);
   if (decoded.type === 'error') return decoded;
-  const stood = parts.find((p) => p.startsWith(HEAD));
-  const [at = '', trace = ''] = stood?.slice(HEAD.length).split('.') ?? [];
+  const rawHead = parts.find((p) => p.startsWith(HEAD_PARAM));
+  const [at = '', trace = ''] = rawHead?.slice(HEAD_PARAM.length).split('.') ?? [];
   const head =
-    stood === undefined
+    rawHead === undefined
       ? { type: 'ok' as const, head: undefined }
       : checkHead({ at: /^\d{1,16}$/.test(at) ? Number(at) : at, trace });
   if (head.type === 'error') return head;
   const view: Record<string, string> = {};
-  for (const each of parts.filter((p) => p.startsWith(VIEW))) {
-    const [name = '', value = ''] = each.slice(VIEW.length).split('=');
+  for (const each of parts.filter((p) => p.startsWith(VIEW_PARAM_PREFIX))) {
+    const [name = '', value = ''] = each.slice(VIEW_PARAM_PREFIX.length).split('=');
     const read = fromPercent(value);
     if (read === undefined) return failed('contains an invalid % escape', `view.${name}`);
     view[name] = read;
   }
-  const marks = parts.find((p) => p.startsWith(MARKS));
-  const marked =
-    marks === undefined ? NO_BOOKMARKS : bookmarksFromText(marks.slice(MARKS.length), fromPercent);
-  return assembleRun(decoded.spec, head.head, checkView(view), marked);
+  const marks = parts.find((p) => p.startsWith(BOOKMARKS_PARAM));
+  const parsedBookmarks =
+    marks === undefined
+      ? NO_BOOKMARKS
+      : bookmarksFromText(marks.slice(BOOKMARKS_PARAM.length), fromPercent);
+  return assembleRun(decoded.spec, head.head, checkView(view), parsedBookmarks);
 }
 
 const NO_BOOKMARKS = checkBookmarks([]);
@@ -101,15 +103,15 @@ const NO_BOOKMARKS = checkBookmarks([]);
 function assembleRun(
   spec: RunSpec,
   head: RunHead | undefined,
-  looked: ReturnType<typeof checkView>,
-  marked: typeof NO_BOOKMARKS,
+  parsedView: ReturnType<typeof checkView>,
+  parsedBookmarks: typeof NO_BOOKMARKS,
 ): SharedRunResult {
-  if (looked.type === 'error') return looked;
-  if (marked.type === 'error') return marked;
-  const { bookmarks } = marked;
+  if (parsedView.type === 'error') return parsedView;
+  if (parsedBookmarks.type === 'error') return parsedBookmarks;
+  const { bookmarks } = parsedBookmarks;
   return {
     type: 'ok',
-    run: { spec, head, view: looked.view, ...(bookmarks.length === 0 ? {} : { bookmarks }) },
+    run: { spec, head, view: parsedView.view, ...(bookmarks.length === 0 ? {} : { bookmarks }) },
   };
 }
 
@@ -152,7 +154,7 @@ function lineOfPosition(text: string, message: string): string {
 function readFile(json: unknown): SharedRunResult {
   if (!isRecord(json)) return failed('not a run: expected a JSON object');
   if (json[TRACE_MARK] !== undefined) return readTraceFile(json);
-  const { [FILE_MARK]: form, head: stood, view, options, bookmarks, state, ...spec } = json;
+  const { [FILE_MARK]: form, head: rawHead, view, options, bookmarks, state, ...spec } = json;
   if (form === undefined) return failed(`not a run: "${FILE_MARK}" is missing`);
   if (typeof form === 'object') return failed('must be a number', FILE_MARK);
   if (form !== FILE_FORMAT_VERSION)
@@ -162,18 +164,19 @@ function readFile(json: unknown): SharedRunResult {
     );
   const checked = checkSpec(spec, options);
   if (checked.type === 'error') return checked;
-  const head = stood === undefined ? { type: 'ok' as const, head: undefined } : checkHead(stood);
+  const head =
+    rawHead === undefined ? { type: 'ok' as const, head: undefined } : checkHead(rawHead);
   if (head.type === 'error') return head;
   if (state !== undefined && typeof state !== 'string') return failed('must be a string', 'state');
-  const given = assembleRun(
+  const result = assembleRun(
     checked.spec,
     head.head,
     checkView(view ?? {}),
     checkBookmarks(bookmarks ?? []),
   );
-  return given.type === 'error' || state === undefined
-    ? given
-    : { type: 'ok', run: { ...given.run, state } };
+  return result.type === 'error' || state === undefined
+    ? result
+    : { type: 'ok', run: { ...result.run, state } };
 }
 
 /** Validates a spec, filling in missing options from its profile's defaults. */
@@ -209,9 +212,9 @@ function readTraceFile({ run, at, traceHash }: Readonly<Record<string, unknown>>
 
 type Failed = ReturnType<typeof failed>;
 
-function checkHead(stood: unknown): { readonly type: 'ok'; readonly head: RunHead } | Failed {
-  if (!isRecord(stood)) return failed('must be an object', 'head');
-  const { at, trace } = stood;
+function checkHead(rawHead: unknown): { readonly type: 'ok'; readonly head: RunHead } | Failed {
+  if (!isRecord(rawHead)) return failed('must be an object', 'head');
+  const { at, trace } = rawHead;
   if (typeof at !== 'number' || !Number.isSafeInteger(at) || at < 0)
     return failed('must be a whole number of microseconds', 'head.at');
   if (typeof trace !== 'string' || !/^[0-9a-f]{64}$/.test(trace))

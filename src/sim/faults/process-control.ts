@@ -7,7 +7,7 @@ import type { Halt, MemberConfig, RemoteCluster } from '#etcd/server/contract/st
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import { diskAfterPowerLoss, flushPendingExit } from '#sim/faults/disks.ts';
+import { diskAfterPowerLoss, flushPendingExit } from '#sim/faults/disk-control.ts';
 import { releaseClient, releaseMember } from '#sim/clients/delivery.ts';
 import {
   databaseIn,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runToFragment, shareRun } from '#runtime/share/export-run.ts';
-import { fragmentToRun } from '#runtime/share/link.ts';
+import { encodeLink, shareRun } from '#runtime/share/export-run.ts';
+import { decodeLink } from '#runtime/share/parse-run.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 
@@ -22,34 +22,34 @@ const spec: RunSpec = {
 
 describe('run links', () => {
   it('round-trip through a fragment, even next to other parameters', () => {
-    expect(fragmentToRun(runToFragment(spec))).toEqual({
+    expect(decodeLink(encodeLink(spec))).toEqual({
       type: 'ok',
       run: { spec, head: undefined, view: {} },
     });
-    expect(fragmentToRun(`#theme=dark&${runToFragment(spec)}`)).toEqual({
+    expect(decodeLink(`#theme=dark&${encodeLink(spec)}`)).toEqual({
       type: 'ok',
       run: { spec, head: undefined, view: {} },
     });
-    expect(fragmentToRun('#theme=dark')).toBeUndefined();
+    expect(decodeLink('#theme=dark')).toBeUndefined();
   });
 
   it('are short', () => {
-    expect(runToFragment(newRunSpec(1, defaultRunOptions())).length).toBeLessThan(64);
-    expect(runToFragment(spec).length).toBeLessThan(1200);
+    expect(encodeLink(newRunSpec(1, defaultRunOptions())).length).toBeLessThan(64);
+    expect(encodeLink(spec).length).toBeLessThan(1200);
   });
 
   it('are rejected with a reason when truncated at any position', () => {
-    const whole = runToFragment(newRunSpec(42, { ...defaultRunOptions(), nodes: 5 }));
+    const whole = encodeLink(newRunSpec(42, { ...defaultRunOptions(), nodes: 5 }));
     for (let n = 'run='.length; n < whole.length; n++) {
-      const result = fragmentToRun(whole.slice(0, n));
+      const result = decodeLink(whole.slice(0, n));
       expect(result?.type).toBe('error');
       expect(result?.type === 'error' && result.message.length > 5).toBe(true);
     }
-    expect(fragmentToRun('run=ä§$')?.type).toBe('error');
+    expect(decodeLink('run=ä§$')?.type).toBe('error');
   });
 
   it('are accepted from any engine version', () => {
-    expect(fragmentToRun(runToFragment({ ...spec, engine: '999' }))).toEqual({
+    expect(decodeLink(encodeLink({ ...spec, engine: '999' }))).toEqual({
       type: 'ok',
       run: { spec: { ...spec, engine: '999' }, head: undefined, view: {} },
     });
@@ -70,7 +70,7 @@ describe('a large run', () => {
     );
 
   it('opens from its link if it compresses well enough to get one', () => {
-    expect(fragmentToRun(share(5).fragment ?? '')?.type).toBe('ok');
+    expect(decodeLink(share(5).fragment ?? '')?.type).toBe('ok');
   });
 
   it('is not saved if its file could not be opened', () => {
