@@ -28,11 +28,11 @@ test.describe('time travel', () => {
     await playground.pause();
     const head = await playground.seconds();
     await dragTo(playground, 0.02);
-    await expect(page.getByText(/^Viewing the past:/)).toBeVisible();
+    await expect(page.getByText(/^In the past:/)).toBeVisible();
     await expect.poll(() => playground.seconds()).toBeLessThan(head);
     await expect(playground.member(first.leader)).toHaveAccessibleName(/up$/);
     await page.getByRole('button', { name: 'Return to present' }).click();
-    await expect(page.getByText(/^Viewing the past:/)).toBeHidden();
+    await expect(page.getByText(/^In the past:/)).toBeHidden();
     await expect(playground.headline).toContainText(
       `${second.leader} is leader in term ${String(second.term)}`,
     );
@@ -69,7 +69,7 @@ test.describe('time travel', () => {
     await playground.timeline.focus();
     await page.keyboard.press('Home');
     await expect.poll(() => playground.seconds()).toBe(0);
-    await expect(page.getByText(/^Viewing the past:/)).toBeVisible();
+    await expect(page.getByText(/^In the past:/)).toBeVisible();
     await playground.type('etcdctl put foo two');
     await playground.resume();
     await expect(page.getByRole('status').filter({ hasText: 'kept as branch 1' })).toBeVisible();
@@ -99,6 +99,6 @@ test.describe('time travel', () => {
     await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/);
     await page.getByRole('status').getByRole('button', { name: 'Go to branch 1' }).click();
     await expect(playground.member('etcd-1')).toHaveAccessibleName(/up$/);
-    await expect(page.getByText('Viewing the past: 2.000 s of 4.500 s.')).toBeVisible();
+    await expect(page.getByText('In the past: 2.000 s of 4.500 s.')).toBeVisible();
   });
 });

@@ -33,7 +33,7 @@ test("attributes an election to the leader's death and to timeouts randomized mu
   await expect(answer.getByRole('table', { name: 'with all later commands' })).toBeAttached();
   await expect(page.locator('.timeline-decided .decided-untouched')).toBeVisible();
   await death.getByRole('button', { name: 'Rewind to just before' }).click();
-  await expect(page.getByText(/^Viewing the past: /)).toBeVisible();
+  await expect(page.getByText(/^In the past: /)).toBeVisible();
   // At that time the leader is still alive.
   await expect(playground.member(leader)).toHaveAccessibleName(/leader, term 2/);
   await answer.getByRole('button', { name: 'Close result' }).click();

@@ -42,7 +42,7 @@ test('a sketch yields either a run that reaches it or the rule that forbids it',
   await expect(dialog).toContainText('Yes. This run reaches the state:');
   await dialog.getByRole('button', { name: 'Replay this run' }).click();
   await expect(dialog).toBeHidden();
-  await expect(page.getByText(/^Viewing the past: /)).toBeVisible();
+  await expect(page.getByText(/^In the past: /)).toBeVisible();
   await expect(playground.member('etcd-1')).toBeVisible();
 });
 

@@ -91,7 +91,7 @@ test.describe('sharing', () => {
     // The previous run was at the same time, so the past indicator confirms that the trace has
     // loaded.
     await expect(
-      page.getByText(`Viewing the past: ${instant.toFixed(3)} s of ${instant.toFixed(3)} s.`),
+      page.getByText(`In the past: ${instant.toFixed(3)} s of ${instant.toFixed(3)} s.`),
     ).toBeVisible();
     await playground.resume();
     await expect(await playground.request('get', 'foo')).toContainText('bar');

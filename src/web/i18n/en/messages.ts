@@ -152,7 +152,7 @@ export const english = {
       activity === undefined ? `${name}, a client` : `${name}, a client: ${activity}`,
     timeout: (micros: number): string => `times out in ${formatShortDuration(micros)}`,
     message: (kind: string, from: string, to: string): string => `${kind} from ${from} to ${to}`,
-    cut: 'partition',
+    cut: 'split',
     sideB: 'other side',
     empty: 'No members yet.',
   },
@@ -246,7 +246,7 @@ export const english = {
       'Only the recent part of a long run is kept in memory. Saved runs and links include the full history.',
     scrubHint: 'Drag to rewind',
     past: (now: number, head: number): string =>
-      `Viewing the past: ${formatTime(now)} s of ${formatTime(head)} s.`,
+      `In the past: ${formatTime(now)} s of ${formatTime(head)} s.`,
     pastHint: 'Run to replay it, or change something to start a branch.',
     present: 'Return to present',
   },

@@ -80,7 +80,7 @@ function boxesOf(
     ]),
     ...scene.cuts.map(({ label }, at) => ({
       name: `cut ${at}`,
-      box: textBox(label, 'cut', type.line),
+      box: textBox(label, 'split', type.line),
     })),
   ];
 }

@@ -26,7 +26,7 @@ export function placeCutLabel(
   ring: RingLayout,
 ): CutShape {
   const isFree = (label: CutShape['label']): boolean => {
-    const box = textBox(label, 'cut', CLUSTER_VIEW_TYPE.bare.line);
+    const box = textBox(label, 'split', CLUSTER_VIEW_TYPE.bare.line);
     const ofClients = clients.flatMap(({ place, label }) => [
       discBox(place, 12),
       textBox(label, 'you', CLUSTER_VIEW_TYPE.page.name),
