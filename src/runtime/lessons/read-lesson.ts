@@ -195,7 +195,7 @@ function readSpeed({ value, line }: LessonDirective): number {
   const [, over = '', under = '1'] = /^(\d{1,4}(?:\.\d{1,4})?)(?:\/(\d{1,4}))?$/.exec(value) ?? [];
   const pace = Number(over) / Number(under);
   if (over === '' || !Number.isFinite(pace) || pace < 0.0001 || pace > 100)
-    throw new LessonSyntaxError(line, 'pace: must be a number or a fraction, such as 1/50');
+    throw new LessonSyntaxError(line, 'the speed must be a number or a fraction, such as 1/50');
   return pace;
 }
 

@@ -115,7 +115,7 @@ describe('a crash point (etcd: gofail)', () => {
       'expect-exit 1',
       'play kill 1',
       'play kill 1 --at beforeCommit',
-      'expect etcd-1 is not running',
+      'expect etcd-1 is stopped or frozen',
     );
     expect(run.failure).toBeUndefined();
   });

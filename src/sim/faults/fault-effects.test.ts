@@ -140,7 +140,7 @@ describe('play crash', () => {
       'play until "dead etcd-1" --within 10ms',
       'expect-exit 0',
       'play crash 1',
-      'expect etcd-1 is not running',
+      'expect etcd-1 is stopped or frozen',
       'expect-exit 1',
       'play restart 1',
       'play until "key \\"a\\" = \\"1\\" on all and alive etcd-1" --within 20s',

@@ -178,7 +178,7 @@ const anyFault = (fault: Fault): fc.Arbitrary<SimCommand> =>
   anyValues(fault.fields)
     // The values were generated from the fault's fields.
     .map((values) => ({ type: fault.type, ...values }) as SimCommand)
-    .filter((command) => fault.check?.(command) === undefined)
+    .filter((command) => fault.checkFlags?.(command) === undefined)
     .filter((command) => command.type !== 'link' || command.from !== command.to);
 
 /**

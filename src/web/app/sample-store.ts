@@ -10,8 +10,8 @@ import type { RemoteClusterView } from '#protocol/remote.ts';
 import { SAMPLES_MAX, type SampleStore, type Sample } from '#web/features/remote/sample-history.ts';
 
 /**
- * Schema version. Increment it when {@link RemoteClusterView} changes incompatibly, which discards older
- * samples.
+ * Schema version. Increment it when {@link RemoteClusterView} changes incompatibly, which discards
+ * older samples.
  */
 const SCHEMA_VERSION = 1;
 const NAME = 'etcd-playground/real-clusters';
