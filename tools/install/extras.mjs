@@ -6,7 +6,10 @@ import { ETCD_RELEASES, unpackEtcd } from './etcd.mjs';
 import { describeFailure, runPlaywright } from './machine.mjs';
 
 /** @typedef {import('./machine.mjs').Machine} Machine */
-/** @typedef {{ description: string, install: () => Promise<unknown>, packages?: string[] }} Installation */
+/**
+ * @typedef {{ description: string, install: () => Promise<unknown>, packages?: string[] }}
+ *   Installation
+ */
 
 /**
  * Debian's packages for each need of a stage, with a file that shows that the package is installed.

@@ -13,9 +13,12 @@ import { ROOT } from '../setup.mjs';
  * @property {boolean} isRoot
  * @property {Record<string, string | undefined>} env
  * @property {(path: string) => boolean} exists
- * @property {(command: string, args: string[], cwd?: string) => Promise<string>} run resolves to the standard output
- * @property {(name: 'chromium' | 'firefox' | 'webkit') => Promise<string>} playwrightPath where Playwright's build goes
- * @property {(question: string) => Promise<boolean>} confirm false if there is no terminal to ask on
+ * @property {(command: string, args: string[], cwd?: string) => Promise<string>} run resolves to
+ *   the standard output
+ * @property {(name: 'chromium' | 'firefox' | 'webkit') => Promise<string>} playwrightPath where
+ *   Playwright's build goes
+ * @property {(question: string) => Promise<boolean>} confirm false if there is no terminal to ask
+ *   on
  * @property {(message: string) => void} log
  */
 

@@ -9,13 +9,17 @@ import { playwrightReport, vitestReport } from './reports.mjs';
  * @typedef {object} Stage
  * @property {string} name
  * @property {string[]} tiers any of `quick`, `default` and `all`
- * @property {string[][]} steps npm scripts with their arguments; the stage stops at the first that fails
+ * @property {string[][]} steps npm scripts with their arguments; the stage stops at the first that
+ *   fails
  * @property {Record<string, string>} [env]
- * @property {Record<string, string>} [envBesideBrowser] added to `env` if the run includes the long `browser` stage
- * @property {{ file: string, read: (json: any) => import('./reports.mjs').Count }} [report] if it has tests to count
+ * @property {Record<string, string>} [envBesideBrowser] added to `env` if the run includes the long
+ *   `browser` stage
+ * @property {{ file: string, read: (json: any) => import('./reports.mjs').Count }} [report] if it
+ *   has tests to count
  * @property {string[]} [needs] programs that it uses; see `tools/install/extras.mjs`
- * @property {number} [priority] Stages with the same priority run in order, in parallel with those of other priorities.
- *   Stages that mostly wait for a cluster keep the normal priority, so that they are not starved.
+ * @property {number} [priority] Stages with the same priority run in order, in parallel with those
+ *   of other priorities. Stages that mostly wait for a cluster keep the normal priority, so that
+ *   they are not starved.
  * @property {() => string | undefined} [skipReason]
  */
 

@@ -1,8 +1,8 @@
 /**
  * Decides when to take checkpoints on a branch, during both live playback and replays. Consecutive
- * checkpoints are never more than {@link CHECKPOINT_GAP_SOFT_MAX} apart, regardless of speed or cost. Replay
- * cost grows with trace size, so busy periods get more checkpoints, as long as they use at most 5%
- * of wall time.
+ * checkpoints are never more than {@link CHECKPOINT_GAP_SOFT_MAX} apart, regardless of speed or
+ * cost. Replay cost grows with trace size, so busy periods get more checkpoints, as long as they
+ * use at most 5% of wall time.
  */
 
 import type { LiveRun } from '#runtime/run/live-run.ts';

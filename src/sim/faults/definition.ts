@@ -41,7 +41,9 @@ interface Behavior<T> {
   parse(args: PlayArgs, head: Word, context: PlayContext | undefined): Parsed<T>;
   /** Returns an error message if a parsed line has an invalid combination of flags. */
   checkFlags?(command: T): string | undefined;
-  /** Like `checkFlags`, but part of the schema, so it also applies to commands from files and links. */
+  /**
+   * Like `checkFlags`, but part of the schema, so it also applies to commands from files and links.
+   */
   validate?(command: T): string | undefined;
   /** Returns the words after `play TYPE`. `flags` has the fields declared with {@link flag}. */
   format(command: T, flags: readonly string[]): readonly string[];

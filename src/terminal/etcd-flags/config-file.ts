@@ -32,7 +32,8 @@ export interface ConfigFile {
 /**
  * Parses a configuration file. An empty string or null keeps a flag's default, as in etcd's sample
  * file.
- * @throws ServerStartError with etcd's message if the YAML is invalid or a value has the wrong type.
+ * @throws ServerStartError with etcd's message if the YAML is invalid or a value has the wrong
+ *   type.
  */
 export function readConfigFile(file: Bytes, profile: string): ConfigFile {
   const text = textOfFile(file);

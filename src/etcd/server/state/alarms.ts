@@ -90,8 +90,8 @@ export class Alarms {
   /** @throws DecodeError */
   static restore(r: Reader): Alarms {
     const alarms = new Alarms();
-    // A client can raise an alarm with any type number.
     for (let n = r.varint(); n > 0; n--)
+      // A client can raise an alarm with any type number.
       alarms.raise({ memberId: r.u64(), type: r.varint() as AlarmType });
     alarms.#refusing = alarms.has(AlarmType.CORRUPT)
       ? 'changes'

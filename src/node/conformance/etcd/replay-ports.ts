@@ -1,6 +1,7 @@
 /**
- * Exposes a {@link ReplayCluster} on real client ports. Virtual time advances only while calls are served or
- * when the recording requires it, so remaining TTLs do not depend on process startup time.
+ * Exposes a {@link ReplayCluster} on real client ports. Virtual time advances only while calls are
+ * served or when the recording requires it, so remaining TTLs do not depend on process startup
+ * time.
  */
 
 import type { ReplayCluster } from '#node/conformance/etcd/replay-cluster.ts';

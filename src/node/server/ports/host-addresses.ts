@@ -55,9 +55,9 @@ function grpcRewrite(path: string): Rewrite | undefined {
 }
 
 const rewriteJson: Rewrite = (body, map) =>
-  // The pattern matches only arrays of strings.
   utf8(
     fromUtf8(body).replaceAll(CLIENT_URLS, (list) =>
+      // The pattern matches only arrays of strings.
       JSON.stringify(map(JSON.parse(list) as string[])),
     ),
   );
