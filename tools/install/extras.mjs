@@ -7,8 +7,9 @@ import { describeFailure, runPlaywright } from './machine.mjs';
 
 /** @typedef {import('./machine.mjs').Machine} Machine */
 /**
- * @typedef {{ description: string, install: () => Promise<unknown>, packages?: string[] }}
- *   Installation
+ * @typedef {{
+ *   description: string, install: () => Promise<unknown>, packages?: string[]
+ * }} Installation
  */
 
 /**

@@ -13,9 +13,10 @@ import { scriptReport } from './reports.mjs';
 import { runScript } from './run-script.mjs';
 
 /**
- * @typedef {import('./reports.mjs').Count & { seconds: number, logFile: string, unexplainedLog?:
- *   string }} StageResult `unexplainedLog` is the output of a stage that failed without naming a
- *   test.
+ * `unexplainedLog` is the output of a stage that failed without naming a test.
+ * @typedef {import('./reports.mjs').Count & {
+ *   seconds: number, logFile: string, unexplainedLog?: string
+ * }} StageResult
  */
 
 const NOTHING = { passed: 0, failures: [], skips: [], notices: [] };
