@@ -24,7 +24,7 @@ test('a cached site picks up an update and then works offline again', async ({ p
     const html = join(dir, 'index.html');
     writeFileSync(
       html,
-      readFileSync(html, 'utf8').replace(/(?<=name="description" content=")[^"]*/, 'newer'),
+      readFileSync(html, 'utf8').replace(/(?<=name="description"\s+content=")[^"]*/, 'newer'),
     );
     const worker = join(dir, 'sw.js');
     writeFileSync(
