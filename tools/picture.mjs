@@ -62,6 +62,8 @@ const executablePath = await ensureChromium();
 const server = await serveSite({ dir: join(ROOT, 'dist'), base: BASE, port: 0 });
 const browser = await chromium.launch({
   executablePath,
+  // Use the same fonts as the browser tests, which include Chinese.
+  env: { ...process.env, FONTCONFIG_FILE: join(ROOT, 'e2e', 'fonts.conf') },
   args: [...CHROMIUM_FLAGS, ...DETERMINISTIC_RASTER_FLAGS],
 });
 try {
