@@ -34,7 +34,7 @@ async function faults(): Promise<void> {
   if (user.notices !== '') await user.press('Dismiss');
   await user.press('Not now');
   await user.press('Put a key');
-  await user.reads('[aria-label="Answers"]', /OK/);
+  await user.reads('[aria-label="Responses"]', /OK/);
   await step('put');
   await user.press('Show the logs');
   const first = await user.leader();
