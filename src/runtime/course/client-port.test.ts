@@ -14,7 +14,7 @@ import { SCENARIO_IDS } from '#protocol/scenario.ts';
 
 const SECOND = 1_000_000;
 const PORT = 12_379;
-const FOLDER = new URL('../lessons/', import.meta.url);
+const FOLDER = new URL('../../../content/', import.meta.url);
 const LESSONS = nonEmpty(readdirSync(new URL('lessons', FOLDER)), 'lessons').map(
   (file) => `lessons/${file}`,
 );
