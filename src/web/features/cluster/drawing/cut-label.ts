@@ -44,6 +44,10 @@ export function placeCutLabel(
       )
     );
   };
+  const isInView = (label: CutShape['label']): boolean => {
+    const { left, right } = textBox(label, 'split', CLUSTER_VIEW_TYPE.page.line);
+    return left >= 0 && right <= ring.width;
+  };
   const ends = [cut.label, cut.otherLabel];
   const places = [0, 1, 2].flatMap((out) =>
     [0, -1, 1, -2, 2].flatMap((down) =>
@@ -59,5 +63,5 @@ export function placeCutLabel(
       })),
     ),
   );
-  return { ...cut, label: places.find(isFree) ?? cut.label };
+  return { ...cut, label: places.filter(isInView).find(isFree) ?? cut.label };
 }
