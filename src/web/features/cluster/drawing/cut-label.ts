@@ -17,6 +17,8 @@ import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/cluste
 
 /** Step size for moving a label away from the end of its line, in pixels. */
 const WORD_SHIFT = 18;
+/** Keeps the whole label inside the view, in pixels. */
+const EDGE_MARGIN = 42;
 
 /** Moves the label to the first free position near either end. */
 export function placeCutLabel(
@@ -44,10 +46,6 @@ export function placeCutLabel(
       )
     );
   };
-  const isInView = (label: CutShape['label']): boolean => {
-    const { left, right } = textBox(label, 'split', CLUSTER_VIEW_TYPE.page.line);
-    return left >= 0 && right <= ring.width;
-  };
   const ends = [cut.label, cut.otherLabel];
   const places = [0, 1, 2].flatMap((out) =>
     [0, -1, 1, -2, 2].flatMap((down) =>
@@ -55,13 +53,13 @@ export function placeCutLabel(
         ...end,
         x: round(
           Math.min(
-            Math.max(end.x + (end.anchor === 'end' ? -out : out) * WORD_SHIFT, 40),
-            ring.width - 40,
+            Math.max(end.x + (end.anchor === 'end' ? -out : out) * WORD_SHIFT, EDGE_MARGIN),
+            ring.width - EDGE_MARGIN,
           ),
         ),
         y: round(Math.min(Math.max(16, end.y + down * WORD_SHIFT), ring.height - 6)),
       })),
     ),
   );
-  return { ...cut, label: places.filter(isInView).find(isFree) ?? cut.label };
+  return { ...cut, label: places.find(isFree) ?? cut.label };
 }
