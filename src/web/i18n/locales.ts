@@ -1,8 +1,7 @@
 /** Registry of the page's languages. See "Add a language" in docs/internals/extending.md. */
 
-import type { Translation } from '#web/i18n/registry/namespaces.ts';
-
-interface LocaleDefinition {
+/** `T` is the type of a translation. It depends on the catalogs, which import this file. */
+export interface LocaleDefinition<T = unknown> {
   /** Stored in the user's preferences, so it must never change. */
   readonly id: string;
   /** BCP 47 tag, used in `lang` attributes and for inline translations in lesson files. */
@@ -10,7 +9,7 @@ interface LocaleDefinition {
   /** The language's own name for itself, shown on the language button. */
   readonly name: string;
   /** Absent for English, which is bundled with the components that show it. */
-  readonly load?: () => Promise<{ readonly translation: Translation }>;
+  readonly load?: () => Promise<{ readonly translation: T }>;
 }
 
 /** The first locale is the default. The language button cycles through them in this order. */
@@ -20,4 +19,6 @@ export const LOCALES = [
 ] as const satisfies readonly LocaleDefinition[];
 
 export type Language = (typeof LOCALES)[number]['id'];
-export type Locale = LocaleDefinition & { readonly id: Language };
+
+/** The label of the command that switches languages, which is the same in every language. */
+export const LANGUAGE_NAMES: string = LOCALES.map(({ name }) => name).join(' / ');

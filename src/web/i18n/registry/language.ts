@@ -1,6 +1,9 @@
 /** Lookups in the locale registry. */
 
-import { LOCALES, type Language, type Locale } from '#web/i18n/locales.ts';
+import { LOCALES, type Language, type LocaleDefinition } from '#web/i18n/locales.ts';
+import type { Translation } from '#web/i18n/registry/namespaces.ts';
+
+export type Locale = LocaleDefinition<Translation> & { readonly id: Language };
 
 export const DEFAULT_LOCALE: Locale = LOCALES[0];
 export const supportedLanguages = (): readonly Language[] => LOCALES.map(({ id }) => id);

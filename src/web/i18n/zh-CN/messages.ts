@@ -17,7 +17,7 @@ import { chineseFiles } from '#web/i18n/zh-CN/page/files.ts';
 import { chineseHistory } from '#web/i18n/zh-CN/learning/history.ts';
 import { chineseShare } from '#web/i18n/zh-CN/page/share.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { chineseSpace } from '#web/i18n/fact-sentence.ts';
+import { chineseSpace } from '#web/i18n/zh-CN/sentence.ts';
 import { formatShortDuration, formatTime } from '#web/i18n/measure.ts';
 
 /** 运行回来了，此前由引擎的另一版本执行。 */
@@ -85,8 +85,7 @@ export const chinese: LocaleMessages = {
     leaveRoom: '结束演示',
     openAgain: '回到开头',
     openWhole: '打开完整页面',
-    language: 'English',
-    languageLabel: '语言：English',
+    languageLabel: (name) => `语言：${name}`,
     theme: { light: '浅色', dark: '深色' },
     themeLabel: (theme) => `主题：${theme}`,
     help: '帮助、图例和按键',

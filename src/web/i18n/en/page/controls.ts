@@ -1,6 +1,7 @@
 /** English messages for menus, presets, gestures and the command palette. */
 
 import { formatShortDuration } from '#web/i18n/measure.ts';
+import { LANGUAGE_NAMES } from '#web/i18n/locales.ts';
 
 export const englishControls = {
   actions: 'Actions',
@@ -134,7 +135,7 @@ export const englishControls = {
     attach: 'Connect to a live cluster…',
     room: 'Presentation mode',
     theme: 'Toggle theme',
-    language: 'English / 中文',
+    language: LANGUAGE_NAMES,
     help: 'Help, legend and shortcuts',
     choose: 'Select a member',
     kill: 'Kill selected member',

@@ -3,7 +3,7 @@
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import type { englishEventCaptions } from '#web/i18n/en/cluster/event-captions.ts';
-import { chineseSentence } from '#web/i18n/fact-sentence.ts';
+import { chineseSentence } from '#web/i18n/zh-CN/sentence.ts';
 import { isUser } from '#web/i18n/user.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;

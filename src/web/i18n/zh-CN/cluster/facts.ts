@@ -1,7 +1,8 @@
 /** Chinese sentences for every event in a run. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { CHINESE_RULE as RULE, type FactSentence } from '#web/i18n/fact-sentence.ts';
+import type { FactSentence } from '#web/i18n/fact-sentence.ts';
+import { CHINESE_RULE as RULE } from '#web/i18n/zh-CN/sentence.ts';
 import { chineseFault } from '#web/i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#web/i18n/zh-CN/cluster/properties.ts';
 import { violationInChinese } from '#web/i18n/zh-CN/cluster/violations.ts';

@@ -2,7 +2,7 @@
 
 import type { FaultFact } from '#web/i18n/en/cluster/faults.ts';
 import type { FactSentence } from '#web/i18n/fact-sentence.ts';
-import { CHINESE_RULE as RULE } from '#web/i18n/fact-sentence.ts';
+import { CHINESE_RULE as RULE } from '#web/i18n/zh-CN/sentence.ts';
 import { parseFaultSettings, type FaultSetting } from '#web/i18n/fault-setting.ts';
 
 /** Descriptions of the crash points that learners encounter first. */

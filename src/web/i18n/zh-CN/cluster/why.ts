@@ -10,7 +10,7 @@ import type {
 } from '#protocol/explain/why.ts';
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import type { WhySentence, ExplainMessages } from '#web/i18n/en/cluster/why.ts';
-import { CHINESE_RULE as RULE, chineseSentence } from '#web/i18n/fact-sentence.ts';
+import { CHINESE_RULE as RULE, chineseSentence } from '#web/i18n/zh-CN/sentence.ts';
 import { formatShortDuration } from '#web/i18n/measure.ts';
 
 type Kind = MessageView['kind'];

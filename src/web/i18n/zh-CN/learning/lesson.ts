@@ -1,6 +1,6 @@
 /** Chinese messages for the course UI. */
 
-import { chineseSentence } from '#web/i18n/fact-sentence.ts';
+import { chineseSentence } from '#web/i18n/zh-CN/sentence.ts';
 import type { englishLesson } from '#web/i18n/en/learning/lesson.ts';
 
 export const chineseLesson: typeof englishLesson = {
