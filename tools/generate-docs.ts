@@ -1,9 +1,14 @@
-/** `npm run docs`: updates the generated regions of the reference pages. */
+/** `npm run docs`: updates the page's fault menu and the generated regions of the reference. */
 
 import { writeFileSync } from 'node:fs';
 
+import { updateFaultMenu } from './docs/fault-menu.ts';
 import { fillRegions, readPage, REFERENCE_FOLDER, referencePages } from './docs/pages.ts';
-import { REGIONS } from './docs/regions.ts';
+
+if (await updateFaultMenu()) console.log('Updated src/protocol/fault-menu.ts');
+
+// The list of shortcuts depends on the fault menu, so load it after the update.
+const { REGIONS } = await import('./docs/regions.ts');
 
 for (const page of referencePages()) {
   const current = readPage(page);

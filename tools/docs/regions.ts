@@ -4,7 +4,7 @@ import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-
 import { USAGE } from '#node/server/arguments.ts';
 import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
-import { PLAY_HELP } from '#terminal/play/play-help.ts';
+import { PLAY_HELP } from '#sim/commands/play-help.ts';
 import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';

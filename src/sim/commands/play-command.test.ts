@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { playWords } from '#terminal/shell/play-words.ts';
-import { parsePlay, PLAY_COMMANDS, PLAY_HELP } from '#sim/commands/play-command.ts';
+import { parsePlay, PLAY_COMMANDS } from '#sim/commands/play-command.ts';
+import { PLAY_HELP } from '#sim/commands/play-help.ts';
 
 const CONTEXT = { members: ['etcd-1', 'etcd-2', 'etcd-3'], clients: ['c1'] };
 const play = (line: string): unknown => {

@@ -20,7 +20,6 @@ import {
   type FlagKind,
   type PlayArgs,
 } from '#terminal/play/play-flags.ts';
-import { PLAY_HELP } from '#terminal/play/play-help.ts';
 import { RECORDED_COMMANDS } from '#terminal/recorded-command.ts';
 import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { CERTS_FLAGS, readCerts } from '#terminal/play/play-certs.ts';
@@ -122,7 +121,6 @@ const COMMANDS: Readonly<Record<string, CommandEntry>> = {
 
 /** Command names, for completion. */
 export const PLAY_COMMANDS: readonly string[] = Object.keys(COMMANDS);
-export { PLAY_HELP };
 
 /**
  * Parses the arguments after `play`.

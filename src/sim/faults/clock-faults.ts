@@ -3,11 +3,13 @@
 import * as v from 'valibot';
 
 import type { EventId } from '#base/brand.ts';
+import type { FaultMenuEntry } from '#base/fault-menu-entry.ts';
 import { readNodes } from '#terminal/play/play-nodes.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
 import {
   defineFault,
   flag,
+  inSubmenu,
   nodes,
   on,
   onMembers,
@@ -28,8 +30,22 @@ import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 /** Maximum clock jump in either direction: ten years, in µs. */
 const JUMP_MICROS_MAX = 10 * 366 * 86_400 * 1_000_000;
 
+const rateEntry = (rate: number): FaultMenuEntry => ({
+  id: `rate-${rate}`,
+  label: 'clockRate',
+  value: rate,
+  flags: `--rate ${rate}`,
+});
+
 const clockFault = defineFault({
   type: 'clock',
+  help: [
+    'play clock NODE… --rate 1.2 | --jump 5s        a clock that runs fast or slow, or jumps (--jump=-5s)',
+  ],
+  menu: inSubmenu('clock', [
+    [2, 1.2, 0.5].map(rateEntry),
+    [{ id: 'jump', label: 'clockJump', value: 5, flags: '--jump 5s' }, rateEntry(1)],
+  ]),
   fields: {
     nodes,
     /** Scales all timers of the member or client. */
@@ -80,6 +96,10 @@ const clockFault = defineFault({
  */
 const timeout = defineFault({
   type: 'timeout',
+  help: [
+    'play timeout NODE… [--step-down]               an election timeout now; a leader gives up its role with --step-down',
+  ],
+  menu: [{ id: 'timeout', when: ['up', 'not-leader'] }],
   fields: { nodes, stepDown: flag('step-down', 'switch', on) },
   ...onMembers,
   plan: (core, command) =>
@@ -94,6 +114,9 @@ const timeout = defineFault({
  */
 const timers = defineFault({
   type: 'timers',
+  help: [
+    'play timers align|spread [NODE…]               election timers that fire together, or far apart',
+  ],
   fields: { nodes, mode: v.picklist(['align', 'spread']) },
   parse(split, head, context) {
     const [mode, ...words] = split.words;

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 
 import type { EventId } from '#base/brand.ts';
+import type { FaultMenuEntry, FaultSubmenu } from '#base/fault-menu-entry.ts';
 import {
   formatFlag,
   type FlagKind,
@@ -35,6 +36,10 @@ type Parsed<T> = ({ readonly type: 'ok' } & Partial<T>) | LineSyntaxError;
 
 /** The syntax and behavior of a fault whose command has the fields `T`. */
 interface Behavior<T> {
+  /** The fault's lines in `play help`. */
+  readonly help: readonly string[];
+  /** The fault's entries in the member menu. Run `npm run docs` to copy them to the page. */
+  readonly menu?: readonly FaultMenuEntry[];
   /** Additional flags that do not map to one field. `parse` and `format` handle them. */
   readonly flags?: Readonly<Record<string, FlagKind>>;
   /** Parses the arguments. Fields declared with {@link flag} are filled in automatically. */
@@ -110,6 +115,13 @@ export const onMembersOrClients = {
   parse: ({ words }: PlayArgs, head: Word, context: PlayContext | undefined) =>
     readNodes(words, head, context, context?.clients),
 };
+
+/** Places groups of menu entries in a submenu. */
+export const inSubmenu = (
+  submenu: FaultSubmenu,
+  groups: readonly (readonly FaultMenuEntry[])[],
+): readonly FaultMenuEntry[] =>
+  groups.flatMap((entries, group) => entries.map((entry) => ({ ...entry, submenu, group })));
 
 export const syntaxError = (message: string, column: number): LineSyntaxError => ({
   type: 'error',

@@ -6,7 +6,7 @@ import type { EventId } from '#base/brand.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import type { BitFlipLocation } from '#etcd/wal/disk-faults.ts';
 import { formatLatencyRange } from '#terminal/play/play-flags.ts';
-import { defineFault, flag, nodes, onMembers } from '#sim/faults/definition.ts';
+import { defineFault, flag, inSubmenu, nodes, onMembers } from '#sim/faults/definition.ts';
 import { flushPendingExit } from '#sim/faults/disk-control.ts';
 import { wipeMember } from '#sim/faults/process-control.ts';
 import { planMembers } from '#sim/faults/targets.ts';
@@ -44,6 +44,34 @@ type DiskSettings = v.InferOutput<typeof diskSettings>;
 
 const disk = defineFault({
   type: 'disk',
+  help: [
+    'play disk NODE… --latency 20ms | --backend-latency 20ms     RANGE: 20ms, 5ms..50ms, spiky:1ms..2s',
+    'play disk NODE… --full | --fail-fsync          until --full=false, --fail-fsync=false',
+    'play disk NODE… --tear BYTES                   unsynced bytes kept on power loss',
+    'play disk NODE… --corrupt[=OFFSET] [--file wal|snap|NAME]     flip a bit of the write-ahead log, or of a snapshot',
+  ],
+  menu: inSubmenu('disk', [
+    [
+      ...[20, 200, 1000].map((millis) => ({
+        id: `slow-${millis * 1000}`,
+        label: 'diskSlow',
+        value: millis * 1000,
+        flags: `--latency ${millis}ms`,
+      })),
+      { id: 'spiky', label: 'diskSpiky', flags: '--latency spiky:1ms..2s' },
+    ],
+    [
+      { id: 'full', label: 'diskFull', flags: '--full' },
+      { id: 'tear', label: 'diskTear', flags: '--tear 7' },
+      { id: 'corrupt', label: 'diskCorrupt', flags: '--corrupt' },
+      { id: 'fsync', label: 'diskFsync', flags: '--fail-fsync' },
+    ],
+    [
+      { id: 'normal', label: 'diskNormal', value: 1000, flags: '--latency 1ms' },
+      { id: 'space', label: 'diskSpace', flags: '--full=false' },
+      { id: 'flushes', label: 'diskFlushes', flags: '--fail-fsync=false' },
+    ],
+  ]),
   fields: { nodes, settings: diskSettings },
   ...onMembers,
   checkFlags({ settings }) {
@@ -109,6 +137,9 @@ const disk = defineFault({
 /** Replaces a member's disk with an empty one. */
 const wipe = defineFault({
   type: 'wipe',
+  // The help for `restart` covers this fault.
+  help: [],
+  menu: [{ id: 'wipe', when: ['stopped'] }],
   fields: { nodes },
   ...onMembers,
   plan: (core, command) =>

@@ -44,6 +44,7 @@ const sideList: v.GenericSchema<readonly (readonly NodeRef[])[]> = v.pipe(
 /** Members on different sides cannot reach each other. Unlisted members form one more side. */
 const partition = defineFault({
   type: 'partition',
+  help: ['play partition etcd-1,etcd-2 / etcd-3 [/ …]    split the network'],
   fields: { sides: sideList },
   parse(split, head, context) {
     const sides: (readonly NodeRef[])[] = [];
@@ -80,6 +81,8 @@ const partition = defineFault({
 /** Moves each target from its current side of the partition to a side by itself. */
 const isolate = defineFault({
   type: 'isolate',
+  help: ['play isolate NODE…                             cut off from all others'],
+  menu: [{ id: 'isolate', when: ['running', 'has-peers'] }],
   fields: { nodes },
   ...onMembersOrClients,
   plan: (core, command) => planSides(core, 'isolate', [command.nodes]),
@@ -88,6 +91,9 @@ const isolate = defineFault({
 /** Changes a link in one direction, or in `both`. Each end may be a member or a client. */
 const link = defineFault({
   type: 'link',
+  help: [
+    'play link A > B --cut | --latency 50ms | --loss 10% | --duplicate 5% | --reorder 10% | --bandwidth 1MB     (<> both ways)',
+  ],
   fields: {
     from: nodeRef,
     to: nodeRef,
@@ -172,6 +178,9 @@ const link = defineFault({
 /** Drops, duplicates, delivers or delays one in-flight message. */
 const message = defineFault({
   type: 'message',
+  help: [
+    'play message EVENT --drop | --duplicate | --deliver | --delay 50ms     one message in flight',
+  ],
   fields: {
     event: sentEvent,
     action: v.picklist(['drop', 'duplicate', 'deliver', 'delay']),
@@ -215,6 +224,9 @@ const message = defineFault({
 /** Lets the user decide how a member handles an in-flight message. `index` applies to `commit`. */
 const decide = defineFault({
   type: 'decide',
+  help: [
+    'play decide EVENT grant|refuse|ignore|append|… | commit INDEX     override how a member handles a message',
+  ],
   fields: {
     event: sentEvent,
     does: v.picklist(DECISIONS),

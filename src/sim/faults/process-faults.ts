@@ -3,9 +3,14 @@
 import * as v from 'valibot';
 
 import type { EventId } from '#base/brand.ts';
+import type { FaultMenuEntry } from '#base/fault-menu-entry.ts';
 import { PROFILE_CHOICES_TEXT, profileOf, profileOfVersion, PROFILES } from '#base/etcd-version.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { CRASH_POINT_NAMES, isCrashPoint } from '#etcd/server/contract/crash-points.ts';
+import {
+  CRASH_POINT_NAMES,
+  isCrashPoint,
+  type CrashPoint,
+} from '#etcd/server/contract/crash-points.ts';
 import { flagText } from '#terminal/play/play-flags.ts';
 import { readNodes } from '#terminal/play/play-nodes.ts';
 import { killClient } from '#sim/clients/process.ts';
@@ -46,8 +51,39 @@ import { getOrCreateClient, nowOf, type SimState } from '#sim/state/sim-state.ts
 const CRASH_REASON_MAX = 300;
 const CRASH_POINT_NAME = /^\w{1,64}$/;
 
+/** The crash points in the menu, in the order a log entry passes through them. */
+const MENU_CRASH_POINTS: readonly CrashPoint[] = [
+  'raftBeforeSave',
+  'walBeforeSync',
+  'raftAfterSave',
+  'raftBeforeLeaderSend',
+  'raftBeforeFollowerSend',
+  'playBeforeApply',
+  'playAfterApply',
+  'beforeCommit',
+  'afterCommit',
+  'raftBeforeApplySnap',
+];
+
 const kill = defineFault({
   type: 'kill',
+  help: [
+    'play kill NODE… [--power-loss]                 kill the process; --power-loss also drops unsynced writes',
+    'play kill NODE… --term                         graceful shutdown',
+    'play kill NODE… --at POINT [--power-loss]      die at a crash point: raftBeforeSave, walBeforeSync, raftAfterSave,',
+    '         raftBeforeLeaderSend, raftBeforeFollowerSend, playBeforeApply, beforeCommit … (docs/reference/play.md has all)',
+  ],
+  menu: [
+    { id: 'kill', when: ['running'] },
+    { id: 'power-loss', label: 'powerLoss', flags: '--power-loss', when: ['running'] },
+    ...MENU_CRASH_POINTS.map((point): FaultMenuEntry => ({
+      id: point,
+      verbatim: true,
+      flags: `--at ${point}`,
+      submenu: 'crash',
+      group: 1,
+    })),
+  ],
   fields: {
     nodes,
     /** Whether unsynced writes are lost. Otherwise only the process dies. */
@@ -109,6 +145,8 @@ const kill = defineFault({
  */
 const crash = defineFault({
   type: 'crash',
+  help: ['play crash NODE… [--reason TEXT]               fail an assertion in the process'],
+  menu: [{ id: 'assertion', label: 'failAssertion', submenu: 'crash' }],
   fields: {
     nodes,
     reason: flag(
@@ -127,6 +165,11 @@ const crash = defineFault({
 /** `etcd` restarts with a different release, stopping the member first if it is running. */
 const restart = defineFault({
   type: 'restart',
+  help: [
+    'play restart|freeze|thaw|wipe NODE…            start again, suspend, resume, erase the disk; NODE: etcd-1, 1, leader, followers, all',
+    'play restart NODE… --etcd 3.6                  change the etcd version',
+  ],
+  menu: [{ id: 'restart', when: ['stopped'] }],
   fields: { nodes, etcd: flag('etcd', 'text', v.picklist(PROFILES)) },
   ...onMembers,
   parse({ words, flags }, head, context) {
@@ -154,6 +197,9 @@ const restart = defineFault({
 
 const freeze = defineFault({
   type: 'freeze',
+  // The help for `restart` covers this fault.
+  help: [],
+  menu: [{ id: 'freeze', when: ['up'] }],
   fields: { nodes },
   ...onMembersOrClients,
   plan: (core, command) =>
@@ -176,6 +222,9 @@ const freeze = defineFault({
 
 const thaw = defineFault({
   type: 'thaw',
+  // The help for `restart` covers this fault.
+  help: [],
+  menu: [{ id: 'thaw', when: ['frozen'] }],
   fields: { nodes },
   ...onMembersOrClients,
   plan: (core, command) =>
@@ -193,6 +242,9 @@ function thawTarget(core: SimState, target: NamedActor, cause: EventId): void {
 /** Takes a Raft snapshot now and frees the log behind it. */
 const trim = defineFault({
   type: 'trim',
+  help: [
+    'play trim NODE…                                take a Raft snapshot now and delete the log behind it',
+  ],
   fields: { nodes },
   ...onMembers,
   plan: (core, command) =>
@@ -205,6 +257,10 @@ const trim = defineFault({
 /** Sets how a client handles unanswered requests. The client is created if needed. */
 const client = defineFault({
   type: 'client',
+  help: [
+    'play client CLIENT --retry none|blind          blind also retries unknown outcomes; kill, freeze, thaw, isolate,',
+    '         link and clock take clients too',
+  ],
   fields: { client: nodeRef, retry: v.picklist(['none', 'blind']) },
   flags: { retry: 'text' },
   parse({ words, flags }, head, context) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { PLAY_HELP } from '#terminal/play/play-help.ts';
+import { PLAY_HELP } from '#sim/commands/play-help.ts';
 import { faultFlags, FAULTS } from '#sim/faults/registry.ts';
 
 describe('the fault registry', () => {

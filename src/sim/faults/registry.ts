@@ -34,6 +34,9 @@ import type { SimState } from '#sim/state/sim-state.ts';
  */
 const heal = defineFault({
   type: 'heal',
+  help: [
+    'play heal [--all]                              clear network faults, or all faults with --all',
+  ],
   fields: { all: flag('all', 'switch', on) },
   parse: ({ words: [extra] }) =>
     extra === undefined
@@ -57,6 +60,12 @@ type CommandOf<F> = F extends Fault<infer Type, infer T> ? { readonly type: Type
 
 /** A command that injects or heals a fault. */
 export type FaultCommand = CommandOf<(typeof DEFINITIONS)[number]>;
+
+/** Returns all faults, starting with those in `first`, in that order. */
+export function faultsInOrder(first: readonly FaultCommand['type'][]): readonly Fault[] {
+  const listed = first.flatMap((type) => FAULTS.filter((fault) => fault.type === type));
+  return [...new Set([...listed, ...FAULTS])];
+}
 
 const faultOf = ({ type }: FaultCommand): Fault =>
   assertDefined(

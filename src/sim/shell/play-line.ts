@@ -1,7 +1,8 @@
 /** Runs a `play` command, which acts on the simulator or waits for it. */
 
 import { fromSerializable } from '#base/serializable.ts';
-import { parsePlay, PLAY_HELP } from '#sim/commands/play-command.ts';
+import { parsePlay } from '#sim/commands/play-command.ts';
+import { PLAY_HELP } from '#sim/commands/play-help.ts';
 import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';

@@ -8,8 +8,11 @@
  * `faultCommands` is the legacy order of the faults in the list of all commands.
  */
 
+import { escapeRegExp } from '#base/text/escape-regexp.ts';
 import LEGACY from '#terminal/play/legacy-wording.json' with { type: 'json' };
-import { PLAY_HELP } from '#terminal/play/play-help.ts';
+import { HELP_HEAD, HELP_TAIL } from '#terminal/play/play-help.ts';
+
+const PLAY_HELP = new RegExp(`${escapeRegExp(HELP_HEAD)}.*?${escapeRegExp(HELP_TAIL)}`, 'gs');
 
 const restore = (text: string, rows: Readonly<Record<string, string>>): string =>
   Object.entries(rows).reduce(
