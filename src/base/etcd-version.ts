@@ -1,5 +1,7 @@
 /** The etcd releases that the simulator models, identified by profile name. */
 
+import { elementAt } from '#base/assert.ts';
+
 /** Oldest first. */
 export const PROFILES = ['3.4.23', '3.5', '3.6'] as const;
 export type EtcdVersion = (typeof PROFILES)[number];
@@ -44,4 +46,4 @@ export const isAtLeastVersion = (profile: string, first: EtcdVersion): boolean =
   PROFILES.indexOf(profileOf(profile) ?? DEFAULT_PROFILE) >= PROFILES.indexOf(first);
 
 /** The valid values of `--profile`, formatted for use in a sentence. */
-export const PROFILE_CHOICES_TEXT = `${PROFILES.slice(0, -1).join(', ')} or ${PROFILES.at(-1) ?? ''}`;
+export const PROFILE_CHOICES_TEXT = `${PROFILES.slice(0, -1).join(', ')} or ${elementAt(PROFILES, PROFILES.length - 1)}`;

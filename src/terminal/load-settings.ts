@@ -1,5 +1,7 @@
 /** The settings of `play traffic start` and the command lines of the clients it starts. */
 
+import { elementAt } from '#base/assert.ts';
+
 /** The kinds of requests a load client can send. */
 export const LOAD_KINDS = ['put', 'get', 'list', 'del', 'txn', 'watch', 'lease'] as const;
 export type LoadKind = (typeof LOAD_KINDS)[number];
@@ -47,9 +49,10 @@ export function parseMix(text: string): LoadMix | undefined {
   const mix: (readonly [LoadKind, number])[] = [];
   for (const part of text.split(',')) {
     const match = /^([a-z]+)(?::(\d{1,4}))?$/.exec(part);
-    const kind = match?.[1] ?? '';
-    const weight = Number(match?.[2] ?? 1);
-    if (match === null || !isKind(kind) || mix.some(([known]) => known === kind)) return undefined;
+    if (match === null) return undefined;
+    const kind = elementAt(match, 1);
+    const weight = Number(match[2] ?? 1);
+    if (!isKind(kind) || mix.some(([known]) => known === kind)) return undefined;
     if (weight > 0) mix.push([kind, weight]);
   }
   return mix.length === 0 ? undefined : mix;

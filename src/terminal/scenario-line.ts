@@ -3,6 +3,7 @@
  * expectation.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { parseMicros } from '#terminal/text/duration.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import { parseShell } from '#terminal/shell/parse.ts';
@@ -51,9 +52,9 @@ export function parseScenarioLine(text: string): ScenarioLine {
     };
   const time = /^(\s*)@(\S*)\s*/.exec(text);
   if (time === null) return withBody(text, 0, undefined);
-  const at = parseMicros(time[2] ?? '');
+  const at = parseMicros(elementAt(time, 2));
   if (at.type === 'error')
-    return { type: 'error', message: at.message, column: (time[1] ?? '').length + 1 };
+    return { type: 'error', message: at.message, column: elementAt(time, 1).length + 1 };
   if (text.slice(time[0].length).trim() === '')
     return { type: 'error', message: 'a command must follow the time', column: text.length + 1 };
   return withBody(text.slice(time[0].length), time[0].length, at.micros);
@@ -81,12 +82,12 @@ function parseBody(text: string): ScenarioBody | LineSyntaxError {
       return wanted === '' ? problem('expect needs a text') : { type: 'expect', text: wanted };
     }
     case 'expect-exit':
-      return words.length === 1 && /^\d{1,3}$/.test(words[0] ?? '')
+      return words.length === 1 && /^\d{1,3}$/.test(elementAt(words, 0))
         ? { type: 'expect-exit', code: Number(words[0]) }
         : problem('expect-exit needs an exit code');
     case 'wait':
-      return words.length === 1 && NAME.test(words[0] ?? '')
-        ? { type: 'wait', name: words[0] ?? '' }
+      return words.length === 1 && NAME.test(elementAt(words, 0))
+        ? { type: 'wait', name: elementAt(words, 0) }
         : problem('wait needs the name of a background command');
     case 'signal': {
       const [name = '', signal = ''] = words;
@@ -106,10 +107,10 @@ function parseBody(text: string): ScenarioBody | LineSyntaxError {
 function readInput(line: string): ScenarioBody | undefined {
   const match = /^input\s+(\S+)\s+(?:(end)|(".*"))$/s.exec(line);
   if (match === null) return undefined;
-  const name = match[1] ?? '';
+  const name = elementAt(match, 1);
   if (match[2] !== undefined) return { type: 'more-input', name, data: undefined };
   try {
-    const data: unknown = JSON.parse(match[3] ?? '');
+    const data: unknown = JSON.parse(elementAt(match, 3));
     return typeof data === 'string' ? { type: 'more-input', name, data } : undefined;
   } catch {
     return undefined;
@@ -123,7 +124,7 @@ function parseNamed(text: string): ScenarioBody | LineSyntaxError {
     return {
       type: 'error',
       message: `bad name &${name}: letters, digits, - and _`,
-      column: (named?.[1] ?? '').length + 1,
+      column: text.indexOf('&') + 1,
     };
   const skipped = named?.[0].length ?? 0;
   const line = text.slice(skipped).trim();

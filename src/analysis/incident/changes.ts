@@ -3,6 +3,7 @@
  * them, sometimes much later.
  */
 
+import { elementAt } from '#base/assert.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, within, type ObservationIndex } from '#analysis/incident/observation-index.ts';
@@ -129,9 +130,9 @@ export function findAlarms(record: ObservationIndex): readonly IncidentEvent[] {
     byKey.set(key, [...(byKey.get(key) ?? []), sign]);
   }
   return [...byKey.values()].flatMap((signs) => {
-    const told = signs[0]?.told;
-    return told?.type === 'alarm'
-      ? [eventOf('alarm', signs[0]?.about ?? '', signs, { alarm: told.alarm, state: told.state })]
+    const { told, about } = elementAt(signs, 0);
+    return told.type === 'alarm'
+      ? [eventOf('alarm', about, signs, { alarm: told.alarm, state: told.state })]
       : [];
   });
 }

@@ -1,5 +1,6 @@
 /** Finds leaderships and election attempts. */
 
+import { assertDefined, elementAt } from '#base/assert.ts';
 import type { ElectionAttempt } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { firstFrom, ObservationIndex, within } from '#analysis/incident/observation-index.ts';
@@ -91,9 +92,9 @@ function byTerms(record: ObservationIndex): readonly Leadership[] {
       const isEarlier = !seen.has(term);
       return {
         term,
-        leader: leaders.get(term) ?? '',
-        at: isEarlier ? first : (signs[0]?.at ?? 0),
-        from: isEarlier ? -Infinity : (signs[0]?.from ?? 0),
+        leader: assertDefined(leaders.get(term), 'leader'),
+        at: isEarlier ? first : elementAt(signs, 0).at,
+        from: isEarlier ? -Infinity : elementAt(signs, 0).from,
         signs,
       };
     });

@@ -2,6 +2,7 @@
  * An index of all members' log observations, with helpers for searching them and building events.
  */
 
+import { elementAt } from '#base/assert.ts';
 import type { EventKind, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation, AttributedLogs } from '#analysis/incident/log/members.ts';
 import type { LogEvent } from '#analysis/incident/log/log-event.ts';
@@ -74,7 +75,7 @@ export function firstFrom(
   let [low, high] = [0, signs.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    const at = signs[middle]?.at ?? 0;
+    const { at } = elementAt(signs, middle);
     if (at < instant || (isAfter && at === instant)) low = middle + 1;
     else high = middle;
   }

@@ -3,6 +3,7 @@
  * lines distinguish them.
  */
 
+import { elementAt } from '#base/assert.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, type ObservationIndex } from '#analysis/incident/observation-index.ts';
@@ -60,7 +61,7 @@ function stallsOf(record: ObservationIndex, member: string): readonly IncidentEv
     const signs = delays.map(({ sign }) => sign);
     const [at, until] = [first.from, Math.max(...delays.map(({ to }) => to))];
     const batches = delays.filter(
-      ({ to }, i) => i === 0 || to > (delays[i - 1]?.to ?? 0) + BATCH,
+      ({ to }, i) => i === 0 || to > elementAt(delays, i - 1).to + BATCH,
     ).length;
     const slow = (isSuggested: boolean): IncidentEvent =>
       eventOf('disk-slow', member, signs, { at, from: at, to: at, until, isSuggested });

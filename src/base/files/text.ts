@@ -4,6 +4,7 @@
  * characters.
  */
 
+import { assertDefined, elementAt } from '#base/assert.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
 import type { CodePage, FileReadError } from '#base/files/read-error.ts';
 import { unpack } from '#base/files/unpack.ts';
@@ -98,7 +99,7 @@ function fromStrictUtf8(bytes: Bytes): ReadTextResult {
           codePage: guessEncoding(bytes, text),
         });
       }
-      const code = char.codePointAt(0) ?? 0;
+      const code = assertDefined(char.codePointAt(0), 'code point');
       byte += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
       character += char.length;
     }
@@ -150,7 +151,7 @@ function fromUtf32(bytes: Bytes, isLittle: boolean): ReadTextResult {
       return failed({
         type: 'code-page',
         line: lineOf(text, text.length),
-        byte: bytes[at] ?? 0,
+        byte: elementAt(bytes, at),
         codePage: 'utf-32',
       });
     text += String.fromCodePoint(code);

@@ -4,6 +4,7 @@
  * renamed to `.broken` and an older one is tried.
  */
 
+import { assertDefined } from '#base/assert.ts';
 import { logIndex, term } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
@@ -79,9 +80,8 @@ export function loadNewestSnapshot(disk: Disk, known: readonly SnapshotMark[]): 
 /** Deletes all but the newest `keep` snapshots. @returns the deleted names */
 export function purgeSnapshots(disk: Disk, keep = SNAPSHOTS_KEPT): readonly string[] {
   const names = disk.list().filter((name) => parseSnapshotName(name) !== undefined);
-  const old = names
-    .toSorted((a, b) => (parseSnapshotName(b)?.index ?? 0) - (parseSnapshotName(a)?.index ?? 0))
-    .slice(keep);
+  const indexOf = (name: string): number => assertDefined(parseSnapshotName(name), name).index;
+  const old = names.toSorted((a, b) => indexOf(b) - indexOf(a)).slice(keep);
   for (const name of old) disk.remove(name);
   return old;
 }

@@ -177,8 +177,8 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
   const storageText = flagText(flags, 'storage');
   const storage: 'sync' | 'async' | undefined =
     storageText === 'sync' || storageText === 'async' ? storageText : undefined;
-  if (storage !== storageText)
-    return syntaxError(`--storage: sync or async, not ${goQuote(storageText ?? '')}`, head.column);
+  if (storageText !== undefined && storage === undefined)
+    return syntaxError(`--storage: sync or async, not ${goQuote(storageText)}`, head.column);
   const electionMicros = flagNumber(flags, 'election-timeout');
   const heartbeatMicros = flagNumber(flags, 'heartbeat');
   const heartbeat = heartbeatMicros ?? 100_000;

@@ -1,5 +1,6 @@
 /** Reads etcd's configuration file: YAML (or JSON) keyed by flag name. */
 
+import { assertDefined } from '#base/assert.ts';
 import { parse, YAMLParseError } from 'yaml';
 
 import { parseDuration } from '#terminal/text/duration.ts';
@@ -90,7 +91,7 @@ function readSection(
     const kind = TLS_KEYS.includes(key) ? flagKindOf(key, profile) : undefined;
     if (kind !== undefined && value !== null && value !== '')
       values.set(
-        `${TLS_SECTIONS.get(section) ?? ''}${key}`,
+        `${assertDefined(TLS_SECTIONS.get(section), section)}${key}`,
         textOf({ key, kind, profile, section }, value),
       );
   }

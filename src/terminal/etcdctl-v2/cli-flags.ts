@@ -48,7 +48,7 @@ function goInteger(text: string): ValueResult {
       text,
     );
   if (match === null) return { type: 'error', why: 'parse error' };
-  const digits = (match[2] ?? '').replaceAll('_', '').toLowerCase();
+  const digits = elementAt(match, 2).replaceAll('_', '').toLowerCase();
   const magnitude = BigInt(/^0[0-7]+$/.test(digits) ? `0o${digits.slice(1)}` : digits);
   const value = match[1] === '-' ? -magnitude : magnitude;
   return value > INT64_MAX || value < -INT64_MAX - 1n
@@ -120,7 +120,7 @@ function initialValues(
     const given = flag.env === undefined ? undefined : env[flag.env];
     const set = given === undefined || given === '' ? fallback : valueOf(flag.type, given);
     const value = set.type === 'ok' ? set : fallback;
-    if (value.type === 'ok') values[flag.names[0] ?? ''] = value.value;
+    if (value.type === 'ok') values[elementAt(flag.names, 0)] = value.value;
   }
   return values;
 }
@@ -164,7 +164,7 @@ export function parseV2Flags(
           : `invalid value ${goQuote(text)} for flag`;
       return { type: 'error', message: `${what} -${name}: ${value.why}` };
     }
-    const key = flag.names[0] ?? '';
+    const key = elementAt(flag.names, 0);
     const before = values[key];
     values[key] = isList(before) && isList(value.value) ? [...before, ...value.value] : value.value;
   }

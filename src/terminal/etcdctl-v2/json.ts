@@ -38,7 +38,7 @@ export function jsonError(text: string): string {
   if (text === '') return 'unexpected end of JSON input';
   const number = /^\s*-?\d+(?:\.\d+)?\s*(\S)/.exec(text)?.[1];
   if (number !== undefined) return `invalid character '${number}' after top-level value`;
-  return `invalid character '${text.trimStart()[0] ?? ''}' looking for beginning of value`;
+  return `invalid character '${text.trimStart().charAt(0)}' looking for beginning of value`;
 }
 
 /** Encodes a string list like a Go slice. An empty list is a nil slice, encoded as null. */

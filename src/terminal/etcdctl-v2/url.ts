@@ -1,5 +1,6 @@
 /** The parts of Go's net/url that the v2 client needs. */
 
+import { assertDefined } from '#base/assert.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { encodeLossless } from '#base/bytes.ts';
 
@@ -65,7 +66,7 @@ const escapeQuery = (text: string): string =>
 export const encodeValues = (values: Readonly<Record<string, string>>): string =>
   Object.keys(values)
     .toSorted()
-    .map((k) => `${escapeQuery(k)}=${escapeQuery(values[k] ?? '')}`)
+    .map((k) => `${escapeQuery(k)}=${escapeQuery(assertDefined(values[k], k))}`)
     .join('&');
 
 /** Returns the cleaned path of a key under `/v2/keys`, keeping any trailing slash. */

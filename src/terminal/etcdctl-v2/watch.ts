@@ -3,6 +3,7 @@
  * starting at the index after the last event.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { childError } from '#terminal/etcdctl/connection/child-error.ts';
 import type { Serializable } from '#base/serializable.ts';
 import {
@@ -126,7 +127,7 @@ function* watchNext(ctx: ScriptContext, data: Serializable): Script {
  * if no flag precedes it), the last word is the key, as in the real etcdctl.
  */
 function keyAndCommand(args: readonly string[]): readonly [string, readonly string[]] {
-  if (args.indexOf('--') > 0) return [args[0] ?? '', args.slice(2)];
+  if (args.indexOf('--') > 0) return [elementAt(args, 0), args.slice(2)];
   return [args.at(-1) ?? '', args.slice(0, -1)];
 }
 

@@ -187,14 +187,14 @@ function editDistance(a: string, b: string): number {
     for (let j = 1; j <= b.length; j++)
       next.push(
         Math.min(
-          (row[j] ?? 0) + 1,
-          (next[j - 1] ?? 0) + 1,
-          (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1),
+          elementAt(row, j) + 1,
+          elementAt(next, j - 1) + 1,
+          elementAt(row, j - 1) + (a[i - 1] === b[j - 1] ? 0 : 1),
         ),
       );
     row = next;
   }
-  return row[b.length] ?? 0;
+  return elementAt(row, b.length);
 }
 
 export function commandAt(root: Command, path: readonly string[]): Command | undefined {

@@ -70,10 +70,11 @@ export function parseGoInt(
     type: 'error',
     message: `${name}: parsing ${goQuote(text)}: ${why}`,
   });
-  const match = (kind === 'int64' ? /^([+-]?)(.*)$/s : /^()(.*)$/s).exec(text);
-  const magnitude = base === 0 ? literal(match?.[2] ?? '') : plainDigits(match?.[2] ?? '', base);
+  const sign = kind === 'int64' && /^[+-]/.test(text) ? text.charAt(0) : '';
+  const digits = text.slice(sign.length);
+  const magnitude = base === 0 ? literal(digits) : plainDigits(digits, base);
   if (magnitude === undefined) return error('invalid syntax');
-  const value = match?.[1] === '-' ? -magnitude : magnitude;
+  const value = sign === '-' ? -magnitude : magnitude;
   const low = kind === 'int64' ? -INT64_MAX - 1n : 0n;
   const high = kind === 'int64' ? INT64_MAX : 2n * INT64_MAX + 1n;
   return value < low || value > high ? error('value out of range') : { type: 'ok', value };
@@ -256,7 +257,7 @@ function takeShort(word: string, specs: readonly FlagSpec[]): MatchedFlagsResult
   const flags: MatchedFlag[] = [];
   let rest = word.slice(1);
   while (rest !== '') {
-    const letter = [...rest][0] ?? '';
+    const letter = elementAt([...rest], 0);
     const spec = specs.find((s) => s.shorthand === letter);
     if (spec === undefined)
       return { type: 'error', message: `unknown shorthand flag: ${`'${letter}'`} in -${rest}` };

@@ -4,6 +4,7 @@
  * 3.4.23.
  */
 
+import { assertDefined } from '#base/assert.ts';
 import { encodeLossless, concatBytes, decodeLossless, type Bytes } from '#base/bytes.ts';
 import { Exit, fail } from '#terminal/etcdctl/script.ts';
 
@@ -39,7 +40,7 @@ function readEscape(text: string): { readonly bytes: Bytes; readonly length: num
       : Number.parseInt(hex, 16);
   if (byte !== undefined)
     return byte > 255 ? undefined : { bytes: Uint8Array.of(byte), length: whole.length };
-  const rune = Number.parseInt(short ?? long ?? '', 16);
+  const rune = Number.parseInt(short ?? assertDefined(long, 'digits of an escape'), 16);
   if (rune > RUNE_MAX || (rune >= 0xd800 && rune <= 0xdfff)) return undefined;
   return { bytes: encodeLossless(String.fromCodePoint(rune)), length: whole.length };
 }

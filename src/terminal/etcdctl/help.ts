@@ -1,5 +1,6 @@
 /** Help output with etcdctl's layout and our own wording. */
 
+import { elementAt } from '#base/assert.ts';
 import { commandAt, type Command } from '#terminal/etcdctl/command.ts';
 import { formatFlagDefault, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 
@@ -49,7 +50,7 @@ export function typedFlagLine(f: FlagSpec): readonly [string, string] {
 export function usageText(use: string, flags: readonly FlagSpec[], isNewer: boolean): string {
   const all = [
     ...flags,
-    isNewer ? { ...HELP_FLAG, usage: `help for ${use.split(' ')[0] ?? ''}` } : HELP_FLAG,
+    isNewer ? { ...HELP_FLAG, usage: `help for ${elementAt(use.split(' '), 0)}` } : HELP_FLAG,
   ];
   const rows = all
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))

@@ -3,6 +3,7 @@
  * lines.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { encodeLossless, type Bytes } from '#base/bytes.ts';
 import { isAtLeastVersion } from '#base/etcd-version.ts';
 import {
@@ -97,7 +98,7 @@ const NO_LIMIT_KEY: Bytes = Uint8Array.of(0);
 /** Returns the range end for a prefix by incrementing its last byte below 0xff. */
 export function prefixEnd(prefix: Bytes): Bytes {
   for (let i = prefix.length - 1; i >= 0; i--) {
-    const byte = prefix[i] ?? 0;
+    const byte = elementAt(prefix, i);
     if (byte < 0xff) {
       const end = prefix.slice(0, i + 1);
       end[i] = byte + 1;

@@ -3,6 +3,7 @@
  * their flags.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { isAtLeastVersion } from '#base/etcd-version.ts';
 import {
@@ -95,7 +96,7 @@ function scanCompare(text: string): {
   if (sign === null) return { key: key.value, sign: '', value: undefined };
   return {
     key: key.value,
-    sign: sign[1] ?? '',
+    sign: elementAt(sign, 1),
     value: scanQuoted(key.rest.slice(sign[0].length))?.value,
   };
 }

@@ -294,14 +294,14 @@ export function parseCurl(words: readonly string[]): CurlParse {
     }
     for (let k = 1; k < word.length; k++) {
       const name = SHORT[word.charAt(k)];
-      if (name === undefined) return unknown(`-${word[k] ?? ''}`);
+      if (name === undefined) return unknown(`-${word.charAt(k)}`);
       if (!WITH_VALUE.has(name)) {
         if (name === 'remote-name') draft.outputs.push(undefined);
         else draft.switches.add(name);
         continue;
       }
       const value = k + 1 < word.length ? word.slice(k + 1) : words[++i];
-      if (value === undefined) return needsValue(`-${word[k] ?? ''}`);
+      if (value === undefined) return needsValue(`-${word.charAt(k)}`);
       set(draft, name, value);
       break;
     }

@@ -1,5 +1,6 @@
 /** curl's `-w` option. */
 
+import { assertDefined } from '#base/assert.ts';
 import { headerOf, type CurlState } from '#terminal/http/curl-state.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
@@ -65,9 +66,9 @@ export function writeOut(
   let complaints = '';
   const text = format.replace(
     /%%|%\{(\w+)\}|\\([ntr])/g,
-    (whole, name: string | undefined, escape: string | undefined) => {
-      if (whole === '%%') return '%';
-      if (name === undefined) return ESCAPES[escape ?? ''] ?? '';
+    (_, name: string | undefined, escape: string | undefined) => {
+      if (escape !== undefined) return assertDefined(ESCAPES[escape], 'escape');
+      if (name === undefined) return '%';
       if (!Object.hasOwn(values, name))
         complaints += `curl: unknown --write-out variable: '${name}'\n`;
       return values[name] ?? '';

@@ -110,7 +110,7 @@ function withoutCertificates(all: readonly string[]): {
   const words: string[] = [];
   for (let i = 0; i < all.length; i++) {
     const [, name, glued] = /^--(verify|cert|cert-key)(?:=(.*))?$/s.exec(elementAt(all, i)) ?? [];
-    if (name === undefined) words.push(all[i] ?? '');
+    if (name === undefined) words.push(elementAt(all, i));
     else found.set(name, glued ?? all[++i] ?? '');
   }
   const verify = found.get('verify') ?? 'yes';
@@ -131,7 +131,7 @@ function start(s: ProgramStart): ProgramStep {
   const { words, auth } = withoutAuth(given.map((word) => LONG[word] ?? word));
   const flags = new Set(words.filter((w) => /^-[vhbfj]+$/.test(w)).join(''));
   const plain = words.filter((w) => !w.startsWith('-'));
-  const named = /^[A-Za-z]+$/.test(plain[0] ?? '') && plain.length > 1;
+  const named = plain.length > 1 && /^[A-Za-z]+$/.test(elementAt(plain, 0));
   const [address, ...rest] = named ? plain.slice(1) : plain;
   if (address === undefined || words.includes('--help'))
     return step(null, [
@@ -162,7 +162,7 @@ function start(s: ProgramStart): ProgramStep {
             ? items.form.join('&')
             : `{${items.body.map(([k, v]) => `${JSON.stringify(k)}: ${v}`).join(', ')}}`,
         );
-  const method = named ? (plain[0] ?? '').toUpperCase() : items.body.length > 0 ? 'POST' : 'GET';
+  const method = named ? elementAt(plain, 0).toUpperCase() : items.body.length > 0 ? 'POST' : 'GET';
   const target = withQuery(url.url.target, items.query.join('&'));
   const type: readonly Header[] =
     body.length === 0

@@ -98,8 +98,8 @@ function literalAt(
   url: string,
   at: number,
 ): { readonly text: string; readonly end: number } | undefined {
-  const ch = url[at] ?? '';
-  const next = url[at + 1] ?? '';
+  const ch = url.charAt(at);
+  const next = url.charAt(at + 1);
   if (ch === '\\' && next !== '' && '{}[]'.includes(next)) return { text: next, end: at + 2 };
   if (ch === '[') {
     const address = /^\[(?:|[0-9a-fA-F.]*:[0-9a-fA-F.]*:[0-9a-fA-F.:]*(?:%[\w.-]+)?)\]/.exec(
@@ -133,7 +133,7 @@ function readSet(url: string, start: number): GlobRead {
     if (ch === ',') {
       values.push(value);
       value = '';
-    } else if (ch === '\\' && at + 1 < url.length) value += url[++at] ?? '';
+    } else if (ch === '\\' && at + 1 < url.length) value += url.charAt(++at);
     else value += ch;
   }
   return failed('unmatched brace', start + 1);

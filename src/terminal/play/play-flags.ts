@@ -3,6 +3,7 @@
  * values.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
 import { parseJump, parseLatency, parseMicros } from '#terminal/text/duration.ts';
@@ -58,7 +59,7 @@ export function splitFlags(
       positional.push(word);
       continue;
     }
-    const name = match[1] ?? '';
+    const name = elementAt(match, 1);
     const kind = kinds[name];
     if (kind === undefined)
       return {

@@ -1,5 +1,6 @@
 /** Parses `play traffic start …` and `play traffic stop`, which control the load generator. */
 
+import { assertDefined } from '#base/assert.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
@@ -45,7 +46,7 @@ export function readTraffic(
   const mix = text === undefined ? LOAD_DEFAULTS.mix : parseMix(text);
   if (mix === undefined)
     return problem(
-      `--mix: such as put:50,get:40,txn:10 out of ${LOAD_KINDS.join(', ')}, not ${goQuote(text ?? '')}`,
+      `--mix: such as put:50,get:40,txn:10 out of ${LOAD_KINDS.join(', ')}, not ${goQuote(assertDefined(text, '--mix'))}`,
       head.column,
     );
   const load = {

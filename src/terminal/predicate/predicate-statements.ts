@@ -1,5 +1,6 @@
 /** Parsers for a condition's statements, selected by the first word. */
 
+import { assertDefined } from '#base/assert.ts';
 import {
   NUMBER_QUANTITIES,
   OUTCOMES,
@@ -327,7 +328,10 @@ function readEvent(cursor: PredicateCursor): StatementResult {
   if (kind.type === 'error') return kind;
   const { events } = cursor.names;
   if (events !== undefined && !events.includes(kind.value))
-    return cursor.problem(`no event ${token?.shown ?? ''}: there are ${events.join(', ')}`, token);
+    return cursor.problem(
+      `no event ${assertDefined(token, 'event kind').shown}: there are ${events.join(', ')}`,
+      token,
+    );
   return scoped(cursor, (scope) => ({ type: 'event', kind: kind.value, scope }));
 }
 

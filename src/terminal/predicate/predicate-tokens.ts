@@ -1,5 +1,7 @@
 /** Tokenizes a condition into words, quoted strings and operators. */
 
+import { assertDefined } from '#base/assert.ts';
+
 export interface PredicateSyntaxError {
   readonly type: 'error';
   readonly message: string;
@@ -29,7 +31,7 @@ export function tokenize(
     const match = PATTERN.exec(text);
     const start = at + (text.slice(at).length - text.slice(at).trimStart().length);
     if (match === null) {
-      const ch = text[start] ?? '';
+      const ch = text.charAt(start);
       return {
         type: 'error',
         message: ch === '"' || ch === "'" ? `missing closing ${ch}` : `unexpected ${ch}`,
@@ -44,7 +46,7 @@ export function tokenize(
     else
       tokens.push({
         type: 'text',
-        text: single ?? (double ?? '').replace(/\\(.)/gs, '$1'),
+        text: single ?? assertDefined(double, 'quoted text').replace(/\\(.)/gs, '$1'),
         shown,
         column: start + 1,
       });

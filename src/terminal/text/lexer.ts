@@ -10,6 +10,7 @@
  * Globs, command substitution, here-documents and field splitting are not supported.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { readAnsiQuoted, type QuotedPart } from '#terminal/text/ansi-quote.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 
@@ -95,7 +96,7 @@ function readWord(
     else if (ch === '\\')
       piece =
         at + 1 < line.length
-          ? { type: 'piece', text: line[at + 1] ?? '', end: at + 2 }
+          ? { type: 'piece', text: line.charAt(at + 1), end: at + 2 }
           : { type: 'error', message: 'nothing after \\', column: at + 1 };
     else if (line.startsWith("$'", at)) piece = readAnsiQuoted(line, at);
     else if (ch === '$' && lookup !== undefined) piece = readVariable(line, at, lookup);
@@ -124,7 +125,7 @@ function readDoubleQuoted(
   while (at < line.length) {
     const ch = line.charAt(at);
     if (ch === '"') return { type: 'piece', text, end: at + 1 };
-    const next = line[at + 1] ?? '';
+    const next = line.charAt(at + 1);
     if (ch === '\\' && next !== '' && '"\\$`'.includes(next)) {
       text += next;
       at += 2;
@@ -152,7 +153,7 @@ function readVariable(line: string, start: number, lookup: VariableLookup): Quot
   }
   return {
     type: 'piece',
-    text: lookup(match[1] ?? match[2] ?? '') ?? '',
+    text: lookup(match[1] ?? elementAt(match, 2)) ?? '',
     end: start + match[0].length,
   };
 }

@@ -8,6 +8,8 @@
  * reports reaching it.
  */
 
+import { elementAt } from '#base/assert.ts';
+
 /** An operation as a time interval, in any unit. */
 export interface Interval<Input, Output> {
   readonly invokedAt: number;
@@ -133,7 +135,7 @@ function earlierTwins(operations: readonly Interval<unknown, unknown>[]): Int32A
   const last = new Map<string, number>();
   const twins = new Int32Array(operations.length).fill(-1);
   const inTime = [...operations.keys()].sort(
-    (a, b) => (operations[a]?.invokedAt ?? 0) - (operations[b]?.invokedAt ?? 0),
+    (a, b) => elementAt(operations, a).invokedAt - elementAt(operations, b).invokedAt,
   );
   for (const op of inTime) {
     const { likeness, returnedAt } = operations[op] ?? {};

@@ -4,6 +4,7 @@
  * numbers, and bytes as base64. Unknown fields are ignored.
  */
 
+import { assertDefined } from '#base/assert.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { ENUMS, MESSAGES } from '#etcd/api/gen/schema.ts';
@@ -148,7 +149,7 @@ const readByte = (node: JsonNode): number =>
 /** `etcdserverpb.Compare.CompareTarget` is `etcdserverpb.Compare_CompareTarget` in Go. */
 function goEnumName(type: string): string {
   const [pkg, ...names] = type.split('.');
-  return `${pkg ?? ''}.${names.join('_')}`;
+  return `${assertDefined(pkg, 'package name')}.${names.join('_')}`;
 }
 
 function readEnum(type: string, node: JsonNode): number {

@@ -137,7 +137,7 @@ class Scanner {
   value(depth: number): JsonNode {
     if (depth > DEPTH_MAX) throw new ScanError('exceeded max depth');
     this.blanks();
-    const ch = this.#text[this.#at] ?? '';
+    const ch = this.#text.charAt(this.#at);
     if (ch === '{') return this.#object(depth);
     if (ch === '[') return this.#array(depth);
     if (ch === '"') {
@@ -234,7 +234,7 @@ class Scanner {
   #hex(): string {
     let code = 0;
     for (let i = 0; i < 4; i++) {
-      const digit = this.#text[this.#at] ?? '';
+      const digit = this.#text.charAt(this.#at);
       if (!/^[0-9a-fA-F]$/.test(digit)) this.fail('in \\u hexadecimal character escape');
       code = code * 16 + Number.parseInt(digit, 16);
       this.#at++;
@@ -244,7 +244,7 @@ class Scanner {
 
   #number(): JsonNode {
     const start = this.#at;
-    const isDigit = (): boolean => /^[0-9]$/.test(this.#text[this.#at] ?? '');
+    const isDigit = (): boolean => /^[0-9]$/.test(this.#text.charAt(this.#at));
     const digits = (context: string): void => {
       if (!isDigit()) this.fail(context);
       while (isDigit()) this.#at++;
@@ -256,9 +256,9 @@ class Scanner {
       this.#at++;
       digits('after decimal point in numeric literal');
     }
-    if (/^[eE]$/.test(this.#text[this.#at] ?? '')) {
+    if (/^[eE]$/.test(this.#text.charAt(this.#at))) {
       this.#at++;
-      if (/^[+-]$/.test(this.#text[this.#at] ?? '')) this.#at++;
+      if (/^[+-]$/.test(this.#text.charAt(this.#at))) this.#at++;
       digits('in exponent of numeric literal');
     }
     return { type: 'number', text: this.#text.slice(start, this.#at) };

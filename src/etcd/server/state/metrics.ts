@@ -85,7 +85,7 @@ function observeIn(histogram: Observed, bounds: readonly number[], micros: numbe
   histogram.count++;
   histogram.sumMicros += micros;
   for (let i = 0; i < bounds.length; i++)
-    if (micros <= elementAt(bounds, i)) histogram.counts[i] = (histogram.counts[i] ?? 0) + 1;
+    if (micros <= elementAt(bounds, i)) histogram.counts[i] = elementAt(histogram.counts, i) + 1;
 }
 
 function saveHistogram(w: Writer, { counts, count, sumMicros }: Histogram): void {

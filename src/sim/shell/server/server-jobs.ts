@@ -3,6 +3,7 @@
  * member, and the command exits when the member does.
  */
 
+import { assertDefined } from '#base/assert.ts';
 import * as v from 'valibot';
 
 import type { ServerCommand } from '#terminal/shell/host.ts';
@@ -443,7 +444,7 @@ function bufferBlock(attached: AttachedMember, block: Bytes): void {
   attached.blocks.push(block.slice());
   attached.bytes += block.length;
   while (attached.bytes > LOG_BYTES_MAX && attached.blocks.length > 1)
-    attached.bytes -= attached.blocks.shift()?.length ?? 0;
+    attached.bytes -= assertDefined(attached.blocks.shift(), 'log block').length;
 }
 
 const memberLogFields = (

@@ -3,6 +3,7 @@
  * All measurements are in virtual time.
  */
 
+import { assertDefined } from '#base/assert.ts';
 import {
   CompactionRequest,
   DefragmentRequest,
@@ -79,7 +80,7 @@ type PerfStats = {
 /** Returns the short name of the `--load` value. */
 export function loadName(ctx: ScriptContext): string {
   const name = flagString(ctx, 'load');
-  if (Object.hasOwn(NAMES, name)) return NAMES[name] ?? '';
+  if (Object.hasOwn(NAMES, name)) return assertDefined(NAMES[name], 'load name');
   return Object.hasOwn(LOADS, name) ? name : fail(Exit.BadFeature, `unknown load option ${name}`);
 }
 

@@ -1,5 +1,6 @@
 /** The `etcdctl member` and `etcdctl move-leader` commands. */
 
+import { elementAt } from '#base/assert.ts';
 import {
   MemberAddRequest,
   MemberListRequest,
@@ -142,8 +143,8 @@ function* add(ctx: ScriptContext): Script {
   if (name === undefined) return fail(Exit.BadArgs, 'member name not provided');
   if (ctx.args.length > 1) {
     const hint =
-      ctx.args.length === 2 && /^https?:\/\//.test(ctx.args[1] ?? '')
-        ? `, did you mean --peer-urls=${ctx.args[1] ?? ''}`
+      ctx.args.length === 2 && /^https?:\/\//.test(elementAt(ctx.args, 1))
+        ? `, did you mean --peer-urls=${elementAt(ctx.args, 1)}`
         : '';
     return fail(Exit.BadArgs, `too many arguments${hint}`);
   }

@@ -1,5 +1,6 @@
 /** Formats values like Go: encoding/json, `%x` IDs and human-readable sizes. */
 
+import { elementAt } from '#base/assert.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { MESSAGES } from '#etcd/api/gen/schema.ts';
 import { base64 } from '#base/text/base64.ts';
@@ -26,7 +27,7 @@ export function humanSize(bytes: bigint): string {
     SIZE_UNITS.length - 1,
   );
   const scaled = Math.floor((value / 1000 ** exponent) * 10 + 0.5) / 10;
-  return `${scaled < 10 ? scaled.toFixed(1) : roundHalfEven(scaled)} ${SIZE_UNITS[exponent] ?? ''}`;
+  return `${scaled < 10 ? scaled.toFixed(1) : roundHalfEven(scaled)} ${elementAt(SIZE_UNITS, exponent)}`;
 }
 
 /** Rounds half to even like Go's `%.0f`, so that 20480 bytes is 20 kB. */

@@ -1,5 +1,6 @@
 /** Builtins that affect the shell itself: directories, variables and control flow. */
 
+import { assertDefined } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath, HOME } from '#terminal/file-request.ts';
 import { alias, unalias } from '#terminal/shell/commands/aliases.ts';
@@ -94,7 +95,7 @@ const compgen: ShellCommand = function* (frame, args) {
   const names = [
     ...(flags.has('v') ? variableNamesWithPrefix(frame.state, '') : []),
     ...(flags.has('e') ? Object.keys(environment(frame.state, {})).sort() : []),
-    ...(flags.has('G') ? yield* filesMatching(frame, flags.get('G') ?? '') : []),
+    ...(flags.has('G') ? yield* filesMatching(frame, assertDefined(flags.get('G'), '-G')) : []),
     ...all('W').flatMap((words) => words.match(/\S+/g) ?? []),
   ].filter((name) => name.startsWith(rest[0] ?? ''));
   yield* print(frame, names.map((name) => `${name}\n`).join(''));

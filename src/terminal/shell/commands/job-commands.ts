@@ -1,5 +1,6 @@
 /** Job control: `jobs`, `fg`, `bg`, `wait`, `kill` and `disown`. */
 
+import { elementAt } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
@@ -87,7 +88,7 @@ const wait: ShellCommand = function* (frame, args) {
   }
   for (const [i, job] of chosen.entries()) {
     if (job === undefined) {
-      yield* printError(frame, `wait: ${names[i] ?? ''}: no such job\n`);
+      yield* printError(frame, `wait: ${elementAt(names, i)}: no such job\n`);
       return 127;
     }
     job.told = true;

@@ -28,17 +28,19 @@ function* waitForInput<W>(
 
 export const read: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('read', args, 'ersa:d:i:n:N:p:t:u:');
-  const names = flags.has('a') ? [flags.get('a') ?? '', ...rest] : rest;
+  const arrayName = flags.get('a');
+  const names = arrayName === undefined ? rest : [arrayName, ...rest];
   const prompt = flags.get('p') ?? '';
   if (prompt !== '' && frame.streams.typed) yield* print(frame, prompt);
   const number = Number(flags.get('u') ?? '0');
   const input = number === 0 ? frame.streams.stdin : frame.streams.more?.get(number);
   if (!(input instanceof Pipe))
     throw new CommandError(`read: ${number}: invalid file descriptor: Bad file descriptor`);
-  if (flags.get('t') === '0') return input.isReadable ? 0 : 1;
+  const timeout = flags.get('t');
+  if (timeout === '0') return input.isReadable ? 0 : 1;
   if (
-    flags.has('t') &&
-    !(yield* waitForInput(frame, input, parseIntervalMicros(flags.get('t') ?? '') ?? 0))
+    timeout !== undefined &&
+    !(yield* waitForInput(frame, input, parseIntervalMicros(timeout) ?? 0))
   )
     return TIMED_OUT;
   const delimiter = flags.get('d');

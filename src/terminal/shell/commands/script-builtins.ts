@@ -29,7 +29,7 @@ export const getopts: ShellCommand = function* (frame, args) {
     setVariable(state, name, '?');
     return 1;
   }
-  const letter = word[at] ?? '';
+  const letter = word.charAt(at);
   const isQuiet = letters.startsWith(':');
   const place = letter === ':' ? -1 : letters.indexOf(letter, isQuiet ? 1 : 0);
   const isLast = at + 1 >= word.length;

@@ -58,10 +58,8 @@ const env: ShellCommand = function* (frame, args) {
   );
   const state = fork(frame.state);
   if (flags.has('i')) state.variables.clear();
-  if (
-    flags.has('C') &&
-    (yield* frame.command(['cd', flags.get('C') ?? ''], { ...frame, state })) !== 0
-  )
+  const folder = flags.get('C');
+  if (folder !== undefined && (yield* frame.command(['cd', folder], { ...frame, state })) !== 0)
     return 125;
   for (const name of each('u')) state.variables.delete(name);
   const { env: more, argv } = splitAssignments(rest);

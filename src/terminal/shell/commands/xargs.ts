@@ -23,7 +23,8 @@ export function* xargs<W>(frame: ExecContext<W>, args: readonly string[]): Task<
   const per = Math.max(1, Number(flags.get('n') ?? flags.get('L') ?? ARGUMENTS_MAX) || 1);
   const lines = Number(flags.get('L') ?? 0);
   const replace = flags.get('i') === '' ? '{}' : (flags.get('i') ?? flags.get('I'));
-  const delimiter = flags.has('d') ? decodeLossless(unescape(flags.get('d') ?? '')) : undefined;
+  const escaped = flags.get('d');
+  const delimiter = escaped === undefined ? undefined : decodeLossless(unescape(escaped));
   const [input] = (yield* openInputs(frame, 'xargs', all('a'))).inputs;
   if (input === undefined) return 1;
   const text = decodeLossless(yield* readAll(input.pipe));

@@ -100,7 +100,7 @@ class Bc {
         operator === '='
           ? given
           : this.#combined(
-              operator[0] ?? '',
+              operator.charAt(0),
               this.#variables.get(name) ?? { units: 0n, scale: 0 },
               given,
             );

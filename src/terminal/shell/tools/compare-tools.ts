@@ -1,6 +1,7 @@
 /** File comparison tools: diff, comm, join and cmp. */
 
 // The package's entry point would add the word differ to the worker's bundle.
+import { elementAt } from '#base/assert.ts';
 import { diffArrays } from 'diff/lib/diff/array.js';
 import { structuredPatch } from 'diff/lib/patch/create.js';
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -169,7 +170,7 @@ const comm: ShellCommand = function* (frame, args) {
   for (let i = 0, k = 0; i < left.length || k < right.length;) {
     const [a, b] = [left[i], right[k]];
     if (b === undefined || (a !== undefined && a < b)) {
-      say('1', a ?? '');
+      say('1', elementAt(left, i));
       i++;
     } else if (a === undefined || b < a) {
       say('2', b);

@@ -1,5 +1,6 @@
 /** Tools that copy or merge input: dd and paste. */
 
+import { assertDefined } from '#base/assert.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -90,7 +91,7 @@ const dd: ShellCommand = function* (frame, args) {
   );
   if (lacking !== undefined) throw unsupported('dd', lacking, 'use tr, head -c or >>');
   const size = (name: string, fallback: number): number =>
-    given.has(name) ? sizeOf(name, given.get(name) ?? '') : fallback;
+    given.has(name) ? sizeOf(name, assertDefined(given.get(name), name)) : fallback;
   const block = size('bs', size('ibs', 512));
   const source = given.get('if');
   const { inputs, missing } = yield* openInputs(frame, 'dd', source === undefined ? [] : [source]);

@@ -1,5 +1,6 @@
 /** Output formatting for echo and printf. */
 
+import { assertDefined, elementAt } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { decodeAnsiQuoted } from '#terminal/text/ansi-quote.ts';
 import { encodeLossless, concatBytes, utf8, type Bytes } from '#base/bytes.ts';
@@ -32,7 +33,7 @@ export function unescape(text: string): Bytes {
     if (/^u/i.test(code)) parts.push(encodeLossless(decodeAnsiQuoted(whole)));
     else if (code.startsWith('x')) parts.push(Uint8Array.of(Number.parseInt(code.slice(1), 16)));
     else if (/^\d/.test(code)) parts.push(Uint8Array.of(Number.parseInt(code, 8) & 255));
-    else parts.push(Uint8Array.of(ESCAPES[code] ?? 0));
+    else parts.push(Uint8Array.of(assertDefined(ESCAPES[code], 'escape')));
   }
   return concatBytes([...parts, encodeLossless(text.slice(last))]);
 }
@@ -196,7 +197,7 @@ const WRITTEN: Readonly<Record<string, string>> = {
 const escaped = (text: string): string =>
   text.replace(
     /[\0-\x1f\udc80-\udcff'\\]/gu,
-    (ch) => WRITTEN[ch] ?? `\\${(encodeLossless(ch)[0] ?? 0).toString(8).padStart(3, '0')}`,
+    (ch) => WRITTEN[ch] ?? `\\${elementAt(encodeLossless(ch), 0).toString(8).padStart(3, '0')}`,
   );
 
 function numberOf(text: string): bigint {

@@ -107,9 +107,8 @@ function longList<W>(
 
 const stat: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('stat', args, 'Lc:', 'format=c printf:');
-  const form = flags.has('printf')
-    ? decodeLossless(unescape(flags.get('printf') ?? ''))
-    : flags.get('c');
+  const printf = flags.get('printf');
+  const form = printf === undefined ? flags.get('c') : decodeLossless(unescape(printf));
   const { host } = frame.state.shared;
   for (const name of rest)
     for (const { entry } of (yield* walk(frame, name)).slice(0, 1)) {

@@ -87,7 +87,7 @@ class Fields {
       }
       end();
       while (isSeparatingBlank(text[at], separators)) at++;
-      if (at < text.length && separators.includes(text[at] ?? '')) {
+      if (at < text.length && separators.includes(text.charAt(at))) {
         if (this.#open === undefined) this.add('');
         at++;
         while (isSeparatingBlank(text[at], separators)) at++;

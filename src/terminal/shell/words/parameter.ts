@@ -1,5 +1,6 @@
 /** Parameter expansion (`${name…}`): defaults, lengths, substrings and replacements. */
 
+import { assertDefined } from '#base/assert.ts';
 import { CommandError, FatalShellError } from '#terminal/shell/command-error.ts';
 import type { ParameterOperation, Word } from 'unbash';
 import type { ExecContext } from '#terminal/shell/exec-context.ts';
@@ -118,7 +119,7 @@ function* replacementIn<W>(
   if (!isMarked || !/[&$`]/.test(word.text) || word.text.startsWith('~'))
     return [textOf(yield* expand(word))];
   const texts = [''];
-  const add = (text: string): void => void texts.push((texts.pop() ?? '') + text);
+  const add = (text: string): void => void texts.push(assertDefined(texts.pop(), 'text') + text);
   const addUnquoted = (text: string, marks: RegExp): void => {
     for (const [i, piece] of text.split(marks).entries()) {
       if (piece === '&') texts.push('');

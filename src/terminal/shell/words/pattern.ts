@@ -3,6 +3,7 @@
  * `${x%…}`.
  */
 
+import { assertDefined } from '#base/assert.ts';
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
 import { regexOf, tryRegex, type Regex } from '#terminal/shell/regex/regex.ts';
 import { ESCAPING_SET } from '#terminal/shell/regex/sets.ts';
@@ -39,7 +40,7 @@ function sourceOf(pattern: string, isExtended: boolean): string {
       open.push(token.replace(/[@!(]/g, ''));
       return token === '!(' ? '(?~' : '(?:';
     }
-    if (open.length > 0 && token === ')') return `)${open.pop() ?? ''}`;
+    if (open.length > 0 && token === ')') return `)${assertDefined(open.pop(), 'open group')}`;
     return open.length > 0 && token === '|' ? token : plain(token);
   });
 }

@@ -1,5 +1,6 @@
 /** jq's built-in functions. */
 
+import { assertDefined } from '#base/assert.ts';
 import type { JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import {
   applyOperator,
@@ -96,7 +97,7 @@ const PLAIN: Readonly<Record<string, (input: JqValue) => JqValue>> = {
   fromdateiso8601: secondsOf,
   sqrt: (v) => Math.sqrt(numberOf(v)),
   trim: (v) => textOf(v).trim(),
-  explode: (v) => Array.from(textOf(v), (ch) => ch.codePointAt(0) ?? 0),
+  explode: (v) => Array.from(textOf(v), (ch) => assertDefined(ch.codePointAt(0), 'code point')),
   implode: (v) => String.fromCodePoint(...listOf(v).map(numberOf)),
   utf8bytelength: (v) => utf8(textOf(v)).length,
   transpose: (v) => {

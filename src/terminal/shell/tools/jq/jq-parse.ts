@@ -107,7 +107,7 @@ function tokensOf(text: string): readonly string[] {
       );
     const token = match[0].trim();
     // A name is a field access only if it directly follows the dot, unlike in `else . end`.
-    out.push(token === '.' && /\s/.test(text[TOKEN.lastIndex] ?? '') ? ALONE : token);
+    out.push(token === '.' && /\s/.test(text.charAt(TOKEN.lastIndex)) ? ALONE : token);
   }
   return out;
 }
@@ -436,7 +436,7 @@ class Parser {
     let text = '';
     for (let at = 1; at < token.length - 1; at++) {
       if (token[at] !== '\\') {
-        text += token[at] ?? '';
+        text += token.charAt(at);
         continue;
       }
       if (token[at + 1] === '(') {

@@ -1,5 +1,6 @@
 /** jq values: types, ordering, operators and formats. */
 
+import { assertDefined } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { formatJqJson, type JqValue } from '#terminal/shell/tools/jq/json-text.ts';
@@ -183,7 +184,7 @@ export function applyFormat(format: string, value: JqValue): string {
         )
         .join(' ');
     case '@html':
-      return text.replace(/[<>&'"]/g, (ch) => `&${HTML[ch] ?? ''};`);
+      return text.replace(/[<>&'"]/g, (ch) => `&${assertDefined(HTML[ch], 'HTML entity')};`);
     case '@uri':
       return encodeUriBytes(text);
     case '@csv':

@@ -1,8 +1,9 @@
 /** Character sets for `tr`: ranges, classes and escapes. */
 
+import { assertDefined } from '#base/assert.ts';
 import { encodeLossless, fromLatin1 } from '#base/bytes.ts';
 
-const CLASSES: Readonly<Record<string, string>> = {
+const CLASSES = {
   lower: 'abcdefghijklmnopqrstuvwxyz',
   upper: 'ABCDEFGHIJKLMNOPQRSTUVWXYZ',
   digit: '0123456789',
@@ -34,8 +35,8 @@ export function bytesOfSet(text: string): readonly number[] {
   const set = fromLatin1(bytes, 0, bytes.length);
   const classes: Readonly<Record<string, string>> = {
     ...CLASSES,
-    alpha: `${CLASSES['upper'] ?? ''}${CLASSES['lower'] ?? ''}`,
-    alnum: `${CLASSES['digit'] ?? ''}${CLASSES['upper'] ?? ''}${CLASSES['lower'] ?? ''}`,
+    alpha: `${CLASSES.upper}${CLASSES.lower}`,
+    alnum: `${CLASSES.digit}${CLASSES.upper}${CLASSES.lower}`,
   };
   const items =
     set
@@ -48,7 +49,7 @@ export function bytesOfSet(text: string): readonly number[] {
   );
   const out: number[] = [];
   for (let i = 0; i < plain.length; i++) {
-    const from = plain[i]?.codePointAt(0) ?? 0;
+    const from = assertDefined(plain[i]?.codePointAt(0), 'character of a set');
     const to = items[i + 1] === '-' ? plain[i + 2]?.codePointAt(0) : undefined;
     if (to === undefined || to < from) {
       out.push(from);

@@ -1,5 +1,6 @@
 /** A streaming, line-by-line grep. */
 
+import { elementAt } from '#base/assert.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { basicToExtended, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
 import { matchesPattern } from '#terminal/shell/words/pattern.ts';
@@ -62,7 +63,7 @@ export function* grep<W>(
     .map((p) => (has('F') ? escapeRegExp(p) : has('P') || has('E') ? p : basicToExtended(p)));
   const source =
     alternatives.length === 1
-      ? (alternatives[0] ?? '')
+      ? elementAt(alternatives, 0)
       : alternatives.map((p) => `(?:${p})`).join('|') || '(?!)';
   const whole = has('x') ? `^(?:${source})$` : has('w') ? `(?<!\\w)(?:${source})(?!\\w)` : source;
   const context = Number(flags.get('C') ?? '0');

@@ -3,6 +3,7 @@
  * supported features follow GNU.
  */
 
+import { assertDefined, elementAt } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
@@ -240,8 +241,8 @@ const wc: ShellCommand = function* (frame, args) {
       m: Array.from(text).length,
       c: data.length,
     };
-    const counts = kinds.map((k) => counted[k] ?? 0);
-    for (const [i, n] of counts.entries()) totals[i] = (totals[i] ?? 0) + n;
+    const counts = kinds.map((k) => assertDefined(counted[k], 'count'));
+    for (const [i, n] of counts.entries()) totals[i] = elementAt(totals, i) + n;
     rows.push({ counts, name });
     bytes += data.length;
   }
@@ -497,7 +498,7 @@ const envsubst: ShellCommand = function* (frame, args) {
   const only = readOptions('envsubst', args, '').rest[0]?.match(/\w+/g);
   const text = decodeLossless(yield* readAll(frame.streams.stdin));
   const value = (all: string, braced?: string, plain?: string): string => {
-    const name = braced ?? plain ?? '';
+    const name = braced ?? assertDefined(plain, 'variable name');
     return only?.includes(name) === false ? all : (env[name] ?? '');
   };
   yield* print(frame, text.replace(/\$\{([A-Za-z_]\w*)\}|\$([A-Za-z_]\w*)/g, value));

@@ -1,5 +1,6 @@
 /** Parser for sed scripts. */
 
+import { elementAt } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { unsupported } from '#terminal/shell/commands/options.ts';
 import { basicToExtended, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
@@ -74,7 +75,7 @@ class Reader {
   }
 
   #skip(blanks: RegExp): void {
-    while (blanks.test(this.#text[this.#at] ?? '')) this.#at++;
+    while (blanks.test(this.#text.charAt(this.#at))) this.#at++;
   }
 
   command(): SedCommand | undefined {
@@ -95,7 +96,7 @@ class Reader {
     if (negated) this.#at++;
     this.#skip(/ /);
     const place = { from, to, negated };
-    const name = this.#text[this.#at++] ?? '';
+    const name = this.#text.charAt(this.#at++);
     if (name === 'q' && /^ *\d/.test(this.#text.slice(this.#at)))
       throw unsupported('sed', 'q with an exit code', 'use grep -q');
     switch (name) {
@@ -190,7 +191,7 @@ class Reader {
       this.#at += ch.length;
       if (ch === delimiter) return out;
       if (ch === '\\') {
-        const next = this.#text[this.#at++] ?? '';
+        const next = this.#text.charAt(this.#at++);
         out += next === delimiter ? next : `\\${next}`;
       } else out += ch;
     }
@@ -225,7 +226,7 @@ class Reader {
     const from = Array.from(decodeLossless(unescape(this.#delimited(delimiter))));
     const to = Array.from(decodeLossless(unescape(this.#delimited(delimiter))));
     if (from.length !== to.length) throw problem("strings for `y' command are different lengths");
-    return new Map(from.map((ch, i) => [ch, to[i] ?? '']));
+    return new Map(from.map((ch, i) => [ch, elementAt(to, i)]));
   }
 }
 

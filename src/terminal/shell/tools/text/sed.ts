@@ -1,5 +1,6 @@
 /** Implements POSIX sed, except for `r`, `w` and `l`. */
 
+import { assertDefined, elementAt } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { type ExecContext, print } from '#terminal/shell/exec-context.ts';
@@ -143,7 +144,7 @@ class Editor {
   #line(): string {
     this.#next++;
     this.#printedBefore = this.#out.length;
-    return this.#lines.pop() ?? '';
+    return assertDefined(this.#lines.pop(), 'input line');
   }
 
   /** Runs the script, yielding when it needs more input. */
@@ -251,7 +252,7 @@ class Editor {
     if (command.type === 'y')
       this.#space = Array.from(space, (ch) => command.map.get(ch) ?? ch).join('');
     else if (command.type === 'p') this.#out.push(space);
-    else if (command.type === 'P') this.#out.push(space.split('\n')[0] ?? '');
+    else if (command.type === 'P') this.#out.push(elementAt(space.split('\n'), 0));
     else if (command.type === '=') this.#out.push(String(this.#next));
     else if (command.type === 'i') this.#out.push(command.text);
     else if (command.type === 'a') this.#after.push(command.text);

@@ -3,6 +3,7 @@
  * reversal (-r), deduplication (-u) and an output file (-o).
  */
 
+import { elementAt } from '#base/assert.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
@@ -36,7 +37,7 @@ export const sort: ShellCommand = function* (frame, args) {
     : read;
   const sorted = lines.toSorted((a, b) => byKeys(a, b) || sign * byText(a, b));
   const kept = flags.has('u')
-    ? sorted.filter((line, i) => i === 0 || byKeys(line, sorted[i - 1] ?? '') !== 0)
+    ? sorted.filter((line, i) => i === 0 || byKeys(line, elementAt(sorted, i - 1)) !== 0)
     : sorted;
   if (flags.has('c') || flags.has('C')) return lines.every((line, i) => line === kept[i]) ? 0 : 1;
   const text = kept.map((line) => line + end).join('');
