@@ -114,7 +114,10 @@ function readInput({ words, flags }: PlayArgs, head: Word): Result {
   if (process === undefined || (text === undefined && !end))
     return problem('play input needs a process, and a text or --end', head.column);
   if (extra !== undefined)
-    return problem(`play input takes one text, not ${goQuote(extra.text)} too`, extra.column);
+    return problem(
+      `play input takes one text, so remove ${goQuote(extra.text)} from the command`,
+      extra.column,
+    );
   return sim({ type: 'stdin', process: process.text, data: text?.text ?? '', end });
 }
 
@@ -140,7 +143,10 @@ function readFile({ words, flags }: PlayArgs, head: Word): Result {
       action?.column ?? head.column,
     );
   if (extra !== undefined)
-    return problem(`play file takes one text, not ${goQuote(extra.text)} too`, extra.column);
+    return problem(
+      `play file takes one text, so remove ${goQuote(extra.text)} from the command`,
+      extra.column,
+    );
   return sim({
     type: 'file',
     action: known,

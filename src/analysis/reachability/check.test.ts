@@ -94,8 +94,8 @@ describe('parsing a sketch', () => {
   });
 
   it.each([
-    ['a: 1\nb 1 1', 2, 'not NAME: TERMS'],
-    ['a: 1\n\na: 1', 3, 'there is a member a already'],
+    ['a: 1\nb 1 1', 2, 'expected NAME: TERMS'],
+    ['a: 1\n\na: 1', 3, 'the sketch lists member a more than once'],
     ['a leader: 1', 1, 'leader needs its term'],
     ['a leader x: 1', 1, 'leader needs its term'],
     ['a term: 1', 1, 'term needs its term, a number from 0 to 20'],

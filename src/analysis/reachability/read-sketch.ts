@@ -32,9 +32,9 @@ export function parseSketch(text: string): ParseSketchResult {
       typeof member === 'string'
         ? member
         : drawing.some(({ name }) => name === member.name)
-          ? `there is a member ${member.name} already`
+          ? `the sketch lists member ${member.name} more than once: rename or remove one`
           : drawing.length === MEMBERS_MAX
-            ? `at most ${MEMBERS_MAX} members`
+            ? `a sketch can have at most ${MEMBERS_MAX} members`
             : undefined;
     if (problem !== undefined) return { type: 'error', line: i + 1, message: problem };
     if (typeof member !== 'string') drawing.push(member);
@@ -93,7 +93,7 @@ const needsTerm = (word: string): string =>
 function readMember(line: string): SketchMember | string {
   const [, name = '', words = '', entries = ''] = LINE.exec(line) ?? [];
   if (name === '')
-    return `not NAME: TERMS or NAME leader TERM: TERMS, such as etcd-1 leader 3: 1 1 3`;
+    return `expected NAME: TERMS or NAME leader TERM: TERMS, such as etcd-1 leader 3: 1 1 3`;
   if (name.length > NAME_MAX) return `a name has at most ${NAME_MAX} characters`;
   const said = readAttributes(words);
   if (typeof said === 'string') return said;
@@ -124,7 +124,9 @@ function readLog(entries: string): Pick<SketchMember, 'log' | 'committed'> | str
   }
   // Trailing holes only mean that the log ends earlier.
   while (log.at(-1) === HOLE) log.pop();
-  return log.length > ENTRIES_MAX ? `at most ${ENTRIES_MAX} entries` : { log, committed };
+  return log.length > ENTRIES_MAX
+    ? `a log can have at most ${ENTRIES_MAX} entries`
+    : { log, committed };
 }
 
 function termOf(text: string, least = 1): number | undefined {

@@ -276,9 +276,9 @@ describe('load generator', () => {
   it('rejects invalid commands', async () => {
     const tab = await new Tab().open();
     expect(await tab.run('play traffic stop')).toContain('no traffic is running');
-    expect(await tab.run('play traffic start --mix fly:1')).toContain('--mix: such as put:50');
+    expect(await tab.run('play traffic start --mix fly:1')).toContain('a list such as put:50');
     expect(await tab.run('play traffic start --clients 0')).toContain(
-      '--clients: from 1 to 32, not 0',
+      '--clients: the value must be from 1 to 32, not 0',
     );
     expect(await tab.run('play traffic start --through etcd-9')).toContain('no member "etcd-9"');
     expect(await tab.run('play traffic sideways')).toContain('needs start or stop');

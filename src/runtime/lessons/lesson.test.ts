@@ -232,13 +232,13 @@ describe('lessons', () => {
     [
       'with a member that is not there',
       lessonOf('do: Try', 'goal: leader = etcd-9'),
-      /^6: no member etcd-9: there are etcd-1/,
+      /^6: no member etcd-9: choose from etcd-1/,
     ],
     ['with a line that cannot be read', lessonOf('see: Look', 'wait'), /^6: wait needs the name/],
     [
       'with a line that fails',
       lessonOf('see: Look', 'play until "leaders = 3" --within 1s'),
-      /^6: play until.*not within 1000 ms/s,
+      /^6: play until.*not met within 1000 ms/s,
     ],
     [
       'whose question has no true answer',

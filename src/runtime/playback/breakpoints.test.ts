@@ -101,7 +101,7 @@ describe('breakpoints', () => {
     expect(await page.controller.breakpoints()).toMatchObject([{ id: 2, enabled: false }]);
     expect(await page.line('play break delete')).toBe(2);
     expect(await page.line('play break "term >"')).toBe(2);
-    expect(page.text).toContain('term is compared with a whole number');
+    expect(page.text).toContain('term must be compared with a whole number');
     expect(await page.controller.addBreakpoint('leader = etcd-7')).toMatchObject({
       type: 'error',
       column: 10,
@@ -131,7 +131,7 @@ describe('breakpoints', () => {
     await page.controller.addBreakpoint('leader = etcd-3');
     await page.controller.newRun({ nodes: 1 });
     expect(await page.controller.breakpoints()).toMatchObject([
-      { problem: 'no member etcd-3: there are default' },
+      { problem: 'no member etcd-3: choose from default' },
     ]);
   });
 });

@@ -29,7 +29,9 @@ describe('play', () => {
       changes: { forceNewCluster: true, snapshotCount: 10, heartbeatMicros: 50_000 },
     });
     expect(play('start')).toBe('6: play start needs a member: play start etcd-4');
-    expect(play('start a b')).toBe('14: play start takes one member, not "b" too');
+    expect(play('start a b')).toBe(
+      '14: play start takes one member, so remove "b" from the command',
+    );
     expect(play('timeout 3')).toEqual({ type: 'timeout', nodes: ['3'] });
     expect(play('clock 1 --rate 1.2')).toEqual({ type: 'clock', nodes: ['1'], rate: 1.2 });
     expect(play('disk 2 --latency 20ms --full --tear=false')).toEqual({
@@ -100,10 +102,10 @@ describe('play', () => {
     ['explode', /unknown command play explode/],
     ['member add x', /etcdctl member/],
     ['kill', /needs a member/],
-    ['kill etcd-9', /^11: no member "etcd-9": there are etcd-1, etcd-2, etcd-3/],
-    ['kill etcd-1,', /a member is missing/],
+    ['kill etcd-9', /^11: no member "etcd-9": choose from etcd-1, etcd-2, etcd-3/],
+    ['kill etcd-1,', /the list of members has an empty name/],
     ['kill 1 --hard', /no flag --hard/],
-    ['new --break gravity', /--break: no rule "gravity": there are forget-vote-on-restart, /],
+    ['new --break gravity', /--break: no rule "gravity": choose from forget-vote-on-restart, /],
     ['run 100', /needs a unit/],
     ['run', /needs a duration/],
     ['until "term >"', /whole number/],
@@ -119,7 +121,7 @@ describe('play', () => {
     ['new --profile 2.0', /3.4.23, 3.5 or 3.6/],
     ['clock 1', /--rate/],
     ['clock 1 --rate 0', /0.01/],
-    ['heal all', /takes no "all"/],
+    ['heal all', /does not accept the argument "all"/],
     ['message 1', /one of/],
     ['message 1 --drop --deliver', /one of/],
   ])('rejects %s', (line, message) => {

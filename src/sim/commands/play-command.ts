@@ -53,7 +53,10 @@ const noMore = (split: PlayArgs, head: Word, command: PlayCommand): PlayResult =
   const [extra] = split.words;
   return extra === undefined
     ? { type: 'ok', command }
-    : syntaxError(`play ${head.text} takes no ${goQuote(extra.text)}`, extra.column);
+    : syntaxError(
+        `play ${head.text} does not accept the argument ${goQuote(extra.text)} (see play help)`,
+        extra.column,
+      );
 };
 
 const FAULT_COMMANDS = Object.fromEntries(
@@ -153,7 +156,7 @@ function readBroken(
   return unknown === undefined
     ? rules
     : syntaxError(
-        `--break: no rule ${goQuote(unknown)}: there are ${BROKEN_RULES.join(', ')}`,
+        `--break: no rule ${goQuote(unknown)}: choose from ${BROKEN_RULES.join(', ')}`,
         head.column,
       );
 }
@@ -162,30 +165,39 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
   const { flags } = split;
   const nodes = flagNumber(flags, 'nodes');
   if (nodes !== undefined && (nodes < 1 || nodes > NODES_MAX))
-    return syntaxError(`--nodes: from 1 to ${NODES_MAX}, not ${nodes}`, head.column);
+    return syntaxError(
+      `--nodes: the value must be from 1 to ${NODES_MAX}, not ${nodes}`,
+      head.column,
+    );
   const profile = flagText(flags, 'profile');
   if (profile !== undefined && profileOf(profile) === undefined)
-    return syntaxError(`--profile: ${PROFILE_CHOICES_TEXT}, not ${goQuote(profile)}`, head.column);
+    return syntaxError(
+      `--profile: the value must be ${PROFILE_CHOICES_TEXT}, not ${goQuote(profile)}`,
+      head.column,
+    );
   if (
     flagBoolean(flags, 'enable-v2') === true &&
     isAtLeastVersion(profile ?? DEFAULT_PROFILE, '3.6')
   )
     return syntaxError(
-      '--enable-v2: etcd 3.6 has no v2 API any more; 3.5 has it (--profile 3.5)',
+      '--enable-v2: etcd 3.6 removed the v2 API, so add --profile 3.5',
       head.column,
     );
   const storageText = flagText(flags, 'storage');
   const storage: 'sync' | 'async' | undefined =
     storageText === 'sync' || storageText === 'async' ? storageText : undefined;
   if (storageText !== undefined && storage === undefined)
-    return syntaxError(`--storage: sync or async, not ${goQuote(storageText)}`, head.column);
+    return syntaxError(
+      `--storage: the value must be sync or async, not ${goQuote(storageText)}`,
+      head.column,
+    );
   const electionMicros = flagNumber(flags, 'election-timeout');
   const heartbeatMicros = flagNumber(flags, 'heartbeat');
   const heartbeat = heartbeatMicros ?? 100_000;
   const election = electionMicros ?? 1_000_000;
   if (heartbeat < 1000 || election < 5 * heartbeat)
     return syntaxError(
-      '--election-timeout must be at least 5 times --heartbeat, and that at least 1ms (etcd refuses less)',
+      '--election-timeout must be at least 5 times --heartbeat, which must be at least 1ms (etcd rejects lower values)',
       head.column,
     );
   const broken = readBroken(flags, head);
@@ -193,7 +205,7 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
   const clientPort = flagNumber(flags, 'client-port');
   if (clientPort !== undefined && (clientPort < 1 || clientPort > CLIENT_PORT_MAX))
     return syntaxError(
-      `--client-port: from 1 to ${CLIENT_PORT_MAX}, not ${clientPort}`,
+      `--client-port: the value must be from 1 to ${CLIENT_PORT_MAX}, not ${clientPort}`,
       head.column,
     );
   const options: RunOptionsInput = omitUndefined({
@@ -239,7 +251,7 @@ function readLoad(split: PlayArgs, head: Word): PlayResult {
   const [file, ...more] = split.words;
   if (file === undefined)
     return syntaxError(
-      'play load needs a file, such as one that `play script > run.play` made',
+      'play load needs a file, such as one created with `play script > run.play`',
       head.column,
     );
   return noMore({ ...split, words: more }, head, { type: 'load', path: file.text });
@@ -273,7 +285,10 @@ function readCondition(
   const condition = words.length === 1 ? first.text : joinWords(words);
   const parsed = parsePredicate(condition, context);
   if (parsed.type === 'error')
-    return syntaxError(`${parsed.message} (in the condition, at ${parsed.column})`, first.column);
+    return syntaxError(
+      `${parsed.message} (in the condition, at column ${parsed.column})`,
+      first.column,
+    );
   return { type: 'ok', condition };
 }
 

@@ -146,7 +146,8 @@ const timers = defineFault({
           `${target.slot.name} has no election timer: it ${target.slot.life === 'up' ? 'leads' : 'is not running'}`,
         );
     }
-    if (slots.length === 0) return planError('nothing to time: no member has an election timer');
+    if (slots.length === 0)
+      return planError('there are no timers to change: no member has an election timer');
     return ok((cause) => setTimers(core, slots, mode, cause));
   },
 });

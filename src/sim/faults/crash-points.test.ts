@@ -111,7 +111,7 @@ describe('a crash point (etcd: gofail)', () => {
     const run = runScenarioLines(
       NEW,
       'play kill 1 --at nowhere',
-      'expect no crash point "nowhere": there are raftBeforeSave',
+      'expect no crash point "nowhere": choose from raftBeforeSave',
       'expect-exit 1',
       'play kill 1',
       'play kill 1 --at beforeCommit',

@@ -82,7 +82,7 @@ const disk = defineFault({
     if (corrupt === undefined) return '--file requires --corrupt';
     return DATA_FILE.test(corruptFile)
       ? undefined
-      : `--file: wal, snap or a file such as wal/0000000000000000-0000000000000000.wal, not ${goQuote(corruptFile)}`;
+      : `--file: the value must be wal, snap or a file such as wal/0000000000000000-0000000000000000.wal, not ${goQuote(corruptFile)}`;
   },
   plan: (core, command) =>
     planMembers(

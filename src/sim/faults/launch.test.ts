@@ -139,7 +139,7 @@ describe('launching a member with flags', () => {
     [
       'a name that is a role',
       { name: 'leader', ...urls(4) },
-      '"leader" cannot be a member\'s name here: it means members by role or number',
+      '"leader" cannot be a member\'s name here: it is reserved for selecting members by role or number',
     ],
     [
       'an election timeout of less than five heartbeats',
@@ -293,7 +293,7 @@ describe('a member that starts without data (recorded from etcd 3.4.23)', () => 
 describe('play start', () => {
   it('reports an error if the target is not a member waiting to be started', () => {
     expect(new Run().submit({ type: 'start-member', node: 'etcd-4', changes: {} })).toBe(
-      'no added member waits to be started as etcd-4: add one with etcdctl member add etcd-4 --peer-urls=URL',
+      'no added member is waiting to start as etcd-4: add one with etcdctl member add etcd-4 --peer-urls=URL',
     );
     expect(new Run().submit({ type: 'start-member', node: 'etcd-1', changes: {} })).toBe(
       'etcd-1 is running: kill it first',

@@ -93,7 +93,7 @@ export function checkRestart(slot: SimMember, etcd: EtcdVersion | undefined): st
   if (etcd === profile && isRunning(slot))
     return `${slot.name} runs etcd ${releaseOf(etcd).version} already`;
   return profile === '3.4.23' && etcd === '3.6'
-    ? `${slot.name}: from 3.4 the way to 3.6 goes by 3.5 (--etcd 3.5 first)`
+    ? `${slot.name}: cannot upgrade from 3.4 directly to 3.6 (use --etcd 3.5 first)`
     : undefined;
 }
 
@@ -214,7 +214,7 @@ function refuseSettings({ heartbeatMicros, electionMicros }: MemberConfig): stri
 
 function refuseName(core: SimState, name: string): string | undefined {
   if (ROLES.has(name) || /^\d{1,4}$/.test(name))
-    return `${JSON.stringify(name)} cannot be a member's name here: it means members by role or number`;
+    return `${JSON.stringify(name)} cannot be a member's name here: it is reserved for selecting members by role or number`;
   return findClient(core, name) === undefined ? undefined : `${name} is a client, not a member`;
 }
 
@@ -251,7 +251,7 @@ export function planStart(core: SimState, { node, changes }: StartCommand): Plan
       : (joiningConfig(core, slot?.name ?? node, slot) ?? slot?.config);
   if (config === undefined)
     return planError(
-      `no added member waits to be started as ${node}: add one with etcdctl member add ${node} --peer-urls=URL`,
+      `no added member is waiting to start as ${node}: add one with etcdctl member add ${node} --peer-urls=URL`,
     );
   const changed = { ...withSettings(config, changes), forceNewCluster };
   const refusal = refuseSettings(changed) ?? refuseName(core, changed.name);

@@ -121,7 +121,10 @@ const link = defineFault({
     )
       return syntaxError(usage, arrow?.column ?? head.column);
     if (extra !== undefined)
-      return syntaxError(`play link takes no ${goQuote(extra.text)}`, extra.column);
+      return syntaxError(
+        `play link does not accept the argument ${goQuote(extra.text)} (see play help)`,
+        extra.column,
+      );
     for (const end of [from, to]) {
       const checked = checkNode(end.text, end.column, context, context?.clients);
       if (checked !== undefined) return checked;
@@ -195,7 +198,10 @@ const message = defineFault({
         event?.column ?? head.column,
       );
     if (extra !== undefined)
-      return syntaxError(`play message takes no ${goQuote(extra.text)}`, extra.column);
+      return syntaxError(
+        `play message does not accept the argument ${goQuote(extra.text)} (see play help)`,
+        extra.column,
+      );
     const delay = flagNumber(split.flags, 'delay');
     const chosen = (['drop', 'duplicate', 'deliver'] as const).filter(
       (action) => flagBoolean(split.flags, action) === true,
@@ -247,11 +253,14 @@ const decide = defineFault({
       );
     const tooMuch = takesIndex(does) ? extra : index;
     if (tooMuch !== undefined)
-      return syntaxError(`play decide ${does} takes no ${goQuote(tooMuch.text)}`, tooMuch.column);
+      return syntaxError(
+        `play decide ${does} does not accept the argument ${goQuote(tooMuch.text)} (see play help)`,
+        tooMuch.column,
+      );
     if (!takesIndex(does)) return { type: 'ok', event: Number(event.text), does };
     if (index === undefined || !/^\d{1,15}$/.test(index.text))
       return syntaxError(
-        `play decide ${does} needs an index of the log: play decide ${event.text} ${does} 12`,
+        `play decide ${does} needs a log index: play decide ${event.text} ${does} 12`,
         index?.column ?? head.column,
       );
     return { type: 'ok', event: Number(event.text), does, index: Number(index.text) };
@@ -259,7 +268,7 @@ const decide = defineFault({
   validate: ({ does, index }) =>
     takesIndex(does) === (index !== undefined)
       ? undefined
-      : 'an index is said with commit, and with nothing else',
+      : 'commit requires an index, and other actions do not accept one',
   format: ({ event, does, index }) => [
     `${event}`,
     does,

@@ -119,7 +119,7 @@ const kill = defineFault({
       });
     if (!isCrashPoint(at))
       return planError(
-        `no crash point ${JSON.stringify(at)}: there are ${CRASH_POINT_NAMES.join(', ')}`,
+        `no crash point ${JSON.stringify(at)}: choose from ${CRASH_POINT_NAMES.join(', ')}`,
       );
 
     return planMembers(core, refs, 'kill', mustBeUp, (slot, cause) =>
@@ -178,7 +178,10 @@ const restart = defineFault({
     if (read.type === 'error' || version === undefined) return read;
     const etcd = profileOf(version) ?? profileOfVersion(version);
     return etcd === undefined
-      ? syntaxError(`--etcd: ${PROFILE_CHOICES_TEXT}, not ${goQuote(version)}`, head.column)
+      ? syntaxError(
+          `--etcd: the value must be ${PROFILE_CHOICES_TEXT}, not ${goQuote(version)}`,
+          head.column,
+        )
       : { ...read, etcd };
   },
   plan: (core, command) =>
@@ -269,7 +272,7 @@ const client = defineFault({
       return syntaxError('play client needs a client: play client you --retry blind', head.column);
     if (extra !== undefined)
       return syntaxError(
-        `play client takes one client, not ${goQuote(extra.text)} too`,
+        `play client takes one client, so remove ${goQuote(extra.text)} from the command`,
         extra.column,
       );
     if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(name.text))

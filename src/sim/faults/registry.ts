@@ -41,7 +41,10 @@ const heal = defineFault({
   parse: ({ words: [extra] }) =>
     extra === undefined
       ? { type: 'ok' }
-      : syntaxError(`play heal takes no ${goQuote(extra.text)}`, extra.column),
+      : syntaxError(
+          `play heal does not accept the argument ${goQuote(extra.text)} (see play help)`,
+          extra.column,
+        ),
   format: (_, flags) => flags,
   plan: (core, { all }) =>
     ok((cause) => {

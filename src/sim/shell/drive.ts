@@ -82,7 +82,7 @@ function* checkWait(
     case 'break':
       return {
         answer: {
-          text: 'breakpoints stop the time of the page: here, wait with play until',
+          text: 'breakpoints work only in the browser terminal: use play until here',
           failed: true,
         },
       };
@@ -107,9 +107,9 @@ function* advance(
     if (wait.type === 'time') until = Math.min(until, wait.at);
     if (wait.type === 'condition') until = Math.min(until, wait.limit);
   }
-  if (waits.length === 0) return 'it waits for nothing that could come';
+  if (waits.length === 0) return 'the command is blocked, and no pending event can unblock it';
   if (Math.min(next ?? Infinity, until) > limit)
-    return `it has not ended within ${COMMAND_MICROS_MAX / 1_000_000} s of virtual time`;
+    return `the command did not finish within ${COMMAND_MICROS_MAX / 1_000_000} s of virtual time`;
   if (next !== undefined && next <= until) yield* playNext(sim);
   else yield* passTo(sim, simTime(Math.max(sim.now, until)));
   return undefined;

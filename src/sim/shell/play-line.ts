@@ -234,7 +234,7 @@ function* runUntil(
   if (holds === true) return 0;
   yield* place.say(
     true,
-    `play: not within ${withinMicros / 1000} ms of virtual time: ${condition}\n`,
+    `play: the condition was not met within ${withinMicros / 1000} ms of virtual time: ${condition}\n`,
   );
   return FAILED;
 }

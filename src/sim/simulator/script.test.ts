@@ -148,7 +148,7 @@ describe('play load', () => {
     ['play new\n@1s play kill nobody\n', 'f:2: @1s play kill nobody'],
     ['play new\n@1x play kill 1\n', 'f:2:'],
     ['play new\netcdctl put a "b\n', 'more lines must follow'],
-    ['play new --nodes 99\n', '--nodes: from 1 to 9'],
+    ['play new --nodes 99\n', '--nodes: the value must be from 1 to 9'],
     ['play new\n@1s play launch -- m9 --no-such=1\n', "etcd's flags"],
     ['play new\n@1s play exec p --stdin=x\n', 'play exec needs'],
     ['expect nothing\n', 'f:1: expect nothing\n  no command has finished yet'],

@@ -433,14 +433,14 @@ describe('clients', () => {
 
 describe('invalid commands are rejected with a reason', () => {
   const cases: [SimCommand, string][] = [
-    [kill('etcd-9'), 'no member "etcd-9": there are etcd-1, etcd-2, etcd-3'],
+    [kill('etcd-9'), 'no member "etcd-9": choose from etcd-1, etcd-2, etcd-3'],
     [kill('leader'), 'there is no leader now'],
     [{ type: 'restart', nodes: ['etcd-1'] }, 'etcd-1 is running: kill it first'],
     [{ type: 'thaw', nodes: ['etcd-1'] }, 'etcd-1 is not frozen'],
     [{ type: 'thaw', nodes: ['all'] }, 'nothing to thaw: no matching member'],
     [
       { type: 'kill', nodes: ['etcd-1'], powerLoss: false, at: 'nowhere' },
-      `no crash point "nowhere": there are ${CRASH_POINT_NAMES.join(', ')}`,
+      `no crash point "nowhere": choose from ${CRASH_POINT_NAMES.join(', ')}`,
     ],
     [
       { type: 'partition', sides: [['etcd-1'], ['1', '2']] },
@@ -466,7 +466,7 @@ describe('invalid commands are rejected with a reason', () => {
     [{ type: 'decide', event: 12, does: 'grant' }, 'no message 12 is in flight between members'],
     [
       { type: 'decide', event: 12, does: 'grant', index: 3 },
-      'command: an index is said with commit, and with nothing else',
+      'command: commit requires an index, and other actions do not accept one',
     ],
   ];
   it.each(cases)('%j', (command, message) => {

@@ -110,10 +110,14 @@ it.each([
   [
     '3.4.23',
     'play restart etcd-1 --etcd 3.6',
-    'play: etcd-1: from 3.4 the way to 3.6 goes by 3.5 (--etcd 3.5 first)\n',
+    'play: etcd-1: cannot upgrade from 3.4 directly to 3.6 (use --etcd 3.5 first)\n',
   ],
   ['3.5', 'play restart etcd-1 --etcd 3.5', 'play: etcd-1 runs etcd 3.5.16 already\n'],
-  ['3.5', 'play restart etcd-1 --etcd 4', 'play: --etcd: 3.4.23, 3.5 or 3.6, not "4"\n'],
+  [
+    '3.5',
+    'play restart etcd-1 --etcd 4',
+    'play: --etcd: the value must be 3.4.23, 3.5 or 3.6, not "4"\n',
+  ],
 ] as const)('%s: rejects %s', (profile, line, said) => {
   expect(new ShellFixture({ nodes: 3, profile }).line(line).all).toBe(said);
 });

@@ -82,6 +82,6 @@ function resolveRef(core: SimState, ref: NodeRef): TargetsResult {
     return { type: 'ok', targets: [{ target: { type: 'client', client }, explicit: true }] };
   return {
     type: 'error',
-    message: `no member ${JSON.stringify(ref)}: there are ${knownNames(core)}`,
+    message: `no member ${JSON.stringify(ref)}: choose from ${knownNames(core)}`,
   };
 }

@@ -40,19 +40,19 @@ export function readCerts(
   );
   if (wrong !== undefined)
     return problem(
-      `play certs: a name has letters, digits and ._@-, and ${goQuote(wrong.text)} is none`,
+      `play certs: a name can contain only letters, digits and ._@-, so ${goQuote(wrong.text)} cannot be used as a name`,
       wrong.column,
     );
   if (names.includes(authority))
     return problem(
-      `play certs: ${authority} is the authority: --ca gives it another name`,
+      `play certs: ${authority} is the name of the CA: choose a different CA name with --ca`,
       head.column,
     );
   if (names.length > NAMES_MAX)
-    return problem(`play certs makes ${NAMES_MAX} at once`, head.column);
+    return problem(`play certs can create at most ${NAMES_MAX} certificates at once`, head.column);
   const days = flagNumber(flags, 'days') ?? 365;
   if (days < 1 || days > DAYS_MAX)
-    return problem(`--days: from 1 to ${DAYS_MAX}, not ${days}`, head.column);
+    return problem(`--days: the value must be from 1 to ${DAYS_MAX}, not ${days}`, head.column);
   const hosts = (flagText(flags, 'hosts') ?? 'localhost,127.0.0.1')
     .split(',')
     .filter((host) => host !== '');

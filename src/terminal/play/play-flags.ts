@@ -68,7 +68,11 @@ export function splitFlags(
         column: word.column,
       };
     if (flags.has(name))
-      return { type: 'error', message: `--${name} is given twice`, column: word.column };
+      return {
+        type: 'error',
+        message: `--${name} is specified more than once: remove the duplicate`,
+        column: word.column,
+      };
     let text = match[2];
     if (text === undefined && kind === 'switch') text = 'true';
     if (text === undefined && kind === 'place') text = 'random';
@@ -85,7 +89,9 @@ export function splitFlags(
 
 function unknownFlag(command: string, name: string, known: readonly string[]): string {
   const list =
-    known.length === 0 ? 'it takes none' : `it takes ${known.map((k) => `--${k}`).join(', ')}`;
+    known.length === 0
+      ? 'it does not accept any flags'
+      : `the valid flags are ${known.map((k) => `--${k}`).join(', ')}`;
   return `play ${command} has no flag --${name}: ${list}`;
 }
 
@@ -97,7 +103,10 @@ function flagValue(kind: FlagKind, text: string): ValueResult {
   switch (kind) {
     case 'switch':
       if (text === 'true' || text === 'false') return { type: 'ok', value: text === 'true' };
-      return { type: 'error', message: `true or false, not ${JSON.stringify(text)}` };
+      return {
+        type: 'error',
+        message: `the value must be true or false, not ${JSON.stringify(text)}`,
+      };
     case 'time': {
       const time = parseMicros(text);
       return time.type === 'ok' ? { type: 'ok', value: time.micros } : time;
@@ -115,29 +124,44 @@ function flagValue(kind: FlagKind, text: string): ValueResult {
       const percent = Number(match?.[1] ?? NaN);
       return percent <= 100
         ? { type: 'ok', value: percent / 100 }
-        : { type: 'error', message: `a percentage from 0% to 100%, not ${JSON.stringify(text)}` };
+        : {
+            type: 'error',
+            message: `the value must be a percentage from 0% to 100%, not ${JSON.stringify(text)}`,
+          };
     }
     case 'count':
       return /^\d{1,15}$/.test(text)
         ? { type: 'ok', value: Number(text) }
-        : { type: 'error', message: `a whole number, not ${JSON.stringify(text)}` };
+        : {
+            type: 'error',
+            message: `the value must be a whole number, not ${JSON.stringify(text)}`,
+          };
     case 'count-or-off':
       if (text === 'off' || text === 'false') return { type: 'ok', value: false };
       return /^\d{1,9}$/.test(text)
         ? { type: 'ok', value: Number(text) }
-        : { type: 'error', message: `a number of bytes or off, not ${JSON.stringify(text)}` };
+        : {
+            type: 'error',
+            message: `the value must be a number of bytes or off, not ${JSON.stringify(text)}`,
+          };
     case 'place':
       if (text === 'random') return { type: 'ok', value: text };
       return /^\d{1,10}$/.test(text)
         ? { type: 'ok', value: Number(text) }
-        : { type: 'error', message: `a byte of the file or random, not ${JSON.stringify(text)}` };
+        : {
+            type: 'error',
+            message: `the value must be a byte offset in the file or random, not ${JSON.stringify(text)}`,
+          };
     case 'bandwidth':
       return readBandwidth(text);
     case 'rate': {
       const rate = /^\d{1,4}(\.\d{1,6})?$/.test(text) ? Number(text) : NaN;
       return rate >= 0.01 && rate <= 100
         ? { type: 'ok', value: rate }
-        : { type: 'error', message: `a rate from 0.01 to 100, not ${JSON.stringify(text)}` };
+        : {
+            type: 'error',
+            message: `the value must be a rate from 0.01 to 100, not ${JSON.stringify(text)}`,
+          };
     }
     case 'text':
       return { type: 'ok', value: text };
@@ -166,7 +190,7 @@ function readBandwidth(text: string): ValueResult {
     ? { type: 'ok', value: bytes }
     : {
         type: 'error',
-        message: `bytes a second such as 64KiB/s or 10MB, or off, not ${JSON.stringify(text)}`,
+        message: `the value must be a bandwidth such as 64KiB/s or 10MB, or off, not ${JSON.stringify(text)}`,
       };
 }
 

@@ -41,7 +41,7 @@ export function readNodes(
     for (const name of word.text.split(',')) {
       const checked =
         name === ''
-          ? problem('a member is missing', column)
+          ? problem('the list of members has an empty name: remove the extra comma', column)
           : checkNode(name, column, context, clients);
       if (checked !== undefined) return checked;
       if (!nodes.includes(name)) nodes.push(name);
@@ -74,7 +74,7 @@ export function checkNode(
   const number = /^\d+$/.test(name) ? Number(name) : 0;
   if (number >= 1 && number <= context.members.length) return undefined;
   return problem(
-    `no member ${goQuote(name)}: there are ${[...context.members, ...clients].join(', ')}`,
+    `no member ${goQuote(name)}: choose from ${[...context.members, ...clients].join(', ')}`,
     column,
   );
 }

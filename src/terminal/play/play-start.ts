@@ -43,7 +43,10 @@ export function readStart(
   if (node === undefined)
     return problem('play start needs a member: play start etcd-4', head.column);
   if (extra !== undefined)
-    return problem(`play start takes one member, not ${goQuote(extra.text)} too`, extra.column);
+    return problem(
+      `play start takes one member, so remove ${goQuote(extra.text)} from the command`,
+      extra.column,
+    );
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(node.text))
     return problem(`${goQuote(node.text)} is not a valid name for a member`, node.column);
   const changes = omitUndefined({

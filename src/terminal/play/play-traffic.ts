@@ -37,7 +37,10 @@ export function readTraffic(
       verb?.column ?? head.column,
     );
   if (extra !== undefined)
-    return problem(`play traffic ${verb.text} takes no ${goQuote(extra.text)}`, extra.column);
+    return problem(
+      `play traffic ${verb.text} does not accept the argument ${goQuote(extra.text)} (see play help)`,
+      extra.column,
+    );
   if (verb.text === 'stop')
     return flags.size > 0
       ? problem('play traffic stop takes no flags', head.column)
@@ -46,7 +49,7 @@ export function readTraffic(
   const mix = text === undefined ? LOAD_DEFAULTS.mix : parseMix(text);
   if (mix === undefined)
     return problem(
-      `--mix: such as put:50,get:40,txn:10 out of ${LOAD_KINDS.join(', ')}, not ${goQuote(assertDefined(text, '--mix'))}`,
+      `--mix: the value must be a list such as put:50,get:40,txn:10 that uses only ${LOAD_KINDS.join(', ')}, not ${goQuote(assertDefined(text, '--mix'))}`,
       head.column,
     );
   const load = {
@@ -59,13 +62,19 @@ export function readTraffic(
     const value = load[name as keyof typeof LOAD_LIMITS]; // `name` is a key of `LOAD_LIMITS`.
     const min = name === 'size' ? 0 : 1;
     if (value < min || value > max)
-      return problem(`--${name}: from ${min} to ${max}, not ${value}`, head.column);
+      return problem(
+        `--${name}: the value must be from ${min} to ${max}, not ${value}`,
+        head.column,
+      );
   }
   const prefix = flagText(flags, 'prefix') ?? LOAD_DEFAULTS.prefix;
   if (!/^[\w./:-]{1,64}$/.test(prefix))
-    return problem(`--prefix: letters, digits and ./:_-, not ${goQuote(prefix)}`, head.column);
+    return problem(
+      `--prefix: the value must be 1 to 64 letters, digits or ./:_-, not ${goQuote(prefix)}`,
+      head.column,
+    );
   const through = flagText(flags, 'through');
   if (through !== undefined && members?.includes(through) === false)
-    return problem(`no member ${goQuote(through)}: there are ${members.join(', ')}`, head.column);
+    return problem(`no member ${goQuote(through)}: choose from ${members.join(', ')}`, head.column);
   return { type: 'ok', command: { type: 'traffic', load: { ...load, mix, prefix, through } } };
 }

@@ -103,9 +103,9 @@ export class PredicateCursor {
     const token = this.peek();
     const comparison = this.#comparison();
     if (token?.type !== 'sign' || comparison === undefined)
-      return this.problem(`${what} is a number: compare it, as in ${what} >= 3`);
+      return this.problem(`${what} needs a comparison with a number, such as ${what} >= 3`);
     this.#at++;
-    const number = this.#number(pattern, `${what} is compared with ${kind}`);
+    const number = this.#number(pattern, `${what} must be compared with ${kind}`);
     return number.type === 'error'
       ? number
       : { type: 'ok', value: { comparison, value: number.value } };
@@ -149,7 +149,7 @@ export class PredicateCursor {
     const token = this.peek();
     if (token === undefined || token.type === 'sign')
       return this.problem(
-        'a member is missing: a name, a number, leader, followers, all, any or majority',
+        'expected a member: use a name, a number, leader, followers, all, any or majority',
       );
     const number = /^\d+$/.test(token.text) ? Number(token.text) : 0;
     const { members } = this.names;
@@ -158,7 +158,8 @@ export class PredicateCursor {
       SCOPE_NODES.has(token.text) ||
       members.includes(token.text) ||
       (number >= 1 && number <= members.length);
-    if (!isKnown) return this.problem(`no member ${token.shown}: there are ${members.join(', ')}`);
+    if (!isKnown)
+      return this.problem(`no member ${token.shown}: choose from ${members.join(', ')}`);
     this.#at++;
     return { type: 'ok', value: token.text };
   }

@@ -30,7 +30,7 @@ export function parsePredicate(text: string, names: PredicateNames = {}): Predic
   if (extra !== undefined)
     return {
       type: 'error',
-      message: `unexpected ${extra.shown}: join conditions with and, or`,
+      message: `unexpected ${extra.shown}: join conditions with "and" or "or"`,
       column: extra.column,
     };
   return result;
@@ -69,7 +69,8 @@ class Parser {
 
   #not(depth: number): PredicateResult {
     const cursor = this.#cursor;
-    if (depth > DEPTH_MAX) return cursor.problem(`nested deeper than ${DEPTH_MAX}`);
+    if (depth > DEPTH_MAX)
+      return cursor.problem(`the nesting depth of a condition cannot exceed ${DEPTH_MAX}`);
     if (cursor.accept('not')) {
       const operand = this.#not(depth + 1);
       return operand.type === 'error'
@@ -78,11 +79,12 @@ class Parser {
     }
     if (cursor.accept('(')) {
       const inner = this.or(depth + 1);
-      if (inner.type === 'ok' && !cursor.accept(')')) return cursor.problem('missing )');
+      if (inner.type === 'ok' && !cursor.accept(')'))
+        return cursor.problem('missing closing parenthesis');
       return inner;
     }
     if (++this.#statements > STATEMENTS_MAX)
-      return cursor.problem(`more than ${STATEMENTS_MAX} statements`);
+      return cursor.problem(`a condition cannot have more than ${STATEMENTS_MAX} statements`);
     const read: StatementResult = readStatement(cursor);
     return read;
   }

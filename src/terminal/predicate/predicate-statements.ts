@@ -60,14 +60,14 @@ export const STATEMENTS: readonly string[] = [...Object.keys(READERS), ...NUMBER
 /** Parses one statement. */
 export function readStatement(cursor: PredicateCursor): StatementResult {
   const head = cursor.take();
-  if (head === undefined) return cursor.problem('a condition is missing');
+  if (head === undefined) return cursor.problem('expected a condition, such as term >= 3');
   if (head.type === 'word') {
     if (isQuantity(head.text)) return readNumber(cursor, head.text);
     const reader = Object.hasOwn(READERS, head.text) ? READERS[head.text] : undefined;
     if (reader !== undefined) return reader(cursor);
   }
   return cursor.problem(
-    `unknown condition ${head.shown}: there are ${STATEMENTS.join(', ')}`,
+    `unknown condition ${head.shown}: choose from ${STATEMENTS.join(', ')}`,
     head,
   );
 }
@@ -128,8 +128,9 @@ function readRole(cursor: PredicateCursor): StatementResult {
   const changing = changes(cursor, { type: 'role' });
   if (changing !== undefined) return changing;
   const equal = cursor.equality();
-  if (equal === undefined) return cursor.problem('role needs = or != and a role');
-  const role = cursor.oneOf(ROLES, `role is one of ${ROLES.join(', ')}`);
+  if (equal === undefined)
+    return cursor.problem('role needs a comparison, such as role = leader or role != follower');
+  const role = cursor.oneOf(ROLES, `the role must be one of ${ROLES.join(', ')}`);
   if (role.type === 'error') return role;
   return scoped(cursor, (scope) => ({ type: 'role', role: role.value, equal, scope }));
 }
@@ -139,7 +140,8 @@ function readVote(cursor: PredicateCursor): StatementResult {
   const changing = changes(cursor, { type: 'vote' });
   if (changing !== undefined) return changing;
   const equal = cursor.equality();
-  if (equal === undefined) return cursor.problem('vote needs = or != and a member, or none');
+  if (equal === undefined)
+    return cursor.problem('vote needs a comparison, such as vote = etcd-1 or vote != none');
   const node: CursorResult<string> = cursor.accept('none')
     ? { type: 'ok', value: 'none' }
     : cursor.node();
@@ -159,7 +161,7 @@ function readKey(cursor: PredicateCursor): StatementResult {
   else if (!cursor.accept('exists')) {
     const equality = cursor.equality();
     if (equality !== undefined) {
-      const read = cursor.text('= needs a value: key "foo" = "bar"');
+      const read = cursor.text('the comparison needs a value: key "foo" = "bar"');
       if (read.type === 'error') return read;
       value = read.value;
       equal = equality;
@@ -202,7 +204,7 @@ function readFaults(cursor: PredicateCursor): StatementResult {
   const compared = cursor.compared('faults');
   if (compared.type === 'error') return compared;
   if (!cursor.accept('on')) return ok({ type: 'faults', ...compared.value, node: undefined });
-  const node = cursor.text('on needs the name of a member or client');
+  const node = cursor.text('"on" must be followed by the name of a member or client');
   return node.type === 'error' ? node : ok({ type: 'faults', ...compared.value, node: node.value });
 }
 
@@ -213,7 +215,10 @@ function end(cursor: PredicateCursor, word: 'from' | 'to'): CursorResult<string 
 function readAlarm(cursor: PredicateCursor): StatementResult {
   const changing = changes(cursor, { type: 'alarm' });
   if (changing !== undefined) return changing;
-  const alarm = cursor.oneOf(['NOSPACE', 'CORRUPT', 'any'], 'alarm is NOSPACE, CORRUPT or any');
+  const alarm = cursor.oneOf(
+    ['NOSPACE', 'CORRUPT', 'any'],
+    'the alarm must be NOSPACE, CORRUPT or any',
+  );
   return alarm.type === 'error'
     ? alarm
     : scoped(cursor, (scope) => ({ type: 'alarm', alarm: alarm.value, scope }));
@@ -221,10 +226,10 @@ function readAlarm(cursor: PredicateCursor): StatementResult {
 
 function readLeaseId(cursor: PredicateCursor): CursorResult<string> {
   const token = cursor.peek();
-  const id = cursor.text('lease needs an id in hex');
+  const id = cursor.text('expected a hexadecimal lease ID, such as 694d71ddacfda227');
   if (id.type === 'error') return id;
   if (!/^[0-9a-fA-F]{1,16}$/.test(id.value))
-    return cursor.problem('lease needs an id in hex', token);
+    return cursor.problem('expected a hexadecimal lease ID, such as 694d71ddacfda227', token);
   return { type: 'ok', value: id.value.toLowerCase().replace(/^0+(?=.)/, '') };
 }
 
@@ -242,7 +247,9 @@ function readLeaseOf(cursor: PredicateCursor): StatementResult {
   if (changing !== undefined) return changing;
   const equal = cursor.equality();
   if (equal === undefined)
-    return cursor.problem('lease-of needs = or != and an id or none, or changes');
+    return cursor.problem(
+      'lease-of needs "= ID", "!= ID" or "changes" after the key (ID can be none)',
+    );
   const id: CursorResult<string> = cursor.accept('none')
     ? { type: 'ok', value: 'none' }
     : readLeaseId(cursor);
@@ -258,14 +265,16 @@ function readLeaseOf(cursor: PredicateCursor): StatementResult {
 }
 
 function readOwner(cursor: PredicateCursor): StatementResult {
-  const prefix = cursor.text('owner needs a prefix of keys: owner "lock/" = none');
+  const prefix = cursor.text('owner needs a key prefix: owner "lock/" = none');
   if (prefix.type === 'error') return prefix;
   const changing = changes(cursor, { type: 'owner', key: prefix.value });
   if (changing !== undefined) return changing;
   const equal = cursor.equality();
   if (equal === undefined)
-    return cursor.problem('owner needs = or != and a key or none, or changes');
-  const key = cursor.text('owner is a key, or none');
+    return cursor.problem(
+      'owner needs "= KEY", "!= KEY" or "changes" after the prefix (KEY can be none)',
+    );
+  const key = cursor.text('the owner must be a key or none');
   return key.type === 'error'
     ? key
     : scoped(cursor, (scope) => ({
@@ -278,7 +287,9 @@ function readOwner(cursor: PredicateCursor): StatementResult {
 }
 
 function readMetric(cursor: PredicateCursor): StatementResult {
-  const name = cursor.text('metric needs a name of /metrics: metric etcd_server_has_leader = 1');
+  const name = cursor.text(
+    'metric needs a metric name from /metrics: metric etcd_server_has_leader = 1',
+  );
   if (name.type === 'error') return name;
   const changing = changes(cursor, { type: 'metric', key: name.value });
   if (changing !== undefined) return changing;
@@ -293,7 +304,7 @@ function readOutcome(cursor: PredicateCursor): StatementResult {
     'outcome needs the name of a background command, or any: outcome w1 = ok',
   );
   if (process.type === 'error') return process;
-  const message = `outcome needs = or != and one of ${OUTCOMES.join(', ')}`;
+  const message = `outcome needs = or != followed by one of ${OUTCOMES.join(', ')}`;
   const equal = cursor.equality();
   if (equal === undefined) return cursor.problem(message);
   const outcome = cursor.oneOf(OUTCOMES, message);
@@ -318,7 +329,7 @@ function readViolated(cursor: PredicateCursor): StatementResult {
   const next = cursor.peek();
   if (next === undefined || (next.type !== 'text' && TERMINATORS.has(next.text)))
     return ok({ type: 'violated', property: undefined });
-  const property = cursor.text('violated is followed by the name of a property, or by nothing');
+  const property = cursor.text('violated accepts only an optional property name');
   return property.type === 'error' ? property : ok({ type: 'violated', property: property.value });
 }
 
@@ -329,7 +340,7 @@ function readEvent(cursor: PredicateCursor): StatementResult {
   const { events } = cursor.names;
   if (events !== undefined && !events.includes(kind.value))
     return cursor.problem(
-      `no event ${assertDefined(token, 'event kind').shown}: there are ${events.join(', ')}`,
+      `no event ${assertDefined(token, 'event kind').shown}: choose from ${events.join(', ')}`,
       token,
     );
   return scoped(cursor, (scope) => ({ type: 'event', kind: kind.value, scope }));
@@ -338,7 +349,7 @@ function readEvent(cursor: PredicateCursor): StatementResult {
 function readLog(cursor: PredicateCursor): StatementResult {
   const token = cursor.peek();
   const line = cursor.text(
-    'log needs the id of a log line, or a part of its message: log "slow fdatasync"',
+    'log needs a log line ID or part of a log message: log "slow fdatasync"',
   );
   if (line.type === 'error') return line;
   const isId = token?.type === 'word' && /^\d{1,9}$/.test(line.value);

@@ -8,6 +8,10 @@ describe('the legacy wording of play possible', () => {
   it.each([
     ['a boss: 1', 'boss is not known: after a name stand leader TERM'],
     ['a dead dead: 1', 'dead is said twice'],
+    ['a: 1\na: 1', 'there is a member a already'],
+    ['a 1', 'not NAME: TERMS or'],
+    [`a: ${'1 '.repeat(21)}`, ': at most 20 entries'],
+    [Array.from({ length: 10 }, (_, i) => `m${i}: 1`).join('\n'), ': at most 9 members'],
     ['a: x', 'x is no term: a number from 1'],
     ['a: x', '* after what is committed'],
     ['a leader 2 dead: 1 2\nb: 1 2\nc: 1', 'If it led until it died, draw it as dead'],
