@@ -62,7 +62,7 @@ export class Playground {
   }
 
   get headline(): Locator {
-    return this.page.getByRole('banner').getByRole('status');
+    return this.page.getByRole('status').and(this.page.locator('.headline'));
   }
 
   /**
@@ -72,6 +72,15 @@ export class Playground {
     return this.page
       .getByRole('region', { name: 'Cluster view' })
       .getByRole('button', { name: new RegExp(`^${name}, `) });
+  }
+
+  /** Follows a link in the site header, which is inside a menu on a phone. */
+  async goTo(name: 'Playground' | 'Course' | 'Examples' | 'Analyze' | 'Docs'): Promise<void> {
+    const header = this.page.getByRole('banner');
+    const menu = header.getByRole('button', { name: 'Menu', expanded: false });
+    await expect(header).toBeVisible();
+    if (await menu.isVisible()) await menu.click();
+    await header.getByRole('link', { name, exact: true }).click();
   }
 
   get lastLine(): Locator {
@@ -106,8 +115,7 @@ export class Playground {
   ): Promise<readonly string[]> {
     const found = await this.page.waitForFunction(
       (wanted) => {
-        const said =
-          document.querySelector('header [role="status"]')?.getAttribute('aria-label') ?? '';
+        const said = document.querySelector('.headline')?.getAttribute('aria-label') ?? '';
         const match = new RegExp(wanted.pattern, 'u').exec(said);
         return match !== null && Number(match[1]) >= wanted.least ? [...match] : undefined;
       },
@@ -159,12 +167,7 @@ export class Playground {
   }
 
   async openRequests(): Promise<void> {
-    // Check the button rather than the form. The form may still be loading, and a second click
-    // would close it.
-    const button = this.page
-      .getByRole('toolbar', { name: 'Cluster view' })
-      .getByRole('button', { name: 'Request' });
-    if ((await button.getAttribute('aria-pressed')) === 'false') await button.click();
+    await this.openPanel('Client');
     await expect(this.requestForm).toBeVisible();
   }
 
@@ -196,14 +199,24 @@ export class Playground {
     return this.page.getByRole('region', { name: 'Terminal' });
   }
 
-  async openPanel(name: 'Log' | 'Details' | 'Terminal'): Promise<void> {
-    const button = (pressed: boolean): Locator =>
-      this.page.getByRole('button', { name, exact: true, pressed });
-    // The page may open the panel on its own (such as the log after the first request), in which
-    // case the click would close it.
+  /** Shows a panel. In the playground it is a tab or always open, and in a lesson a toggle. */
+  async openPanel(name: 'Log' | 'Client' | 'Details' | 'Terminal'): Promise<void> {
+    const control = (isOpen: boolean): Locator =>
+      this.page
+        .getByRole('button', { name, exact: true, pressed: isOpen })
+        .or(
+          this.page.getByRole('tab', {
+            name: name === 'Details' ? 'Events' : name,
+            exact: true,
+            selected: isOpen,
+          }),
+        )
+        .first();
+    const shown = name === 'Log' ? this.page.locator('.log-card') : control(true);
+    // A lesson may open the panel on its own, in which case the click would close it.
     await expect(async () => {
-      if (await button(false).isVisible()) await button(false).click({ timeout: 5_000 });
-      await expect(button(true)).toBeVisible({ timeout: 1_000 });
+      if (await control(false).isVisible()) await control(false).click({ timeout: 5_000 });
+      await expect(shown).toBeVisible({ timeout: 1_000 });
     }).toPass({ timeout: 20_000 });
   }
 

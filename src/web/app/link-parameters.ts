@@ -4,8 +4,19 @@
  */
 
 import type { BadParameter } from '#web/store/state.ts';
+import { parseRoute } from '#web/store/navigation/route.ts';
 
-const KNOWN = new Set(['lesson', 'beat', 'embed', 'scope', 'clients', 'client-port', 'attached']);
+const KNOWN = new Set([
+  'page',
+  'section',
+  'lesson',
+  'beat',
+  'embed',
+  'scope',
+  'clients',
+  'client-port',
+  'attached',
+]);
 /** Added by chat programs, mail programs and search engines. */
 const TRACKING =
   /^(?:utm_.*|_.*|mc_.*|.*clid|ref|ref_src|source|from|spm|trk|si|igshid|isappinstalled)$/;
@@ -41,6 +52,8 @@ export function findBadParameter({
       (!parameters.has('lesson') || numberParameter(parameters, name) === undefined)
     )
       return { name, value, problem: 'step' };
+    if (name === 'page' && parseRoute(parameters) === undefined)
+      return { name, value, problem: 'page' };
     if (name === 'client-port' && clientPortOf(parameters) === undefined)
       return { name, value, problem: 'port' };
   }

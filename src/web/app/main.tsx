@@ -1,5 +1,7 @@
 /** Entry point. Shows the page that the URL selects. */
 
+// First, so that the features' stylesheets can override the base styles.
+import '#web/app/styles.ts';
 import { createRoot } from 'react-dom/client';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
@@ -10,7 +12,6 @@ import { showPlayground } from '#web/app/show-playground.tsx';
 import { languageFor } from '#web/i18n/registry/language.ts';
 import { messagesFor } from '#web/i18n/registry/translations.ts';
 import { whenLanguageReady } from '#web/app/when-language-ready.ts';
-import '#web/app/styles.ts';
 
 /**
  * Stops the engine when the page enters the back/forward cache, where it would hold the files and

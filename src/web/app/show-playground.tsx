@@ -20,7 +20,7 @@ import { attachCluster } from '#web/app/attach-cluster.ts';
 import { startFromCopy } from '#web/app/cluster-copy.ts';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
-import { syncLessonUrl } from '#web/app/lesson-url.ts';
+import { syncAddress } from '#web/app/sync-address.ts';
 import { lessonFiles } from '#web/app/lesson-files.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
 import { connectExternalClients } from '#web/app/external-clients.ts';
@@ -126,17 +126,22 @@ export function showPlayground(place: HTMLElement): void {
     signal,
   });
   playground.actions.setBadParameter(findBadParameter(location));
-  syncLessonUrl(playground);
   const hasClients =
     secret === null ? () => false : connectExternalClients(controller, secret, clientPort);
   const update = (): void => playground.actions.setUpdateReady(true);
   // The service worker may have found an update before this script ran.
   if (document.documentElement.dataset['update'] === 'ready') update();
   window.addEventListener('site-update', update, { signal });
-  // External clients use the cluster from another window.
-  const updateVisibility = (): void =>
-    playground.actions.setVisible(document.visibilityState === 'visible' || hasClients());
+  const updateVisibility = (): void => {
+    const { route } = playground.store.getState();
+    const isSeen = document.visibilityState === 'visible' && route.page === 'playground';
+    // External clients use the cluster from another window.
+    playground.actions.setVisible(isSeen || hasClients());
+  };
   document.addEventListener('visibilitychange', updateVisibility, { signal });
+  playground.store.subscribe(({ route }, before) => {
+    if (route.page !== before.route.page) updateVisibility();
+  });
   const openLink = (): void => {
     const { phase, updateReady, loadFailed } = playground.store.getState();
     shown.abort();
@@ -146,5 +151,5 @@ export function showPlayground(place: HTMLElement): void {
     root.unmount();
     showPlayground(place);
   };
-  window.addEventListener('hashchange', openLink, { signal });
+  syncAddress(playground, signal, openLink);
 }

@@ -3,6 +3,8 @@
 import '#web/shared/styles/tokens.css';
 import '#web/shared/styles/base.css';
 import '#web/shared/styles/layout.css';
+import '#web/shared/styles/header.css';
+import '#web/shared/styles/cluster-card.css';
 import '#web/shared/styles/parts.css';
 import '#web/shared/styles/drawing.css';
 import '#web/shared/styles/controls.css';

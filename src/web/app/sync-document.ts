@@ -4,13 +4,12 @@ import {
   isLanguageReady,
   loadedTranslations,
   loadLanguage,
-  messagesFor,
 } from '#web/i18n/registry/translations.ts';
 
 export const PREFERS_DARK = window.matchMedia('(prefers-color-scheme: dark)');
 
 /**
- * Applies the language, title and theme to the document, loads a newly selected language, and
+ * Applies the language and theme to the document, loads a newly selected language, and
  * follows the system's theme and other tabs.
  */
 export function syncDocument(
@@ -23,7 +22,6 @@ export function syncDocument(
     document.documentElement.lang = shown.tag;
     document.documentElement.dataset['theme'] = theme;
     document.documentElement.dataset['mode'] = mode;
-    document.title = messagesFor(language).name;
   };
   apply();
   loadedTranslations.subscribe(apply);

@@ -5,6 +5,7 @@
  */
 
 import type { Playground } from '#web/store/playground.ts';
+import { fieldsOf } from '#base/serializable.ts';
 
 /**
  * Minimum wall-clock delay between saves. Long runs are slow to save, so the delay is also at least
@@ -26,7 +27,7 @@ export function loadTabRun(): string | undefined {
 
 function write(run: string | undefined): void {
   try {
-    history.replaceState(run === undefined ? null : { run }, '');
+    history.replaceState({ ...fieldsOf(history.state), run }, '');
   } catch {
     // Too large for this browser. A reload opens the original link.
   }
@@ -65,6 +66,7 @@ export function persistRunInTab({ store, actions }: Playground, ended: AbortSign
     if (!state.given && !before.given) return;
     if (
       state.frame === before.frame &&
+      state.route === before.route &&
       state.bookmarks === before.bookmarks &&
       state.preferences === before.preferences
     )

@@ -6,7 +6,6 @@ import type { Headline } from '#protocol/frame.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
 import { english, type LocaleMessages } from '#web/i18n/en/messages.ts';
-import { HINT_IDS } from '#web/i18n/hint-id.ts';
 import { formatShortDuration, formatTime, formatSpeed } from '#web/i18n/measure.ts';
 import { joinRichText, toPlainText, richText } from '#web/i18n/rich-text.ts';
 import type { SafetyProperty, SafetyView } from '#protocol/safety.ts';
@@ -181,13 +180,6 @@ describe.each<readonly [string, LocaleMessages]>([
       expect(sentence.text).not.toMatch(/undefined|NaN|\[object/);
     },
   );
-
-  it('has a hint for every situation', () => {
-    for (const id of HINT_IDS) {
-      expect(messages.hints[id].text('etcd-1', [])).not.toBe('');
-      expect(messages.hints[id].action?.('etcd-1')).not.toBe('');
-    }
-  });
 
   it('has a headline and a notice for every case', () => {
     for (const headline of HEADLINES) {

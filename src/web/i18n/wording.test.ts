@@ -63,12 +63,4 @@ describe('English catalog', () => {
     for (const { text } of [event, reason])
       expect(text).toContain('; etcd shortens the first timeout after startup');
   });
-
-  it.each([
-    [[], 'Restarting a would restore quorum.'],
-    [['b'], 'Restarting both a and b would restore quorum.'],
-    [['b', 'c'], 'Restarting all of a, b and c would restore quorum.'],
-  ])('lists every member needed to restore quorum in the hint: a and %j', (others, advice) => {
-    expect(english.hints['no-quorum'].text('a', others)).toContain(advice);
-  });
 });

@@ -78,17 +78,7 @@ function createTools(given: PageEnvironment): ActionContext {
       send(env.controller.execute(PAGE_TERMINAL, line));
     },
     prefer: (changed) => {
-      store.setState(({ mode, preferences: before }) => {
-        // Presentation mode shows only the most recently opened panel, however it was opened.
-        const replaces = mode === 'room' && (changed.rail === true || changed.terminal === true);
-        return {
-          preferences: {
-            ...before,
-            ...(replaces ? { rail: false, terminal: false } : {}),
-            ...changed,
-          },
-        };
-      });
+      store.setState((state) => ({ preferences: { ...state.preferences, ...changed } }));
     },
   };
 }

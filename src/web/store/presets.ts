@@ -2,17 +2,24 @@
 
 import type { MemberView } from '#protocol/frame.ts';
 
-export const PRESETS = [
-  'isolate-leader',
-  'split',
+export const PARTITION_PRESETS = ['isolate-leader', 'isolate-follower', 'split'] as const;
+export const FAULT_PRESETS = [
   'flaky',
   'slow-network',
   'slow-disk',
   'one-way',
   'kill-majority',
-  'calm',
 ] as const;
+export const PRESETS = [...PARTITION_PRESETS, ...FAULT_PRESETS, 'calm'] as const;
 export type Preset = (typeof PRESETS)[number];
+
+/** Returns the running leader with the highest term. A stale leader only counts if it is alone. */
+export const activeLeaderOf = (members: readonly MemberView[]): string | undefined =>
+  members
+    .filter((member) => member.role === 'leader' && !isDown(member))
+    .toSorted(
+      (a, b) => Number(a.leadsWithoutQuorum) - Number(b.leadsWithoutQuorum) || b.term - a.term,
+    )[0]?.name;
 
 /**
  * Returns a preset's commands for these members, or an empty list if the cluster is too small for
@@ -20,10 +27,8 @@ export type Preset = (typeof PRESETS)[number];
  */
 export function presetLines(preset: Preset, members: readonly MemberView[]): readonly string[] {
   const names = members.map((member) => member.name);
-  const leader = members.find(
-    (member) => member.role === 'leader' && member.life === 'up' && !member.leadsWithoutQuorum,
-  )?.name;
-  const follower = names.find((name) => name !== leader);
+  const leader = activeLeaderOf(members);
+  const follower = members.find((member) => member.name !== leader && !isDown(member))?.name;
   const few = names.length < 2;
   // Put the leader in the minority, so that something happens on both sides.
   const ordered =
@@ -31,7 +36,9 @@ export function presetLines(preset: Preset, members: readonly MemberView[]): rea
   const half = Math.floor((names.length - 1) / 2);
   switch (preset) {
     case 'isolate-leader':
-      return few ? [] : ['play isolate leader'];
+      return few || leader === undefined ? [] : [`play isolate ${leader}`];
+    case 'isolate-follower':
+      return few || follower === undefined ? [] : [`play isolate ${follower}`];
     case 'split':
       return half < 1
         ? []
@@ -53,12 +60,14 @@ export function presetLines(preset: Preset, members: readonly MemberView[]): rea
     case 'calm':
       return [
         'play heal --all',
-        ...members.filter(isDown).map(({ name }) => `play restart ${name}`),
-        ...members.flatMap(thawLine),
+        // Healing also thaws frozen members.
+        ...members
+          .filter(isDown)
+          .map(
+            ({ name, incarnation }) => `play ${incarnation === 0 ? 'start' : 'restart'} ${name}`,
+          ),
       ];
   }
 }
 
 const isDown = ({ life }: MemberView): boolean => life === 'dead' || life === 'crashed';
-const thawLine = ({ name, life }: MemberView): readonly string[] =>
-  life === 'frozen' ? [`play thaw ${name}`] : [];

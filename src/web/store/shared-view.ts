@@ -3,6 +3,7 @@
 import { SIDE_PANEL_TABS, type Preferences } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
+import { isPanelOpen, layoutOptionsOf, type Panel } from '#web/store/navigation/layout.ts';
 
 /** View state parsed from a link. Missing or invalid values are undefined. */
 export interface SharedViewState {
@@ -12,15 +13,23 @@ export interface SharedViewState {
   /** Member that the recipient takes over. */
   readonly takes: string | undefined;
   readonly preferences: Partial<Preferences>;
+  /** Panels to open, in order. */
+  readonly panels: readonly Panel[];
 }
 
 /** @param playing whether playback starts after seeking to the shared time */
 export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
   const { preferences, frame, takeover } = state;
+  // Leave out what the playground shows by default, so that it does not crowd an embedded view.
+  const { fixedPanels } = layoutOptionsOf(state);
+  const hasDetails = fixedPanels
+    ? preferences.railTab !== 'why' || state.lastOpenedPanel === 'details'
+    : isPanelOpen(state, 'details');
+  const hasLog = fixedPanels ? preferences.log === true : isPanelOpen(state, 'log');
   const panels = [
-    ...(preferences.rail ? [preferences.railTab] : []),
-    ...(preferences.terminal ? ['terminal'] : []),
-    ...(preferences.log === true ? ['log'] : []),
+    ...(hasDetails ? [preferences.railTab] : []),
+    ...(isPanelOpen(state, 'terminal') ? ['terminal'] : []),
+    ...(hasLog ? ['log'] : []),
   ];
   return {
     at: String(Math.floor(frame?.now ?? 0)),
@@ -42,9 +51,11 @@ export function readView(view: ViewOptions): SharedViewState {
     takes: /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(takes) ? takes : undefined,
     preferences: {
       ...(stage === 'ring' || stage === 'time' ? { stage } : {}),
-      ...(railTab === undefined ? {} : { rail: true, railTab }),
-      ...(open.includes('terminal') ? { terminal: true } : {}),
-      ...(open.includes('log') ? { log: true } : {}),
+      ...(railTab === undefined ? {} : { railTab }),
     },
+    panels: [
+      ...(railTab === undefined ? [] : ['details' as const]),
+      ...(['terminal', 'log'] as const).filter((panel) => open.includes(panel)),
+    ],
   };
 }

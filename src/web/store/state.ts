@@ -13,7 +13,7 @@ import type { QueriedOutcome, DecisionPointResult } from '#protocol/explain/deci
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { Frame } from '#protocol/frame.ts';
-import type { LessonPanel, LessonView } from '#protocol/lesson.ts';
+import type { LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
@@ -21,12 +21,14 @@ import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
 import type { RequestInput } from '#web/store/command-lines.ts';
 import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
 import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
-import type { Preferences, StepChoice, Theme } from '#web/store/saved/preferences.ts';
+import type { Preferences, Theme } from '#web/store/saved/preferences.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
 import type { TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { INITIAL_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 import type { Language } from '#web/i18n/locales.ts';
+import type { Panel, SidePanel } from '#web/store/navigation/layout.ts';
+import { PLAYGROUND_ROUTE, type Route } from '#web/store/navigation/route.ts';
 
 /** Maximum number of feed items. The oldest are dropped. */
 export const FEED_MAX = 600;
@@ -72,8 +74,10 @@ export interface NoticeState {
 export type MenuTarget =
   | Selection
   | { readonly type: 'disk' | 'clock' | 'crash' | 'links'; readonly member: string }
-  | { readonly type: 'stage' }
-  | { readonly type: 'presets' };
+  | { readonly type: 'stage' | 'partitions' | 'faults' };
+
+/** State changes that bring a newly opened run into view. */
+export const SHOW_RUN = { dialog: undefined, route: PLAYGROUND_ROUTE } as const;
 
 export interface MenuState {
   readonly target: MenuTarget;
@@ -136,7 +140,7 @@ export interface DecisionPointState {
 export interface BadParameter {
   readonly name: string;
   readonly value: string;
-  readonly problem: 'lesson' | 'step' | 'port' | 'unknown';
+  readonly problem: 'page' | 'lesson' | 'step' | 'port' | 'unknown';
 }
 
 export interface PlaygroundState {
@@ -201,8 +205,9 @@ export interface PlaygroundState {
   readonly game: TakeoverGame;
   /** The lesson being loaded. */
   readonly lessonOpening: string | undefined;
-  /** Panels that the user has toggled since the lesson last set its panels. */
-  readonly lessonPanels: Partial<Readonly<Record<LessonPanel, boolean>>>;
+  /** Panels that the user or a link has toggled, in the layouts that open panels on demand. */
+  readonly openPanels: Partial<Readonly<Record<Panel, boolean>>>;
+  readonly lastOpenedPanel: SidePanel | undefined;
   /**
    * Whether the first answer to each of this lesson's questions was correct, keyed by step index.
    */
@@ -212,6 +217,7 @@ export interface PlaygroundState {
   /** Names of the lessons in the print view. */
   readonly printed: readonly string[];
   readonly course: CourseProgress;
+  readonly route: Route;
   /** The open dialog. */
   readonly dialog:
     | 'course'
@@ -224,8 +230,6 @@ export interface PlaygroundState {
     | 'defects'
     | 'help'
     | 'new'
-    /** The new cluster dialog, opened at the etcd version field. */
-    | 'release'
     | 'branches'
     | 'compare'
     | 'share'
@@ -245,13 +249,6 @@ export interface PlaygroundState {
   readonly language: Language;
   readonly theme: Theme;
 }
-
-/** Returns the step size for the current page mode. */
-export const stepOf = ({
-  mode,
-  preferences,
-}: Pick<PlaygroundState, 'mode' | 'preferences'>): StepChoice =>
-  mode === 'room' ? preferences.roomStep : preferences.step;
 
 /** Returns the state before the first update from the simulation worker. */
 export function initialPlaygroundState(
@@ -299,11 +296,13 @@ export function initialPlaygroundState(
     takeover: undefined,
     game: INITIAL_GAME,
     lessonOpening: undefined,
-    lessonPanels: {},
+    openPanels: {},
+    lastOpenedPanel: undefined,
     firstAnswers: {},
     hands: [],
     printed: [],
     course,
+    route: PLAYGROUND_ROUTE,
     dialog: undefined,
     menu: undefined,
     endpoint: undefined,

@@ -174,14 +174,14 @@ function withLessonProgress(
  */
 function withLesson(state: PlaygroundState, told: LessonView | 'none'): PlaygroundState {
   if (told === 'none')
-    return { ...state, lesson: undefined, lessonPanels: {}, firstAnswers: {}, hands: [] };
+    return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, hands: [] };
   const { lesson } = state;
   const isSame = lesson?.name === told.name && lesson.panels.join() === told.panels.join();
   const answers = firstAnswers(state, told);
   return {
     ...state,
     lesson: told,
-    lessonPanels: isSame ? state.lessonPanels : {},
+    openPanels: isSame ? state.openPanels : {},
     firstAnswers: answers,
     hands: lesson?.name === told.name && lesson.beat === told.beat ? state.hands : [],
     decided: lesson?.name === told.name && lesson.beat === told.beat ? state.decided : undefined,
@@ -213,7 +213,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
   // Replayed events do not count toward milestones.
   const seen = update.feedReset
     ? state.preferences.seen
-    : withFacts(state.preferences.seen, update.feed, update.frame.partition);
+    : withFacts(state.preferences.seen, update.feed);
   const noticed = update.notices.map((notice, at) => ({
     id: (state.notices.at(-1)?.id ?? 0) + 1 + at,
     notice,

@@ -11,13 +11,12 @@ import {
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { strokePath } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useLayout, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClusterViewClients } from '#web/features/cluster/ClusterViewClients.tsx';
 import { ClusterViewLinks } from '#web/features/cluster/ClusterViewLinks.tsx';
 import { ClusterViewMembers } from '#web/features/cluster/ClusterViewMembers.tsx';
 import { ClusterViewMessages } from '#web/features/cluster/ClusterViewMessages.tsx';
 import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
-import { useIsToolbarHidden } from '#web/features/cluster/use-is-toolbar-hidden.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 
 /** The user's client, which is shown even before the first request. */
@@ -29,7 +28,7 @@ export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
   const clients = useAppState((state) => state.frame?.clients);
   const links = useAppState((state) => state.frame?.links);
   const partition = useAppState((state) => state.frame?.partition);
-  const bare = useIsToolbarHidden();
+  const bare = useLayout().largeText;
   return useMemo(() => {
     if (
       members === undefined ||

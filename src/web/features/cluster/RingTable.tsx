@@ -161,7 +161,7 @@ export function RingTable(): JSX.Element {
       <Members />
       <Links />
       <Messages />
-      <CommandButton id="table" className="button ring-table-close" showsKey>
+      <CommandButton id="table" className="button ring-table-close">
         {messages.controls.table.close}
       </CommandButton>
     </div>

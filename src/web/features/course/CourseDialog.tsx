@@ -4,7 +4,7 @@ import { useRef, type JSX } from 'react';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { lessonNumber } from '#web/features/course/Invitation.tsx';
+import { lessonNumber } from '#web/features/course/lesson-number.ts';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

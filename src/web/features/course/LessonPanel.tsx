@@ -15,7 +15,12 @@ import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
 import { LessonDecisionPoint } from '#web/features/course/LessonDecisionPoint.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useLayout,
+  useActions,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/lesson.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -175,7 +180,7 @@ function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | un
 function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages().lesson;
   const { leaveLesson, nextStep, revealAnswer, show } = useActions();
-  const waits = useAppState((state) => state.mode === 'room' && state.lesson?.phase === 'asking');
+  const waits = useLayout().hasAudience && lesson.phase === 'asking';
   const opening = useAppState((state) => state.lessonOpening !== undefined);
   const localize = useLocalizeLessonText();
   const { beat, beats, phase, name } = lesson;
@@ -206,7 +211,7 @@ function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element 
       </button>
       {waits ? (
         <button type="button" className="button button-strong lesson-next" onClick={revealAnswer}>
-          <span>{messages.reveal}</span> <kbd aria-hidden>↵</kbd>
+          <span>{messages.reveal}</span>
         </button>
       ) : (
         <button
@@ -215,7 +220,7 @@ function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element 
           disabled={phase !== 'standing' || opening}
           onClick={nextStep}
         >
-          <span>{opening ? messages.opening : on}</span> <kbd aria-hidden>↵</kbd>
+          <span>{opening ? messages.opening : on}</span>
         </button>
       )}
     </footer>
@@ -225,7 +230,7 @@ function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element 
 export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages().lesson;
   const opening = useAppState((state) => state.lessonOpening !== undefined);
-  const isPresenting = useAppState((state) => state.mode === 'room');
+  const isPresenting = useLayout().hasAudience;
   const body = useRef<HTMLDivElement>(null);
   const { beat, beats, type, phase, chapter, title, text } = lesson;
   useEffect(() => {

@@ -5,7 +5,7 @@
 
 import type { JSX } from 'react';
 import type { LessonView, QuizQuestion } from '#protocol/lesson.ts';
-import { lessonNumber } from '#web/features/course/Invitation.tsx';
+import { lessonNumber } from '#web/features/course/lesson-number.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

@@ -6,7 +6,7 @@
 import { useEffect, useState, type JSX } from 'react';
 import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { lessonNumber } from '#web/features/course/Invitation.tsx';
+import { lessonNumber } from '#web/features/course/lesson-number.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';

@@ -37,6 +37,7 @@ import { useThrottledMembers } from '#web/features/log/use-throttled-members.ts'
 import { useOlderCells } from '#web/features/log/use-older-cells.ts';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-paused.ts';
+import '#web/features/log/log.css';
 
 const Drawing = memo(LogDrawing);
 

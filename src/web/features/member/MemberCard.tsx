@@ -4,7 +4,12 @@ import type { JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useLayout,
+  useActions,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { memberStatus } from '#web/features/member/member-status.ts';
@@ -59,7 +64,6 @@ export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Eleme
           }}
         >
           {messages.actions[verb]}
-          {MEMBER_VERBS[verb].key !== undefined && <kbd aria-hidden>{MEMBER_VERBS[verb].key}</kbd>}
         </button>
       ))}
     </div>
@@ -74,11 +78,11 @@ export function MemberCard({
   readonly scene: ClusterViewScene;
 }): JSX.Element {
   const messages = useMessages();
-  const { select, prefer, openMenu, takeOver } = useActions();
+  const { select, showTab, openMenu, takeOver } = useActions();
   const { member } = shape;
   const alone = useAppState((state) => state.frame?.members.length === 1);
   // If the card covers the ring, close it after an action so that the effect is visible.
-  const covers = useAppState((state) => state.mode !== 'page') || scene.ring.compact;
+  const covers = useLayout().maxScale !== undefined || scene.ring.compact;
   const facts: readonly (readonly [string, string])[] = [
     [messages.member.term, String(member.term)],
     [messages.member.commit, String(member.commit)],
@@ -129,7 +133,7 @@ export function MemberCard({
         type="button"
         className="link-button"
         onClick={() => {
-          prefer({ rail: true, railTab: 'member' });
+          showTab('member');
         }}
       >
         {messages.actions.inspect} ›

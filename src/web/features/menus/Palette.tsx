@@ -12,7 +12,7 @@ import { useActions, usePage, useMessages } from '#web/shared/hooks/playground-c
 /** Returns a callback that runs a palette item. */
 function useRun(): (item: PaletteItem) => void {
   const { playground } = usePage();
-  const { show, say, prefer, type } = useActions();
+  const { show, say, showTab, setStepSize, type } = useActions();
   return (item) => {
     show(undefined);
     switch (item.type) {
@@ -20,13 +20,13 @@ function useRun(): (item: PaletteItem) => void {
         runCommand(item.command, playground);
         break;
       case 'step':
-        prefer({ step: item.step });
+        setStepSize(item.step);
         break;
       case 'line':
         if (!item.typed || item.line.startsWith('play ')) say(item.line);
         else {
           // Open the terminal, because the user wants to see this command's output.
-          prefer({ terminal: true });
+          showTab('terminal');
           type(MAIN_TERMINAL, item.line);
         }
         break;

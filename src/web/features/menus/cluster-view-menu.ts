@@ -1,7 +1,7 @@
-/** Context menu for the whole cluster, including preset scenarios. */
+/** Menus for the whole cluster: its context menu, and the menus of the fault toolbar. */
 
 import type { Frame } from '#protocol/frame.ts';
-import { PRESETS, presetLines } from '#web/store/presets.ts';
+import { FAULT_PRESETS, PARTITION_PRESETS, presetLines, type Preset } from '#web/store/presets.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
 import {
@@ -21,8 +21,12 @@ function sidesOf(line: string): string {
     .join(' | ');
 }
 
-export function presetEntries(frame: Frame, messages: LocaleMessages): readonly MenuEntry[] {
-  return PRESETS.flatMap((preset) => {
+export function presetEntries(
+  presets: readonly Preset[],
+  frame: Frame,
+  messages: LocaleMessages,
+): readonly MenuEntry[] {
+  return presets.flatMap((preset) => {
     const lines = presetLines(preset, frame.members);
     const [first] = lines;
     if (first === undefined) return [];
@@ -34,21 +38,37 @@ export function presetEntries(frame: Frame, messages: LocaleMessages): readonly 
   });
 }
 
-export function clusterViewGroups(frame: Frame, messages: LocaleMessages): MenuGroups {
+export const partitionGroups = (frame: Frame, messages: LocaleMessages): MenuGroups => [
+  presetEntries(PARTITION_PRESETS, frame, messages),
+  [
+    commandMenuItem('sides', messages),
+    shellMenuItem('heal', messages.controls.commands.heal, 'play heal', COMMANDS.heal.key),
+  ],
+];
+
+export function faultGroups(frame: Frame, messages: LocaleMessages): MenuGroups {
   const { entries } = messages.controls;
-  const several = frame.members.length > 1;
+  const timers = [
+    shellMenuItem('align', entries.alignTimers, 'play timers align'),
+    shellMenuItem('spread', entries.spreadTimers, 'play timers spread'),
+  ];
+  return [
+    presetEntries(FAULT_PRESETS, frame, messages),
+    frame.members.length > 1 ? timers : [],
+    frame.members.map(({ name }) =>
+      submenuItem(name, messages.faults.onMember(name), { type: 'member', name }),
+    ),
+  ].filter((group) => group.length > 0);
+}
+
+export function clusterViewGroups(frame: Frame, messages: LocaleMessages): MenuGroups {
+  const menus =
+    frame.members.length > 1 ? (['partitions', 'faults'] as const) : ['faults' as const];
   return [
     [
       commandMenuItem('request', messages),
-      ...(several
-        ? [
-            commandMenuItem('sides', messages),
-            shellMenuItem('heal', messages.controls.commands.heal, 'play heal', COMMANDS.heal.key),
-            shellMenuItem('align', entries.alignTimers, 'play timers align'),
-            shellMenuItem('spread', entries.spreadTimers, 'play timers spread'),
-            submenuItem('presets', entries.presets, { type: 'presets' }),
-          ]
-        : []),
+      ...menus.map((type) => submenuItem(type, messages.faults[type].text, { type })),
+      ...presetEntries(['calm'], frame, messages),
     ],
     (['undo', 'bookmark', 'breakpoints', 'table', 'newCluster', 'share'] as const).map((id) =>
       commandMenuItem(id, messages),

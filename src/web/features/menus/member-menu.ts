@@ -51,7 +51,7 @@ export function memberGroups(view: MemberView, frame: Frame, messages: LocaleMes
         text: entries.details,
         run: ({ actions }) => {
           actions.select({ type: 'member', name });
-          actions.prefer({ rail: true, railTab: 'member' });
+          actions.showTab('member');
         },
       },
       ...(down
@@ -61,7 +61,7 @@ export function memberGroups(view: MemberView, frame: Frame, messages: LocaleMes
               id: 'requests',
               text: entries.requestThrough,
               run: ({ actions }: Playground) => {
-                actions.prefer({ request: true });
+                actions.showTab('client');
                 actions.setEndpoint(name);
               },
             },

@@ -11,7 +11,11 @@ import { entryGroups, keyEntries } from '#web/features/menus/data-menu.ts';
 import { memberGroups, partGroups } from '#web/features/menus/member-menu.ts';
 import { whyMenuItem, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 import { clientGroups, linkGroups, messageGroups } from '#web/features/menus/network-menu.ts';
-import { presetEntries, clusterViewGroups } from '#web/features/menus/cluster-view-menu.ts';
+import {
+  clusterViewGroups,
+  faultGroups,
+  partitionGroups,
+} from '#web/features/menus/cluster-view-menu.ts';
 
 export interface MenuContent {
   readonly title: string;
@@ -90,11 +94,12 @@ export function menuContent(
         groups: [keyEntries(target.key, undefined, messages), [whyMenuItem(target, messages)]],
         parent: undefined,
       };
-    case 'presets':
+    case 'partitions':
+    case 'faults':
       return {
-        title: controls.menuOf.presets,
-        groups: [presetEntries(frame, messages)],
-        parent: { type: 'stage' },
+        title: messages.faults[target.type].text,
+        groups: (target.type === 'faults' ? faultGroups : partitionGroups)(frame, messages),
+        parent: undefined,
       };
     case 'stage':
       return {

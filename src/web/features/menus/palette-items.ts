@@ -16,6 +16,8 @@ import {
   PAGE_COMMANDS,
   type PageCommand,
 } from '#web/shared/commands/page-commands.ts';
+import { presetEntries } from '#web/features/menus/cluster-view-menu.ts';
+import { PRESETS } from '#web/store/presets.ts';
 
 export type PaletteItem = {
   readonly id: string;
@@ -74,7 +76,7 @@ export function paletteItems(
     keys: undefined,
     step,
   }));
-  const presets = menuContent({ type: 'presets' }, frame, messages)?.groups ?? [];
+  const presets = [presetEntries(PRESETS, frame, messages)];
   const members = frame.members.flatMap(({ name }) =>
     [
       { type: 'member' as const, name },

@@ -150,7 +150,7 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
     if (scene !== undefined && x >= SPACE_TIME_LEFT) seek(scene.scale.instant(x));
   };
   return (
-    <div className={narrow ? 'space-time-view space-time-narrow' : 'space-time-view'}>
+    <div className="space-time-view">
       <div className="space-time-tools" role="toolbar" aria-label={messages.spaceTime.title}>
         <Filters filter={asked} onFilter={setAsked} />
         <button

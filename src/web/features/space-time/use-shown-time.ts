@@ -6,6 +6,7 @@
 import { select as selectElement, zoom as zoomOf, zoomIdentity, type D3ZoomEvent } from 'd3';
 import { useEffect, useRef, useState } from 'react';
 import { patchScreenCtm } from '#web/shared/hooks/pointer-position.ts';
+import { useLayout } from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum, initial and maximum visible axis time, in µs. */
 export const SPAN = { least: 1_000, first: 80_000, most: 20_000_000 } as const;
@@ -39,9 +40,8 @@ interface AxisMetrics {
  * Returns true for wheel, pinch and primary-button drag events. Other buttons are reserved for
  * menus. When embedded, a wheel without Ctrl scrolls the host page.
  */
-function isGesture(event: Event): boolean {
-  if (event instanceof globalThis.WheelEvent)
-    return event.ctrlKey || document.documentElement.dataset['mode'] !== 'embed';
+function isGesture(event: Event, capturesWheel: boolean): boolean {
+  if (event instanceof globalThis.WheelEvent) return event.ctrlKey || capturesWheel;
   return !(event instanceof globalThis.MouseEvent) || event.button === 0;
 }
 
@@ -54,6 +54,7 @@ export function useGestures(
   shownTime: VisibleWindow,
   setLens: (shownTime: VisibleWindow) => void,
 ): Gestures {
+  const { capturesWheel } = useLayout();
   const [svg, setSvg] = useState<SVGSVGElement | null>(null);
   const latest = useRef(ground);
   const show = (on: AxisMetrics, span: number, end: number): void => {
@@ -78,7 +79,7 @@ export function useGestures(
     if (svg === null) return undefined;
     const behaviour = zoomOf<SVGSVGElement, unknown>()
       .scaleExtent([SPAN.first / SPAN.most, SPAN.first / SPAN.least])
-      .filter(isGesture)
+      .filter((event: Event) => isGesture(event, capturesWheel))
       .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<SVGSVGElement, unknown>) => {
         if (sourceEvent === null || sourceEvent === undefined) return;
         const { plot } = latest.current;
@@ -94,7 +95,7 @@ export function useGestures(
     return () => {
       element.on('.zoom', null);
     };
-  }, [svg]);
+  }, [svg, capturesWheel]);
   return {
     ref: setSvg,
     by: (factor) => {

@@ -108,7 +108,7 @@ function ContinueButton(): JSX.Element {
   const { goOn } = useActions();
   return (
     <button type="button" className="button button-strong" onClick={goOn}>
-      {messages.goOn} <kbd aria-hidden>↵</kbd>
+      {messages.goOn}
     </button>
   );
 }

@@ -9,13 +9,13 @@ import { TerminalPane } from '#web/features/terminal/TerminalPane.tsx';
 
 const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** Renders a heading for a single terminal, or tabs for several. */
+/** Renders tabs if there are several terminals. */
 function Tabs(): JSX.Element {
   const messages = useMessages();
   const { showTerminal } = useActions();
   const tabs = useAppState((state) => state.terminals.tabs);
   const active = useAppState((state) => state.terminals.active);
-  if (tabs.length === 1) return <h2>{messages.terminal.title}</h2>;
+  if (tabs.length === 1) return <h2 className="visually-hidden">{messages.terminal.title}</h2>;
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const step = STEPS[event.key];
     if (step === undefined) return;
@@ -93,7 +93,7 @@ export function Terminal(): JSX.Element {
   const busy = useAppState((state) => screenOf(state.terminals, active).busy);
   const shown = split ? tabs : tabs.filter((tab) => tab.name === active);
   return (
-    <section className="card terminal" aria-label={messages.terminal.title}>
+    <section className="terminal" aria-label={messages.terminal.title}>
       <header className="card-header terminal-header">
         <Tabs />
         {tabs.length < TABS_MAX && (

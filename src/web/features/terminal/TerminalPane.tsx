@@ -121,6 +121,8 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
   );
   const split = useAppState((state) => state.terminals.split);
   useEffect(() => {
+    // Leave the focus in the tab list while the user moves through it with the arrow keys.
+    if (document.activeElement?.matches('[data-tab="terminal"]:focus-visible') === true) return;
     // On a phone, focusing would open the keyboard and cover the content.
     if (focused && !window.matchMedia(PHONE).matches) input.current?.focus({ preventScroll: true });
   }, [focused, split, input]);

@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import { STEP_CHOICES } from '#web/store/saved/preferences.ts';
-import { stepOf } from '#web/store/state.ts';
+import { stepOf } from '#web/store/navigation/layout.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { RATES } from '#web/shared/commands/page-commands.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -21,8 +21,7 @@ function Buttons(): JSX.Element {
   const playing = useAppState((state) => state.frame?.playing ?? false);
   const ready = useAppState((state) => state.frame !== undefined);
   const step = useAppState(stepOf);
-  const room = useAppState((state) => state.mode === 'room');
-  const { prefer } = useActions();
+  const { setStepSize } = useActions();
   return (
     <div className="transport-buttons">
       <CommandButton
@@ -61,7 +60,7 @@ function Buttons(): JSX.Element {
         value={step}
         onChange={(event) => {
           const chosen = STEP_CHOICES.find((each) => each === event.target.value) ?? 'event';
-          prefer(room ? { roomStep: chosen } : { step: chosen });
+          setStepSize(chosen);
         }}
       >
         {STEP_CHOICES.map((each) => (

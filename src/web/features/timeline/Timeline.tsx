@@ -9,7 +9,12 @@ import {
   timelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useLayout,
+  useActions,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-position.ts';
 import { isPast } from '#web/features/timeline/is-past.ts';
 
@@ -26,7 +31,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   // Track the head only while viewing the past. Otherwise the timeline would render twice per
   // frame.
   const recorded = useAppState(({ frame }) => (isPast(frame) ? frame.head : 0));
-  const isPresenting = useAppState((state) => state.mode === 'room');
+  const isPresenting = useLayout().largeText;
   const { seek, step, stepBack } = useActions();
   const now = useNow(true);
   const head = Math.max(now, recorded);

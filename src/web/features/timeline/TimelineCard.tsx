@@ -8,6 +8,7 @@ import { TimelineStatusBar } from '#web/features/timeline/TimelineStatusBar.tsx'
 import { Timeline } from '#web/features/timeline/Timeline.tsx';
 import { PlaybackControls } from '#web/features/timeline/PlaybackControls.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
+import '#web/features/timeline/timeline.css';
 
 /** Time granularity of the strip, in µs. The strip moves with the timeline's axis. */
 const STRIP_MICROS = 100_000;

@@ -74,7 +74,7 @@ export function TimelineStatusBar(): JSX.Element {
         {messages.views.breakpoints}
         {breakpoints > 0 && ` · ${breakpoints}`}
       </CommandButton>
-      <CommandButton id="bookmark" className="text-button wide-only" showsKey>
+      <CommandButton id="bookmark" className="text-button wide-only">
         {messages.controls.commands.bookmark}
       </CommandButton>
     </div>

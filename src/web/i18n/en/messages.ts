@@ -7,7 +7,7 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/controller.ts';
 import type { ProcessStatus, MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
 import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
-import { englishHints } from '#web/i18n/en/page/hints.ts';
+import { englishFaultToolbar, englishNavigation } from '#web/i18n/en/page/navigation.ts';
 import { englishLesson } from '#web/i18n/en/learning/lesson.ts';
 import { englishNewCluster } from '#web/i18n/en/page/new-cluster.ts';
 import { englishScenarios } from '#web/i18n/en/learning/scenarios.ts';
@@ -84,10 +84,11 @@ export const english = {
   loading: 'Starting a simulated etcd cluster.',
   slowStart: 'The cluster is taking a long time to start. Keep waiting, or try again.',
   tryAgain: 'Try again',
-  run: (nodes: number, seed: number): string =>
-    `${nodes === 1 ? '1 member' : `${nodes} members`} · seed ${seed} · `,
-  release: (profile: string): string => `etcd ${profile}`,
-  otherRelease: 'New cluster with a different etcd version',
+  runSummary: {
+    members: (count: number): string => (count === 1 ? '1 member' : `${count} members`),
+    seed: (seed: number): string => `seed ${seed}`,
+    release: (profile: string): string => `etcd ${profile}`,
+  },
   headline: (situation: ClusterSummary): RichText => englishHeadline(situation),
   fact: (item: FeedItem): FactSentence => englishFact(item),
   list: (names: readonly string[]): string => englishList(names),
@@ -105,7 +106,8 @@ export const english = {
     sentences.map((sentence) => `${sentence}.`).join(' '),
   told: englishEventCaptions,
   glossary: { title: 'Glossary', of: englishGlossary },
-  hints: englishHints,
+  navigation: englishNavigation,
+  faults: englishFaultToolbar,
   controls: englishControls,
   views: englishViews,
   roles: ROLES,
@@ -184,17 +186,13 @@ export const english = {
     inspect: 'Details',
     close: 'Close',
     request: 'Request',
-    cutNetwork: 'Partition network',
-    heal: 'Heal',
     cutHere: 'Split here',
     cancel: 'Cancel',
-    chooseSides: 'Select the members to partition from the rest.',
     chosen: (names: readonly string[]): string =>
       names.length === 0
-        ? 'Select the members to partition from the rest.'
+        ? 'Drag a line between members, or click the ones to separate.'
         : `${englishList(names)} | the rest`,
     lastCommand: 'Last command',
-    next: 'Suggested next step',
     start: 'Start',
     size: (nodes: number): string => (nodes === 1 ? '1 member' : `${nodes} members`),
     seed: 'Seed',
@@ -314,10 +312,9 @@ export const english = {
     log: 'Log',
     details: 'Details',
     terminal: 'Terminal',
-    stage: 'Cluster',
-    events: 'Events',
+    client: 'Client',
     member: 'Member',
-    why: 'Why',
+    why: 'Events',
     data: 'Data',
     safety: 'Safety',
   },
@@ -488,6 +485,8 @@ export const english = {
     update: 'A new version is available. Reload to update. Your cluster will be preserved.',
     reload: 'Reload',
     badParameter: {
+      page: (_name: string, value: string): string =>
+        `The link refers to a page that does not exist: “${value}”.`,
       lesson: (_name: string, value: string): string =>
         `The link refers to a lesson that does not exist: “${value}”.`,
       step: (name: string, value: string): string =>

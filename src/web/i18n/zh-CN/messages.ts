@@ -5,7 +5,7 @@
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import { chineseGlossary } from '#web/i18n/zh-CN/learning/glossary.ts';
 import { chineseEventCaptions } from '#web/i18n/zh-CN/cluster/event-captions.ts';
-import { chineseHints } from '#web/i18n/zh-CN/page/hints.ts';
+import { chineseFaultToolbar, chineseNavigation } from '#web/i18n/zh-CN/page/navigation.ts';
 import { chineseViews } from '#web/i18n/zh-CN/page/views.ts';
 import { chineseControls } from '#web/i18n/zh-CN/page/controls.ts';
 import { chineseHeadline } from '#web/i18n/zh-CN/page/headline.ts';
@@ -40,9 +40,11 @@ export const chinese: LocaleMessages = {
   loading: '正在本标签页中启动集群。',
   slowStart: '集群启动得很慢。可以再等一会儿，也可以重试。',
   tryAgain: '重试',
-  run: (nodes, seed) => `${nodes} 个成员 · 种子 ${seed} · `,
-  release: (profile) => `etcd ${profile}`,
-  otherRelease: '用另一个 etcd 版本新建集群',
+  runSummary: {
+    members: (count) => `${count} 个成员`,
+    seed: (seed) => `种子 ${seed}`,
+    release: (profile) => `etcd ${profile}`,
+  },
   headline: chineseHeadline,
   fact: chineseFact,
   list: chineseList,
@@ -52,7 +54,8 @@ export const chinese: LocaleMessages = {
   spoken: (sentences) => sentences.map((sentence) => `${sentence}。`).join(''),
   told: chineseEventCaptions,
   glossary: { title: '词汇', of: chineseGlossary },
-  hints: chineseHints,
+  navigation: chineseNavigation,
+  faults: chineseFaultToolbar,
   controls: chineseControls,
   views: chineseViews,
   roles: { follower: '跟随者', 'pre-candidate': '预候选者', candidate: '候选者', leader: '领导者' },
@@ -149,15 +152,13 @@ export const chinese: LocaleMessages = {
     inspect: '详情',
     close: '关闭',
     request: '请求',
-    cutNetwork: '切断网络',
-    heal: '恢复网络',
     cutHere: '就这样切断',
     cancel: '取消',
-    chooseSides: '选择要与其余成员切断的成员。',
     chosen: (names) =>
-      names.length === 0 ? '选择要与其余成员切断的成员。' : `${chineseList(names)} | 其余成员`,
+      names.length === 0
+        ? '在成员之间拖出一条线，或点击要分开的成员。'
+        : `${chineseList(names)} | 其余成员`,
     lastCommand: '上一条命令',
-    next: '下一步',
     start: '开始',
     size: (nodes) => `${nodes} 个成员`,
     seed: '种子',
@@ -258,10 +259,9 @@ export const chinese: LocaleMessages = {
     log: '日志',
     details: '详情',
     terminal: '终端',
-    stage: '集群图',
-    events: '事件',
+    client: '客户端',
     member: '成员',
-    why: '为什么',
+    why: '事件',
     data: '数据',
     safety: '安全',
   },
@@ -421,6 +421,7 @@ export const chinese: LocaleMessages = {
     update: '本页有了新版本。刷新后即可使用，集群会停在原来的时刻。',
     reload: '刷新',
     badParameter: {
+      page: (_name, value) => `链接指向的页面不存在：“${value}”。`,
       lesson: (_name, value) => `链接指定的课程不存在：“${value}”。`,
       step: (name, value) => `链接指定的课程步骤不存在：“${name}=${value}”。`,
       port: (name, value) => `链接中的端口无效，已忽略：“${name}=${value}”。`,

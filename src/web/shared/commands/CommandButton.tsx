@@ -1,4 +1,4 @@
-/** Button that runs a page command and exposes its keyboard shortcut. */
+/** Button that runs a page command and exposes its shortcut to screen readers. */
 
 import type { ComponentProps, JSX } from 'react';
 import { COMMANDS, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
@@ -6,16 +6,9 @@ import { usePage } from '#web/shared/hooks/playground-context.ts';
 
 interface CommandButtonProps extends Omit<ComponentProps<'button'>, 'id'> {
   readonly id: PageCommand;
-  /** Whether to display the shortcut. It is always exposed to screen readers. */
-  readonly showsKey?: boolean;
 }
 
-export function CommandButton({
-  id,
-  showsKey = false,
-  children,
-  ...rest
-}: CommandButtonProps): JSX.Element {
+export function CommandButton({ id, children, ...rest }: CommandButtonProps): JSX.Element {
   const { playground } = usePage();
   const { key } = COMMANDS[id];
   return (
@@ -27,12 +20,6 @@ export function CommandButton({
       {...rest}
     >
       {children}
-      {showsKey && (
-        <>
-          {' '}
-          <kbd aria-hidden>{key}</kbd>
-        </>
-      )}
     </button>
   );
 }

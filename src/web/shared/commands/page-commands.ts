@@ -12,7 +12,14 @@ import { selectedMember } from '#protocol/selection.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
-import { togglePanel, type Panel } from '#web/shared/commands/panels.ts';
+import { togglePanel } from '#web/shared/commands/panels.ts';
+import {
+  isPanelOpen,
+  layoutOf,
+  layoutOptionsOf,
+  type Panel,
+} from '#web/store/navigation/layout.ts';
+import type { Route } from '#web/store/navigation/route.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
 import { nextLocale } from '#web/i18n/registry/language.ts';
@@ -53,7 +60,11 @@ const dialog = (name: NonNullable<PlaygroundState['dialog']>, key?: string): Com
   run: ({ actions }) => actions.show(name),
 });
 const tab = (railTab: SidePanelTab): CommandDefinition => ({
-  run: ({ actions }) => actions.prefer({ rail: true, railTab }),
+  run: ({ actions }) => actions.showTab(railTab),
+});
+const page = (route: Route): CommandDefinition => ({
+  can: (state) => layoutOf(state) !== 'embed',
+  run: ({ actions }) => actions.navigate(route),
 });
 const panel = (name: Panel, key: string): CommandDefinition => ({
   key,
@@ -80,7 +91,8 @@ function selectedMemberCommand(verb: MemberVerb, instead?: MemberVerb): CommandD
       if (found === undefined) return;
       actions.clickMemberAction(...found);
       // Deselect the member, because its card would cover the result.
-      if (state.mode !== 'page' && !state.preferences.rail) actions.select(undefined);
+      if (layoutOptionsOf(state).maxScale !== undefined && !isPanelOpen(state, 'details'))
+        actions.select(undefined);
     },
   };
 }
@@ -122,10 +134,7 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   isolate: selectedMemberCommand('isolate'),
   sides: { key: 'p', can: several, run: ({ actions }) => actions.chooseSides() },
   heal: { key: 'h', run: ({ actions }) => actions.heal() },
-  request: {
-    key: 'n',
-    run: ({ store, actions }) => actions.prefer({ request: !store.getState().preferences.request }),
-  },
+  request: panel('client', 'n'),
   view: {
     key: 'v',
     run: ({ store, actions }) =>
@@ -153,6 +162,7 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   defects: dialog('defects'),
   possible: dialog('possible'),
   attach: dialog('attach'),
+  docs: page({ page: 'docs' }),
   room: {
     key: 'w',
     // A phone is no projector.

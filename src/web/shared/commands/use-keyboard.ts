@@ -10,6 +10,7 @@ import { selectedMember } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
+import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 
 function isTyping(target: EventTarget | null): boolean {
   return (
@@ -49,6 +50,7 @@ function act(key: string, playground: Playground): boolean {
   const state = store.getState();
   const number = /^[1-9]$/.test(key) ? Number(key) : 0;
   const { lesson } = state;
+  const { hasAudience } = layoutOptionsOf(state);
   if (state.takeover !== undefined && state.game.isTold && lesson?.phase !== 'standing') {
     if (key === 'Enter') actions.goOn();
     if (key === 'Enter' || (number > 0 && state.takeover.asked !== undefined)) return true;
@@ -64,7 +66,7 @@ function act(key: string, playground: Playground): boolean {
   }
   if (number > 0 && lesson?.phase === 'asking' && lesson.answers.length > 0) {
     // In presentation mode, focus the show-of-hands count instead of answering.
-    if (state.mode === 'room')
+    if (hasAudience)
       document.querySelectorAll<HTMLInputElement>('.lesson-hands input')[number - 1]?.select();
     else actions.answerLesson(`${number}`);
     return true;
@@ -83,13 +85,13 @@ function act(key: string, playground: Playground): boolean {
   if (key === 'Enter') {
     if (state.choosing === undefined) {
       if (lesson?.phase === 'standing') actions.nextStep();
-      if (lesson?.phase === 'asking' && state.mode === 'room') actions.revealAnswer();
+      if (lesson?.phase === 'asking' && hasAudience) actions.revealAnswer();
       return lesson !== undefined;
     }
     actions.cut();
     return true;
   }
-  const command = (state.mode === 'room' ? CLICKER[key] : undefined) ?? commandOfKey(key);
+  const command = (hasAudience ? CLICKER[key] : undefined) ?? commandOfKey(key);
   return command !== undefined && runCommand(command, playground);
 }
 
@@ -108,7 +110,7 @@ function withModifier(event: KeyboardEvent, playground: Playground): boolean {
   );
 }
 
-/** Listens for global shortcuts while the page is mounted. */
+/** Listens for global shortcuts while a cluster is shown. */
 export function useKeyboard(): void {
   const { playground } = usePage();
   useEffect(() => {

@@ -13,13 +13,23 @@ interface SplitterProps {
   readonly panel: keyof PanelSizes;
   readonly label: string;
   readonly axis: 'x' | 'y';
+  /** The side that the panel is on. Defaults to after the splitter. */
+  readonly resizes?: 'previous' | 'next';
   readonly least: number;
   readonly most: () => number;
   /** Returns the panel's current size in px. */
   readonly measure: () => number;
 }
 
-export function Splitter({ panel, label, axis, least, most, measure }: SplitterProps): JSX.Element {
+export function Splitter({
+  panel,
+  label,
+  axis,
+  resizes = 'next',
+  least,
+  most,
+  measure,
+}: SplitterProps): JSX.Element {
   const { prefer } = useActions();
   const sizes = useAppState((state) => state.preferences.sizes);
   const drag = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
@@ -36,11 +46,13 @@ export function Splitter({ panel, label, axis, least, most, measure }: SplitterP
     });
     requestAnimationFrame(tell);
   };
-  const placeOf = (event: PointerEvent): number => (axis === 'x' ? event.clientX : event.clientY);
+  const sign = resizes === 'next' ? 1 : -1;
+  const placeOf = (event: PointerEvent): number =>
+    sign * (axis === 'x' ? event.clientX : event.clientY);
   const onKeyDown = (event: KeyboardEvent): void => {
-    const [more, less] = axis === 'x' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
-    if (event.key === more) set(measure() + KEY_STEP);
-    else if (event.key === less) set(measure() - KEY_STEP);
+    const [back, forward] = axis === 'x' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
+    if (event.key === back) set(measure() + sign * KEY_STEP);
+    else if (event.key === forward) set(measure() - sign * KEY_STEP);
     else if (event.key === 'Home') set(least);
     else if (event.key === 'End') set(most());
     else if (event.key === 'Enter') set(0);

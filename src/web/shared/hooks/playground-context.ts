@@ -13,6 +13,7 @@ import type { Actions } from '#web/store/actions/actions.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { FrameTicker } from '#web/shared/hooks/frame-ticker.ts';
+import { layoutOptionsOf, type LayoutOptions } from '#web/store/navigation/layout.ts';
 
 /** State shared by the whole page. */
 export interface PageContext {
@@ -29,6 +30,11 @@ export function usePage(): PageContext {
 /** Selects part of the state and rerenders when it changes. */
 export function useAppState<T>(selector: (state: PlaygroundState) => T): T {
   return useStore(usePage().playground.store, selector);
+}
+
+/** Returns the options of the layout that the component is in. */
+export function useLayout(): LayoutOptions {
+  return useAppState(layoutOptionsOf);
 }
 
 export function useActions(): Actions {

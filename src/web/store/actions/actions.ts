@@ -12,6 +12,7 @@ import { takeoverActions } from '#web/store/actions/takeover-actions.ts';
 import { terminalActions } from '#web/store/actions/terminal-actions.ts';
 import { timeActions } from '#web/store/actions/time-actions.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 
 export const createActions = (tools: ActionContext) => ({
   ...runActions(tools),
@@ -21,6 +22,7 @@ export const createActions = (tools: ActionContext) => ({
   ...dataActions(tools),
   ...terminalActions(tools),
   ...pageActions(tools),
+  ...navigationActions(tools),
   ...lessonActions(tools),
   ...takeoverActions(tools),
   ...reachabilityActions(tools),

@@ -9,8 +9,12 @@ import {
 } from '#web/store/command-lines.ts';
 import { isSameSelection, selectedMember, type Selection } from '#protocol/selection.ts';
 import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
+import { navigationActions } from '#web/store/actions/navigation-actions.ts';
+import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 
-export function clusterActions({ env, send, store, click, prefer }: ActionContext) {
+export function clusterActions(tools: ActionContext) {
+  const { env, send, store, click } = tools;
+  const { showTab, setMode } = navigationActions(tools);
   const names = (): readonly string[] =>
     store.getState().frame?.members.map((member) => member.name) ?? [];
   return {
@@ -31,10 +35,10 @@ export function clusterActions({ env, send, store, click, prefer }: ActionContex
     point: (pointed: Selection | undefined) => {
       if (!isSameSelection(pointed, store.getState().pointed)) store.setState({ pointed });
     },
-    /** Selects an item and opens the Why panel. */
+    /** Selects an item and explains it in the Events tab. */
     explain: (selected: Selection) => {
       store.setState({ selected });
-      prefer({ rail: true, railTab: 'why' });
+      showTab('why');
     },
     /**
      * Handles a click on a member. Toggles its side while choosing a partition, and otherwise
@@ -70,11 +74,12 @@ export function clusterActions({ env, send, store, click, prefer }: ActionContex
       click('play heal');
     },
     letGo: () => {
-      const { dialog, choosing, menu, selected, mode } = store.getState();
+      const { dialog, choosing, menu, selected } = store.getState();
       if (menu !== undefined) store.setState({ menu: undefined });
       else if (dialog !== undefined) store.setState({ dialog: undefined });
       else if (choosing !== undefined) store.setState({ choosing: undefined });
-      else if (selected === undefined && mode === 'room') store.setState({ mode: 'page' });
+      else if (selected === undefined && layoutOptionsOf(store.getState()).hasAudience)
+        setMode('page');
       else store.setState({ selected: undefined });
     },
     newRun: (input: NewClusterInput) => {

@@ -7,6 +7,7 @@ import { withRun, type DataState } from '#web/store/data-state.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { withEntered } from '#web/store/terminal/terminal-history.ts';
 import { withClick, withNewTab, withScreen } from '#web/store/terminal/terminal-tabs.ts';
+import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 
 /**
  * Returns a data source for the simulated cluster, which supports faults and exposes its internals.
@@ -23,7 +24,9 @@ export function simulatedSource(controller: Pick<SimController, 'data'>): DataSo
   };
 }
 
-export function dataActions({ env, store, send, prefer }: ActionContext) {
+export function dataActions(tools: ActionContext) {
+  const { env, store, send } = tools;
+  const { showTab } = navigationActions(tools);
   const change = (next: (data: DataState) => DataState): void => {
     store.setState((state) => ({ data: next(state.data) }));
   };
@@ -31,7 +34,7 @@ export function dataActions({ env, store, send, prefer }: ActionContext) {
     /** Opens the data tab at the given view. */
     showData: (view: DataView) => {
       change((data) => ({ ...data, view }));
-      prefer({ rail: true, railTab: 'data' });
+      showTab('data');
     },
     /** Sets the member that the data views query. */
     askMember: (member: string) => {
@@ -73,7 +76,7 @@ export function dataActions({ env, store, send, prefer }: ActionContext) {
           })),
         };
       });
-      prefer({ terminal: true });
+      showTab('terminal');
       send(env.controller.execute(store.getState().terminals.active, line));
     },
   };

@@ -7,6 +7,7 @@ import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
+import { SHOW_RUN } from '#web/store/state.ts';
 
 type Failed = Extract<IncidentReportResult, { readonly type: 'error' }>;
 
@@ -74,7 +75,7 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
         );
         if (answer.type === 'ok') {
           leaveIncident();
-          store.setState({ dialog: undefined });
+          store.setState(SHOW_RUN);
           const { end: at } = answer;
           if (at !== undefined) await exclusively((controller) => controller.seek(at));
           return undefined;

@@ -4,8 +4,8 @@
  */
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import type { PlaygroundState } from '#web/store/state.ts';
-import type { LessonSummary, LessonPanel } from '#protocol/lesson.ts';
+import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
+import type { LessonSummary } from '#protocol/lesson.ts';
 import { KNOWN_ISSUE_IDS } from '#protocol/known-issues.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 
@@ -31,7 +31,7 @@ export function lessonActions(tools: ActionContext) {
     store.setState({
       unopened,
       lessonOpening: undefined,
-      ...(answer.type === 'ok' ? { dialog: undefined, selected: undefined } : {}),
+      ...(answer.type === 'ok' ? { ...SHOW_RUN, selected: undefined } : {}),
     });
   };
   const lessonSummaries = async (names = lessons.names): Promise<readonly LessonSummary[]> => {
@@ -110,13 +110,7 @@ export function lessonActions(tools: ActionContext) {
     },
     showWay: () => send(controller.showWay()),
     leaveLesson: () => send(controller.leaveLesson()),
-    /** Opens or closes a panel during a lesson. */
-    setLessonPanel: (panel: LessonPanel, isOpen: boolean) => {
-      store.setState(({ lessonPanels }) => ({
-        lessonPanels: { ...lessonPanels, [panel]: isOpen },
-      }));
-    },
-    /** Permanently dismisses the course invitation. */
+    /** Permanently dismisses the introduction. */
     declineCourse: () => {
       store.setState(({ course }) => ({ course: { ...course, declined: true } }));
     },

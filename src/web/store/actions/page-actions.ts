@@ -1,6 +1,6 @@
 /** Page-level actions: preferences, dialogs, notices, sharing and deleting stored data. */
 
-import type { MenuTarget, PageMode, PlaygroundState } from '#web/store/state.ts';
+import { SHOW_RUN, type MenuTarget, type PlaygroundState } from '#web/store/state.ts';
 import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
@@ -71,11 +71,11 @@ export function pageActions(tools: ActionContext) {
     )
       openLogs([file], answer.reason);
     else if (answer.type === 'error') refuse(file.name, answer.reason);
-    else store.setState({ unopened: undefined, dialog: undefined });
+    else store.setState({ ...SHOW_RUN, unopened: undefined });
   };
   const openCopy = async (name: string, text: string): Promise<void> => {
     const reason = await env.controller.openCopy(text);
-    if (reason === undefined) store.setState({ unopened: undefined, dialog: undefined });
+    if (reason === undefined) store.setState({ ...SHOW_RUN, unopened: undefined });
     else refuse(name, reason);
   };
   return {
@@ -102,9 +102,6 @@ export function pageActions(tools: ActionContext) {
     setLanguage: (language: Language) => {
       store.setState({ language });
       prefer({ language });
-    },
-    setMode: (mode: PageMode) => {
-      store.setState({ mode, dialog: undefined });
     },
     setTheme: (theme: Theme) => {
       store.setState({ theme });

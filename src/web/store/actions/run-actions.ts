@@ -5,13 +5,16 @@ import type { BootOptions, SimController, LogQuery, Update } from '#protocol/con
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { readView, type SharedViewState } from '#web/store/shared-view.ts';
 import { withUpdate } from '#web/store/updates.ts';
+import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 
 /** Restores the view that a shared run was exported with. */
 function restoreSharedView(
-  { exclusively, prefer, send }: ActionContext,
-  { at, playing, takes, preferences }: SharedViewState,
+  tools: ActionContext,
+  { at, playing, takes, preferences, panels }: SharedViewState,
 ): void {
+  const { exclusively, prefer, send } = tools;
   prefer(preferences);
+  for (const panel of panels) navigationActions(tools).setPanelOpen(panel, true);
   if (at === undefined) return;
   // Run these in sequence, because starting playback cancels a pending seek.
   const arrive = async (controller: SimController): Promise<void> => {

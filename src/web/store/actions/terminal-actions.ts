@@ -1,5 +1,4 @@
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { withMilestone } from '#web/store/milestones.ts';
 import {
   EMPTY_TERMINAL,
   transcriptText,
@@ -34,12 +33,6 @@ export function terminalActions({ env, store, send }: ActionContext) {
     }
     const empty = line.trim() === '';
     change(name, (screen) => ({ ...withEntered(screen, line, 'input'), busy: !empty }));
-    store.setState((state) => ({
-      preferences: {
-        ...state.preferences,
-        seen: withMilestone(state.preferences.seen, 'terminal'),
-      },
-    }));
     if (!empty) send(env.controller.execute(name, line));
   };
   const advance = (): void => {

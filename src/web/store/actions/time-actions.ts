@@ -2,8 +2,8 @@
 
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { stepOf } from '#web/store/state.ts';
-import { withMilestone, type Milestone } from '#web/store/milestones.ts';
+import { layoutOptionsOf, stepOf } from '#web/store/navigation/layout.ts';
+import type { StepChoice } from '#web/store/saved/preferences.ts';
 
 export function timeActions({ env, store, send, prefer }: ActionContext) {
   let wanted: number | undefined;
@@ -19,21 +19,15 @@ export function timeActions({ env, store, send, prefer }: ActionContext) {
       fetching = false;
     }
   };
-  const reach = (milestone: Milestone): void => {
-    prefer({ seen: withMilestone(store.getState().preferences.seen, milestone) });
-  };
   return {
-    reach,
     play: () => send(env.controller.play()),
     playOrPause: () => {
       const playing = store.getState().frame?.playing ?? false;
-      if (playing) reach('pause');
       send(playing ? env.controller.pause() : env.controller.play());
     },
-    step: () => {
-      reach('step');
-      send(env.controller.step(stepOf(store.getState())));
-    },
+    step: () => send(env.controller.step(stepOf(store.getState()))),
+    setStepSize: (step: StepChoice) =>
+      prefer({ [layoutOptionsOf(store.getState()).stepPreference]: step }),
     /** Steps backward by the selected step size. */
     stepBack: () => send(env.controller.stepBack(stepOf(store.getState()))),
     /**

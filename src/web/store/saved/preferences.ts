@@ -23,12 +23,11 @@ export interface Preferences {
   readonly language: Language | undefined;
   /** Undefined to follow the system theme. */
   readonly theme: Theme | undefined;
-  /** Whether the log is open. Undefined means the default, which is closed. */
+  /** Whether the log is open. Undefined means the default, which is open. */
   readonly log: boolean | undefined;
-  readonly rail: boolean;
   readonly railTab: SidePanelTab;
+  /** Whether the Terminal tab is selected instead of the Client tab. */
   readonly terminal: boolean;
-  readonly request: boolean;
   /** Whether the cluster view shows the ring or the space-time diagram. */
   readonly stage: ClusterViewChoice;
   /** Whether the ring is shown as a table. */
@@ -49,10 +48,8 @@ export const DEFAULT_PREFERENCES: Preferences = {
   language: undefined,
   theme: undefined,
   log: undefined,
-  rail: false,
   railTab: 'why',
   terminal: false,
-  request: false,
   stage: 'ring',
   table: false,
   sizes: { side: 0, log: 0, terminal: 0 },
@@ -115,10 +112,8 @@ export function readPreferences(storage: PreferenceStorage | undefined): Prefere
     language: oneOf(stored['language'], supportedLanguages()),
     theme: oneOf(stored['theme'], ['light', 'dark']),
     log: typeof stored['log'] === 'boolean' ? stored['log'] : undefined,
-    rail: flag(stored['rail'], false),
     railTab: sidePanelTabOf(stored['railTab']),
     terminal: flag(stored['terminal'], false),
-    request: flag(stored['request'], false),
     everyEvent: flag(stored['everyEvent'], false),
     stage: oneOf(stored['stage'], ['ring', 'time']) ?? 'ring',
     table: flag(stored['table'], false),

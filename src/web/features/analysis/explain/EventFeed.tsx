@@ -212,7 +212,7 @@ export function EventFeed(): JSX.Element {
         ref={list}
         className="event-list"
         tabIndex={0}
-        aria-label={messages.panels.events}
+        aria-label={messages.panels.why}
         onScroll={(event) => {
           const down = event.currentTarget.scrollTop > 12;
           if (!down) setHeldAt(undefined);

@@ -76,9 +76,7 @@ export const englishLesson = {
   unasked: 'Not answered yet',
   leave: 'Exit lesson and keep cluster',
   keep: 'Keep this cluster',
-  invitation: 'New here? Lesson 1 takes five minutes.',
   begin: 'Start lesson 1',
-  decline: 'Not now',
   goOn: (number: string): string => `Resume lesson ${number}`,
   about:
     'Each lesson takes about five minutes. Predict how a simulated etcd cluster will behave, then watch it run.',

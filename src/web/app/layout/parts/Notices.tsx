@@ -1,6 +1,6 @@
 /**
  * Notices about storage, links and failures, with their actions. They appear one at a time, in
- * place of the hint.
+ * place of the introduction.
  */
 
 import { useEffect, useMemo, useState, type JSX } from 'react';
@@ -30,7 +30,7 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
   );
 }
 
-/** How long the "restored" notice is shown before the hint returns. */
+/** How long the "restored" notice is shown. */
 const READ_MILLIS = 20_000;
 
 const isSevere = ({ notice: { type } }: NoticeState): boolean =>
@@ -157,7 +157,7 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
           value.slice(0, QUOTED_MAX),
         )}
       </p>
-      {problem !== 'port' && (
+      {problem !== 'port' && problem !== 'page' && (
         <button
           type="button"
           className="button"
@@ -202,10 +202,31 @@ function SlowStart(): JSX.Element {
   );
 }
 
+function PausedBar(): JSX.Element {
+  const { transport } = useMessages();
+  const { play } = useActions();
+  return (
+    <div className="told notice" role="status">
+      <p>{transport.needsTime}</p>
+      <button type="button" className="button button-strong" onClick={play}>
+        {transport.run}
+      </button>
+    </div>
+  );
+}
+
+const NO_NOTICES: readonly NoticeState[] = [];
+
 /** Returns the most severe notice, preferring the newest, or undefined if there is none. */
 export function useNotice(): JSX.Element | undefined {
   const messages = useMessages();
-  const notices = useAppState((state) => state.notices);
+  // Notices about the run wait until it is shown again.
+  const showsRun = useAppState((state) => state.route.page === 'playground');
+  const notices = useAppState((state) => (showsRun ? state.notices : NO_NOTICES));
+  // A lesson or a takeover pauses time on purpose, and says so itself.
+  const needsTime = useAppState(
+    (state) => state.needsTime && state.lesson === undefined && state.takeover === undefined,
+  );
   const updateReady = useAppState((state) => state.updateReady);
   const unopened = useAppState((state) => state.unopened);
   const { dismissUnopened } = useActions();
@@ -236,6 +257,7 @@ export function useNotice(): JSX.Element | undefined {
   if (grave === undefined && badParameter !== undefined)
     return <BadParameterBar {...badParameter} />;
   if (grave === undefined && updateReady) return <UpdateBar />;
+  if (grave === undefined && needsTime && showsRun) return <PausedBar />;
   const first = grave ?? notices.at(-1);
   return first === undefined ? undefined : <NoticeBar key={first.id} entry={first} />;
 }

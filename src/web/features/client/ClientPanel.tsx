@@ -4,8 +4,14 @@ import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
 import type { RequestInput } from '#web/store/command-lines.ts';
 import type { RequestState } from '#web/store/state.ts';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useLayout,
+  useActions,
+  useAppState,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import '#web/features/client/client.css';
 
 type Method = RequestInput['method'];
 const METHODS: readonly Method[] = ['put', 'get', 'del', 'watch'];
@@ -86,8 +92,8 @@ function TextField({ label, value, required, onChange }: TextFieldProps): JSX.El
 
 function RequestForm(): JSX.Element {
   const messages = useMessages();
-  const { request, setEndpoint, prefer } = useActions();
-  const covers = useAppState((state) => state.mode !== 'page');
+  const { request, setEndpoint, setPanelOpen } = useActions();
+  const covers = useLayout().maxScale !== undefined;
   const [endpoint, names] = useEndpoint();
   const [method, setMethod] = useState<Method>('put');
   const [key, setKey] = useState('foo');
@@ -98,7 +104,7 @@ function RequestForm(): JSX.Element {
     request(method === 'put' ? { method, key, value } : { method, key, prefix }, endpoint);
     // In presentation and embed modes the form covers the timeline, so close it to show the
     // request's effects.
-    if (covers) prefer({ request: false });
+    if (covers) setPanelOpen('client', false);
   };
   return (
     <form className="request-form" onSubmit={submit} aria-label={messages.request.title}>
@@ -157,7 +163,7 @@ function RequestForm(): JSX.Element {
   );
 }
 
-export function RequestBar(): JSX.Element {
+export function ClientPanel(): JSX.Element {
   const messages = useMessages();
   const requests = useAppState((state) => state.requests);
   const ref = useRef<HTMLElement>(null);
@@ -168,7 +174,7 @@ export function RequestBar(): JSX.Element {
     if (!asked.current) ref.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
-    <section ref={ref} className="card request-bar" aria-label={messages.actions.request}>
+    <section ref={ref} className="request-bar" aria-label={messages.actions.request}>
       <RequestForm />
       <ul className="answers" aria-label={messages.request.answers} aria-live="polite">
         {requests.length === 0 && <li className="quiet">{messages.request.empty}</li>}

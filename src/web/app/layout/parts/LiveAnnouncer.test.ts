@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
 import { english } from '#web/i18n/en/messages.ts';
-import { narration, unannouncedEvents } from '#web/app/layout/LiveAnnouncer.tsx';
+import { narration, unannouncedEvents } from '#web/app/layout/parts/LiveAnnouncer.tsx';
 
 const item = (seq: number, fact: FeedItem['fact']): FeedItem => ({
   seq,

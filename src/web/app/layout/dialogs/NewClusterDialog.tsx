@@ -3,7 +3,7 @@
  * equivalent command.
  */
 
-import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
+import { useState, type SubmitEvent, type JSX } from 'react';
 import {
   DEFAULT_PROFILE,
   isAtLeastVersion,
@@ -62,19 +62,34 @@ function inputOf(nodes: number, seed: string, more: AdvancedOptions): NewCluster
 interface MoreProps {
   readonly more: AdvancedOptions;
   readonly change: (part: Partial<AdvancedOptions>) => void;
-  /**
-   * Whether the dialog was opened to change the release. If so, that field is shown and focused.
-   */
-  readonly forRelease: boolean;
 }
 
-function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
+function VersionField({ more, change }: MoreProps): JSX.Element {
   const messages = useMessages().newCluster;
-  const release = useRef<HTMLSelectElement>(null);
-  useEffect(() => {
-    // Wait until the dialog has focused its first field.
-    if (forRelease) requestAnimationFrame(() => release.current?.focus());
-  }, [forRelease]);
+  return (
+    <label className="field field-small">
+      <span>{messages.profile}</span>
+      <select
+        value={more.profile}
+        onChange={(event) => {
+          const profile = profileOf(event.target.value) ?? DEFAULT_PROFILE;
+          change({
+            profile,
+            preVote: preVoteOf(profile),
+            ...(isAtLeastVersion(profile, '3.6') ? { enableV2: false } : {}),
+          });
+        }}
+      >
+        {CHOICE.map((profile) => (
+          <option key={profile}>{profile}</option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+function MoreSettings({ more, change }: MoreProps): JSX.Element {
+  const messages = useMessages().newCluster;
   const checks: readonly (readonly ['preVote' | 'checkQuorum' | 'enableV2' | 'async', string])[] = [
     ['preVote', messages.preVote],
     ['checkQuorum', messages.checkQuorum],
@@ -82,28 +97,9 @@ function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
     ['async', messages.async],
   ];
   return (
-    <details className="new-cluster-more" open={forRelease}>
+    <details className="new-cluster-more">
       <summary>{messages.more}</summary>
       <div className="new-cluster-fields">
-        <label className="field field-small">
-          <span>{messages.profile}</span>
-          <select
-            ref={release}
-            value={more.profile}
-            onChange={(event) => {
-              const profile = profileOf(event.target.value) ?? DEFAULT_PROFILE;
-              change({
-                profile,
-                preVote: preVoteOf(profile),
-                ...(isAtLeastVersion(profile, '3.6') ? { enableV2: false } : {}),
-              });
-            }}
-          >
-            {CHOICE.map((profile) => (
-              <option key={profile}>{profile}</option>
-            ))}
-          </select>
-        </label>
         <label className="field field-small">
           <span>{messages.snapshotCount}</span>
           <input
@@ -145,10 +141,10 @@ export function NewClusterDialog(): JSX.Element {
   const messages = useMessages();
   const { newRun, show } = useActions();
   const run = useAppState((state) => state.frame?.run);
-  const forRelease = useAppState((state) => state.dialog === 'release');
   const [nodes, setNodes] = useState<number>(run?.nodes ?? 3);
   const [seed, setSeed] = useState(String(run?.seed ?? 1));
   const [more, setMore] = useState(DEFAULTS);
+  const change = (part: Partial<AdvancedOptions>): void => setMore({ ...more, ...part });
   const input = inputOf(nodes, seed, more);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -174,6 +170,7 @@ export function NewClusterDialog(): JSX.Element {
             </label>
           ))}
         </fieldset>
+        <VersionField more={more} change={change} />
         <label className="field field-small">
           <span>{messages.actions.seed}</span>
           <input
@@ -186,11 +183,7 @@ export function NewClusterDialog(): JSX.Element {
             }}
           />
         </label>
-        <MoreSettings
-          forRelease={forRelease}
-          more={more}
-          change={(part) => setMore((now) => ({ ...now, ...part }))}
-        />
+        <MoreSettings more={more} change={change} />
         <p className="new-cluster-line">
           <span className="prompt">$</span>{' '}
           <code>

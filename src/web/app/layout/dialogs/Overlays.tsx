@@ -1,0 +1,130 @@
+/** Dialogs, menus, tooltips and other parts that have no place in a layout. */
+
+import { lazy, Suspense, useEffect, type JSX } from 'react';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { GlossaryTooltip } from '#web/shared/glossary/GlossaryTooltip.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { FileDropZone } from '#web/features/share/OpenFile.tsx';
+import { LiveAnnouncer } from '#web/app/layout/parts/LiveAnnouncer.tsx';
+
+const HelpDialog = lazy(async () => ({
+  default: (await import('#web/app/layout/dialogs/HelpDialog.tsx')).HelpDialog,
+}));
+const Palette = lazy(async () => ({
+  default: (await import('#web/features/menus/Palette.tsx')).Palette,
+}));
+const ContextMenu = lazy(async () => ({
+  default: (await import('#web/features/menus/ContextMenu.tsx')).ContextMenu,
+}));
+const BranchesDialog = lazy(async () => ({
+  default: (await import('#web/features/timeline/BranchesDialog.tsx')).BranchesDialog,
+}));
+const BreakpointsDialog = lazy(async () => ({
+  default: (await import('#web/features/timeline/BreakpointsDialog.tsx')).BreakpointsDialog,
+}));
+const CompareDialog = lazy(async () => ({
+  default: (await import('#web/features/timeline/CompareDialog.tsx')).CompareDialog,
+}));
+const ScenariosDialog = lazy(async () => ({
+  default: (await import('#web/features/share/ScenariosDialog.tsx')).ScenariosDialog,
+}));
+const AttachDialog = lazy(async () => ({
+  default: (await import('#web/features/remote/AttachDialog.tsx')).AttachDialog,
+}));
+const SnapshotDialog = lazy(async () => ({
+  default: (await import('#web/features/share/SnapshotDialog.tsx')).SnapshotDialog,
+}));
+const HistoryDialog = lazy(async () => ({
+  default: (await import('#web/features/analysis/safety/HistoryDialog.tsx')).HistoryDialog,
+}));
+const IncidentDialog = lazy(async () => ({
+  default: (await import('#web/features/analysis/incident/IncidentDialog.tsx')).IncidentDialog,
+}));
+const PossibleDialog = lazy(async () => ({
+  default: (await import('#web/features/analysis/reachability/ReachabilityDialog.tsx'))
+    .ReachabilityDialog,
+}));
+const DefectsDialog = lazy(async () => ({
+  default: (await import('#web/features/course/KnownIssuesDialog.tsx')).KnownIssuesDialog,
+}));
+const ShareDialog = lazy(async () => ({
+  default: (await import('#web/features/share/ShareDialog.tsx')).ShareDialog,
+}));
+const CourseDialog = lazy(async () => ({
+  default: (await import('#web/features/course/CourseDialog.tsx')).CourseDialog,
+}));
+const SheetDialog = lazy(async () => ({
+  default: (await import('#web/features/course/SheetDialog.tsx')).SheetDialog,
+}));
+const NewClusterDialog = lazy(async () => ({
+  default: (await import('#web/app/layout/dialogs/NewClusterDialog.tsx')).NewClusterDialog,
+}));
+
+function FailedDialog({ message }: { readonly message: JSX.Element }): JSX.Element {
+  return <Dialog title={useMessages().failedPart.title}>{message}</Dialog>;
+}
+
+/** Stands in for a part that has no place in the layout, and reports its failure as a notice. */
+function FailedOverlay(): undefined {
+  const { setLoadFailed, closeMenu } = useActions();
+  useEffect(() => {
+    setLoadFailed(true);
+    closeMenu();
+  }, [setLoadFailed, closeMenu]);
+}
+
+const inDialog = (message: JSX.Element): JSX.Element => <FailedDialog message={message} />;
+const asNotice = (): JSX.Element => <FailedOverlay />;
+
+export function Overlays(): JSX.Element {
+  const dialog = useAppState((state) => state.dialog);
+  const menu = useAppState((state) => state.menu !== undefined);
+  return (
+    <>
+      <ErrorBoundary resetKey={dialog} wrap={inDialog}>
+        <Dialogs />
+      </ErrorBoundary>
+      {menu && (
+        <LazyPart wrap={asNotice}>
+          <ContextMenu />
+        </LazyPart>
+      )}
+      <ErrorBoundary wrap={asNotice}>
+        <FileDropZone />
+        <LiveAnnouncer />
+        <GlossaryTooltip />
+      </ErrorBoundary>
+    </>
+  );
+}
+
+function Dialogs(): JSX.Element {
+  const dialog = useAppState((state) => state.dialog);
+  const history = useAppState((state) => state.history);
+  const snapshot = useAppState((state) => state.snapshot);
+  const incident = useAppState((state) => state.incident);
+  const compared = useAppState((state) => state.compared);
+  return (
+    <Suspense>
+      {dialog === 'help' && <HelpDialog />}
+      {dialog === 'new' && <NewClusterDialog />}
+      {dialog === 'palette' && <Palette />}
+      {dialog === 'breakpoints' && <BreakpointsDialog />}
+      {dialog === 'branches' && <BranchesDialog />}
+      {dialog === 'compare' && compared !== undefined && (
+        <CompareDialog key={compared} branch={compared} />
+      )}
+      {dialog === 'share' && <ShareDialog />}
+      {dialog === 'attach' && <AttachDialog />}
+      {dialog === 'snapshot' && snapshot !== undefined && <SnapshotDialog snapshot={snapshot} />}
+      {dialog === 'history' && history !== undefined && <HistoryDialog history={history} />}
+      {dialog === 'incident' && incident !== undefined && <IncidentDialog incident={incident} />}
+      {dialog === 'possible' && <PossibleDialog />}
+      {dialog === 'defects' && <DefectsDialog />}
+      {dialog === 'scenarios' && <ScenariosDialog />}
+      {dialog === 'course' && <CourseDialog />}
+      {dialog === 'sheet' && <SheetDialog />}
+    </Suspense>
+  );
+}

@@ -1,0 +1,44 @@
+/** The layout of the pages other than the playground. Each is loaded on demand. */
+
+import { lazy, useEffect, useRef, type ComponentType, type JSX } from 'react';
+import type { PageId } from '#web/store/navigation/route.ts';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { Banner } from '#web/app/layout/parts/Banner.tsx';
+
+type ContentPage = Exclude<PageId, 'playground'>;
+
+const PAGES: Readonly<Record<ContentPage, ComponentType>> = {
+  course: lazy(async () => ({
+    default: (await import('#web/features/course/CoursePage.tsx')).CoursePage,
+  })),
+  examples: lazy(async () => ({
+    default: (await import('#web/features/examples/ExamplesPage.tsx')).ExamplesPage,
+  })),
+  analyze: lazy(async () => ({
+    default: (await import('#web/features/analysis/page/AnalyzePage.tsx')).AnalyzePage,
+  })),
+  docs: lazy(async () => ({
+    default: (await import('#web/features/docs/DocsPage.tsx')).DocsPage,
+  })),
+};
+
+export function ContentLayout({ page }: { readonly page: ContentPage }): JSX.Element {
+  const Page = PAGES[page];
+  const path = useAppState((state) => state.route.path);
+  const main = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // As after a page load, the keyboard and screen readers start at the top of the new page.
+    main.current?.focus({ preventScroll: true });
+  }, [page, path]);
+  return (
+    <>
+      <Banner />
+      <main className="content" ref={main} tabIndex={-1}>
+        <LazyPart resetKey={page}>
+          <Page />
+        </LazyPart>
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,53 @@
+/** For a projector: the headline, the cluster and the timeline in large type. */
+
+import type { JSX } from 'react';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
+import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
+import { ChoosingBar } from '#web/features/faults/ChoosingBar.tsx';
+import { Banner } from '#web/app/layout/parts/Banner.tsx';
+import { ClusterFrame } from '#web/app/layout/parts/ClusterCard.tsx';
+import { GuidePanel, hasGuideOrPanel } from '#web/app/layout/parts/GuidePanel.tsx';
+import { Headline } from '#web/app/layout/parts/Headline.tsx';
+import { LogSection } from '#web/app/layout/parts/LogSection.tsx';
+import { FrontPanel } from '#web/app/layout/parts/PanelCard.tsx';
+import { TimelineSection } from '#web/app/layout/parts/TimelineSection.tsx';
+import { Workspace } from '#web/app/layout/parts/Workspace.tsx';
+
+export function PresentationLayout(): JSX.Element {
+  const messages = useMessages();
+  const isChoosing = useAppState((state) => state.choosing !== undefined);
+  const side = useAppState(hasGuideOrPanel) && (
+    <div className="column side">
+      <GuidePanel />
+      <FrontPanel />
+    </div>
+  );
+  return (
+    <>
+      <header className="headline-bar">
+        <ErrorBoundary>
+          <Headline />
+        </ErrorBoundary>
+        <CommandButton
+          id="room"
+          className="text-button presentation-leave"
+          aria-label={messages.header.leaveRoom}
+        >
+          ×
+        </CommandButton>
+      </header>
+      <Banner />
+      <Workspace name="presentation" side={side}>
+        <ClusterFrame>
+          {isChoosing ? <ChoosingBar /> : <EventCaption />}
+          <ClusterViewArea />
+        </ClusterFrame>
+        <LogSection />
+      </Workspace>
+      <TimelineSection />
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+/** The cluster view's card: the headline, the fault toolbar, the drawing and its caption. */
+
+import type { JSX, ReactNode } from 'react';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
+import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
+import { FaultToolbar } from '#web/features/faults/FaultToolbar.tsx';
+import { Headline } from '#web/app/layout/parts/Headline.tsx';
+
+const VIEWS = ['ring', 'time', 'table'] as const;
+
+export function ViewSwitch(): JSX.Element {
+  const { views } = useMessages().navigation;
+  const { prefer } = useActions();
+  const shown = useAppState(({ preferences }) => (preferences.table ? 'table' : preferences.stage));
+  return (
+    <div className="segmented view-switch" role="group" aria-label={views.title}>
+      {VIEWS.map((view) => (
+        <button
+          key={view}
+          type="button"
+          className="button"
+          aria-pressed={view === shown}
+          onClick={() => prefer(view === 'table' ? { table: true } : { table: false, stage: view })}
+        >
+          {views[view]}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** Summarizes the run, and opens the dialog for a new one. */
+export function RunButton(): JSX.Element | undefined {
+  const { runSummary, header } = useMessages();
+  const run = useAppState((state) => state.frame?.run);
+  if (run === undefined) return undefined;
+  const seed = runSummary.seed(run.seed);
+  return (
+    <CommandButton
+      id="newCluster"
+      className="button button-menu run-summary"
+      aria-haspopup="dialog"
+      title={`${header.newCluster} (${seed})`}
+    >
+      <span className="visually-hidden">{header.newCluster} </span>
+      <span>
+        {runSummary.members(run.nodes)} · <span className="visually-hidden">{seed} · </span>
+        {runSummary.release(run.profile)}
+      </span>
+    </CommandButton>
+  );
+}
+
+/** The card without any content, for layouts that arrange it differently. */
+export function ClusterFrame({ children }: { readonly children: ReactNode }): JSX.Element {
+  return (
+    <section className="card cluster-view-card" aria-label={useMessages().stage.title}>
+      <ErrorBoundary className="failed-cluster-view">{children}</ErrorBoundary>
+    </section>
+  );
+}
+
+export function ClusterCard(): JSX.Element {
+  return (
+    <ClusterFrame>
+      <header className="cluster-header">
+        <Headline />
+        <div className="cluster-bar">
+          <FaultToolbar />
+          <ViewSwitch />
+          <RunButton />
+        </div>
+      </header>
+      <ClusterViewArea />
+      <EventCaption />
+    </ClusterFrame>
+  );
+}

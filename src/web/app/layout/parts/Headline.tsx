@@ -1,0 +1,49 @@
+/** The status sentence: the leader, its term, and anything that is wrong. */
+
+import type { JSX } from 'react';
+import { toPlainText, type RichText } from '#web/i18n/rich-text.ts';
+import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
+
+export function Headline(): JSX.Element {
+  const messages = useMessages();
+  const headline = useAppState((state) => state.frame?.headline);
+  const members = useAppState((state) => state.frame?.members);
+  const partition = useAppState((state) => state.frame?.partition);
+  const safety = useAppState((state) => state.frame?.safety);
+  if (
+    headline === undefined ||
+    members === undefined ||
+    partition === undefined ||
+    safety === undefined
+  )
+    return <p className="headline">{messages.loading}</p>;
+  const situation = summarizeCluster({ headline, members, partition, safety });
+  return (
+    <Sentence phrase={messages.headline(situation)} violated={situation.broken !== undefined} />
+  );
+}
+
+function Sentence({
+  phrase,
+  violated,
+}: {
+  readonly phrase: RichText;
+  readonly violated: boolean;
+}): JSX.Element {
+  const text = toPlainText(phrase);
+  const ref = useShrinkToFit(text, 'headline-long');
+  return (
+    <p
+      ref={ref}
+      className={violated ? 'headline headline-violated' : 'headline'}
+      role="status"
+      aria-live="off"
+      aria-label={text}
+    >
+      <RichTextView phrase={phrase} />
+    </p>
+  );
+}

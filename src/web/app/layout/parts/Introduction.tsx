@@ -1,0 +1,30 @@
+import type { JSX } from 'react';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+
+/** One line that says what this site is, until the user dismisses it. */
+export function Introduction(): JSX.Element | undefined {
+  const messages = useMessages().navigation;
+  const { declineCourse } = useActions();
+  if (useAppState((state) => state.course.declined)) return undefined;
+  return (
+    <div className="introduction">
+      <p>
+        <span>
+          {messages.introduction.map(({ text, strong }) =>
+            strong ? <strong key={text}>{text}</strong> : text,
+          )}
+        </span>{' '}
+        <PageLink to={{ page: 'course' }}>{messages.startCourse}</PageLink>
+      </p>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={messages.dismissIntroduction}
+        onClick={declineCourse}
+      >
+        ×
+      </button>
+    </div>
+  );
+}

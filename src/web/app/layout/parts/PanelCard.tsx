@@ -1,0 +1,89 @@
+/** Cards that hold the side panels as tabs. */
+
+import { useId, type JSX, type KeyboardEvent } from 'react';
+import { elementAt } from '#base/assert.ts';
+import {
+  frontPanelOf,
+  isPanelOpen,
+  type PanelTab,
+  type SidePanel,
+} from '#web/store/navigation/layout.ts';
+import { SIDE_PANEL_TABS } from '#web/store/saved/preferences.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { PanelBody } from '#web/app/layout/parts/PanelBody.tsx';
+
+const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+
+function selectedTab(state: PlaygroundState, panels: readonly SidePanel[]): PanelTab {
+  const open = panels.filter((panel) => isPanelOpen(state, panel));
+  const panel = open.find((each) => each === state.lastOpenedPanel) ?? open[0] ?? 'client';
+  return panel === 'details' ? state.preferences.railTab : panel;
+}
+
+export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] }): JSX.Element {
+  const messages = useMessages();
+  const id = useId();
+  const { showTab } = useActions();
+  const tabs = panels.flatMap<PanelTab>((panel) => (panel === 'details' ? SIDE_PANEL_TABS : panel));
+  const tab = useAppState((state) => selectedTab(state, panels));
+  const label = messages.names(panels.map((panel) => messages.panels[panel]));
+  const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
+    const step = ARROWS[event.key];
+    if (step === undefined) return;
+    const next = elementAt(tabs, (tabs.indexOf(tab) + step + tabs.length) % tabs.length);
+    event.preventDefault();
+    event.currentTarget.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
+    showTab(next);
+  };
+  return (
+    <div
+      className="card side-panel"
+      data-panel={panels.join(' ')}
+      data-selected={tab}
+      {...(panels[0] === 'details' ? { role: 'region', 'aria-label': label } : {})}
+    >
+      <div className="tabs" role="tablist" aria-label={label} onKeyDown={onKeyDown}>
+        {tabs.map((each) => (
+          <button
+            key={each}
+            type="button"
+            role="tab"
+            id={`${id}-${each}`}
+            data-tab={each}
+            aria-selected={tab === each}
+            aria-controls={id}
+            tabIndex={tab === each ? 0 : -1}
+            onClick={() => showTab(each)}
+          >
+            {messages.panels[each]}
+          </button>
+        ))}
+      </div>
+      <div className="side-panel-body" role="tabpanel" id={id} aria-labelledby={`${id}-${tab}`}>
+        <PanelBody tab={tab} />
+      </div>
+    </div>
+  );
+}
+
+/** Shows the panel that was opened last, for layouts in which only one fits. */
+export function FrontPanel(): JSX.Element | undefined {
+  const panel = useAppState(frontPanelOf);
+  return panel && <PanelCard key={panel} panels={[panel]} />;
+}
+
+function OpenPanel({ panel }: { readonly panel: SidePanel }): JSX.Element | false {
+  return useAppState((state) => isPanelOpen(state, panel)) && <PanelCard panels={[panel]} />;
+}
+
+/** Shows every open panel. */
+export function OpenPanels(): JSX.Element {
+  return (
+    <>
+      <OpenPanel panel="client" />
+      <OpenPanel panel="details" />
+      <OpenPanel panel="terminal" />
+    </>
+  );
+}

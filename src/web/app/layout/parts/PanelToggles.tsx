@@ -1,0 +1,30 @@
+import type { JSX } from 'react';
+import { isPanelOpen, type Panel } from '#web/store/navigation/layout.ts';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+
+function PanelToggle({ panel }: { readonly panel: Panel }): JSX.Element {
+  const messages = useMessages();
+  const isOpen = useAppState((state) => isPanelOpen(state, panel));
+  return (
+    <CommandButton
+      id={panel === 'client' ? 'request' : panel}
+      className="button"
+      aria-pressed={isOpen}
+    >
+      {messages.panels[panel]}
+    </CommandButton>
+  );
+}
+
+/** Buttons that open the panels that a lesson hides. */
+export function PanelToggles(): JSX.Element {
+  return (
+    <div className="panel-buttons" role="group" aria-label={useMessages().navigation.panels}>
+      <PanelToggle panel="log" />
+      <PanelToggle panel="client" />
+      <PanelToggle panel="terminal" />
+      <PanelToggle panel="details" />
+    </div>
+  );
+}

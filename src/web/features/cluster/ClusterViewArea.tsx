@@ -1,0 +1,80 @@
+/** The cluster view's drawing area, with the selected member's card. */
+
+import { lazy, useMemo, type JSX } from 'react';
+import { selectedMember } from '#protocol/selection.ts';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { MemberCard } from '#web/features/member/MemberCard.tsx';
+import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
+import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+import { isPanelOpen } from '#web/store/navigation/layout.ts';
+
+const SpaceTime = lazy(async () => ({
+  default: (await import('#web/features/space-time/SpaceTime.tsx')).SpaceTime,
+}));
+const RingTable = lazy(async () => ({
+  default: (await import('#web/features/cluster/RingTable.tsx')).RingTable,
+}));
+
+/** Minimum height of the space-time diagram with two toolbar rows, in pixels. */
+const SPACE_TIME_HEIGHT = 218;
+
+/** Shows the members as a ring, a space-time diagram or a table, in the space that it is given. */
+export function ClusterViewArea(): JSX.Element {
+  const messages = useMessages();
+  const { largeText: bare, maxScale } = useLayout();
+  const [ref, place] = useSize<HTMLDivElement>();
+  const count = useAppState((state) => state.frame?.members.length ?? 0);
+  const zoom =
+    maxScale === undefined ? 1 : fittingScale(count, place.width, place.height, maxScale, { bare });
+  const size = useMemo(
+    () => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }),
+    [place, zoom],
+  );
+  const scene = useClusterViewScene(size);
+  const selected = useAppState((state) => selectedMember(state.selected));
+  const choosing = useAppState((state) => state.choosing);
+  const detailed = useAppState(
+    (state) => isPanelOpen(state, 'details') && state.preferences.railTab === 'member',
+  );
+  const shape = scene?.members.find((each) => each.member.name === selected);
+  const wanted = useAppState(({ preferences }) =>
+    preferences.table ? 'table' : preferences.stage,
+  );
+  // Partition sides can only be chosen on the ring.
+  const view = choosing === undefined ? wanted : 'ring';
+  const minHeight = Math.max(
+    minClusterViewHeight(count, size.width, { bare }),
+    view === 'time' ? SPACE_TIME_HEIGHT : 0,
+  );
+  return (
+    <div
+      className={
+        choosing === undefined ? 'cluster-view-place' : 'cluster-view-place cluster-view-choosing'
+      }
+      style={maxScale === undefined ? { minHeight } : {}}
+      ref={ref}
+    >
+      <div className="cluster-view-area" style={{ zoom }}>
+        {scene === undefined && <p className="cluster-view-empty">{messages.loading}</p>}
+        {scene !== undefined && view === 'ring' && <ClusterView scene={scene} />}
+        {scene !== undefined && view === 'table' && (
+          <LazyPart>
+            <RingTable />
+          </LazyPart>
+        )}
+        {scene !== undefined && view === 'time' && (
+          <LazyPart>
+            <SpaceTime size={size} />
+          </LazyPart>
+        )}
+        {scene !== undefined &&
+          shape !== undefined &&
+          choosing === undefined &&
+          view === 'ring' &&
+          !detailed && <MemberCard shape={shape} scene={scene} />}
+      </div>
+    </div>
+  );
+}

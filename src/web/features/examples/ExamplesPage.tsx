@@ -1,0 +1,7 @@
+import type { JSX } from 'react';
+import { PageHeading } from '#web/shared/components/PageHeading.tsx';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
+
+export function ExamplesPage(): JSX.Element {
+  return <PageHeading title={useMessages().navigation.pages.examples} summary="" />;
+}

@@ -1,0 +1,89 @@
+/** Buttons that break and repair the cluster. */
+
+import type { JSX, MouseEvent } from 'react';
+import { activeLeaderOf, presetLines } from '#web/store/presets.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+import { ChoosingBar } from '#web/features/faults/ChoosingBar.tsx';
+
+/** A label that is shortened when the toolbar is narrow. */
+function Label({ text, short }: { readonly text: string; readonly short: string }): JSX.Element {
+  return (
+    <>
+      <span className="label-long">{text}</span>
+      <span className="label-short">{short}</span>
+    </>
+  );
+}
+
+function KillLeaderButton(): JSX.Element {
+  const messages = useMessages().faults;
+  const { clickMemberAction } = useActions();
+  const leader = useAppState(({ frame }) => activeLeaderOf(frame?.members ?? []));
+  return (
+    // Not `disabled`, because the button would lose the focus when it is pressed.
+    <button
+      type="button"
+      className="button button-danger"
+      aria-disabled={leader === undefined}
+      title={leader === undefined ? messages.noLeader : undefined}
+      onClick={() => leader !== undefined && clickMemberAction('kill', leader)}
+    >
+      {messages.killLeader}
+    </button>
+  );
+}
+
+function MenuButton({ menu }: { readonly menu: 'partitions' | 'faults' }): JSX.Element {
+  const { text, short } = useMessages().faults[menu];
+  const { openMenu } = useActions();
+  const isOpen = useAppState((state) => state.menu?.target.type === menu);
+  const open = (event: MouseEvent<HTMLElement>): void => {
+    const box = boxInWindow(event.currentTarget);
+    openMenu({ type: menu }, box.left, box.bottom + 4);
+  };
+  return (
+    <button
+      type="button"
+      className="button button-menu"
+      aria-label={text}
+      aria-haspopup="menu"
+      aria-expanded={isOpen}
+      onClick={open}
+    >
+      <Label text={text} short={short} />
+    </button>
+  );
+}
+
+function RepairButton(): JSX.Element {
+  const { text, short, explained } = useMessages().faults.repair;
+  const { say } = useActions();
+  const line = useAppState(({ frame }) => presetLines('calm', frame?.members ?? []).join('; '));
+  return (
+    <button
+      type="button"
+      className="button"
+      aria-label={text}
+      title={explained}
+      onClick={() => say(line)}
+    >
+      <Label text={text} short={short} />
+    </button>
+  );
+}
+
+export function FaultToolbar(): JSX.Element {
+  const messages = useMessages();
+  const isChoosing = useAppState((state) => state.choosing !== undefined);
+  const isAlone = useAppState((state) => state.frame?.members.length === 1);
+  if (isChoosing) return <ChoosingBar />;
+  return (
+    <div className="cluster-view-tools" role="toolbar" aria-label={messages.faults.title}>
+      <KillLeaderButton />
+      {!isAlone && <MenuButton menu="partitions" />}
+      <RepairButton />
+      <MenuButton menu="faults" />
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+/** English messages for the site header, the introduction and the fault toolbar. */
+
+import { richText } from '#web/i18n/rich-text.ts';
+
+export const englishNavigation = {
+  title: 'Pages',
+  pages: {
+    playground: 'Playground',
+    course: 'Course',
+    examples: 'Examples',
+    analyze: 'Analyze',
+    docs: 'Docs',
+  },
+  notices: 'Notices',
+  menu: 'Menu',
+  introduction: richText`A simulated ${'etcd'} cluster. Write a key, kill the leader, split the network, and watch ${'Raft'} keep the data consistent.`,
+  startCourse: 'New to Raft? Start the course',
+  dismissIntroduction: 'Dismiss the introduction',
+  views: { title: 'View', ring: 'Cluster', time: 'Space-time', table: 'Table' },
+  showLog: 'Show the Raft log',
+  panels: 'Panels',
+};
+
+export const englishFaultToolbar = {
+  title: 'Faults',
+  killLeader: 'Kill the leader',
+  noLeader: 'There is no leader right now.',
+  partitions: { text: 'Partition the network', short: 'Partition' },
+  repair: {
+    text: 'Repair everything',
+    short: 'Repair',
+    explained: 'Heals the network, clears all faults and restarts the members that are down.',
+  },
+  faults: { text: 'More faults', short: 'More' },
+  onMember: (name: string): string => `Faults on ${name}`,
+};

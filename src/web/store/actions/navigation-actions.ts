@@ -1,0 +1,33 @@
+/** Actions that choose the page, its layout and its open panels. */
+
+import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { layoutOptionsOf, type Panel, type PanelTab } from '#web/store/navigation/layout.ts';
+import type { Route } from '#web/store/navigation/route.ts';
+import type { PageMode } from '#web/store/state.ts';
+
+export function navigationActions({ store, prefer }: ActionContext) {
+  const setPanelOpen = (panel: Panel, isOpen: boolean): void => {
+    if (isOpen && panel !== 'log') store.setState({ lastOpenedPanel: panel });
+    if (!layoutOptionsOf(store.getState()).fixedPanels)
+      store.setState(({ openPanels }) => ({ openPanels: { ...openPanels, [panel]: isOpen } }));
+    else if (panel === 'log') prefer({ log: isOpen });
+    else if (panel === 'terminal') prefer({ terminal: isOpen });
+    else if (panel === 'client' && isOpen) prefer({ terminal: false });
+  };
+  return {
+    /** Shows another page. The cluster is kept. */
+    navigate: (route: Route) => {
+      store.setState({ route, dialog: undefined, menu: undefined, pointed: undefined });
+    },
+    setMode: (mode: PageMode) => {
+      store.setState({ mode, dialog: undefined, openPanels: {} });
+    },
+    setPanelOpen,
+    /** Selects a tab, and opens the panel that holds it. */
+    showTab: (tab: PanelTab) => {
+      if (tab === 'client' || tab === 'terminal') return setPanelOpen(tab, true);
+      prefer({ railTab: tab });
+      setPanelOpen('details', true);
+    },
+  };
+}

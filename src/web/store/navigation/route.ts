@@ -1,0 +1,54 @@
+/**
+ * The site's pages and their addresses. A route is a query parameter, such as
+ * `?page=docs/guide/terminal`, so it needs no server support under any base path or offline. The
+ * fragment is not available for this, because it holds shared runs.
+ */
+
+export const PAGES = ['playground', 'course', 'examples', 'analyze', 'docs'] as const;
+export type PageId = (typeof PAGES)[number];
+
+export interface Route {
+  readonly page: PageId;
+  /** The location within the page, such as `guide/terminal`. */
+  readonly path?: string;
+  /** The heading to scroll to. */
+  readonly section?: string;
+}
+
+export const PLAYGROUND_ROUTE: Route = { page: 'playground' };
+
+/** Returns the route in a query string, or undefined if it names an unknown page. */
+export function parseRoute(parameters: URLSearchParams): Route | undefined {
+  const [name = 'playground', ...rest] = parameters.get('page')?.split('/') ?? [];
+  const page = PAGES.find((each) => each === name);
+  if (page === undefined) return undefined;
+  const path = rest.filter((part) => part !== '').join('/');
+  const section = parameters.get('section');
+  return { page, ...(path === '' ? {} : { path }), ...(section === null ? {} : { section }) };
+}
+
+/** A built-in lesson and its step, counting from 0. */
+export interface LessonPosition {
+  readonly name: string;
+  readonly beat: number;
+}
+
+/**
+ * Returns the query string for a route, including its `?`. Parameters of `current` that do not
+ * select a page or lesson are kept.
+ */
+export function formatRoute(current: string, route: Route, lesson?: LessonPosition): string {
+  const parameters = new URLSearchParams(current);
+  for (const name of ['page', 'section', 'lesson', 'beat']) parameters.delete(name);
+  const { page, path, section } = route;
+  if (page !== 'playground') {
+    parameters.set('page', path === undefined ? page : `${page}/${path}`);
+    if (section !== undefined) parameters.set('section', section);
+  } else if (lesson !== undefined) {
+    parameters.set('lesson', lesson.name);
+    parameters.set('beat', `${lesson.beat + 1}`);
+  }
+  // A slash is valid in a query, and easier to read.
+  const query = parameters.toString().replaceAll('%2F', '/');
+  return query === '' ? '' : `?${query}`;
+}
