@@ -3,6 +3,7 @@
  * tutorials.
  */
 
+import { ownValue } from '#base/text/own-value.ts';
 import { elementAt } from '#base/assert.ts';
 import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
@@ -128,7 +129,7 @@ function withoutCertificates(all: readonly string[]): {
 
 function start(s: ProgramStart): ProgramStep {
   const { words: given, options } = withoutCertificates(s.argv.slice(1));
-  const { words, auth } = withoutAuth(given.map((word) => LONG[word] ?? word));
+  const { words, auth } = withoutAuth(given.map((word) => ownValue(LONG, word) ?? word));
   const flags = new Set(words.filter((w) => /^-[vhbfj]+$/.test(w)).join(''));
   const plain = words.filter((w) => !w.startsWith('-'));
   const named = plain.length > 1 && /^[A-Za-z]+$/.test(elementAt(plain, 0));

@@ -3,6 +3,7 @@
  * values.
  */
 
+import { ownValue } from '#base/text/own-value.ts';
 import { elementAt } from '#base/assert.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
@@ -60,7 +61,7 @@ export function splitFlags(
       continue;
     }
     const name = elementAt(match, 1);
-    const kind = kinds[name];
+    const kind = ownValue(kinds, name);
     if (kind === undefined)
       return {
         type: 'error',

@@ -3,6 +3,7 @@
  * time.ParseDuration, every number except 0 needs a unit. Error messages match Go's.
  */
 
+import { ownValue } from '#base/text/own-value.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import type { LatencyRange } from '#terminal/sim-command.ts';
 
@@ -46,7 +47,7 @@ export function parseDuration(text: string): DurationResult {
     const unit = /^[^0-9.]*/.exec(rest)?.[0] ?? '';
     if (unit === '')
       return { type: 'error', message: `time: missing unit in duration ${goQuote(text)}` };
-    const scale = UNITS[unit];
+    const scale = ownValue(UNITS, unit);
     if (scale === undefined)
       return {
         type: 'error',

@@ -1,5 +1,6 @@
 /** Tools that copy or merge input: dd and paste. */
 
+import { ownValue } from '#base/text/own-value.ts';
 import { assertDefined } from '#base/assert.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
@@ -30,7 +31,7 @@ const BYTES_MAX = 16 * 1024 * 1024;
 
 function sizeOf(name: string, text: string): number {
   const [, digits, unit = ''] = /^(\d+)([a-zA-Z]*)$/.exec(text) ?? [];
-  const factor = UNITS[unit];
+  const factor = ownValue(UNITS, unit);
   if (digits === undefined || factor === undefined)
     throw new CommandError(`dd: invalid number: '${text}'`);
   if (name === 'bs' && Number(digits) * factor > BYTES_MAX)
