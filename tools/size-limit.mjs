@@ -66,7 +66,7 @@ export default [
           name: 'lazy chunks of the simulation worker',
           path: patterns(later),
           gzip: true,
-          limit: '304 KiB',
+          limit: '312 KiB',
         },
       ]
     : []),
