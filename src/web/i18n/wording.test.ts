@@ -38,11 +38,10 @@ describe('English catalog', () => {
     expect(headline(2)).toContain('“One vote per term”, and 2 more guarantees.');
   });
 
-  it('explains that the selected members will be cut off', () => {
-    expect([english.actions.chooseSides, english.actions.chosen([])]).toEqual([
-      'Select the members to partition from the rest.',
-      'Select the members to partition from the rest.',
-    ]);
+  it('explains both ways to choose the sides of a partition', () => {
+    expect(english.actions.chosen([])).toBe(
+      'Drag a line between members, or click the ones to separate.',
+    );
   });
 
   it('explains the short first election timeout in both the event and the reason', () => {

@@ -2,16 +2,10 @@
 
 import type { FeedItem } from '#protocol/feed.ts';
 
-export const MILESTONES = ['put'] as const;
-export type Milestone = (typeof MILESTONES)[number];
-
 /** Waits for the response, because the point of a put is to watch it complete. */
 const completesPut = ({ fact }: FeedItem): boolean =>
   fact.type === 'answered' && fact.ok && /^put\b/.test(fact.label);
 
 /** Adds the milestones reached by `items`. Returns the same array if there are no new ones. */
-export const withFacts = (
-  seen: readonly Milestone[],
-  items: readonly FeedItem[],
-): readonly Milestone[] =>
+export const withFacts = (seen: readonly string[], items: readonly FeedItem[]): readonly string[] =>
   seen.includes('put') || !items.some(completesPut) ? seen : [...seen, 'put'];

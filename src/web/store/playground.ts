@@ -16,7 +16,7 @@ import { simulatedSource } from '#web/store/actions/data-actions.ts';
 import { readProgress } from '#web/store/saved/course-progress.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 import { syncWithStorage } from '#web/store/saved/sync.ts';
-import { followRelated } from '#web/store/actions/related-events.ts';
+import { followRelated } from '#web/store/related-events.ts';
 import { queueCalls } from '#web/store/call-queue.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { initialPlaygroundState, type PlaygroundState } from '#web/store/state.ts';

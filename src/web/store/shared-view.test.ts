@@ -20,7 +20,8 @@ describe('shared view', () => {
       at: 0,
       playing: false,
       takes: undefined,
-      preferences: { stage: 'time', rail: true, railTab: 'safety', terminal: true },
+      preferences: { stage: 'time', railTab: 'safety' },
+      panels: ['details', 'terminal'],
     });
   });
 

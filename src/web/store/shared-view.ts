@@ -3,7 +3,8 @@
 import { SIDE_PANEL_TABS, type Preferences } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
-import { isPanelOpen, layoutOptionsOf, type Panel } from '#web/store/navigation/layout.ts';
+import { isPanelOpen, layoutOptionsOf } from '#web/store/navigation/layout.ts';
+import type { Panel } from '#web/store/navigation/panel.ts';
 
 /** View state parsed from a link. Missing or invalid values are undefined. */
 export interface SharedViewState {
@@ -23,7 +24,7 @@ export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
   // Leave out what the playground shows by default, so that it does not crowd an embedded view.
   const { fixedPanels } = layoutOptionsOf(state);
   const hasDetails = fixedPanels
-    ? preferences.railTab !== 'why' || state.lastOpenedPanel === 'details'
+    ? preferences.rail || preferences.railTab !== 'why'
     : isPanelOpen(state, 'details');
   const hasLog = fixedPanels ? preferences.log === true : isPanelOpen(state, 'log');
   const panels = [

@@ -27,7 +27,7 @@ import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
 import type { TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { INITIAL_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 import type { Language } from '#web/i18n/locales.ts';
-import type { Panel, SidePanel } from '#web/store/navigation/layout.ts';
+import type { Panel, SidePanel } from '#web/store/navigation/panel.ts';
 import { PLAYGROUND_ROUTE, type Route } from '#web/store/navigation/route.ts';
 
 /** Maximum number of feed items. The oldest are dropped. */
@@ -297,7 +297,7 @@ export function initialPlaygroundState(
     game: INITIAL_GAME,
     lessonOpening: undefined,
     openPanels: {},
-    lastOpenedPanel: undefined,
+    lastOpenedPanel: preferences.rail ? 'details' : undefined,
     firstAnswers: {},
     hands: [],
     printed: [],

@@ -228,7 +228,7 @@ describe('updates', () => {
     expect(after?.members[0]?.term).toBe(3);
   });
 
-  it('record the milestones that the user has reached', () => {
+  it('record that the user has completed a put', () => {
     const { store, actions, stored } = testPlayground();
     const put = { client: 'you', label: 'put a b' } as const;
     actions.receive(update({ feed: [fact(1, { type: 'request', ...put })] }));
@@ -236,27 +236,14 @@ describe('updates', () => {
     expect(store.getState().preferences.seen).toEqual([]);
     const answered = fact(2, { type: 'answered', ...put, ok: true, error: '', revision: 2 });
     actions.receive(update({ feed: [answered, fact(3, { type: 'killed', powerLoss: false })] }));
-    expect(store.getState().preferences.seen).toEqual(['put', 'kill']);
+    expect(store.getState().preferences.seen).toEqual(['put']);
     expect(
       readPreferences({
         getItem: (name) => stored.get(name) ?? null,
         setItem: () => undefined,
         removeItem: () => undefined,
       }).seen,
-    ).toEqual(['put', 'kill']);
-  });
-
-  it('record the minority milestone only for a put on the smaller side of a partition', () => {
-    const { store, actions } = testPlayground();
-    const put = (name: string): FeedItem => ({
-      ...fact(1, { type: 'request', client: 'you', label: 'put a b' }),
-      member: name,
-    });
-    const cut = frame({ partition: [['etcd-1'], ['etcd-2', 'etcd-3']] });
-    actions.receive(update({ frame: cut, feed: [put('etcd-2')] }));
-    expect(store.getState().preferences.seen).toEqual([]);
-    actions.receive(update({ frame: cut, feed: [put('etcd-1')] }));
-    expect(store.getState().preferences.seen).toEqual(['minority']);
+    ).toEqual(['put']);
   });
 
   it('show the error when a controller call fails', async () => {
@@ -324,9 +311,10 @@ describe('preferences', () => {
 
   it('use defaults for missing or invalid values', () => {
     expect(read(null)).toEqual(read('{'));
-    expect(
-      read('{"theme":"neon","log":1,"rail":"yes","seen":["put","fly"],"step":"leap"}'),
-    ).toEqual({ ...read(null), seen: ['put'] });
+    expect(read('{"theme":"neon","log":1,"rail":"yes","seen":["put",7],"step":"leap"}')).toEqual({
+      ...read(null),
+      seen: ['put'],
+    });
     expect(read('{"theme":"dark","language":"zh","rail":true,"railTab":"keys"}')).toMatchObject({
       theme: 'dark',
       language: 'zh',

@@ -13,12 +13,8 @@ import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { togglePanel } from '#web/shared/commands/panels.ts';
-import {
-  isPanelOpen,
-  layoutOf,
-  layoutOptionsOf,
-  type Panel,
-} from '#web/store/navigation/layout.ts';
+import { isPanelOpen, layoutOf, layoutOptionsOf } from '#web/store/navigation/layout.ts';
+import type { Panel } from '#web/store/navigation/panel.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';

@@ -1,6 +1,7 @@
 /** Opens and closes panels in response to a command. */
 
-import { isPanelOpen, layoutOptionsOf, type Panel } from '#web/store/navigation/layout.ts';
+import { isPanelOpen, layoutOptionsOf } from '#web/store/navigation/layout.ts';
+import type { Panel } from '#web/store/navigation/panel.ts';
 import type { Playground } from '#web/store/playground.ts';
 
 /** Scrolls a panel into view when the page does not fit on screen. */

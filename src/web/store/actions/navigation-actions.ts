@@ -1,7 +1,8 @@
 /** Actions that choose the page, its layout and its open panels. */
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { layoutOptionsOf, type Panel, type PanelTab } from '#web/store/navigation/layout.ts';
+import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
+import type { Panel, PanelTab } from '#web/store/navigation/panel.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import type { PageMode } from '#web/store/state.ts';
 
@@ -11,8 +12,8 @@ export function navigationActions({ store, prefer }: ActionContext) {
     if (!layoutOptionsOf(store.getState()).fixedPanels)
       store.setState(({ openPanels }) => ({ openPanels: { ...openPanels, [panel]: isOpen } }));
     else if (panel === 'log') prefer({ log: isOpen });
-    else if (panel === 'terminal') prefer({ terminal: isOpen });
-    else if (panel === 'client' && isOpen) prefer({ terminal: false });
+    else if (panel === 'details') prefer({ rail: isOpen });
+    else prefer({ rail: false, terminal: panel === 'terminal' && isOpen });
   };
   return {
     /** Shows another page. The cluster is kept. */
@@ -20,7 +21,9 @@ export function navigationActions({ store, prefer }: ActionContext) {
       store.setState({ route, dialog: undefined, menu: undefined, pointed: undefined });
     },
     setMode: (mode: PageMode) => {
-      store.setState({ mode, dialog: undefined, openPanels: {} });
+      // A presentation starts with the cluster alone, plus the log if the user asked for it.
+      const hasLog = mode === 'room' && store.getState().preferences.log === true;
+      store.setState({ mode, dialog: undefined, openPanels: hasLog ? { log: true } : {} });
     },
     setPanelOpen,
     /** Selects a tab, and opens the panel that holds it. */

@@ -3,8 +3,9 @@
  * options below instead of checking which layout they are in.
  */
 
-import type { SidePanelTab, StepChoice } from '#web/store/saved/preferences.ts';
+import type { StepChoice } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
+import type { Panel, SidePanel } from '#web/store/navigation/panel.ts';
 
 export type LayoutName = 'playground' | 'lesson' | 'presentation' | 'embed';
 
@@ -56,11 +57,6 @@ export const layoutOptionsOf = (state: PlaygroundState): LayoutOptions => OPTION
 
 export const stepOf = (state: PlaygroundState): StepChoice =>
   state.preferences[layoutOptionsOf(state).stepPreference];
-
-/** A panel beside the cluster view. `details` holds the Events, Member, Data and Safety tabs. */
-export type SidePanel = 'client' | 'terminal' | 'details';
-export type Panel = SidePanel | 'log';
-export type PanelTab = 'client' | 'terminal' | SidePanelTab;
 
 /** Returns whether a panel is open. A lesson opens panels without changing the preferences. */
 export function isPanelOpen(state: PlaygroundState, panel: Panel): boolean {

@@ -1,7 +1,6 @@
 /** User preferences, stored in localStorage and validated on read. */
 
 import { fieldsOf } from '#base/serializable.ts';
-import { MILESTONES, type Milestone } from '#web/store/milestones.ts';
 import { supportedLanguages } from '#web/i18n/registry/language.ts';
 import type { Language } from '#web/i18n/locales.ts';
 
@@ -25,6 +24,8 @@ export interface Preferences {
   readonly theme: Theme | undefined;
   /** Whether the log is open. Undefined means the default, which is open. */
   readonly log: boolean | undefined;
+  /** Whether the user last opened `railTab`, rather than the Client or Terminal tab. */
+  readonly rail: boolean;
   readonly railTab: SidePanelTab;
   /** Whether the Terminal tab is selected instead of the Client tab. */
   readonly terminal: boolean;
@@ -41,13 +42,15 @@ export interface Preferences {
    * too many presses.
    */
   readonly roomStep: StepChoice;
-  readonly seen: readonly Milestone[];
+  /** Milestones. Those that only earlier releases use are kept as they are. */
+  readonly seen: readonly string[];
 }
 
 export const DEFAULT_PREFERENCES: Preferences = {
   language: undefined,
   theme: undefined,
   log: undefined,
+  rail: false,
   railTab: 'why',
   terminal: false,
   stage: 'ring',
@@ -112,6 +115,7 @@ export function readPreferences(storage: PreferenceStorage | undefined): Prefere
     language: oneOf(stored['language'], supportedLanguages()),
     theme: oneOf(stored['theme'], ['light', 'dark']),
     log: typeof stored['log'] === 'boolean' ? stored['log'] : undefined,
+    rail: flag(stored['rail'], false),
     railTab: sidePanelTabOf(stored['railTab']),
     terminal: flag(stored['terminal'], false),
     everyEvent: flag(stored['everyEvent'], false),
@@ -120,7 +124,7 @@ export function readPreferences(storage: PreferenceStorage | undefined): Prefere
     sizes: sizesFrom(stored['sizes']),
     step: oneOf(stored['step'], STEP_CHOICES) ?? 'event',
     roomStep: oneOf(stored['roomStep'], STEP_CHOICES) ?? 'state',
-    seen: MILESTONES.filter((milestone) => seen.includes(milestone)),
+    seen: seen.filter((milestone) => typeof milestone === 'string'),
   };
 }
 

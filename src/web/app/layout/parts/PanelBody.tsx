@@ -1,7 +1,7 @@
 /** The content of each tab. Tabs that are hidden at first are loaded on demand. */
 
 import { lazy, useEffect, type ComponentType, type JSX } from 'react';
-import type { PanelTab } from '#web/store/navigation/layout.ts';
+import type { PanelTab } from '#web/store/navigation/panel.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { WhyTab } from '#web/features/analysis/explain/WhyTab.tsx';
 import { ClientPanel } from '#web/features/client/ClientPanel.tsx';

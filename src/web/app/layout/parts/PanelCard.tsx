@@ -2,12 +2,8 @@
 
 import { useId, type JSX, type KeyboardEvent } from 'react';
 import { elementAt } from '#base/assert.ts';
-import {
-  frontPanelOf,
-  isPanelOpen,
-  type PanelTab,
-  type SidePanel,
-} from '#web/store/navigation/layout.ts';
+import { frontPanelOf, isPanelOpen } from '#web/store/navigation/layout.ts';
+import type { PanelTab, SidePanel } from '#web/store/navigation/panel.ts';
 import { SIDE_PANEL_TABS } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

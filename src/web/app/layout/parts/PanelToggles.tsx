@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
-import { isPanelOpen, type Panel } from '#web/store/navigation/layout.ts';
+import { isPanelOpen } from '#web/store/navigation/layout.ts';
+import type { Panel } from '#web/store/navigation/panel.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
