@@ -11,7 +11,7 @@ import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
 import { deletePreferences, readPreferences, type Theme } from '#web/store/saved/preferences.ts';
 import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
-import { viewOf } from '#web/store/shared-view.ts';
+import { viewOf } from '#web/store/navigation/shared-view.ts';
 import { INITIAL_TABS } from '#web/store/terminal/terminal-tabs.ts';
 import type { Language } from '#web/i18n/locales.ts';
 

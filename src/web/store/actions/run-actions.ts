@@ -3,7 +3,7 @@
 import { hostPortOf } from '#base/text/host-ports.ts';
 import type { BootOptions, SimController, LogQuery, Update } from '#protocol/controller.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { readView, type SharedViewState } from '#web/store/shared-view.ts';
+import { readView, type SharedViewState } from '#web/store/navigation/shared-view.ts';
 import { withUpdate } from '#web/store/updates.ts';
 import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 

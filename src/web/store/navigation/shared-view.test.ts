@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_PREFERENCES } from '#web/store/saved/preferences.ts';
-import { readView, viewOf } from '#web/store/shared-view.ts';
+import { readView, viewOf } from '#web/store/navigation/shared-view.ts';
 import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
 import { initialPlaygroundState } from '#web/store/state.ts';
 
