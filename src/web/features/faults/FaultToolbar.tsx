@@ -36,9 +36,10 @@ function KillLeaderButton(): JSX.Element {
 
 function MenuButton({ menu }: { readonly menu: 'partitions' | 'faults' }): JSX.Element {
   const { text, short } = useMessages().faults[menu];
-  const { openMenu } = useActions();
+  const { openMenu, closeMenu } = useActions();
   const isOpen = useAppState((state) => state.menu?.target.type === menu);
-  const open = (event: MouseEvent<HTMLElement>): void => {
+  const toggle = (event: MouseEvent<HTMLElement>): void => {
+    if (isOpen) return closeMenu();
     const box = boxInWindow(event.currentTarget);
     openMenu({ type: menu }, box.left, box.bottom + 4);
   };
@@ -49,7 +50,7 @@ function MenuButton({ menu }: { readonly menu: 'partitions' | 'faults' }): JSX.E
       aria-label={text}
       aria-haspopup="menu"
       aria-expanded={isOpen}
-      onClick={open}
+      onClick={toggle}
     >
       <Label text={text} short={short} />
     </button>

@@ -2,6 +2,7 @@
 
 import { useEffect, type JSX, type KeyboardEvent, type ReactNode, type RefObject } from 'react';
 
+const OPEN_TRIGGER = '.button-menu[aria-haspopup="menu"][aria-expanded="true"]';
 const ITEMS = '[role^="menuitem"]';
 const MOVES: Readonly<Record<string, (at: number, length: number) => number>> = {
   Home: () => 0,
@@ -48,6 +49,8 @@ export function MenuList({
   }, [menu, of]);
   useEffect(() => {
     const outside = (event: Event): void => {
+      // The button that opened the menu closes it itself.
+      if (event.target instanceof Element && event.target.closest(OPEN_TRIGGER) !== null) return;
       if (event.target instanceof Node && menu.current?.contains(event.target) !== true)
         onClose(false);
     };

@@ -9,7 +9,7 @@ import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { FaultToolbar } from '#web/features/faults/FaultToolbar.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
-import { ClusterFrame, RunButton, ViewSwitch } from '#web/app/layout/parts/ClusterCard.tsx';
+import { ClusterFrame, ViewSwitch } from '#web/app/layout/parts/ClusterCard.tsx';
 import { GuidePanel, hasGuideOrPanel } from '#web/app/layout/parts/GuidePanel.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';
 import { LogSection } from '#web/app/layout/parts/LogSection.tsx';
@@ -71,7 +71,6 @@ export function EmbedLayout(): JSX.Element {
             </CommandButton>
             <FaultToolbar />
             <ViewSwitch />
-            <RunButton />
           </div>
           <ClusterViewArea />
           <EventCaption />

@@ -33,7 +33,7 @@ export function ViewSwitch(): JSX.Element {
 }
 
 /** Summarizes the run, and opens the dialog for a new one. */
-export function RunButton(): JSX.Element | undefined {
+function RunButton(): JSX.Element | undefined {
   const { runSummary, header } = useMessages();
   const run = useAppState((state) => state.frame?.run);
   if (run === undefined) return undefined;
