@@ -55,7 +55,7 @@ export default [
     name: 'page entry',
     path: entry.length > 0 ? patterns(entry) : ['../dist/index.html'],
     gzip: true,
-    limit: '220 KiB',
+    limit: '200 KiB',
   },
   ...(ofCluster.length > 0
     ? [{ name: 'cluster workers', path: patterns(ofCluster), gzip: true, limit: '440 KiB' }]

@@ -78,15 +78,11 @@ async function frames(browser: Browser, address: string): Promise<readonly Row[]
   });
   const page = await context.newPage();
   await page.goto(address);
-  for (const panel of ['Log', 'Details', 'Terminal'])
-    await page.getByRole('button', { name: panel, exact: true }).click();
+  await page.getByRole('tab', { name: 'Terminal', exact: true }).click();
   await page.getByRole('textbox', { name: 'Command line' }).fill('play new --nodes 5 --seed 7');
   await page.keyboard.press('Enter');
   await page.getByLabel('Speed').selectOption({ label: '1×' });
-  await page
-    .getByRole('banner')
-    .getByRole('status', { name: /is leader in term/ })
-    .waitFor({ timeout: 60_000 });
+  await page.getByRole('status', { name: /is leader in term/ }).waitFor({ timeout: 60_000 });
   const windows: { readonly work: number; readonly gap: number }[] = [];
   for (let i = 0; i < WINDOWS; i++) {
     await page.getByRole('textbox', { name: 'Command line' }).fill(`etcdctl put key-${i} value`);

@@ -89,12 +89,9 @@ async function hour(
   });
   const page = await context.newPage();
   await page.goto(address);
-  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+  await page.getByRole('tab', { name: 'Terminal', exact: true }).click();
   await type(page, `play new --nodes 5 --seed 7 ${flags}`);
-  await page
-    .getByRole('banner')
-    .getByRole('status', { name: /is leader in term/ })
-    .waitFor({ timeout: 60_000 });
+  await page.getByRole('status', { name: /is leader in term/ }).waitFor({ timeout: 60_000 });
   for (const line of lines) await type(page, line);
   const heap = await HeapUsage.of(browser, address);
   const samples: Sample[] = [];

@@ -1,7 +1,7 @@
 /**
  * Measures UI performance in Chromium, using the built site (dist, built if missing):
  * - First visit: first and largest contentful paint, and click latency.
- * - Seven members at 1× speed with every panel open, both idle and at 1,000 puts per second.
+ * - Seven members at 1× speed on the first screen, both idle and at 1,000 puts per second.
  * - The latency of seeking on the timeline.
  */
 import { existsSync } from 'node:fs';
@@ -10,51 +10,28 @@ import * as v from 'valibot';
 import { build, preview } from 'vite';
 import { CHROMIUM } from '#node/bench/measure/bench-harness.ts';
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
-import { frameTimes, type FrameTimes } from '#node/bench/measure/frame-times.ts';
+import type { FrameTimes } from '#node/bench/measure/frame-times.ts';
+import {
+  newPage,
+  openSevenMembers,
+  startLoad,
+  traceFrames,
+  waitForLeader,
+} from '#node/bench/measure/page-driver.ts';
 
 const WINDOWS = 5;
 const WINDOW_MILLIS = 3000;
 const SCRUBS = 20;
-const PANELS = ['Log', 'Details', 'Terminal'] as const;
-
-async function type(page: Page, line: string): Promise<void> {
-  await page.getByRole('textbox', { name: 'Command line' }).fill(line);
-  await page.keyboard.press('Enter');
-}
-
-/** Opens a seven-member cluster at 1× speed with all panels visible, and waits for a leader. */
-async function open(browser: Browser, address: string): Promise<Page> {
-  // The page's CSP would block evaluated strings.
-  const context = await browser.newContext({
-    viewport: { width: 1440, height: 900 },
-    locale: 'en-US',
-    bypassCSP: true,
-  });
-  const page = await context.newPage();
-  await page.goto(address);
-  for (const panel of PANELS) await page.getByRole('button', { name: panel, exact: true }).click();
-  await type(page, 'play new --nodes 7 --seed 7');
-  await page.getByLabel('Speed').selectOption({ label: '1×' });
-  await page
-    .getByRole('banner')
-    .getByRole('status', { name: /is leader in term/ })
-    .waitFor({ timeout: 60_000 });
-  return page;
-}
+/** The tabs that are hidden at first, and then those that are shown at first. */
+const TABS = ['Terminal', 'Member', 'Data', 'Safety', 'Client', 'Events'] as const;
 
 async function windows(browser: Browser, page: Page): Promise<readonly FrameTimes[]> {
   const found: FrameTimes[] = [];
-  for (let i = 0; i < WINDOWS; i++) {
-    await browser.startTracing(page, {
-      categories: ['toplevel', 'devtools.timeline', '__metadata'],
-    });
-    await page.waitForTimeout(WINDOW_MILLIS);
-    found.push(frameTimes((await browser.stopTracing()).toString('utf8')));
-  }
+  for (let i = 0; i < WINDOWS; i++) found.push(await traceFrames(browser, page, WINDOW_MILLIS));
   return found;
 }
 
-const note = `p95 of each of ${WINDOWS} windows of ${WINDOW_MILLIS / 1000} s, every panel open`;
+const note = `p95 of each of ${WINDOWS} windows of ${WINDOW_MILLIS / 1000} s, first screen`;
 
 function frameRows(what: string, found: readonly FrameTimes[]): readonly Row[] {
   return [
@@ -129,24 +106,16 @@ const VISITS = 7;
 async function visits(browser: Browser, address: string): Promise<readonly Row[]> {
   const found: v.InferOutput<typeof MEASURED>[] = [];
   for (let i = 0; i < VISITS; i++) {
-    const context = await browser.newContext({
-      viewport: { width: 1440, height: 900 },
-      locale: 'en-US',
-      bypassCSP: true,
-    });
-    const page = await context.newPage();
+    const page = await newPage(browser);
     await page.addInitScript(OBSERVE);
     await page.goto(address);
-    await page
-      .getByRole('banner')
-      .getByRole('status', { name: /is leader in term/ })
-      .waitFor({ timeout: 60_000 });
-    for (const name of [...PANELS, ...PANELS]) {
-      await page.getByRole('button', { name, exact: true }).click();
+    await waitForLeader(page);
+    for (const name of TABS) {
+      await page.getByRole('tab', { name }).click();
       await page.waitForTimeout(300);
     }
     found.push(v.parse(MEASURED, await page.evaluate('window.measured')));
-    await context.close();
+    await page.context().close();
   }
   const visit = `${VISITS} visits with an empty cache, from the start of the navigation`;
   return [
@@ -166,7 +135,7 @@ async function visits(browser: Browser, address: string): Promise<readonly Row[]
       'page: from a click to the frame that shows it, worst of a visit',
       'ms',
       found.map(({ events }) => Math.max(0, ...events)),
-      'opens and closes each panel, including code loading; browsers round to 8 ms',
+      'opens each tab, including code loading; browsers round to 8 ms',
     ),
   ];
 }
@@ -183,16 +152,12 @@ export async function rows(): Promise<readonly Row[]> {
   try {
     const address = server.resolvedUrls?.local[0] ?? '';
     const first = await visits(browser, address);
-    const calm = await open(browser, address);
+    const calm = await openSevenMembers(browser, address);
     const idle = frameRows('7 members at 1×', await windows(browser, calm));
     const scrub = await scrubs(calm);
     await calm.context().close();
-    const busy = await open(browser, address);
-    await type(
-      busy,
-      'play traffic start --clients 16 --rate 1000 --mix put --keys 1000 --size 128',
-    );
-    await busy.waitForTimeout(2000);
+    const busy = await openSevenMembers(browser, address);
+    await startLoad(busy);
     const loaded = frameRows('7 members at 1× under 1,000 puts/s', await windows(browser, busy));
     return [...first, ...idle, scrub, ...loaded];
   } finally {

@@ -62,7 +62,7 @@ async function measure(browser: Browser, address: string): Promise<readonly Row[
   });
   const page = await context.newPage();
   await page.goto(address);
-  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+  await page.getByRole('tab', { name: 'Terminal', exact: true }).click();
   await page.evaluate(WATCH_KEYS);
   await run(page, 'echo ready', 'ready');
   const empty = await typing(page, 'empty scrollback');

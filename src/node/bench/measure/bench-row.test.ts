@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rowOf } from '#node/bench/measure/bench-row.ts';
+import { ratioRow, rowOf } from '#node/bench/measure/bench-row.ts';
 
 describe('rowOf', () => {
   it('takes the median of an odd number of samples', () => {
@@ -25,5 +25,18 @@ describe('rowOf', () => {
 
   it('throws if there are no samples', () => {
     expect(() => rowOf('x', 'ms', [])).toThrow('x: no measurement');
+  });
+});
+
+describe('ratioRow', () => {
+  it('divides the medians and spans the extreme ratios', () => {
+    const [row, baseline] = [rowOf('new', 'ms', [1, 2, 4]), rowOf('old', 'ms', [4, 8, 10])];
+    expect(ratioRow('ratio', row, baseline)).toEqual({
+      name: 'ratio',
+      unit: '×',
+      median: 0.25,
+      low: 0.1,
+      high: 1,
+    });
   });
 });

@@ -39,3 +39,17 @@ export function rowOf(name: string, unit: string, samples: readonly number[], no
     ...(note === undefined ? {} : { note }),
   };
 }
+
+/**
+ * Compares a row with the same measurement of a baseline. `low` and `high` are the most extreme
+ * ratios between any two repetitions.
+ */
+export function ratioRow(name: string, row: Row, baseline: Row): Row {
+  return {
+    name,
+    unit: '×',
+    median: row.median / baseline.median,
+    low: row.low / baseline.high,
+    high: row.high / baseline.low,
+  };
+}

@@ -49,6 +49,21 @@ describe('frameTimes', () => {
     expect(frameTimes(trace(frames)).work).toBe(40);
   });
 
+  it('reports CPU time without the time that the thread waited for a core', () => {
+    const events = [
+      { ...task(100, 9000), tdur: 1000 },
+      { ...task(20_100, 9000), tdur: 2000 },
+      { ...task(40_100, 9000), tdur: 6000 },
+      ...[0, 20_000, 40_000, 60_000].map((ts) => frame(ts)),
+    ];
+    expect(frameTimes(trace(events)).cpu).toEqual({ p50: 2, p95: 6, perSecond: 150 });
+  });
+
+  it('ignores the tasks before the first frame', () => {
+    const events = [task(0, 50_000), frame(60_000), task(60_100, 1000), frame(76_000)];
+    expect(frameTimes(trace(events)).work).toBe(1);
+  });
+
   it('throws on input that is not a trace', () => {
     expect(() => frameTimes('{}')).toThrow('traceEvents');
   });

@@ -1,0 +1,84 @@
+/**
+ * Drives the page for benchmarks. It also drives builds of engine 15 that have other labels and
+ * toggle buttons instead of tabs, so that they can serve as a baseline.
+ */
+import type { Browser, Page } from '@playwright/test';
+import * as v from 'valibot';
+import { frameTimes, type FrameTimes } from '#node/bench/measure/frame-times.ts';
+
+/** Wall time in ms for the log, the feed and the JIT compiler to reach a steady state. */
+const SETTLE_MILLIS = 2000;
+
+/** Records when the headline first names a leader, in ms since the start of the navigation. */
+const WATCH_HEADLINE = `new MutationObserver((_, observer) => {
+  if (!/(is leader in|leads) term/.test(document.querySelector('.headline')?.textContent)) return;
+  window.leaderAt = performance.now();
+  observer.disconnect();
+}).observe(document, { subtree: true, childList: true, characterData: true })`;
+
+/** Opens a tab with an empty cache and no stored data. */
+export async function newPage(browser: Browser): Promise<Page> {
+  // The page's CSP would block evaluated strings.
+  const context = await browser.newContext({
+    viewport: { width: 1440, height: 900 },
+    locale: 'en-US',
+    bypassCSP: true,
+  });
+  context.setDefaultTimeout(60_000);
+  const page = await context.newPage();
+  await page.addInitScript(WATCH_HEADLINE);
+  return page;
+}
+
+/** Returns the ms from the start of the navigation to the first leader. */
+export async function waitForLeader(page: Page): Promise<number> {
+  const found = await page.waitForFunction('window.leaderAt', undefined, { polling: 250 });
+  return v.parse(v.number(), await found.jsonValue());
+}
+
+const toggle = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+/** Runs a command in the terminal, and then hides the terminal again. */
+async function run(page: Page, line: string): Promise<void> {
+  const tab = page.getByRole('tab', { name: 'Terminal', exact: true });
+  await tab.or(toggle(page, 'Terminal')).click();
+  await page.getByRole('textbox', { name: 'Command line' }).fill(line);
+  await page.keyboard.press('Enter');
+  const client = page.getByRole('tab', { name: 'Client', exact: true });
+  await client.or(toggle(page, 'Terminal')).click();
+}
+
+/** Opens the panels of a build that hides them at first. */
+export async function openHiddenPanels(page: Page): Promise<void> {
+  for (const name of ['Log', 'Details'])
+    if (await toggle(page, name).isVisible()) await toggle(page, name).click();
+}
+
+/** Opens the first screen with an idle seven-member cluster at 1× speed. */
+export async function openSevenMembers(browser: Browser, address: string): Promise<Page> {
+  const page = await newPage(browser);
+  await page.goto(address);
+  await run(page, 'play new --nodes 7 --seed 7');
+  await page.getByText('7 members').first().waitFor();
+  await page.getByRole('combobox', { name: /^(Speed|Pace)/ }).selectOption({ label: '1×' });
+  await page.getByRole('status', { name: /(is leader in|leads) term/ }).waitFor();
+  await page.waitForTimeout(SETTLE_MILLIS);
+  return page;
+}
+
+/** Starts 1,000 puts per second. */
+export async function startLoad(page: Page): Promise<void> {
+  await run(page, 'play traffic start --clients 16 --rate 1000 --mix put --keys 1000 --size 128');
+  await page.waitForTimeout(SETTLE_MILLIS);
+}
+
+/** Measures the frames of the next `millis` of wall time. */
+export async function traceFrames(
+  browser: Browser,
+  page: Page,
+  millis: number,
+): Promise<FrameTimes> {
+  await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', '__metadata'] });
+  await page.waitForTimeout(millis);
+  return frameTimes((await browser.stopTracing()).toString('utf8'));
+}
