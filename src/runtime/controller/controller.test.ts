@@ -30,9 +30,9 @@ describe('controller', () => {
     expect(page.output()).toBe('one\ntwo\n');
   });
 
-  it('shows the first leader within 8 s and a new one within 6 s of a kill', async () => {
+  it('shows the first leader within 2 s and a new one within 6 s of a kill', async () => {
     const page = await boot();
-    expect(await page.until(() => page.leader !== undefined, 8 * SECOND)).toBeLessThan(8 * SECOND);
+    expect(await page.until(() => page.leader !== undefined, 2 * SECOND)).toBeLessThan(2 * SECOND);
     const old = page.leader ?? '';
     await page.controller.execute('main', 'play kill leader');
     await page.until(() => page.leader !== undefined && page.leader !== old, 6 * SECOND);

@@ -116,6 +116,7 @@ export class LessonGuide implements Guide {
   async #enter(): Promise<void> {
     const beat = this.#lesson.beats[this.#state.beat];
     const { playback } = this.#session;
+    playback.inLesson = true;
     playback.pace =
       beat?.pace === undefined ? { type: 'adaptive' } : { type: 'fixed', rate: beat.pace };
     this.#reachedAt = undefined;
@@ -341,6 +342,7 @@ export class LessonGuide implements Guide {
     const { playback, updates } = this.#session;
     this.#session.handBack();
     playback.until = undefined;
+    playback.inLesson = false;
     playback.pace = this.#pace;
     updates.lesson = undefined;
   }

@@ -152,7 +152,7 @@ function linkView(link: Link, actorNames: ActorNames): LinkView {
 }
 
 /** Bootstrap entries have term 1. The first election starts term 2. */
-const BOOTSTRAP_TERM = 1;
+export const BOOTSTRAP_TERM = 1;
 
 function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
   const { slots } = sim.core;

@@ -7,6 +7,7 @@
 import { AdaptiveSpeed, fixedRate, type SpeedInputs } from '#runtime/playback/speed.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { loadRate } from '#sim/traffic/load-commands.ts';
+import { BOOTSTRAP_TERM } from '#runtime/frame/build.ts';
 import { isQuorumPossible } from '#runtime/frame/possible-quorum.ts';
 import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import type { StepSize } from '#protocol/controller.ts';
@@ -50,6 +51,8 @@ export class Playback {
   until: number | undefined;
   /** Whether the user prefers reduced motion. */
   reducesMotion = false;
+  /** Whether a lesson is open. Lessons show the start of a cluster in full. */
+  inLesson = false;
 
   constructor(now: () => number) {
     this.#now = now;
@@ -157,7 +160,7 @@ export class Playback {
 
   #rateNow(run: LiveRun): number {
     const fixed = fixedRate(this.#pace);
-    return fixed ?? this.#adaptive.rate(speedInputsOf(run), this.#running);
+    return fixed ?? this.#adaptive.rate(speedInputsOf(run, this.inLesson), this.#running);
   }
 }
 
@@ -176,7 +179,7 @@ async function resume(run: LiveRun, awaited: number): Promise<boolean> {
  */
 const FOLLOWED_RATE_MAX = 20;
 
-function speedInputsOf(run: LiveRun): SpeedInputs {
+function speedInputsOf(run: LiveRun, inLesson: boolean): SpeedInputs {
   if (loadRate(run.sim.core) > FOLLOWED_RATE_MAX)
     return {
       now: run.playhead,
@@ -185,6 +188,8 @@ function speedInputsOf(run: LiveRun): SpeedInputs {
       waiting: false,
       awaitedUntil: undefined,
       callOpenedAt: undefined,
+      fresh: false,
+      inLesson,
     };
   return {
     now: run.playhead,
@@ -193,6 +198,8 @@ function speedInputsOf(run: LiveRun): SpeedInputs {
     waiting: run.flights.isWaiting,
     awaitedUntil: run.terminals.awaitedUntil,
     callOpenedAt: run.flights.callOpenedAt,
+    fresh: run.sim.core.slots.every(({ status }) => (status?.term ?? 0) <= BOOTSTRAP_TERM),
+    inLesson,
   };
 }
 

@@ -22,6 +22,7 @@ interface Script {
   /** A client call is pending until this time. */
   readonly callUntil?: number;
   readonly newcomer?: boolean;
+  readonly inLesson?: boolean;
 }
 
 /**
@@ -36,6 +37,7 @@ function play({
   leaderlessUntil = 0,
   callUntil = 0,
   newcomer = false,
+  inLesson = false,
 }: Script): {
   readonly wall: number;
   readonly tripWall: readonly number[];
@@ -64,6 +66,8 @@ function play({
         waiting,
         awaitedUntil,
         callOpenedAt: now < callUntil ? 0 : undefined,
+        fresh: false,
+        inLesson,
       };
       const step = Math.min(point - now, 16_000 * pace.rate(scene, wall));
       wall += step / pace.rate(scene, wall);
@@ -147,12 +151,13 @@ describe('adaptive speed', () => {
     ).toBeLessThan(5 * SECOND);
   });
 
-  it('slows down only the first election for a first-time user', () => {
+  it('slows down only the first election for a first-time user in a lesson', () => {
     const first = play({
       until: 1.95 * SECOND,
       trips: legs(1.9 * SECOND, 4),
       leaderlessUntil: 1.95 * SECOND,
       newcomer: true,
+      inLesson: true,
     });
     expect(Math.min(...first.tripWall)).toBeGreaterThan(0.85 * SECOND);
     expect(first.wall).toBeLessThan(10 * SECOND);
@@ -161,13 +166,21 @@ describe('adaptive speed', () => {
       trips: legs(0.5 * SECOND, 2),
       leaderlessUntil: 0.1 * SECOND,
       newcomer: true,
+      inLesson: true,
     });
     expect(Math.max(...later.tripWall)).toBeLessThan(0.6 * SECOND);
   });
 
-  it("slows down a first-time user's first request until it completes", () => {
+  it("slows down a first-time user's first request in a lesson until it completes", () => {
     const trips = legs(0, 4);
-    const put = play({ until: 40_000, trips, callUntil: 40_000, waiting: true, newcomer: true });
+    const put = play({
+      until: 40_000,
+      trips,
+      callUntil: 40_000,
+      waiting: true,
+      newcomer: true,
+      inLesson: true,
+    });
     expect(put.wall).toBeGreaterThan(3.5 * SECOND);
     expect(put.wall).toBeLessThan(7 * SECOND);
     const next = play({
@@ -176,6 +189,7 @@ describe('adaptive speed', () => {
       callUntil: 40_000,
       waiting: true,
       newcomer: true,
+      inLesson: true,
     });
     expect(Math.max(...next.tripWall)).toBeLessThan(0.6 * SECOND);
   });
@@ -191,6 +205,8 @@ describe('adaptive speed', () => {
       waiting: false,
       awaitedUntil: undefined,
       callOpenedAt: 0,
+      fresh: false,
+      inLesson: false,
     };
     expect(pace.rate(scene, 0)).toBe(known.rate(scene, 0));
   });

@@ -6,7 +6,8 @@
  *
  * Targets, in wall time:
  * - A followed message is in flight for at least 250 ms.
- * - The first leader appears within 8 s, and a new one within 6 s of a kill.
+ * - Unless the vote is split, the first leader appears within 2 s, and a new one within 5 s of a
+ *   kill.
  * - A client timeout or lease expiry is reached within 5 s.
  */
 
@@ -25,6 +26,9 @@ export interface SpeedInputs {
   readonly awaitedUntil: number | undefined;
   /** Start time of the latest pending call, if any. */
   readonly callOpenedAt: number | undefined;
+  /** No member has started an election for a new term yet. */
+  readonly fresh: boolean;
+  readonly inLesson: boolean;
 }
 
 /** Minimum wall time that a followed message is in flight, in µs. */
@@ -33,17 +37,35 @@ export const FLIGHT_WALL_MICROS = 250_000;
 const IDLE_RATE = 1;
 /** Maximum rate while a followed message is in flight, once it has had its minimum time. */
 const FOLLOW_RATE_MAX = 1 / 40;
-/** Higher limit that applies when an election takes a long time. */
+/** Higher limit for a new cluster's election, and for any election that takes a long time. */
 const FOLLOW_RATE_LATE = 1 / 10;
-/** Rate during the start of a call, slow enough to show its disk writes and read confirmations. */
-const REQUEST_RATE = 1 / 20;
-const REQUEST_MICROS = 60_000;
-/**
- * Slower settings for a user's first election and first request, so that each message can be read
- * before the next.
- */
-const FIRST_FLIGHT_WALL_MICROS = 900_000;
-const FIRST_REQUEST_RATE = 1 / 100;
+/** Virtual time that the first leader needs to replicate the bootstrap entries. */
+const BOOTSTRAP_MICROS = 100_000;
+
+/** How slowly elections and requests are shown. */
+interface Slowdown {
+  /** Minimum wall time that a followed message is in flight, in µs. */
+  readonly flightWallMicros: number;
+  /** Rate at the start of a call, slow enough to show its disk writes and read confirmations. */
+  readonly requestRate: number;
+  /** Virtual time for which `requestRate` applies. */
+  readonly requestMicros: number;
+}
+
+const USUAL: Slowdown = {
+  flightWallMicros: FLIGHT_WALL_MICROS,
+  requestRate: 1 / 20,
+  requestMicros: 60_000,
+};
+/** For a user's first election and first request, so that each message can be read. */
+const FIRST: Slowdown = { flightWallMicros: 600_000, requestRate: 1 / 60, requestMicros: 30_000 };
+/** The same in a lesson, where the user reads a text as well. */
+const FIRST_IN_LESSON: Slowdown = {
+  flightWallMicros: 900_000,
+  requestRate: 1 / 100,
+  requestMicros: 60_000,
+};
+
 const WAIT_RATE = 1.2;
 const WAIT_PATIENCE_MICROS = 1_000_000;
 const WAIT_DOUBLING_MICROS = 800_000;
@@ -67,6 +89,8 @@ export class AdaptiveSpeed {
   #callSeen = false;
   /** Events that the user has not seen yet. */
   #first = { election: false, request: false };
+  /** Virtual time of a new cluster's first leader, or Infinity while it waits for one. */
+  #firstLeaderAt: number | undefined;
 
   /** Enables the slowdown for a user who has not seen an election or a request yet. */
   welcome(): void {
@@ -84,15 +108,21 @@ export class AdaptiveSpeed {
    */
   rate(scene: SpeedInputs, wall: number): number {
     this.#remember(scene, wall);
-    const first = this.#isFirst(scene);
+    const startup = this.#startupPhase(scene);
+    // The bootstrap entries teach nothing, and the cluster serves no requests until they apply.
+    if (startup === 'bootstrap') return IDLE_RATE;
+    // The user has just arrived. The slow election is saved for the first one that they cause.
+    const isFirst = startup === undefined && this.#isFirst(scene);
+    const slowdown = !isFirst ? USUAL : scene.inLesson ? FIRST_IN_LESSON : FIRST;
     let rate = this.#quietRate(scene, wall);
-    if (scene.callOpenedAt !== undefined && scene.now - scene.callOpenedAt < REQUEST_MICROS)
-      rate = Math.min(rate, first ? FIRST_REQUEST_RATE : REQUEST_RATE);
+    if (
+      startup === undefined &&
+      scene.callOpenedAt !== undefined &&
+      scene.now - scene.callOpenedAt < slowdown.requestMicros
+    )
+      rate = Math.min(rate, slowdown.requestRate);
     if (scene.followed.length > 0)
-      rate = Math.min(
-        rate,
-        this.#followRate(scene, wall, first ? FIRST_FLIGHT_WALL_MICROS : FLIGHT_WALL_MICROS),
-      );
+      rate = Math.min(rate, this.#followRate(scene, wall, slowdown.flightWallMicros));
     return Math.min(RATE_MAX, Math.max(RATE_MIN, rate));
   }
 
@@ -101,6 +131,21 @@ export class AdaptiveSpeed {
     this.#seenAt.clear();
     this.#waitingSince = undefined;
     this.#leaderlessSince = undefined;
+    this.#firstLeaderAt = undefined;
+  }
+
+  /** Returns what a new cluster is doing, or undefined once it has started and in lessons. */
+  #startupPhase(scene: SpeedInputs): 'election' | 'bootstrap' | undefined {
+    if (scene.inLesson) return undefined;
+    if (scene.fresh && scene.leaderless) this.#firstLeaderAt = Infinity;
+    if (this.#firstLeaderAt === undefined) return undefined;
+    if (this.#firstLeaderAt === Infinity && scene.leaderless) return 'election';
+    this.#firstLeaderAt = Math.min(this.#firstLeaderAt, scene.now);
+    // A scenario may send its first request right away, and that must not be skipped.
+    const hasNewCall = (scene.callOpenedAt ?? -Infinity) >= this.#firstLeaderAt;
+    if (!hasNewCall && scene.now < this.#firstLeaderAt + BOOTSTRAP_MICROS) return 'bootstrap';
+    this.#firstLeaderAt = undefined;
+    return undefined;
   }
 
   /**
@@ -140,7 +185,7 @@ export class AdaptiveSpeed {
   /** @param least minimum wall time that a message is in flight, in µs */
   #followRate(scene: SpeedInputs, wall: number, least: number): number {
     const late = this.#leaderlessSince !== undefined && wall - this.#leaderlessSince > LATE_MICROS;
-    let rate = late ? FOLLOW_RATE_LATE : FOLLOW_RATE_MAX;
+    let rate = late || this.#firstLeaderAt === Infinity ? FOLLOW_RATE_LATE : FOLLOW_RATE_MAX;
     for (const { id, endsAt } of scene.followed) {
       const need = least - (wall - (this.#seenAt.get(id) ?? wall));
       const way = endsAt - scene.now;
