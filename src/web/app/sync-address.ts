@@ -9,8 +9,10 @@ import { formatRoute, parseRoute, PLAYGROUND_ROUTE } from '#web/store/navigation
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { numberParameter } from '#web/app/link-parameters.ts';
+import { loadTabRun } from '#web/app/tab-run.ts';
 
 const currentParameters = (): URLSearchParams => new URLSearchParams(location.search);
+const currentEntry = (): Readonly<Record<string, unknown>> => fieldsOf(history.state);
 
 /** Opens the lesson in the address, and reports a step that it does not have. */
 function openLinkedLesson({ store, actions }: Playground, name: string): void {
@@ -50,22 +52,25 @@ export function syncAddress(
   signal: AbortSignal,
   onOtherRun: () => void,
 ): void {
+  // After a reload, the entries that were added before it still belong to this run.
+  const saved = currentEntry();
   /** Marks this playground's history entries, whose fragments may differ. */
-  const owner = `${performance.timeOrigin}+${performance.now()}`;
-  const isOwnEntry = (): boolean => fieldsOf(history.state)['owner'] === owner;
+  const owner = saved['owner'] ?? `${performance.timeOrigin}+${performance.now()}`;
   /** The link that the run came from. Only the playground's own address includes it. */
-  let fragment = location.hash;
+  let fragment = typeof saved['fragment'] === 'string' ? saved['fragment'] : location.hash;
   let isFollowing = false;
+  const markEntry = (address?: string): void =>
+    history.replaceState({ ...currentEntry(), owner, fragment }, '', address);
   const write = ({ route, lesson }: PlaygroundState, isNewEntry: boolean): void => {
     if (lesson !== undefined) fragment = ''; // a lesson has its own run
     const query = formatRoute(location.search, route, lesson?.name === '' ? undefined : lesson);
     const address = `${location.pathname}${query}${route.page === 'playground' ? fragment : ''}`;
     if (address === `${location.pathname}${location.search}${location.hash}`) return;
-    if (!isNewEntry) return history.replaceState(history.state, '', address);
-    const entry = { ...fieldsOf(history.state), owner };
-    history.replaceState(entry, '');
-    history.pushState(entry, '', address);
+    if (!isNewEntry) return markEntry(address);
+    history.pushState({ run: loadTabRun(), owner, fragment }, '', address);
+    window.scrollTo(0, 0);
   };
+  markEntry();
   followAddress(playground);
   playground.store.subscribe((state, before) => {
     if (isFollowing || signal.aborted) return;
@@ -73,11 +78,18 @@ export function syncAddress(
     else if (state.lesson !== before.lesson) write(state, false);
   });
   const onPopState = (): void => {
-    if (!isOwnEntry() && location.hash !== fragment) return;
+    const entryOwner = currentEntry()['owner'];
+    // A new link has no owner yet, and is handled by `hashchange`.
+    if (entryOwner === undefined && location.hash !== fragment) return;
+    if (entryOwner !== undefined && entryOwner !== owner) return onOtherRun();
+    markEntry();
     isFollowing = true;
     followAddress(playground);
     isFollowing = false;
   };
+  const onHashChange = (): void => {
+    if (currentEntry()['owner'] !== owner) onOtherRun();
+  };
   window.addEventListener('popstate', onPopState, { signal });
-  window.addEventListener('hashchange', () => isOwnEntry() || onOtherRun(), { signal });
+  window.addEventListener('hashchange', onHashChange, { signal });
 }

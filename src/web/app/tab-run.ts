@@ -72,8 +72,13 @@ export function persistRunInTab({ store, actions }: Playground, ended: AbortSign
     )
       return;
     isStale = true;
-    // Save immediately, so that a paused run is still paused after a reload.
-    if (state.frame?.playing !== before.frame?.playing || state.bookmarks !== before.bookmarks)
+    // Save immediately, so that a paused run is still paused after a reload, and so that the entry
+    // of another page has the latest run.
+    if (
+      state.frame?.playing !== before.frame?.playing ||
+      state.bookmarks !== before.bookmarks ||
+      state.route !== before.route
+    )
       wake();
     if (!isWriting) void follow();
   });
