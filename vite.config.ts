@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { asciiScripts } from './tools/vite/ascii.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
 import { earlyEngine } from './tools/vite/early.ts';
-import { socialPicture } from './tools/vite/social.ts';
+import { linkPreview } from './tools/vite/social.ts';
 import { thirdPartyNotices } from './tools/vite/notices.mjs';
 import { offline } from './tools/vite/offline.ts';
 import { REAL_PAGE, realPage } from './tools/vite/real-page.ts';
@@ -27,7 +27,7 @@ export default defineConfig({
     asciiScripts(),
     earlyEngine(),
     contentSecurityPolicy(),
-    socialPicture(process.env['SITE_URL']),
+    linkPreview(process.env['SITE_URL']),
     notices.emit(),
     offline(),
   ],

@@ -46,7 +46,7 @@ jobs:
       options: --init --ipc=host
     timeout-minutes: 60
     env:
-      SITE_URL: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
+      SITE_URL: ${{ vars.SITE_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
     steps:
       - uses: actions/checkout@v4
       # The container runs as root, but the runner owns the checkout and the home directory.

@@ -70,6 +70,13 @@ test('every manifest icon has its declared size, and one is large enough for a s
   expect(Math.max(...found.map(({ size }) => size.width))).toBeGreaterThanOrEqual(512);
 });
 
+test('the HTML describes the site to link previews, which run no scripts', async ({ request }) => {
+  const html = await (await request.get('./')).text();
+  for (const name of ['description', 'og:title', 'og:description'])
+    expect(html).toMatch(new RegExp(`="${name}" content="[^"]*etcd[^"]*Raft`));
+  expect(html).toContain('name="twitter:card"');
+});
+
 test('the social preview image loads and is 1200 × 630', async ({ page, request }) => {
   await page.goto('./');
   const address = new URL('social.png', page.url()).href;

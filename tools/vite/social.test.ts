@@ -1,33 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import { socialPicture } from './social.ts';
+import { previewTags } from './social.ts';
 
-/** Returns the tags that the plugin injects for a site URL. */
-function tagsFor(siteUrl: string | undefined): unknown {
-  const { transformIndexHtml } = socialPicture(siteUrl);
-  // This plugin uses the plain function form of the hook.
-  return typeof transformIndexHtml === 'function'
-    ? Reflect.apply(transformIndexHtml, undefined, [])
-    : undefined;
-}
+/** Returns the content of each tag by its name. */
+const tagsFor = (siteUrl: string | undefined): Record<string, unknown> =>
+  Object.fromEntries(
+    previewTags(siteUrl).map(({ attrs = {} }) => [
+      String(attrs['name'] ?? attrs['property']),
+      attrs['content'],
+    ]),
+  );
 
-describe('link preview image', () => {
+describe('link previews', () => {
   it.each(['https://example.org/etcd-playground', 'https://example.org/etcd-playground/'])(
-    'uses an absolute URL when built for %s',
+    'use absolute URLs when built for %s',
     (site) => {
-      expect(tagsFor(site)).toContainEqual({
-        tag: 'meta',
-        attrs: { property: 'og:image', content: 'https://example.org/etcd-playground/social.png' },
-        injectTo: 'head',
-      });
-      expect(tagsFor(site)).toContainEqual({
-        tag: 'meta',
-        attrs: { name: 'twitter:card', content: 'summary_large_image' },
-        injectTo: 'head',
+      expect(tagsFor(site)).toMatchObject({
+        'og:url': 'https://example.org/etcd-playground/',
+        'og:image': 'https://example.org/etcd-playground/social.png',
+        'twitter:card': 'summary_large_image',
       });
     },
   );
 
-  it('is omitted when the site URL is unknown', () => {
-    expect(tagsFor(undefined)).toEqual([]);
+  it.each([undefined, ''])('have only text when the site URL is %j', (site) => {
+    const namesBoth: unknown = expect.stringMatching(/etcd.*Raft/);
+    expect(tagsFor(site)).toEqual({
+      description: namesBoth,
+      'og:type': 'website',
+      'og:title': namesBoth,
+      'og:description': namesBoth,
+      'twitter:card': 'summary',
+    });
+  });
+
+  it.each(['example.org/path', 'localhost:8080', 'https://'])('reject the site URL %s', (site) => {
+    expect(() => previewTags(site)).toThrow('SITE_URL must be an address such as');
   });
 });

@@ -1,46 +1,55 @@
-import type { Plugin } from 'vite';
+import type { HtmlTagDescriptor, Plugin } from 'vite';
+
+const TITLE = 'etcd playground: see how Raft works';
+const DESCRIPTION =
+  'A simulated etcd cluster in your browser. Write a key, kill the leader, split the network, ' +
+  'and watch Raft keep the data consistent.';
+const IMAGE = 'social.png';
+const IMAGE_ALT = 'A simulated three-member etcd cluster and its Raft log, with one member down';
+
+function parseSiteUrl(siteUrl: string): URL {
+  if (!/^https?:\/\//.test(siteUrl) || !URL.canParse(siteUrl))
+    throw new Error(`SITE_URL must be an address such as https://example.org/path/: "${siteUrl}"`);
+  return new URL(siteUrl.endsWith('/') ? siteUrl : `${siteUrl}/`);
+}
+
+const meta = (attrs: Record<string, string>): HtmlTagDescriptor => ({
+  tag: 'meta',
+  attrs,
+  injectTo: 'head',
+});
 
 /**
- * Adds link preview tags. They require absolute URLs, which a static build does not know, so set
- * `SITE_URL` (such as https://example.org/etcd-playground/). Without it, the tags are omitted.
+ * Returns the description and the link preview tags. Open Graph requires absolute URLs, so without
+ * the site's address the preview has only text.
  */
-export function socialPicture(siteUrl: string | undefined): Plugin {
+export function previewTags(siteUrl: string | undefined): HtmlTagDescriptor[] {
+  const site = siteUrl === undefined || siteUrl === '' ? undefined : parseSiteUrl(siteUrl);
+  const openGraph = {
+    type: 'website',
+    title: TITLE,
+    description: DESCRIPTION,
+    ...(site && {
+      url: site.href,
+      image: new URL(IMAGE, site).href,
+      'image:width': '1200',
+      'image:height': '630',
+      'image:alt': IMAGE_ALT,
+    }),
+  };
+  return [
+    meta({ name: 'description', content: DESCRIPTION }),
+    ...Object.entries(openGraph).map(([name, content]) =>
+      meta({ property: `og:${name}`, content }),
+    ),
+    meta({ name: 'twitter:card', content: site === undefined ? 'summary' : 'summary_large_image' }),
+  ];
+}
+
+/** Adds the tags to the playground's page. `siteUrl` is the site's public address, if known. */
+export function linkPreview(siteUrl: string | undefined): Plugin {
   return {
-    name: 'playground:social-picture',
-    apply: 'build',
-    transformIndexHtml: () => {
-      if (siteUrl === undefined || siteUrl === '') return [];
-      const at = (name: string): string =>
-        new URL(name, siteUrl.endsWith('/') ? siteUrl : `${siteUrl}/`).href;
-      const tags: readonly (readonly [string, string])[] = [
-        ['og:type', 'website'],
-        ['og:url', at('./')],
-        ['og:title', 'etcd playground'],
-        [
-          'og:description',
-          'A simulated etcd cluster that runs in your browser. Inject faults and watch Raft recover.',
-        ],
-        ['og:image', at('social.png')],
-        ['og:image:width', '1200'],
-        ['og:image:height', '630'],
-        [
-          'og:image:alt',
-          'A simulated three-member etcd cluster with one member down, a request in flight, and a timeline below',
-        ],
-      ];
-      const meta = tags.map(([property, content]) => ({
-        tag: 'meta',
-        attrs: { property, content },
-        injectTo: 'head' as const,
-      }));
-      return [
-        ...meta,
-        {
-          tag: 'meta',
-          attrs: { name: 'twitter:card', content: 'summary_large_image' },
-          injectTo: 'head' as const,
-        },
-      ];
-    },
+    name: 'playground:link-preview',
+    transformIndexHtml: (_html, { path }) => (path === '/index.html' ? previewTags(siteUrl) : []),
   };
 }
