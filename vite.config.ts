@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { asciiScripts } from './tools/vite/ascii.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
+import { docsPages } from './tools/vite/docs.ts';
 import { earlyEngine } from './tools/vite/early.ts';
 import { linkPreview } from './tools/vite/social.ts';
 import { thirdPartyNotices } from './tools/vite/notices.mjs';
@@ -24,6 +25,7 @@ export default defineConfig({
   plugins: [
     react(),
     realPage(),
+    docsPages(),
     asciiScripts(),
     earlyEngine(),
     contentSecurityPolicy(),

@@ -8,6 +8,7 @@ import type { englishDecisionPoint } from '#web/i18n/en/learning/decision-point.
 import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
 import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { DocsMessages } from '#web/i18n/en/page/docs.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
 import type { SnapshotMessages } from '#web/i18n/en/page/snapshot.ts';
 
@@ -16,6 +17,7 @@ export interface Namespaces {
   readonly page: LocaleMessages;
   readonly data: DataMessages;
   readonly decisionPoint: typeof englishDecisionPoint;
+  readonly docs: DocsMessages;
   readonly incident: typeof englishIncident;
   readonly inspect: InspectMessages;
   readonly reachability: typeof englishReachability;

@@ -9,6 +9,7 @@ import { chineseDecisionPoint } from '#web/i18n/zh-CN/learning/decision-point.ts
 import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
+import { chineseDocs } from '#web/i18n/zh-CN/page/docs.ts';
 import { chineseRemote } from '#web/i18n/zh-CN/page/remote.ts';
 import { chineseSnapshot } from '#web/i18n/zh-CN/page/snapshot.ts';
 
@@ -17,6 +18,7 @@ export const translation: Namespaces = {
   page: chinese,
   data: chineseData,
   decisionPoint: chineseDecisionPoint,
+  docs: chineseDocs,
   incident: chineseIncident,
   inspect: chineseInspect,
   reachability: chineseReachability,

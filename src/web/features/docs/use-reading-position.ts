@@ -1,0 +1,57 @@
+/**
+ * Keeps the scroll position in the history entry. The browser cannot restore it, because a document
+ * loads after the navigation has finished.
+ */
+
+import { useEffect, useRef, type RefObject } from 'react';
+import { fieldsOf } from '#base/serializable.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+
+/** Browsers limit how often a page may update its history entry. */
+const SAVE_DELAY_MILLIS = 400;
+
+function savePosition(): void {
+  const entry = fieldsOf(history.state);
+  if (entry['scrollY'] !== window.scrollY)
+    history.replaceState({ ...entry, scrollY: window.scrollY }, '');
+}
+
+/**
+ * Scrolls to where the user left this history entry, or else to the route's section.
+ * @returns the ref for the element that contains the headings
+ */
+export function useReadingPosition<T extends HTMLElement>(): RefObject<T | null> {
+  const content = useRef<T>(null);
+  const route = useAppState((state) => state.route);
+  const previous = useRef({ route, search: location.search });
+  useEffect(() => {
+    const saved = fieldsOf(history.state)['scrollY'];
+    // A link to the current address adds no entry, but should still scroll to its section.
+    const isRepeated =
+      previous.current.route !== route && previous.current.search === location.search;
+    previous.current = { route, search: location.search };
+    const heading = content.current?.querySelector(
+      `[data-section="${CSS.escape(route.section ?? '')}"]`,
+    );
+    if (typeof saved === 'number' && !isRepeated) window.scrollTo(0, saved);
+    else if (heading) {
+      heading.scrollIntoView();
+      heading.querySelector('a')?.focus({ preventScroll: true });
+    }
+
+    const shown = new AbortController();
+    let timer: number | undefined;
+    const saveSoon = (): void => {
+      clearTimeout(timer);
+      timer = window.setTimeout(savePosition, SAVE_DELAY_MILLIS);
+    };
+    window.addEventListener('scroll', saveSoon, { signal: shown.signal });
+    // A click may leave the entry before the delay has passed.
+    window.addEventListener('click', savePosition, { signal: shown.signal, capture: true });
+    return () => {
+      clearTimeout(timer);
+      shown.abort();
+    };
+  }, [route]);
+  return content;
+}
