@@ -21,6 +21,26 @@ describe('Playback', () => {
     expect(pictures(1000)).toBe(100);
   });
 
+  it.each([
+    { requests: 1000, rate: 1, frames: 10 },
+    { requests: 1000, rate: 1 / 5, frames: 100 },
+    { requests: 50, rate: 1, frames: 100 },
+  ])(
+    'requests $frames frames in 100 slices with $requests requests/s at a rate of $rate',
+    async ({ requests, rate, frames }) => {
+      let wall = 0;
+      const playback = new Playback(() => wall);
+      const lab = new LiveRunFixture(7);
+      await lab.type(`play traffic start --rate ${requests}`);
+      await lab.pass(10 * MILLI);
+      playback.pace = { type: 'fixed', rate };
+      await playback.slice(lab.run, () => Promise.resolve(false));
+      let due = 0;
+      for (; wall < 1000 * MILLI; wall += 10 * MILLI) if (playback.isFrameDue()) due++;
+      expect(due).toBe(frames);
+    },
+  );
+
   it('skips the delay between slices at the fastest speed unless it is idle', async () => {
     let wall = 0;
     const playback = new Playback(() => (wall += MILLI));

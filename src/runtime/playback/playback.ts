@@ -20,10 +20,14 @@ const WORK_MICROS = 12_000;
 /** Slice budget at the fastest speed, where not every slice is rendered. */
 const WORK_FASTEST_MICROS = 40_000;
 /**
- * Wall time between frames at the fastest speed, in µs. More frames would be unreadable and take
- * CPU time from the members.
+ * Wall time between frames at the fastest speed and under heavy traffic, in µs. More frames would
+ * be unreadable and take CPU time from the members.
  */
 const FRAME_INTERVAL_MICROS = 100_000;
+/** Requests per wall second above which each frame would show different entries and messages. */
+const HEAVY_TRAFFIC = 100;
+/** Rate below which a message lasts for several frames, so that its motion must stay smooth. */
+const SLOW_MOTION_RATE = 1 / 4;
 /** Maximum wall time that one slice accounts for, so a stalled tab does not catch up. */
 const ELAPSED_MAX = 100_000;
 /** Maximum number of simulation steps in one manual step. */
@@ -45,6 +49,7 @@ export class Playback {
   #rate = 0;
   /** Whether the last slice ended before all due steps had run. */
   #isBehind = false;
+  #hasHeavyTraffic = false;
   /** Wall time at which {@link isFrameDue} last returned true. */
   #lastFrameAt = -Infinity;
   /** Virtual time (µs) at which playback pauses, after running all steps up to and including it. */
@@ -85,11 +90,11 @@ export class Playback {
   }
 
   /**
-   * Returns whether to render after this slice. Frames are throttled at the fastest speed and with
-   * reduced motion.
+   * Returns whether to render after this slice. Frames are throttled at the fastest speed, under
+   * heavy traffic and with reduced motion.
    */
   isFrameDue(): boolean {
-    if (this.#pace.type !== 'fastest' && !this.reducesMotion) return true;
+    if (this.#pace.type !== 'fastest' && !this.#hasHeavyTraffic && !this.reducesMotion) return true;
     const wall = this.#now();
     if (
       wall - this.#lastFrameAt <
@@ -154,6 +159,8 @@ export class Playback {
       }
     }
     this.#isBehind = this.#now() - wall > work;
+    this.#hasHeavyTraffic =
+      this.rate >= SLOW_MOTION_RATE && loadRate(run.sim.core) * this.rate > HEAVY_TRAFFIC;
     if (run.terminals.busy) await run.pump();
     return played;
   }
