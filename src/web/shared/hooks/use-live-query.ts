@@ -7,7 +7,7 @@ import { useEffect, useState } from 'react';
 import type { Frame } from '#protocol/frame.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { latestQueryRunner } from '#web/shared/hooks/latest-query.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { usePage } from '#web/shared/hooks/playground-context.ts';
 
 /** Wall-clock delay between queries with the same key, in ms. */
 const AGAIN_MILLIS = 350;
@@ -30,7 +30,7 @@ interface LiveQuery<T> {
  * @returns the latest result for this key, or undefined until there is one
  */
 export function useLiveQuery<T>(key: string | undefined, ask: () => Promise<T>): T | undefined {
-  const frame = useAppState((state) => state.frame);
+  const { store } = usePage().playground;
   const [known, setKnown] = useState<KeyedResult<T>>();
   const [setQuestion] = useState(() =>
     latestQueryRunner<LiveQuery<T>>({
@@ -48,8 +48,12 @@ export function useLiveQuery<T>(key: string | undefined, ask: () => Promise<T>):
     }),
   );
   useEffect(() => {
-    setQuestion(key === undefined ? undefined : { key, frame, ask });
-  }, [setQuestion, key, frame, ask]);
+    const refresh = (): void =>
+      setQuestion(key === undefined ? undefined : { key, frame: store.getState().frame, ask });
+    refresh();
+    // Subscribe outside of rendering, so that only a changed result rerenders the caller.
+    return store.subscribe(refresh);
+  }, [setQuestion, store, key, ask]);
   useEffect(
     () => () => {
       setQuestion(undefined);

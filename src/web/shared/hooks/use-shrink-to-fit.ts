@@ -5,6 +5,11 @@ import { useLayoutEffect, useRef, type RefObject } from 'react';
 /** Allowed glyph overflow from a tight line height, in px. An extra line overflows by more. */
 const OVERHANG = 8;
 
+function fit(element: HTMLElement, smaller: string): void {
+  element.classList.toggle(smaller, false);
+  element.classList.toggle(smaller, element.scrollHeight > element.clientHeight + OVERHANG);
+}
+
 /**
  * @param smaller class that shrinks the text
  * @returns a ref for the element, which must have a limited height
@@ -14,27 +19,21 @@ export function useShrinkToFit(
   smaller: string,
 ): RefObject<HTMLParagraphElement | null> {
   const ref = useRef<HTMLParagraphElement>(null);
+  const isEmpty = text === '';
   useLayoutEffect(() => {
     const element = ref.current;
-    // Skip empty text, because measuring forces a layout that would delay the first paint.
     if (element === null || text === '') return undefined;
-    let width = 0;
-    const fit = (): void => {
-      if (element.clientWidth === width) return;
-      element.classList.remove(smaller);
-      element.classList.toggle(smaller, element.scrollHeight > element.clientHeight + OVERHANG);
-      width = element.clientWidth;
-    };
-    fit();
-    // Observe the parent row, because the paragraph is only as wide as its text.
-    const observer = new ResizeObserver(() => {
-      width = 0;
-      fit();
-    });
-    observer.observe(element.parentElement ?? element);
-    return () => {
-      observer.disconnect();
-    };
+    // Measuring forces a layout. Just before the paint, the browser can reuse it.
+    const request = requestAnimationFrame(() => fit(element, smaller));
+    return () => cancelAnimationFrame(request);
   }, [text, smaller]);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (element === null || isEmpty) return undefined;
+    // Observe the parent row, because the paragraph is only as wide as its text.
+    const observer = new ResizeObserver(() => fit(element, smaller));
+    observer.observe(element.parentElement ?? element);
+    return () => observer.disconnect();
+  }, [isEmpty, smaller]);
   return ref;
 }
