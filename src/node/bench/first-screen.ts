@@ -15,6 +15,7 @@ import { addressOf, CHROMIUM } from '#node/bench/measure/bench-harness.ts';
 import { ratioRow, rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import type { FrameTimes } from '#node/bench/measure/frame-times.ts';
 import {
+  countCommits,
   newPage,
   openHiddenPanels,
   openSevenMembers,
@@ -81,9 +82,11 @@ async function frames(browser: Browser, site: Site, allPanels = false): Promise<
   if (allPanels) await openHiddenPanels(page);
   const idle = await traceFrames(browser, page, WINDOW_MILLIS);
   await startLoad(page);
+  const commitRate = await countCommits(page);
   const loaded = await traceFrames(browser, page, WINDOW_MILLIS);
+  const committed = { name: '1,000 puts/s, committed', unit: 'puts/s', value: await commitRate() };
   await page.context().close();
-  return [...frameSamples('7 members', idle), ...frameSamples('1,000 puts/s', loaded)];
+  return [...frameSamples('7 members', idle), ...frameSamples('1,000 puts/s', loaded), committed];
 }
 
 /** Returns one row for each name among the samples. */

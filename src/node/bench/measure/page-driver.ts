@@ -82,3 +82,28 @@ export async function traceFrames(
   await page.waitForTimeout(millis);
   return frameTimes((await browser.stopTracing()).toString('utf8'));
 }
+
+/** Records the headline's commit index and when it appeared, whenever it changes. */
+const WATCH_COMMITS = `(() => {
+  const headline = document.querySelector('.headline');
+  window.commits = [];
+  new MutationObserver(() => {
+    const index = /Commit\\D+([\\d,]+)/.exec(headline.textContent)?.[1].replaceAll(',', '');
+    if (index !== undefined) window.commits.push({ at: performance.now(), index: Number(index) });
+  }).observe(headline, { subtree: true, childList: true, characterData: true });
+})()`;
+const Commits = v.array(v.object({ at: v.number(), index: v.number() }));
+
+/**
+ * Starts to count committed entries. A slow machine cannot simulate the traffic in real time.
+ * @returns a function that reports the entries per wall second since then
+ */
+export async function countCommits(page: Page): Promise<() => Promise<number>> {
+  await page.evaluate(WATCH_COMMITS);
+  return async () => {
+    const [first, ...later] = v.parse(Commits, await page.evaluate('window.commits'));
+    const last = later.at(-1);
+    if (first === undefined || last === undefined) throw new Error('the commit index did not rise');
+    return ((last.index - first.index) / (last.at - first.at)) * 1000;
+  };
+}
