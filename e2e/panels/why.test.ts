@@ -28,7 +28,7 @@ async function startCluster(
 async function waitUntilServing(playground: Playground, member: string): Promise<void> {
   await playground.setSpeed('1×');
   await expect(await playground.request('get', 'nothing', { through: member })).toContainText(
-    'done',
+    'No such key',
   );
 }
 

@@ -79,7 +79,7 @@ test.describe('the stored cluster', () => {
     const other = new Playground(second);
     await other.setSpeed('1×');
     const missing = await other.request('get', 'mine');
-    await expect(missing).toContainText('done');
+    await expect(missing).toContainText('No such key');
     await expect(missing).not.toContainText('first');
     await second.close();
     const answer = await playground.request('get', 'mine');
@@ -96,12 +96,12 @@ test.describe('the stored cluster', () => {
       page.getByRole('dialog').getByRole('button', { name: 'Confirm deletion' }).click(),
     );
     const answer = await playground.request('get', 'foo');
-    await expect(answer).toContainText('done');
+    await expect(answer).toContainText('No such key');
     await expect(answer).not.toContainText('gone');
     await page.reload();
     await playground.waitForLeader();
     const again = await playground.request('get', 'foo');
-    await expect(again).toContainText('done');
+    await expect(again).toContainText('No such key');
     await expect(again).not.toContainText('gone');
   });
 

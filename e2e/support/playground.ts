@@ -171,9 +171,14 @@ export class Playground {
     await expect(this.requestForm).toBeVisible();
   }
 
+  /** The list of active watches. */
+  get watches(): Locator {
+    return this.page.getByRole('list', { name: 'Watches' });
+  }
+
   /**
-   * Sends a request through the form and returns its item in the response list, which is sorted
-   * newest first.
+   * Sends a request through the form and returns its item in the list of responses or watches. A
+   * response is only listed while it is the latest one or still in progress.
    */
   async request(
     what: 'put' | 'get' | 'delete' | 'watch',
@@ -182,11 +187,13 @@ export class Playground {
   ): Promise<Locator> {
     await this.openRequests();
     const form = this.requestForm;
-    await form.getByLabel('Method').selectOption({ label: what });
+    await form.getByRole('button', { name: new RegExp(`^${what}$`, 'i') }).click();
     await form.getByLabel('Key', { exact: true }).fill(key);
     if (options.value !== undefined) await form.getByLabel('Value').fill(options.value);
-    if (options.through !== undefined) await form.getByLabel('via').selectOption(options.through);
+    if (options.through !== undefined)
+      await form.getByRole('combobox', { name: 'Member' }).selectOption(options.through);
     await form.getByRole('button', { name: 'Send' }).click();
+    if (what === 'watch') return this.watches.locator('> li').filter({ hasText: key }).last();
     // Until this request is listed, the first item is the previous one, whose text could satisfy an
     // assertion.
     return this.answers

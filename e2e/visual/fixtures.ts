@@ -24,7 +24,7 @@ const COMPONENTS = {
   data: '.side-panel',
   safety: '.side-panel',
   terminal: '.terminal',
-  request: '.request-bar',
+  request: '.client-panel',
 } as const;
 
 export type Component = keyof typeof COMPONENTS;

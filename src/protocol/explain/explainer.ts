@@ -8,6 +8,7 @@ import type {
 } from '#protocol/explain/member-inspection.ts';
 import type { Operations, OperationsQuery } from '#protocol/explain/operations.ts';
 import type { RequestLifecycle, RequestSummary } from '#protocol/explain/request-lifecycle.ts';
+import type { RequestProgress, RequestProgressQuery } from '#protocol/explain/request-progress.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { RelatedEvents, WhyExplanation } from '#protocol/explain/why.ts';
 
@@ -20,6 +21,8 @@ export interface Explainer {
   requests(): Promise<readonly RequestSummary[]>;
   /** Returns the stages of a request, or undefined if it is no longer retained. */
   requestLife(id: number): Promise<RequestLifecycle | undefined>;
+  /** Returns the progress of a terminal's request, or undefined if it is not in the trace. */
+  requestProgress(query: RequestProgressQuery): Promise<RequestProgress | undefined>;
   /** Returns a member's detailed state, or undefined if it is not running. */
   inspectMember(member: string): Promise<MemberInspection | undefined>;
   /** Returns the most recent lines of a member's server log, oldest first. */

@@ -247,7 +247,9 @@ export class Terminals {
    * parents.
    */
   adopt(process: string): void {
-    if (!/\/\d+$/.test(process)) return;
+    // The Client panel starts empty after a reload. If its terminals stayed busy with earlier
+    // watches, new requests would be queued behind them forever.
+    if (!/\/\d+$/.test(process) || process.startsWith('request-')) return;
     const terminal = this.#terminal(terminalOf(process));
     if (terminal === undefined || terminal.foreground !== undefined) return;
     terminal.foreground = { run: undefined, adopted: process };

@@ -10,10 +10,10 @@ import { quoteWord } from '#base/text/shell-quote.ts';
 export const endpointsLine = (clientUrls: readonly string[]): string =>
   `export ETCDCTL_ENDPOINTS=${clientUrls.map(endpointOf).join(',')}`;
 
-/** Returns the `--endpoints` flag for a client URL, or nothing if it is etcdctl's default. */
-function endpointFlag(clientUrl: string): readonly string[] {
-  const host = endpointOf(clientUrl);
-  return host === '127.0.0.1:2379' || host === 'localhost:2379' ? [] : [`--endpoints=${host}`];
+/** Returns the `--endpoints` flag for client URLs, or nothing if they are etcdctl's default. */
+function endpointFlag(...clientUrls: readonly string[]): readonly string[] {
+  const hosts = clientUrls.map(endpointOf).join(',');
+  return ['', '127.0.0.1:2379', 'localhost:2379'].includes(hosts) ? [] : [`--endpoints=${hosts}`];
 }
 
 /**
@@ -22,22 +22,30 @@ function endpointFlag(clientUrl: string): readonly string[] {
  */
 export type RequestInput =
   | { readonly method: 'put'; readonly key: string; readonly value: string }
-  | { readonly method: 'get' | 'del' | 'watch'; readonly key: string; readonly prefix: boolean };
+  | { readonly method: 'del' | 'watch'; readonly key: string; readonly prefix: boolean }
+  | {
+      readonly method: 'get';
+      readonly key: string;
+      readonly prefix: boolean;
+      readonly serializable?: boolean;
+    };
 
-/** Builds the etcdctl command that sends a request to `clientUrl`. */
-export function requestLine(input: RequestInput, clientUrl: string): string {
-  const head = ['etcdctl', ...endpointFlag(clientUrl), input.method];
-  const dashed =
-    input.key.startsWith('-') || (input.method === 'put' && input.value.startsWith('-'));
-  const prefix = input.method !== 'put' && input.prefix ? ['--prefix'] : [];
-  // `watch` runs the words after `--` as a command.
-  if (dashed && input.method === 'watch')
-    return [`ETCDCTL_WATCH_KEY=${quoteWord(input.key)}`, ...head, ...prefix].join(' ');
-  const flags = [...prefix, ...(dashed ? ['--'] : [])];
+/** Builds the etcdctl command that sends a request to the first of `clientUrls` that is up. */
+export function requestLine(input: RequestInput, ...clientUrls: readonly string[]): string {
+  const head = ['etcdctl', ...endpointFlag(...clientUrls), input.method];
   const words = input.method === 'put' ? [input.key, input.value] : [input.key];
-  return [...head, ...flags, ...words.map((word) => (word === '' ? "''" : quoteWord(word)))].join(
-    ' ',
-  );
+  const quoted = words.map((word) => (word === '' ? "''" : quoteWord(word)));
+  const flags = [
+    ...(input.method !== 'put' && input.prefix ? ['--prefix'] : []),
+    ...(input.method === 'get' && input.serializable === true ? ['--consistency=s'] : []),
+    // The default output format omits the revisions of events.
+    ...(input.method === 'watch' ? ['-w', 'json'] : []),
+  ];
+  if (!words.some((word) => word.startsWith('-'))) return [...head, ...quoted, ...flags].join(' ');
+  // `watch` runs the words after `--` as a command.
+  if (input.method === 'watch')
+    return [`ETCDCTL_WATCH_KEY=${quoteWord(input.key)}`, ...head, ...flags].join(' ');
+  return [...head, ...flags, '--', ...quoted].join(' ');
 }
 
 /** Builds `play VERB MEMBER`. */

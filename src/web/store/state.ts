@@ -18,6 +18,7 @@ import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { RelatedEntry, RelatedTime } from '#protocol/explain/why.ts';
+import type { RequestProgress } from '#protocol/explain/request-progress.ts';
 import type { RequestInput } from '#web/store/command-lines.ts';
 import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
 import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
@@ -32,17 +33,33 @@ import { PLAYGROUND_ROUTE, type Route } from '#web/store/navigation/route.ts';
 
 /** Maximum number of feed items. The oldest are dropped. */
 export const FEED_MAX = 600;
-/** Maximum number of form requests retained. */
+/** Maximum number of finished requests that the Client panel retains. */
 export const REQUESTS_MAX = 8;
+/** Maximum number of its watches and requests in progress. */
+export const ACTIVE_REQUESTS_MAX = 12;
 
-/** A request from the form, with its output. */
+/** The contents of the Client panel's form. */
+export interface RequestDraft {
+  readonly method: RequestInput['method'];
+  readonly key: string;
+  readonly value: string;
+  readonly prefix: boolean;
+  readonly serializable: boolean;
+}
+
+/** A request from the Client panel, with its output. */
 export interface RequestState {
   readonly id: number;
   /** Name of its terminal. */
   readonly terminal: string;
   readonly input: RequestInput;
-  readonly line: string;
+  /** The member that the user selected, if any. */
+  readonly endpoint: string | undefined;
+  /** Its virtual time in µs and its endpoints. Omitted while it waits for an election. */
+  readonly sent?: { readonly at: number; readonly members: readonly string[] };
   readonly output: TerminalState;
+  /** Its progress at the time it finished. */
+  readonly outcome?: RequestProgress | undefined;
 }
 
 /** Trace event IDs, as used by feed items, messages and flights. */
@@ -183,6 +200,7 @@ export interface PlaygroundState {
   readonly updateReady: boolean;
   readonly terminals: TerminalTabs;
   readonly requests: readonly RequestState[];
+  readonly requestDraft: RequestDraft;
   readonly data: DataState;
   readonly lastCommand: LastCommand | undefined;
   /** Whether a command is blocked because the simulation is paused. */
@@ -239,7 +257,7 @@ export interface PlaygroundState {
     | undefined;
   /** The open menu and its window position in px. */
   readonly menu: MenuState | undefined;
-  /** Member that the request form sends to. Defaults to the leader, or else the first member. */
+  /** Member that the Client panel sends to. If undefined, one is chosen for each request. */
   readonly endpoint: string | undefined;
   /**
    * `room` is presentation mode. `embed` shows only the cluster view, for use inside another page.
@@ -285,6 +303,13 @@ export function initialPlaygroundState(
     updateReady: false,
     terminals: INITIAL_TABS,
     requests: [],
+    requestDraft: {
+      method: 'put',
+      key: 'color',
+      value: 'blue',
+      prefix: false,
+      serializable: false,
+    },
     data: INITIAL_DATA_STATE,
     lastCommand: undefined,
     needsTime: false,

@@ -1,7 +1,6 @@
 /** Tests how updates change the state and which commands clicks send. */
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import type { FeedItem } from '#protocol/feed.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 import { partitionLine, requestLine } from '#web/store/command-lines.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
@@ -162,7 +161,7 @@ describe('clicks', () => {
     actions.request({ method: 'watch', key: 'a', prefix: true }, 'etcd-1');
     expect(sent).toEqual([
       "execute request-1 etcdctl --endpoints=127.0.0.1:2479 put a 'b c'",
-      'execute request-2 etcdctl watch --prefix a',
+      'execute request-2 etcdctl watch a --prefix -w json',
     ]);
     actions.receive(
       update({
@@ -341,7 +340,7 @@ describe('command builders', () => {
       'etcdctl --endpoints=127.0.0.1:2579 del a',
     );
     expect(requestLine({ method: 'watch', key: '-k', prefix: true }, 'http://127.0.0.1:2379')).toBe(
-      'ETCDCTL_WATCH_KEY=-k etcdctl watch --prefix',
+      'ETCDCTL_WATCH_KEY=-k etcdctl watch --prefix -w json',
     );
     expect(partitionLine(['c', 'a'], ['a', 'b', 'c'])).toBe('play partition a,c / b');
   });

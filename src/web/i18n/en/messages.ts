@@ -11,6 +11,7 @@ import { englishFaultToolbar, englishNavigation } from '#web/i18n/en/page/naviga
 import { englishLesson } from '#web/i18n/en/learning/lesson.ts';
 import { englishNewCluster } from '#web/i18n/en/page/new-cluster.ts';
 import { englishScenarios } from '#web/i18n/en/learning/scenarios.ts';
+import { englishClient } from '#web/i18n/en/page/client.ts';
 import { englishCompare } from '#web/i18n/en/page/compare.ts';
 import { englishFiles } from '#web/i18n/en/page/files.ts';
 import { englishHistory } from '#web/i18n/en/learning/history.ts';
@@ -378,25 +379,7 @@ export const english = {
     voteStates: { granted: 'yes', refused: 'no', pending: 'pending' },
     lastTerm: (index: number, term: number): string => `${index} (term ${term})`,
   },
-  request: {
-    title: 'Request',
-    method: 'Method',
-    methods: { put: 'put', get: 'get', del: 'delete', watch: 'watch' },
-    key: 'Key',
-    value: 'Value',
-    through: 'via',
-    prefix: 'match as a prefix',
-    send: 'Send',
-    waiting: 'waiting',
-    watching: 'watching',
-    done: 'done',
-    failed: 'failed',
-    stop: 'Stop',
-    empty: 'Responses appear here.',
-    clear: 'Clear',
-    answers: 'Responses',
-    stopped: 'stopped',
-  },
+  client: englishClient,
   terminal: {
     title: 'Terminal',
     input: 'Command line',

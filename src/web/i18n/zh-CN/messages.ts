@@ -12,6 +12,7 @@ import { chineseHeadline } from '#web/i18n/zh-CN/page/headline.ts';
 import { chineseLesson } from '#web/i18n/zh-CN/learning/lesson.ts';
 import { chineseNewCluster } from '#web/i18n/zh-CN/page/new-cluster.ts';
 import { chineseScenarios } from '#web/i18n/zh-CN/learning/scenarios.ts';
+import { chineseClient } from '#web/i18n/zh-CN/page/client.ts';
 import { chineseCompare } from '#web/i18n/zh-CN/page/compare.ts';
 import { chineseFiles } from '#web/i18n/zh-CN/page/files.ts';
 import { chineseHistory } from '#web/i18n/zh-CN/learning/history.ts';
@@ -316,25 +317,7 @@ export const chinese: LocaleMessages = {
     voteStates: { granted: '同意', refused: '拒绝', pending: '未响应' },
     lastTerm: (index, term) => `${index}（任期 ${term}）`,
   },
-  request: {
-    title: '请求',
-    method: '操作',
-    methods: { put: '写入 put', get: '读取 get', del: '删除 del', watch: '监听 watch' },
-    key: '键',
-    value: '值',
-    through: '发往',
-    prefix: '所有以此开头的键',
-    send: '发送',
-    waiting: '等待中',
-    watching: '监听中',
-    done: '完成',
-    failed: '失败',
-    stop: '停止',
-    empty: '响应显示在这里。',
-    clear: '清空',
-    answers: '响应',
-    stopped: '已停止',
-  },
+  client: chineseClient,
   terminal: {
     title: '终端',
     input: '命令行',

@@ -1,45 +1,117 @@
-/** Actions for the request form, and history queries. */
+/** Actions for the Client panel, and history queries. */
 
+import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
+import { prefixEnd } from '#protocol/data/data.ts';
+import type { RequestProgressQuery } from '#protocol/explain/request-progress.ts';
+import type { Frame } from '#protocol/frame.ts';
 import type { HistoryQuery } from '#protocol/space-time.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { requestLine, type RequestInput } from '#web/store/command-lines.ts';
-import { REQUESTS_MAX } from '#web/store/state.ts';
+import { requestTarget } from '#web/store/request-target.ts';
+import {
+  ACTIVE_REQUESTS_MAX,
+  REQUESTS_MAX,
+  type RequestDraft,
+  type RequestState,
+} from '#web/store/state.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
 import { withClick } from '#web/store/terminal/terminal-tabs.ts';
 
-/** Number of terminals for the form. It exceeds the number of requests displayed. */
-const TERMINALS = 2 * REQUESTS_MAX;
+/** Drops the oldest finished requests. Watches and requests in progress are always kept. */
+function trimmed(requests: readonly RequestState[]): readonly RequestState[] {
+  const dropped = requests.filter(({ output }) => !output.busy).slice(0, -REQUESTS_MAX);
+  return requests.filter((request) => !dropped.includes(request));
+}
 
-/** Creates the form's actions. Each request runs in its own terminal. */
+function staleRangeOf(input: RequestInput): RequestProgressQuery['staleRange'] {
+  if (input.method !== 'get' || input.serializable !== true) return undefined;
+  const key = utf8(input.key);
+  return { key, rangeEnd: input.prefix ? prefixEnd(key) : EMPTY_BYTES };
+}
+
+/** Creates the Client panel's actions. Each request runs in its own terminal. */
 export function requestActions({ env, store, send }: ActionContext) {
-  let made = 0;
+  let lastId = 0;
+  let lastTerminal = 0;
+
+  const change = (id: number, changes: Partial<RequestState>): void => {
+    store.setState(({ requests }) => ({
+      requests: requests.map((each) => (each.id === id ? { ...each, ...changes } : each)),
+    }));
+  };
+  const remove = (id: number): void => {
+    store.setState(({ requests }) => ({ requests: requests.filter((each) => each.id !== id) }));
+  };
+
+  /** Reuses idle terminals round-robin, because the simulation worker limits their number. */
+  const idleTerminal = (): string | undefined => {
+    const { requests } = store.getState();
+    for (let tried = 0; tried < ACTIVE_REQUESTS_MAX; tried++) {
+      lastTerminal = (lastTerminal % ACTIVE_REQUESTS_MAX) + 1;
+      const name = `request-${lastTerminal}`;
+      if (!requests.some(({ terminal, output }) => terminal === name && output.busy)) return name;
+    }
+    return undefined;
+  };
+
+  const sendUnlessWaiting = (request: RequestState, frame: Frame): void => {
+    const { members, awaitsLeader } = requestTarget(frame, request.input, request.endpoint);
+    if (awaitsLeader) return;
+    const line = requestLine(request.input, ...members.map(({ clientUrl }) => clientUrl));
+    change(request.id, { sent: { at: frame.now, members: members.map(({ name }) => name) } });
+    store.setState(({ terminals }) => ({
+      lastCommand: { line, error: undefined },
+      terminals: withClick(terminals, line),
+    }));
+    send(env.controller.execute(request.terminal, line));
+  };
+
+  const requestProgress = async ({ terminal, sent, input }: RequestState) =>
+    sent &&
+    env.controller.requestProgress({ terminal, since: sent.at, staleRange: staleRangeOf(input) });
+
+  /** Saves how a request ended, because the trace only retains recent events. */
+  const saveOutcome = async (request: RequestState): Promise<void> => {
+    change(request.id, { outcome: await requestProgress(request) });
+  };
+
+  store.subscribe(({ frame, requests }, before) => {
+    if (frame === undefined || (frame === before.frame && requests === before.requests)) return;
+    for (const request of requests) {
+      const { id, output, sent, input } = request;
+      if (sent === undefined) {
+        if (frame !== before.frame && !frame.looking) sendUnlessWaiting(request, frame);
+      } else if (!output.busy && input.method !== 'watch') {
+        if (before.requests.some((each) => each.id === id && each.output.busy))
+          send(saveOutcome(request));
+      }
+    }
+  });
+
   return {
-    request: (input: RequestInput, member: string) => {
+    /** @param endpoint the member to send to, or undefined to choose one automatically */
+    request: (input: RequestInput, endpoint: string | undefined) => {
       const { frame } = store.getState();
-      const view = frame?.members.find((each) => each.name === member);
-      if (frame === undefined || view === undefined) return;
-      const line = requestLine(input, view.clientUrl);
-      made += 1;
-      // Reuse terminals round-robin, because the simulation worker limits their number.
-      const terminal = `request-${((made - 1) % TERMINALS) + 1}`;
-      const entry = { id: made, terminal, input, line, output: { ...EMPTY_TERMINAL, busy: true } };
-      store.setState((state) => ({
-        requests: [...state.requests, entry].slice(-REQUESTS_MAX),
-        lastCommand: { line, error: undefined },
-        terminals: withClick(state.terminals, line),
-      }));
-      send(env.controller.execute(entry.terminal, line));
+      const terminal = idleTerminal();
+      if (frame === undefined || terminal === undefined) return;
+      lastId += 1;
+      const output = { ...EMPTY_TERMINAL, busy: true };
+      const request = { id: lastId, terminal, input, endpoint, output };
+      store.setState(({ requests }) => ({ requests: trimmed([...requests, request]) }));
+      sendUnlessWaiting(request, frame);
     },
+    /** Interrupts a running request, or removes one that is finished or has not been sent. */
     stopRequest: (id: number) => {
       const request = store.getState().requests.find((each) => each.id === id);
-      if (request !== undefined) send(env.controller.interrupt(request.terminal));
+      if (request?.sent !== undefined && request.output.busy)
+        send(env.controller.interrupt(request.terminal));
+      else remove(id);
     },
-    clearRequests: () => {
-      store.setState((state) => ({
-        requests: state.requests.filter((request) => request.output.busy),
-      }));
+    requestProgress,
+    editRequest: (changes: Partial<RequestDraft>) => {
+      store.setState(({ requestDraft }) => ({ requestDraft: { ...requestDraft, ...changes } }));
     },
-    setEndpoint: (endpoint: string) => {
+    setEndpoint: (endpoint: string | undefined) => {
       store.setState({ endpoint });
     },
     history: (query: HistoryQuery) => env.controller.history(query),

@@ -1,0 +1,19 @@
+/** Selects members for queries that compare their data. */
+
+import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+
+export const isRunning = ({ life }: SimMember): boolean => life === 'up' || life === 'frozen';
+
+/** Returns the members of `member`'s cluster. A run can contain several clusters. */
+export const clusterOf = (run: ReadableRun, member: SimMember): readonly SimMember[] =>
+  run.sim.core.slots.filter(
+    (each) =>
+      each === member || (each.cluster?.id === member.cluster?.id && each.ended !== 'removed'),
+  );
+
+/** Returns the running member with the highest revision. */
+export const freshestOf = (members: readonly SimMember[]): SimMember | undefined =>
+  members
+    .filter(isRunning)
+    .toSorted((a, b) => (b.status?.revision ?? 0) - (a.status?.revision ?? 0))[0];

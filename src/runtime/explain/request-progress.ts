@@ -1,0 +1,71 @@
+/** Derives the current step of a terminal's request from the trace. */
+
+import { NO_NODE } from '#base/brand.ts';
+import { nameOf, simMemberAt, type ExplainContext } from '#runtime/explain/context.ts';
+import { outdatedRead } from '#runtime/explain/outdated-read.ts';
+import { traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
+import { terminalOf } from '#runtime/frame/actor-names.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import { routeTo } from '#sim/state/sim-state.ts';
+import type {
+  RequestProgress,
+  RequestProgressQuery,
+  RequestStep,
+} from '#protocol/explain/request-progress.ts';
+
+/** Counts the voters that have the entry on disk. */
+function replicationOf(context: ExplainContext, trace: RequestTrace, leader: number): RequestStep {
+  const voters = simMemberAt(context, leader)?.status?.voters ?? [];
+  const written = [{ actor: leader, save: trace.leaderSave }, ...trace.replicas].filter(
+    ({ actor, save }) =>
+      save?.completed !== undefined &&
+      voters.includes(simMemberAt(context, actor)?.status?.id ?? NO_NODE),
+  ).length;
+  return { type: 'replicating', written, quorum: Math.floor(voters.length / 2) + 1 };
+}
+
+function stepOf(context: ExplainContext, trace: RequestTrace, member: SimMember): RequestStep {
+  const { leader, forward } = trace;
+  if (trace.answered !== undefined) return { type: 'responding' };
+  if (trace.commit !== undefined) return { type: 'committed' };
+  if (leader !== undefined && trace.appended !== undefined)
+    return replicationOf(context, trace, leader);
+  if (leader !== undefined && forward !== undefined)
+    return {
+      type: forward.end?.event.type === 'message-lost' ? 'forward-lost' : 'forwarded',
+      leader: nameOf(context, leader),
+    };
+  if (trace.readConfirmed !== undefined) return { type: 'confirmed' };
+  if (trace.delivered === undefined) {
+    const isDown = member.life === 'dead' || member.life === 'crashed';
+    return { type: isDown || trace.failed !== undefined ? 'unreachable' : 'sent' };
+  }
+  if (member.status?.lead === NO_NODE) return { type: 'no-leader' };
+  return { type: trace.readWaiting === undefined ? 'received' : 'confirming' };
+}
+
+/** Returns undefined if the request has not been sent yet or is no longer retained. */
+export async function requestProgressOf(
+  context: ExplainContext,
+  { terminal, since, staleRange }: RequestProgressQuery,
+): Promise<RequestProgress | undefined> {
+  const opened = context.index.lastTrace(
+    context.end,
+    ['call-opened'],
+    (event, { at }) => at < since || terminalOf(event.process) === terminal,
+  );
+  if (opened === undefined || opened.known.at < since) return undefined;
+  const trace = traceRequest(context, opened.known.id);
+  const member = simMemberAt(context, routeTo(context.run.sim.core, opened.event.endpoint));
+  if (trace === undefined || member === undefined) return undefined;
+  const { answered } = trace;
+  return {
+    member: member.name,
+    step: stepOf(context, trace, member),
+    revision: answered?.event.revision ?? 0,
+    outdated:
+      staleRange !== undefined && answered?.event.code === 0
+        ? await outdatedRead(context, member, answered, staleRange)
+        : undefined,
+  };
+}

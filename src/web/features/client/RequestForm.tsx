@@ -1,0 +1,141 @@
+/** The form that sends a request. Its contents are kept in the store. */
+
+import type { JSX } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { ACTIVE_REQUESTS_MAX, type RequestDraft } from '#web/store/state.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { RequestPreview } from '#web/features/client/RequestPreview.tsx';
+import { inputOf } from '#web/features/client/request-draft.ts';
+
+const METHODS: readonly RequestDraft['method'][] = ['put', 'get', 'watch', 'del'];
+
+function MethodButtons(): JSX.Element {
+  const { client } = useMessages();
+  const { editRequest } = useActions();
+  const selected = useAppState((state) => state.requestDraft.method);
+  return (
+    <div className="segmented" role="group" aria-label={client.method}>
+      {METHODS.map((method) => (
+        <button
+          key={method}
+          type="button"
+          className="button"
+          aria-pressed={method === selected}
+          onClick={() => editRequest({ method })}
+        >
+          {client.methods[method]}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function MemberSelect(): JSX.Element {
+  const { client } = useMessages();
+  const { setEndpoint } = useActions();
+  const endpoint = useAppState((state) => state.endpoint);
+  const isWatch = useAppState((state) => state.requestDraft.method === 'watch');
+  const names = useAppState(
+    useShallow((state) => state.frame?.members.map(({ name }) => name) ?? []),
+  );
+  return (
+    <select
+      className="request-member"
+      aria-label={client.member}
+      value={endpoint ?? ''}
+      onChange={({ target }) => setEndpoint(target.value === '' ? undefined : target.value)}
+    >
+      <option value="">{isWatch ? client.toAny : client.toLeader}</option>
+      {names.map((name) => (
+        <option key={name} value={name}>
+          {client.to(name)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+function DraftField({ field }: { readonly field: 'key' | 'value' }): JSX.Element {
+  const label = useMessages().client[field];
+  const { editRequest } = useActions();
+  const value = useAppState((state) => state.requestDraft[field]);
+  return (
+    <label className="request-field">
+      <span>{label}</span>
+      <input
+        className="mono"
+        name={field}
+        value={value}
+        required={field === 'key'}
+        spellCheck={false}
+        autoCapitalize="off"
+        autoComplete="off"
+        onChange={({ target }) => editRequest({ [field]: target.value })}
+      />
+    </label>
+  );
+}
+
+function RangeOptions({ draft }: { readonly draft: RequestDraft }): JSX.Element {
+  const { client } = useMessages();
+  const { editRequest } = useActions();
+  return (
+    <>
+      <label className="check" title={client.prefixHelp}>
+        <input
+          type="checkbox"
+          checked={draft.prefix}
+          onChange={({ target }) => editRequest({ prefix: target.checked })}
+        />
+        {client.prefix}
+      </label>
+      {draft.method === 'get' && (
+        <select
+          aria-label={client.consistency}
+          value={draft.serializable ? 'serializable' : 'linearizable'}
+          onChange={({ target }) => editRequest({ serializable: target.value === 'serializable' })}
+        >
+          <option value="linearizable">{client.reads.linearizable}</option>
+          <option value="serializable">{client.reads.serializable}</option>
+        </select>
+      )}
+    </>
+  );
+}
+
+export function RequestForm(): JSX.Element {
+  const { client } = useMessages();
+  const { request } = useActions();
+  const draft = useAppState((state) => state.requestDraft);
+  const endpoint = useAppState((state) => state.endpoint);
+  const isReady = useAppState((state) => state.frame !== undefined);
+  const isFull = useAppState(
+    ({ requests }) => requests.filter(({ output }) => output.busy).length >= ACTIVE_REQUESTS_MAX,
+  );
+  return (
+    <>
+      <form
+        className="request-form"
+        aria-label={client.form}
+        onSubmit={(event) => {
+          event.preventDefault();
+          request(inputOf(draft), endpoint);
+        }}
+      >
+        <div className="request-row">
+          <MethodButtons />
+          <MemberSelect />
+        </div>
+        <div className="request-row">
+          <DraftField field="key" />
+          {draft.method === 'put' ? <DraftField field="value" /> : <RangeOptions draft={draft} />}
+          <button type="submit" className="button button-strong" disabled={!isReady || isFull}>
+            {client.send}
+          </button>
+        </div>
+      </form>
+      <RequestPreview />
+      {isFull && <p className="client-warning">{client.tooMany}</p>}
+    </>
+  );
+}

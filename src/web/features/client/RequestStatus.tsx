@@ -1,0 +1,71 @@
+/** Describes a request in words: its progress while it runs, and then its result. */
+
+import { useMemo, type JSX } from 'react';
+import type { RequestState } from '#web/store/state.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { resultOf } from '#web/features/client/request-result.ts';
+import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
+
+interface Props {
+  readonly request: RequestState;
+}
+
+export function PausedNote(): JSX.Element | false {
+  const { client } = useMessages();
+  const isPaused = useAppState((state) => state.frame?.playing === false);
+  return isPaused && <p className="quiet">{client.paused}</p>;
+}
+
+export function Progress({ request }: Props): JSX.Element {
+  const { client } = useMessages();
+  const { requestProgress } = useActions();
+  const progress = useThrottledQuery(
+    useMemo(
+      () => ({
+        versionOf: ({ frame }) => request.sent && frame,
+        ask: () => requestProgress(request),
+      }),
+      [request, requestProgress],
+    ),
+  );
+  if (request.sent === undefined) return <span>{client.awaitsLeader}</span>;
+  return <span>{progress ? client.step(progress.step, progress.member) : client.sending}</span>;
+}
+
+export function Result({ request }: Props): JSX.Element {
+  const { client } = useMessages();
+  const result = useMemo(() => resultOf(request), [request]);
+  const { outcome, input } = request;
+  if (result.type === 'stopped') return <span className="quiet">{client.stopped}</span>;
+  if (result.type === 'error')
+    return (
+      <>
+        <code className="client-warning">{result.text}</code>
+        {result.advice !== undefined && <p>{client.advice[result.advice]}</p>}
+      </>
+    );
+  const outdated = outcome?.outdated;
+  return (
+    <>
+      <strong>
+        {result.type === 'ok' && client.ok}
+        {result.type === 'no-key' && client.noKey}
+        {result.type === 'deleted' && client.deleted(result.count)}
+        {result.type === 'value' && (result.text ? <code>{result.text}</code> : client.emptyValue)}
+        {result.type === 'keys' && client.ok}
+      </strong>
+      {outcome !== undefined && (
+        <span className="quiet">
+          {input.method === 'get' && ` · ${client.from(outcome.member)}`}
+          {` · ${client.revision(outcome.revision)}`}
+        </span>
+      )}
+      {result.type === 'keys' && <pre>{result.text}</pre>}
+      {outdated !== undefined && (
+        <p className="client-warning">
+          {(outdated.isCertain ? client.stale : client.maybeStale)(outdated.latest)}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+/** The latest request and any still in progress. Earlier ones are shown on demand. */
+
+import { useState, type JSX } from 'react';
+import type { RequestState } from '#web/store/state.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { PausedNote, Progress, Result } from '#web/features/client/RequestStatus.tsx';
+import { shortened } from '#web/features/client/request-result.ts';
+
+const LABEL_MAX = 40;
+
+function Response({ request }: { readonly request: RequestState }): JSX.Element {
+  const { client } = useMessages();
+  const { stopRequest } = useActions();
+  const { input, output, id } = request;
+  const label = [input.method, input.key, ...(input.method === 'put' ? [input.value] : [])];
+  return (
+    <li className="client-item">
+      <div>
+        <code>{shortened(label.join(' '), LABEL_MAX)}</code>
+        <span aria-hidden="true"> → </span>
+        {output.busy ? <Progress request={request} /> : <Result request={request} />}
+      </div>
+      {output.busy && (
+        <button type="button" className="link-button" onClick={() => stopRequest(id)}>
+          {client.stop}
+        </button>
+      )}
+    </li>
+  );
+}
+
+export function Responses(): JSX.Element {
+  const { client } = useMessages();
+  const [showsAll, setShowsAll] = useState(false);
+  const requests = useAppState((state) => state.requests)
+    .filter(({ input }) => input.method !== 'watch')
+    .toReversed();
+  const current = requests.filter(({ output }, at) => at === 0 || output.busy);
+  const isBusy = current.some(({ output }) => output.busy);
+  return (
+    <>
+      <div className="client-responses client-item">
+        <ul aria-label={client.responses} aria-live="polite">
+          {(showsAll ? requests : current).map((request) => (
+            <Response key={request.id} request={request} />
+          ))}
+        </ul>
+        {current.length < requests.length && (showsAll || !isBusy) && (
+          <button
+            type="button"
+            className="link-button button-menu"
+            aria-expanded={showsAll}
+            onClick={() => setShowsAll(!showsAll)}
+          >
+            {client.earlier(requests.length - current.length)}
+          </button>
+        )}
+      </div>
+      {isBusy && <PausedNote />}
+    </>
+  );
+}

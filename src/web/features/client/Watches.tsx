@@ -1,0 +1,108 @@
+/** Active watches with their events, and watches that ended with an error. */
+
+import { useMemo, useState, type JSX } from 'react';
+import type { RequestState } from '#web/store/state.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { Result } from '#web/features/client/RequestStatus.tsx';
+import { resultOf, shortened } from '#web/features/client/request-result.ts';
+import { latestEvents } from '#web/features/client/watch-events.ts';
+
+const EVENTS_MAX = 10;
+const KEY_MAX = 40;
+
+interface Props {
+  readonly watch: RequestState;
+}
+
+const isPrefix = ({ input }: RequestState): boolean => input.method === 'watch' && input.prefix;
+
+function Events({ watch }: Props): JSX.Element {
+  const { client } = useMessages();
+  const [showsAll, setShowsAll] = useState(false);
+  const { output, sent } = watch;
+  const events = useMemo(() => latestEvents(output, EVENTS_MAX), [output]);
+  const isOffline = useAppState(
+    ({ frame }) =>
+      !frame?.members.some(({ name, life }) => life === 'up' && sent?.members.includes(name)),
+  );
+  if (sent === undefined) return <p>{client.awaitsLeader}</p>;
+  // The terminal reports on stderr when it stops passing on a command's output.
+  const last = output.blocks.at(-1)?.lines.at(-1);
+  return (
+    <>
+      {isOffline && <p className="client-warning">{client.watchOffline}</p>}
+      {last?.kind === 'error' && <p className="client-warning">{last.text}</p>}
+      {events.length === 0 && !isOffline && <p className="quiet">{client.noEvents}</p>}
+      <div className="client-item">
+        <ol aria-label={client.watchEvents}>
+          {events.slice(0, showsAll ? undefined : 1).map(({ type, key, value, revision }, at) => (
+            <li key={at}>
+              <code>{[type, ...(isPrefix(watch) ? [key] : []), value].join(' ')}</code>
+              <span className="quiet"> · {client.revision(revision)}</span>
+            </li>
+          ))}
+        </ol>
+        {events.length > 1 && (
+          <button
+            type="button"
+            className="link-button button-menu"
+            aria-expanded={showsAll}
+            onClick={() => setShowsAll(!showsAll)}
+          >
+            {client.earlier(events.length - 1)}
+          </button>
+        )}
+      </div>
+    </>
+  );
+}
+
+function Watch({ watch }: Props): JSX.Element {
+  const { client } = useMessages();
+  const { request, stopRequest } = useActions();
+  const { id, input, endpoint, output } = watch;
+  const restart = (): void => {
+    stopRequest(id);
+    request(input, endpoint);
+  };
+  return (
+    <li>
+      <div className="client-item">
+        <div>
+          <strong>{output.busy ? client.watching : client.watchEnded}</strong>{' '}
+          <code>
+            {shortened(input.key, KEY_MAX)}
+            {isPrefix(watch) && '*'}
+          </code>
+          {endpoint !== undefined && <span className="quiet"> · {endpoint}</span>}
+        </div>
+        {!output.busy && (
+          <button type="button" className="link-button" onClick={restart}>
+            {client.watchAgain}
+          </button>
+        )}
+        <button type="button" className="link-button" onClick={() => stopRequest(id)}>
+          {output.busy ? client.stop : client.dismiss}
+        </button>
+      </div>
+      {output.busy ? <Events watch={watch} /> : <Result request={watch} />}
+    </li>
+  );
+}
+
+export function Watches(): JSX.Element | false {
+  const { client } = useMessages();
+  const watches = useAppState((state) => state.requests).filter(
+    (each) =>
+      each.input.method === 'watch' && (each.output.busy || resultOf(each).type === 'error'),
+  );
+  return (
+    watches.length > 0 && (
+      <ul className="client-watches" aria-label={client.watches}>
+        {watches.map((watch) => (
+          <Watch key={watch.id} watch={watch} />
+        ))}
+      </ul>
+    )
+  );
+}

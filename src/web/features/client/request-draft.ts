@@ -1,0 +1,36 @@
+/** Derives the request, its command and any warning from the form's contents. */
+
+import { requestLine, type RequestInput } from '#web/store/command-lines.ts';
+import { isCutOff, requestTarget } from '#web/store/request-target.ts';
+import type { PlaygroundState, RequestDraft } from '#web/store/state.ts';
+
+export function inputOf({ method, key, value, prefix, serializable }: RequestDraft): RequestInput {
+  if (method === 'put') return { method, key, value };
+  return method === 'get' ? { method, key, prefix, serializable } : { method, key, prefix };
+}
+
+export interface DraftPreview {
+  readonly line: string;
+  /** The first member that the request would be sent to. */
+  readonly member: string | undefined;
+  /** The reason why that member cannot serve the request. */
+  readonly problem: 'down' | 'frozen' | 'cut-off' | undefined;
+}
+
+export function previewOf({
+  frame,
+  requestDraft,
+  endpoint,
+}: Pick<PlaygroundState, 'frame' | 'requestDraft' | 'endpoint'>): DraftPreview {
+  const input = inputOf(requestDraft);
+  const members = frame === undefined ? [] : requestTarget(frame, input, endpoint).members;
+  const line = requestLine(input, ...members.map(({ clientUrl }) => clientUrl));
+  const [member] = members;
+  if (frame === undefined || member === undefined)
+    return { line, member: undefined, problem: undefined };
+  const preview = { line, member: member.name };
+  if (member.life !== 'up')
+    return { ...preview, problem: member.life === 'frozen' ? 'frozen' : 'down' };
+  const needsQuorum = input.method !== 'get' || input.serializable !== true;
+  return { ...preview, problem: needsQuorum && isCutOff(frame, member) ? 'cut-off' : undefined };
+}

@@ -1,0 +1,64 @@
+/** Interprets the output of a finished etcdctl command. */
+
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { RequestState } from '#web/store/state.ts';
+import { linesOf, type TerminalLineKind } from '#web/store/terminal/terminal-history.ts';
+
+const INTERRUPTED = 130;
+/** Limits on the text that is shown. The terminal and the Data tab show more. */
+const LINES_MAX = 12;
+const CHARACTERS_MAX = 300;
+
+type Advice = keyof LocaleMessages['client']['advice'];
+
+export type RequestResult =
+  | { readonly type: 'ok' | 'no-key' | 'stopped' }
+  | { readonly type: 'value' | 'keys'; readonly text: string }
+  | { readonly type: 'deleted'; readonly count: number }
+  | { readonly type: 'error'; readonly text: string; readonly advice: Advice | undefined };
+
+const REJECTIONS: readonly (readonly [RegExp, Advice])[] = [
+  [/no leader/, 'no-leader'],
+  [/database space exceeded/, 'no-space'],
+  [/user name is empty|permission denied/, 'auth'],
+  [/not supported for learner/, 'learner'],
+  [/too large|larger than max/, 'too-large'],
+];
+/** Errors after which the client cannot know whether the request took effect. */
+const NO_RESPONSE = /deadline exceeded|timed out|leader changed|Unavailable|closing|EOF|stopped/;
+
+function adviceFor(error: string, { input, outcome }: RequestState): Advice | undefined {
+  const rejection = REJECTIONS.find(([pattern]) => pattern.test(error));
+  if (rejection !== undefined) return rejection[1];
+  if (!NO_RESPONSE.test(error)) return undefined;
+  const step = outcome?.step.type;
+  if (step === 'unreachable') return 'unreachable';
+  if (input.method === 'put' || input.method === 'del') return 'write-unknown';
+  return step === 'confirming' || step === 'no-leader' ? 'read-timeout' : 'no-response';
+}
+
+export function shortened(text: string, max = CHARACTERS_MAX): string {
+  const start = text.slice(0, max).split('\n', LINES_MAX).join('\n');
+  return start === text ? text : `${start}…`;
+}
+
+export function resultOf(request: RequestState): RequestResult {
+  const { input, output } = request;
+  const printed = (kind: TerminalLineKind): readonly string[] =>
+    linesOf(output).flatMap((line) => (line.kind === kind ? [line.text] : []));
+  if (output.code === INTERRUPTED) return { type: 'stopped' };
+  if (output.code !== 0) {
+    // The client's JSON log lines repeat the error.
+    const text = printed('error')
+      .filter((line) => !line.startsWith('{'))
+      .join('\n');
+    return { type: 'error', text: shortened(text), advice: adviceFor(text, request) };
+  }
+  const lines = printed('output');
+  if (input.method === 'del') return { type: 'deleted', count: Number(lines[0]) };
+  if (input.method !== 'get') return { type: 'ok' };
+  if (lines.length === 0) return { type: 'no-key' };
+  return input.prefix
+    ? { type: 'keys', text: shortened(lines.join('\n')) }
+    : { type: 'value', text: shortened(lines.slice(1).join('\n')) };
+}

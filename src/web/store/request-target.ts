@@ -1,0 +1,74 @@
+/** Chooses the members that a request from the Client panel is sent to. */
+
+import type { Frame, MemberView } from '#protocol/frame.ts';
+import type { RequestInput } from '#web/store/command-lines.ts';
+
+/** Number of endpoints that a watch can fail over between. More would only lengthen the command. */
+const WATCH_ENDPOINTS = 3;
+
+export interface RequestTarget {
+  /** The endpoints, in the order in which etcdctl tries them. */
+  readonly members: readonly MemberView[];
+  /** Whether the request should wait for an election. */
+  readonly awaitsLeader: boolean;
+}
+
+function leaderOf({ headline, members }: Frame): MemberView | undefined {
+  return members.find(({ name }) => headline.type === 'leader' && name === headline.leader);
+}
+
+/** Returns the members of `member`'s cluster, using the leader's peers to tell two apart. */
+function clusterOf(frame: Frame, member: MemberView): readonly MemberView[] {
+  const leader = leaderOf(frame);
+  if (leader === undefined || leader.progress.length === 0) return frame.members;
+  const names = new Set([leader, ...leader.progress].map(({ name }) => name));
+  return frame.members.filter(({ name }) => names.has(name) === names.has(member.name));
+}
+
+/** Returns whether cut links separate a member from a majority of its cluster's voters. */
+export function isCutOff(frame: Frame, member: MemberView): boolean {
+  const cut = frame.links.filter((link) => link.cut && [link.from, link.to].includes(member.name));
+  if (cut.length === 0) return false;
+  const voters = clusterOf(frame, member).filter(({ learner }) => !learner);
+  const reachable = voters.filter(
+    ({ name }) => name === member.name || !cut.some(({ from, to }) => from === name || to === name),
+  );
+  return reachable.length * 2 <= voters.length;
+}
+
+/**
+ * Returns the target of a request.
+ *
+ * By default, a request goes to the leader, and waits if one is about to be elected: until its
+ * election timeout expires, a follower would forward a write to the old leader, where it is lost. A
+ * watch gets several endpoints, followers first, so that it survives the loss of the leader.
+ * @param chosen the member that the user selected, if any
+ */
+export function requestTarget(
+  frame: Frame,
+  input: RequestInput,
+  chosen: string | undefined,
+): RequestTarget {
+  const selected = frame.members.find(({ name }) => name === chosen);
+  if (selected !== undefined) return { members: [selected], awaitsLeader: false };
+  const leader = leaderOf(frame);
+  const isWatch = input.method === 'watch';
+  const isHealthy = (member: MemberView): boolean =>
+    member.life === 'up' && !member.learner && !isCutOff(frame, member);
+  const rank = (member: MemberView): number => {
+    if (!isHealthy(member)) return member.life === 'up' ? 2 : 3;
+    return (member === leader) === isWatch ? 1 : 0;
+  };
+  const cluster = leader === undefined ? frame.members : clusterOf(frame, leader);
+  const members = cluster.toSorted((a, b) => rank(a) - rank(b));
+  const isElectionDue =
+    leader === undefined
+      ? frame.headline.type !== 'no-leader' || frame.headline.quorumPossible
+      : isCutOff(frame, leader) && cluster.filter(isHealthy).length * 2 > cluster.length;
+  const needsLeader = input.method !== 'get' || input.serializable !== true;
+  return {
+    members: members.slice(0, isWatch ? WATCH_ENDPOINTS : 1),
+    // In the past, a request starts a branch at the displayed time, so it cannot wait.
+    awaitsLeader: isElectionDue && needsLeader && !frame.looking,
+  };
+}
