@@ -199,7 +199,7 @@ const log: SampleDrawing = {
         cells: [cell(7, { term: 3, kind: 'empty', label: '' })],
       },
     });
-    const scene = logScene([leader, stale, compacted], 'etcd-1');
+    const scene = logScene([leader, stale, compacted], 'etcd-1', { detailed: true });
     return (
       <LogDrawing
         scene={scene}
@@ -227,7 +227,8 @@ const timeline: SampleDrawing = {
     <TimelineDrawing
       scene={timelineScene(timelineItems, 3 * SECOND, 720, 4 * SECOND)}
       messages={messages}
-      time="3.000 s"
+      now={3 * SECOND}
+      head={4 * SECOND}
     />
   ),
 };
@@ -238,7 +239,7 @@ const forgottenTimeline: SampleDrawing = {
     <TimelineDrawing
       scene={timelineScene(timelineItems, 4 * SECOND, 720, 4 * SECOND, 1.6 * SECOND)}
       messages={messages}
-      time="4.000 s"
+      now={4 * SECOND}
     />
   ),
 };
@@ -287,7 +288,7 @@ const decidedTimeline: SampleDrawing = {
     <TimelineDrawing
       scene={timelineScene(timelineItems, 4 * SECOND, 720)}
       messages={messages}
-      time="4.000 s"
+      now={4 * SECOND}
       decided={decided}
     />
   ),

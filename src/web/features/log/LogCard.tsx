@@ -1,311 +1,96 @@
-/**
- * The log matrix card. It follows the newest entry unless the user has scrolled back, and renders
- * only the visible part of a long log.
- */
+/** The Raft log's card: a title, a key, and a row of entries for each member. */
 
-import {
-  memo,
-  useCallback,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-  type JSX,
-  type KeyboardEvent,
-  type MouseEvent,
-  type UIEvent,
-} from 'react';
+import { memo, type JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
-import {
-  REMOVED_CELLS_MAX,
-  findRemovedCells,
-  type RemovedCell,
-} from '#web/features/log/drawing/removed-cells.ts';
-import { LogDrawing, type LogEntryRef } from '#web/features/log/drawing/LogDrawing.tsx';
-import {
-  LOG,
-  logRange,
-  logScene,
-  logWindow,
-  logX,
-  type LogScene,
-} from '#web/features/log/drawing/log-scene.ts';
-import { placeBelow } from '#web/shared/hooks/pointer-position.ts';
-import { isMenuKey } from '#web/shared/menu/use-menu.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useThrottledMembers } from '#web/features/log/use-throttled-members.ts';
-import { useOlderCells } from '#web/features/log/use-older-cells.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-paused.ts';
+import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useThrottledState } from '#web/shared/hooks/use-throttled-state.ts';
+import { LOG, logRowHeight } from '#web/features/log/drawing/log-scene.ts';
+import { LogMatrix } from '#web/features/log/LogMatrix.tsx';
 import '#web/features/log/log.css';
 
-const Drawing = memo(LogDrawing);
-
-/**
- * The rendered window moves in steps of this many pixels, so that scrolling rarely triggers a
- * render.
- */
-const STEP = 4 * (LOG.cell + LOG.gap);
-
-/**
- * Tracks the cells removed since the previous scene until their animation ends.
- * @param looking Whether the past is shown, in which case missing entries were not removed.
- */
-function useRemovedCells(
-  scene: LogScene,
-  looking: boolean,
-): readonly [readonly RemovedCell[], (key: string) => void] {
-  const [seen, setSeen] = useState({ scene, looking });
-  const [fallen, setFallen] = useState<readonly RemovedCell[]>([]);
-  if (scene !== seen.scene) {
-    setSeen({ scene, looking });
-    const same = scene.columns[0]?.index === seen.scene.columns[0]?.index;
-    const fresh = looking || seen.looking || !same ? [] : findRemovedCells(seen.scene, scene);
-    if (fresh.length > 0)
-      setFallen(
-        [
-          ...fallen.filter((each) => !fresh.some((other) => other.key === each.key)),
-          ...fresh,
-        ].slice(-REMOVED_CELLS_MAX),
-      );
-  }
-  const forget = useCallback((key: string): void => {
-    setFallen((all) => all.filter((each) => each.key !== key));
-  }, []);
-  return [fallen, forget];
-}
-
-/** Returns the entry that a DOM element represents. */
-function entryOf(target: EventTarget | null): LogEntryRef | undefined {
-  const text =
-    target instanceof Element
-      ? target.closest('[data-entry]')?.getAttribute('data-entry')
-      : undefined;
-  const [member, index, term] = text?.split(' ') ?? [];
-  return member === undefined ? undefined : { member, index: Number(index), term: Number(term) };
-}
-
-/**
- * Returns the adjacent entry in an arrow key's direction. Without a starting entry, returns the
- * newest one in the first nonempty row.
- */
-function neighbour(
-  scene: LogScene,
-  from: LogEntryRef | undefined,
-  key: string,
-): LogEntryRef | undefined {
-  const rows = scene.rows.filter((row) => row.cells.length > 0);
-  const at = rows.findIndex((row) => row.member.name === from?.member);
-  const step = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
-  const row = rows[Math.max(0, Math.min(rows.length - 1, at + step))];
-  if (row === undefined) return undefined;
-  const index =
-    from === undefined
-      ? Infinity
-      : from.index + (key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0);
-  const cell = row.cells.find((each) => each.cell.index === index)?.cell ?? row.cells.at(-1)?.cell;
-  return cell === undefined
-    ? undefined
-    : { member: row.member.name, index: cell.index, term: cell.term };
-}
-
-/** The scroll position, rounded to `STEP`, and the visible width. */
-interface Viewport {
-  readonly left: number;
-  readonly width: number;
-}
-
 const NO_MEMBERS: readonly MemberView[] = [];
+const membersOf = ({ frame }: PlaygroundState): readonly MemberView[] =>
+  frame?.members ?? NO_MEMBERS;
 
-interface MatrixProps {
-  readonly members: readonly MemberView[];
+/** The fields that the matrix shows. Others, such as timers, change with every heartbeat. */
+const DRAWN = ['name', 'life', 'incarnation', 'log', 'commit', 'applied', 'progress'] as const;
+const isSameLog = (a: readonly MemberView[], b: readonly MemberView[]): boolean =>
+  a.length === b.length &&
+  a.every((member, at) => DRAWN.every((field) => member[field] === b[at]?.[field]));
+
+interface HeaderProps {
   readonly leader: string | undefined;
+  /** The term of the newest entry, which serves as the example in the key. */
+  readonly term: number;
+  readonly detailed: boolean;
 }
 
-const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Element {
-  const messages = useMessages();
-  const { select, explain, openMenu, point } = useActions();
-  const [seen, setSeen] = useState<Viewport>({ left: 0, width: 0 });
-  const whole = useMemo(() => logRange(members, seen.width), [members, seen.width]);
-  const range = useMemo(() => logWindow(whole, seen.left, seen.width + STEP, 1), [whole, seen]);
-  const older = useOlderCells(members, range);
-  const scene = useMemo(
-    () => logScene(members, leader, range, older, seen.width),
-    [members, leader, range, older, seen.width],
-  );
-  const looking = useAppState((state) => state.frame?.looking ?? false);
-  const [fallen, forget] = useRemovedCells(scene, looking);
-  const chosen = useAppState((state) =>
-    state.selected?.type === 'entry' ? state.selected : undefined,
-  );
-  const lit = useAppState((state) => state.related.entries);
-  const scroller = useRef<HTMLDivElement>(null);
-  const following = useRef(true);
-  /**
-   * The last observed width. A scroll event at a different width comes from a resize, not from the
-   * user.
-   */
-  const settled = useRef(0);
-  const read = (element: HTMLElement): void => {
-    const next = { left: Math.floor(element.scrollLeft / STEP) * STEP, width: element.clientWidth };
-    setSeen((known) => (known.left === next.left && known.width === next.width ? known : next));
-  };
-  useLayoutEffect(() => {
-    const element = scroller.current;
-    if (element === null) return;
-    if (following.current) element.scrollLeft = element.scrollWidth;
-    read(element);
-  }, [scene.width]);
-  useLayoutEffect(() => {
-    const element = scroller.current;
-    if (element === null) return undefined;
-    const observer = new ResizeObserver(() => {
-      // Keep following the newest entries when the card gets narrower.
-      settled.current = element.clientWidth;
-      if (following.current) element.scrollLeft = element.scrollWidth;
-      read(element);
-    });
-    observer.observe(element);
-    return () => {
-      observer.disconnect();
-    };
-  }, []);
-  const reveal = (index: number): void => {
-    const element = scroller.current;
-    if (element === null) return;
-    const x = logX(index, whole);
-    const { cell } = whole;
-    if (x < element.scrollLeft) element.scrollLeft = x - cell;
-    else if (x + cell > element.scrollLeft + element.clientWidth)
-      element.scrollLeft = x + 2 * cell - element.clientWidth;
-  };
-  const onScroll = (event: UIEvent<HTMLDivElement>): void => {
-    const element = event.currentTarget;
-    if (element.clientWidth === settled.current)
-      following.current = element.scrollLeft + element.clientWidth >= element.scrollWidth - 8;
-    read(element);
-  };
-  const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (chosen !== undefined && isMenuKey(event)) {
-      const { x, y } = placeBelow(event.currentTarget);
-      openMenu(chosen, x, y);
-    } else if (chosen !== undefined && event.key === 'Enter') explain(chosen);
-    else if (event.key.startsWith('Arrow')) {
-      const next = neighbour(scene, chosen, event.key);
-      if (next === undefined) return;
-      select({ type: 'entry', ...next });
-      reveal(next.index);
-    } else return;
-    event.preventDefault();
-    event.stopPropagation();
-  };
-  const onEntry = (event: MouseEvent, act: (entry: LogEntryRef) => void): void => {
-    const entry = entryOf(event.target);
-    if (entry === undefined) return;
-    event.preventDefault();
-    act(entry);
-  };
-  const left = Math.min(seen.left, Math.max(0, scene.width - seen.width));
-  const part = { left, width: Math.max(1, Math.min(seen.width + STEP, scene.width - left)) };
+const Header = memo(function Header({ leader, term, detailed }: HeaderProps): JSX.Element {
+  const { log } = useMessages();
+  const { setPanelOpen } = useActions();
+  const details = [log.appliedKey, ...(leader === undefined ? [] : [log.leaderKnows(leader)])];
   return (
-    <div
-      className="log-scroller"
-      ref={scroller}
-      tabIndex={0}
-      role="region"
-      aria-label={messages.log.scroll}
-      onScroll={onScroll}
-      onKeyDown={onKeyDown}
-      onClick={(event) => {
-        onEntry(event, (entry) => {
-          select({ type: 'entry', ...entry });
-        });
-      }}
-      onContextMenu={(event) => {
-        onEntry(event, (entry) => {
-          openMenu({ type: 'entry', ...entry }, event.clientX, event.clientY);
-        });
-      }}
-      onPointerOver={(event) => {
-        const entry = entryOf(event.target);
-        point(entry === undefined ? undefined : { type: 'entry', ...entry });
-      }}
-      onPointerLeave={() => {
-        point(undefined);
-      }}
-    >
-      <div className="log-whole" style={{ width: scene.width, height: scene.height }}>
-        <div className="log-part" style={{ left: part.left }}>
-          <PartDrawing
-            scene={scene}
-            messages={messages}
-            fallen={fallen}
-            onFallen={forget}
-            selected={chosen}
-            lit={lit}
-            left={part.left}
-            width={part.width}
-          />
-        </div>
-      </div>
-    </div>
+    <header className="log-title">
+      <h2>{log.title}</h2>
+      <p className="one-row quiet">
+        {[...log.key, ...(detailed ? details : [log.termKey(term)])].map((text) => (
+          <span key={text}>
+            <GlossaryText text={text} />
+          </span>
+        ))}
+      </p>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={log.close}
+        title={log.close}
+        onClick={() => setPanelOpen('log', false)}
+      >
+        ×
+      </button>
+    </header>
   );
-});
-
-const PartDrawing = memo(function PartDrawing({
-  left,
-  width,
-  ...rest
-}: Omit<Parameters<typeof LogDrawing>[0], 'part'> & {
-  readonly left: number;
-  readonly width: number;
-}): JSX.Element {
-  const part = useMemo(() => ({ left, width }), [left, width]);
-  return <Drawing {...rest} part={part} />;
 });
 
 export function LogCard(): JSX.Element {
   const messages = useMessages();
-  const members = useThrottledMembers(
-    useDeferredWhilePaused(useAppState((state) => state.frame?.members) ?? NO_MEMBERS),
-  );
+  const members = useDeferredWhilePaused(useThrottledState(membersOf, isSameLog));
   const leader = useAppState((state) =>
     state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined,
   );
-  const { first, last } = logRange(members);
+  const detailed = useAppState(({ selected }) => selected?.type === 'member');
   const height = useAppState((state) => state.preferences.sizes.log);
+  const row = logRowHeight(members.length, useMedia(NARROW));
+  const term = Math.max(1, ...members.map(({ lastTerm }) => lastTerm));
   return (
     <section
       className="card log-card"
       aria-label={messages.log.title}
       style={height > 0 ? { height, maxHeight: 'none' } : {}}
     >
-      <header className="one-row">
-        <h2>{messages.log.title}</h2>
-        <p className="quiet">
-          <GlossaryText text={messages.log.explained} />
-        </p>
-        {leader !== undefined && (
-          <p className="quiet">
-            <GlossaryText text={messages.log.leaderKnows(leader)} />
-          </p>
-        )}
-      </header>
-      {last < first && <p className="empty">{messages.log.empty}</p>}
+      <Header leader={leader} term={term} detailed={detailed} />
       <div className="log-body">
-        <ul className="log-names" style={{ paddingTop: LOG.header }} aria-hidden>
-          {members.map(({ name }) => (
-            <li
-              key={name}
-              style={{ height: LOG.row, marginBottom: LOG.rowGap }}
-              className={name === leader ? 'leads' : ''}
-            >
-              {name}
-            </li>
-          ))}
-        </ul>
-        <Matrix members={members} leader={leader} />
+        <div className="log-names" aria-hidden>
+          <p style={{ lineHeight: `${LOG.header - 2}px`, height: LOG.header }}>
+            {messages.log.index}
+          </p>
+          <ul style={{ lineHeight: `${row}px` }}>
+            {members.map(({ name }) => (
+              <li
+                key={name}
+                style={{ marginBottom: LOG.rowGap }}
+                className={name === leader ? 'leads' : ''}
+              >
+                {name}
+              </li>
+            ))}
+          </ul>
+        </div>
+        <LogMatrix members={members} leader={leader} row={row} detailed={detailed} />
       </div>
     </section>
   );

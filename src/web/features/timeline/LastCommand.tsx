@@ -32,7 +32,7 @@ export function LastCommand(): JSX.Element | undefined {
         <CopyIcon done={copied === last.line} />
       </button>
       {last.error !== undefined && (
-        <span className="last-error" role="alert">
+        <span className="last-error" role="alert" title={last.error}>
           {last.error}
         </span>
       )}

@@ -16,18 +16,17 @@ function speedOf(value: string): PlaybackSpeed {
   return { type: 'fixed', rate: Number(value) };
 }
 
-function Buttons(): JSX.Element {
+export function PlaybackButtons(): JSX.Element {
   const messages = useMessages();
   const playing = useAppState((state) => state.frame?.playing ?? false);
   const ready = useAppState((state) => state.frame !== undefined);
-  const step = useAppState(stepOf);
-  const { setStepSize } = useActions();
   return (
     <div className="transport-buttons">
       <CommandButton
         id="stepBack"
-        className="round"
+        className="button"
         aria-label={messages.transport.stepBack}
+        title={messages.transport.stepBack}
         disabled={!ready}
       >
         <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
@@ -36,7 +35,7 @@ function Buttons(): JSX.Element {
       </CommandButton>
       <CommandButton
         id="play"
-        className="round round-strong"
+        className="button button-strong"
         aria-label={playing ? messages.transport.pause : messages.transport.play}
         disabled={!ready}
       >
@@ -46,14 +45,26 @@ function Buttons(): JSX.Element {
       </CommandButton>
       <CommandButton
         id="step"
-        className="round"
+        className="button"
         aria-label={messages.transport.step}
+        title={messages.transport.step}
         disabled={!ready}
       >
         <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
           <path d="M-5.5 -6L2.5 0L-5.5 6ZM3.5 -6H6V6H3.5Z" />
         </svg>
       </CommandButton>
+    </div>
+  );
+}
+
+export function StepSizeChoice(): JSX.Element {
+  const messages = useMessages();
+  const step = useAppState(stepOf);
+  const { setStepSize } = useActions();
+  return (
+    <label className="transport-choice">
+      <span>{messages.transport.stepSize}</span>
       <select
         className="small-select"
         aria-label={messages.transport.stepSize}
@@ -69,19 +80,18 @@ function Buttons(): JSX.Element {
           </option>
         ))}
       </select>
-    </div>
+    </label>
   );
 }
 
-function SpeedChoice(): JSX.Element {
+export function SpeedChoice(): JSX.Element {
   const messages = useMessages();
-  const pace = useAppState((state) => state.frame?.pace);
   const { setSpeed } = useActions();
-  const value = speedValue(pace ?? { type: 'adaptive' });
+  const value = useAppState(({ frame }) => speedValue(frame?.pace ?? { type: 'adaptive' }));
   const known =
     value === 'adaptive' || value === 'fastest' || RATES.some((rate) => String(rate) === value);
   return (
-    <label className="speed">
+    <label className="transport-choice">
       <span>{messages.transport.pace}</span>
       <select
         className="small-select"
@@ -101,14 +111,5 @@ function SpeedChoice(): JSX.Element {
         <option value="fastest">{messages.transport.fastest}</option>
       </select>
     </label>
-  );
-}
-
-export function PlaybackControls(): JSX.Element {
-  return (
-    <div className="transport">
-      <Buttons />
-      <SpeedChoice />
-    </div>
   );
 }

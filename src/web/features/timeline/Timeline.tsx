@@ -1,11 +1,14 @@
 /** Timeline scrubber. */
 
-import { useMemo, useRef, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
+import { memo, useMemo, type JSX, type KeyboardEvent } from 'react';
+import type { BranchView } from '#protocol/controller.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 import { decisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
 import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import {
   timelineHighlights,
-  timelineTimeAt,
+  coarseTimes,
   timelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
@@ -15,51 +18,55 @@ import {
   useAppState,
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
-import { pointOn } from '#web/shared/hooks/pointer-position.ts';
+import { useThrottledState } from '#web/shared/hooks/use-throttled-state.ts';
+import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
+import { TimelineStripDrawing } from '#web/features/timeline/drawing/TimelineStripDrawing.tsx';
+import { useScrubbing } from '#web/features/timeline/use-scrubbing.ts';
 import { isPast } from '#web/features/timeline/is-past.ts';
 
 /** Seek distance for PageUp and PageDown, in µs. */
 const PAGE_MICROS = 1_000_000;
 
-/**
- * Slider over the run. Dragging it or using the keyboard displays an earlier time. The drawing
- * follows virtual time in coarse steps, because finer ones would not be visible.
- */
+const Strip = memo(TimelineStripDrawing);
+const branchesOf = (state: PlaygroundState): readonly BranchView[] => state.branches;
+const timelineOf = (state: PlaygroundState): readonly TimelineItem[] => state.timeline;
+
+/** Slider over the run. Dragging it or using the keyboard displays an earlier time. */
 export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const messages = useMessages();
-  const timeline = useAppState((state) => state.timeline);
+  const timeline = useThrottledState(timelineOf);
   // Track the head only while viewing the past. Otherwise the timeline would render twice per
   // frame.
   const recorded = useAppState(({ frame }) => (isPast(frame) ? frame.head : 0));
   const isPresenting = useLayout().largeText;
-  const { seek, step, stepBack } = useActions();
+  const { seek, step, stepBack, goToBranch } = useActions();
   const now = useNow(true);
   const head = Math.max(now, recorded);
   const since = useAppState(({ frame }) => frame?.since ?? 0);
+  const [coarseHead, coarseNow] = coarseTimes(head, now);
+  const view = useMemo(
+    () => ({ head: coarseHead, now: coarseNow, width }),
+    [coarseHead, coarseNow, width],
+  );
+  const branches = useThrottledState(branchesOf);
+  const bookmarks = useAppState((state) => state.bookmarks);
+  const strip = useMemo(
+    () => timelineStrip(branches, bookmarks, view),
+    [branches, bookmarks, view],
+  );
   const scene = useMemo(
-    () => timelineScene(timeline, now, width, head, since),
-    [timeline, now, width, head, since],
+    () => timelineScene(timeline, view.now, view.width, view.head, since, strip.taken),
+    [timeline, view, since, strip],
   );
   const instants = useAppState((state) => state.related.instants);
-  const lit = useMemo(
-    () => timelineHighlights(instants, head, now, width),
-    [instants, now, width, head],
-  );
+  const lit = useMemo(() => timelineHighlights(instants, scene), [instants, scene]);
   const answer = useAppState((state) => state.decided?.answer);
   const decided = useMemo(
     () =>
-      answer?.type === 'decided'
-        ? decisionPointScene(answer, { head, now, width }, TIMELINE_ROWS)
-        : undefined,
-    [answer, head, now, width],
+      answer?.type === 'decided' ? decisionPointScene(answer, view, TIMELINE_ROWS) : undefined,
+    [answer, view],
   );
-  // Freeze the visible time range for the duration of a drag.
-  const drag = useRef<{ readonly head: number; readonly now: number } | undefined>(undefined);
-  const seekAt = (event: PointerEvent<HTMLDivElement>): void => {
-    const at = drag.current;
-    if (at === undefined) return;
-    seek(timelineTimeAt(pointOn(event, event.currentTarget).x, at.head, at.now, width));
-  };
+  const ref = useScrubbing((x) => Math.round(Math.min(head, Math.max(0, scene.scale.invert(x)))));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const act: Readonly<Record<string, () => void>> = {
@@ -79,37 +86,31 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
     chosen();
   };
   return (
-    <div
-      className="timeline-slider"
-      role="slider"
-      tabIndex={0}
-      aria-label={messages.transport.scrub}
-      aria-valuemin={Math.round(since / 1000)}
-      aria-valuemax={Math.round(head / 1000)}
-      aria-valuenow={Math.round(now / 1000)}
-      aria-valuetext={messages.transport.now(now)}
-      onKeyDown={onKeyDown}
-      onPointerDown={(event) => {
-        if (event.button !== 0) return;
-        event.currentTarget.setPointerCapture(event.pointerId);
-        drag.current = { head, now };
-        seekAt(event);
-      }}
-      onPointerMove={seekAt}
-      onPointerUp={() => {
-        drag.current = undefined;
-      }}
-      onPointerCancel={() => {
-        drag.current = undefined;
-      }}
-    >
-      <TimelineDrawing
-        scene={scene}
-        messages={messages}
-        time={messages.transport.now(now)}
-        lit={lit}
-        decided={decided}
-      />
-    </div>
+    <>
+      <div
+        ref={ref}
+        className="timeline-slider"
+        role="slider"
+        tabIndex={0}
+        aria-label={messages.transport.scrub}
+        aria-valuemin={Math.round(since / 1000)}
+        aria-valuemax={Math.round(head / 1000)}
+        aria-valuenow={Math.round(now / 1000)}
+        aria-valuetext={messages.transport.now(now)}
+        onKeyDown={onKeyDown}
+      >
+        <TimelineDrawing
+          scene={scene}
+          messages={messages}
+          now={now}
+          head={head}
+          lit={lit}
+          decided={decided}
+        />
+      </div>
+      {strip.taken.length > 0 && (
+        <Strip strip={strip} messages={messages} onBookmark={seek} onBranch={goToBranch} />
+      )}
+    </>
   );
 }

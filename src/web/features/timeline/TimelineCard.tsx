@@ -1,64 +1,72 @@
-/** Timeline card with playback controls, speed selector and scrubber. */
+/** Timeline card with playback controls, the clock and the scrubber. */
 
-import { useMemo, type JSX } from 'react';
-import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
-import { TimelineStripDrawing } from '#web/features/timeline/drawing/TimelineStripDrawing.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { TimelineStatusBar } from '#web/features/timeline/TimelineStatusBar.tsx';
-import { Timeline } from '#web/features/timeline/Timeline.tsx';
-import { PlaybackControls } from '#web/features/timeline/PlaybackControls.tsx';
+import type { JSX } from 'react';
+import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
+import { isPast } from '#web/features/timeline/is-past.ts';
+import {
+  PlaybackButtons,
+  SpeedChoice,
+  StepSizeChoice,
+} from '#web/features/timeline/PlaybackControls.tsx';
+import { Timeline } from '#web/features/timeline/Timeline.tsx';
+import { PresentButton, TimelineStatusBar } from '#web/features/timeline/TimelineStatusBar.tsx';
+import {
+  BranchesButton,
+  TimelineMenu,
+  TimelineTools,
+} from '#web/features/timeline/TimelineTools.tsx';
 import '#web/features/timeline/timeline.css';
 
-/** Time granularity of the strip, in µs. The strip moves with the timeline's axis. */
-const STRIP_MICROS = 100_000;
+/** Matches screens on which the less common controls move into a menu. */
+const COMPACT = `${NARROW}, (max-width: 900px), (pointer: coarse)`;
 
-/** Renders bookmarks and branches below the timeline, if there are any. */
-function Strip({ width }: { readonly width: number }): JSX.Element | undefined {
+function Clock(): JSX.Element {
   const messages = useMessages();
-  const branches = useAppState((state) => state.branches);
-  const bookmarks = useAppState((state) => state.bookmarks);
-  const now = useAppState(
-    ({ frame }) => Math.floor((frame?.now ?? 0) / STRIP_MICROS) * STRIP_MICROS,
-  );
-  const head = useAppState(
-    ({ frame }) => Math.floor((frame?.head ?? 0) / STRIP_MICROS) * STRIP_MICROS,
-  );
-  const { seek, goToBranch } = useActions();
-  const strip = useMemo(
-    () => timelineStrip(branches, bookmarks, { now, head: Math.max(now, head), width }),
-    [branches, bookmarks, now, head, width],
-  );
-  if (strip.height === 0) return undefined;
   return (
-    <TimelineStripDrawing
-      strip={strip}
-      messages={messages}
-      onBookmark={seek}
-      onBranch={goToBranch}
-    />
+    <output className="clock" aria-live="off">
+      {messages.transport.now(useNow(true))}
+    </output>
   );
 }
 
 export function TimelineCard(): JSX.Element {
   const messages = useMessages();
   const [ref, size] = useSize<HTMLDivElement>();
+  const { largeText } = useLayout();
+  const isCompact = useMedia(COMPACT) && !largeText;
+  const past = useAppState((state) => isPast(state.frame));
   return (
-    <section className="card timeline-card" aria-label={messages.transport.title}>
-      <PlaybackControls />
-      <div className="timeline-area">
-        <TimelineStatusBar />
-        <div ref={ref}>
-          {size.width > 0 && (
-            <>
-              <Timeline width={size.width} />
-              <div className="timeline-strip-place">
-                <Strip width={size.width} />
-              </div>
-            </>
-          )}
+    <section
+      className={isCompact ? 'card timeline-card timeline-compact' : 'card timeline-card'}
+      aria-label={messages.transport.title}
+    >
+      <div className="transport">
+        <PlaybackButtons />
+        <div className="transport-choices">
+          <SpeedChoice />
+          {!isCompact && <StepSizeChoice />}
         </div>
       </div>
+      <div className="timeline-now">{isCompact && past ? <PresentButton /> : <Clock />}</div>
+      <div className="timeline-area">
+        <TimelineStatusBar>
+          {!isCompact && past && <PresentButton />}
+          {!isCompact && <BranchesButton className="text-button branches-button" />}
+        </TimelineStatusBar>
+        <div ref={ref} className="timeline-place">
+          {size.width > 0 && <Timeline width={size.width} />}
+        </div>
+      </div>
+      {isCompact ? (
+        <TimelineMenu />
+      ) : (
+        <div className="timeline-tools">
+          <TimelineTools className="button" />
+        </div>
+      )}
     </section>
   );
 }

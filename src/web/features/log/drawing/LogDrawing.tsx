@@ -1,27 +1,27 @@
 /** Draws the log matrix as SVG, exposed to assistive technology as a table. */
 
-import type { JSX } from 'react';
+import { memo, type JSX } from 'react';
 import type { RelatedEntry, RelatedSide } from '#protocol/explain/why.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import {
   LOG,
+  labelRoom,
   type LogCellShape,
   type LogRowShape,
   type LogScene,
 } from '#web/features/log/drawing/log-scene.ts';
 import type { RemovedCell } from '#web/features/log/drawing/removed-cells.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
+import '#web/features/log/drawing/log-drawing.css';
 
-/** Pixels that a cell needs besides its label, and the width of one character. */
-const LABEL_EDGES = 47;
-const LETTER = 7.2;
+/** Returns the baseline that centers text in a row. */
+const baseline = (height: number): number => height / 2 + 4.3;
 
 /**
- * Truncates a label to fit a cell. For paths it keeps the last segment, since adjacent keys usually
- * share a prefix.
+ * Truncates a label to `most` characters. For paths it keeps the last segment, since adjacent
+ * keys usually share a prefix.
  */
-export function shortLabel(label: string, width: number = LOG.cell): string {
-  const most = Math.floor((width - LABEL_EDGES) / LETTER);
+export function shortLabel(label: string, most: number): string {
   if (label.length <= most) return label;
   const [key = ''] = label.split('=');
   const slash = key.includes(' ') ? -1 : key.lastIndexOf('/', key.length - 2);
@@ -33,7 +33,7 @@ export function shortLabel(label: string, width: number = LOG.cell): string {
 }
 
 /** Returns a cell's accessible description. */
-function cellText(shape: LogCellShape, messages: LocaleMessages): string {
+function cellText(shape: Omit<LogCellShape, 'x'>, messages: LocaleMessages): string {
   const { cell } = shape;
   const what = cell.kind === 'empty' ? messages.log.emptyEntryName : cell.label;
   const state = cell.applied
@@ -60,19 +60,22 @@ export interface LogEntryRef {
   readonly term: number;
 }
 
-interface CellProps {
-  readonly shape: LogCellShape;
+interface CellProps extends LogCellShape {
   /** In pixels. */
   readonly width: number;
+  readonly height: number;
+  readonly detailed: boolean;
   readonly member: string;
   readonly messages: LocaleMessages;
   readonly selected: boolean;
   readonly lit: RelatedSide | undefined;
 }
 
-function Cell({ shape, width, member, messages, selected, lit }: CellProps): JSX.Element {
-  const { cell, x, match, conflict } = shape;
-  const text = cellText(shape, messages);
+const Cell = memo(function Cell(props: CellProps): JSX.Element {
+  const { cell, x, match, conflict, width, height, member, messages, selected, lit } = props;
+  const text = cellText(props, messages);
+  const isChecked = props.detailed && cell.applied;
+  const room = labelRoom(width, cell.term) - (isChecked ? 2 : 0);
   return (
     <g
       role="cell"
@@ -83,27 +86,24 @@ function Cell({ shape, width, member, messages, selected, lit }: CellProps): JSX
       transform={`translate(${x} 0)`}
     >
       <title>{text}</title>
-      <rect x={0.75} y={0.75} width={width - 1.5} height={LOG.row - 1.5} rx={4} />
-      <text className="cell-term" x={9} y={17}>
-        {cell.term}
+      <rect x={0.75} y={0.75} width={width - 1.5} height={height - 1.5} rx={4} />
+      <text className="cell-label" x={7} y={baseline(height)}>
+        <tspan className="cell-term">{`t${cell.term} `}</tspan>
+        {cell.kind === 'empty' ? messages.log.emptyEntry : shortLabel(cell.label, room)}
       </text>
-      <text className="cell-label" x={24} y={17}>
-        {cell.kind === 'empty' ? messages.log.emptyEntry : shortLabel(cell.label, width)}
-      </text>
-      {cell.applied && <path className="cell-applied" d={`M${width - 20} 12.5l3 3l5 -6`} />}
+      {isChecked && <path className="cell-applied" d={`M${width - 18} ${height / 2}l3 3l5 -6`} />}
       {lit !== undefined && !selected && (
-        <path className="cell-lit" aria-hidden d={`M4 ${LOG.row - 3.5}H${width - 4}`} />
+        <path className="cell-lit" aria-hidden d={`M4 ${height - 3.5}H${width - 4}`} />
       )}
       {conflict && <path className="cell-conflict" d={`M${width - 13} 1.5H${width - 1.5}V13Z`} />}
-      {match && <circle className="cell-match" cx={width - 3.5} cy={LOG.row / 2} r={3.5} />}
+      {match && <circle className="cell-match" cx={width - 3.5} cy={height / 2} r={3.5} />}
     </g>
   );
-}
+});
 
 interface RowProps {
   readonly row: LogRowShape;
-  /** Cell width in pixels. */
-  readonly cell: number;
+  readonly scene: LogScene;
   readonly messages: LocaleMessages;
   readonly selected: LogEntryRef | undefined;
   /** Entries in this row that are causes or effects of the hovered or selected item. */
@@ -115,7 +115,8 @@ interface RowProps {
 /** Width that a block's label needs, in pixels. */
 const BLOCK_WORDS = 100;
 
-function Row({ row, cell, messages, selected, lit, left }: RowProps): JSX.Element {
+function Row({ row, scene, messages, selected, lit, left }: RowProps): JSX.Element {
+  const height = scene.row;
   const { block, next, member, unknown } = row;
   const blockX =
     block === undefined
@@ -142,8 +143,8 @@ function Row({ row, cell, messages, selected, lit, left }: RowProps): JSX.Elemen
             block.to,
           )}
         >
-          <rect x={0.75} y={0.75} width={block.width - 1.5} height={LOG.row - 1.5} rx={4} />
-          <text x={block.width > 2 * LOG.block ? blockX : block.width / 2} y={17}>
+          <rect x={0.75} y={0.75} width={block.width - 1.5} height={height - 1.5} rx={4} />
+          <text x={block.width > 2 * LOG.block ? blockX : block.width / 2} y={baseline(height)}>
             {block.kind === 'bootstrap' ? messages.log.bootstrap : messages.log.compacted}
             {block.width > 2 * LOG.block || block.kind === 'compacted' ? ` ≤ ${block.to}` : ''}
           </text>
@@ -152,8 +153,10 @@ function Row({ row, cell, messages, selected, lit, left }: RowProps): JSX.Elemen
       {row.cells.map((shape) => (
         <Cell
           key={`${shape.cell.index}.${shape.cell.term}`}
-          shape={shape}
-          width={cell}
+          {...shape}
+          width={scene.cell}
+          height={height}
+          detailed={scene.detailed}
           member={member.name}
           messages={messages}
           selected={selected?.index === shape.cell.index && selected.term === shape.cell.term}
@@ -170,12 +173,12 @@ function Row({ row, cell, messages, selected, lit, left }: RowProps): JSX.Elemen
           x={unknown.x}
           y={4}
           width={unknown.width}
-          height={LOG.row - 8}
+          height={height - 8}
           rx={4}
         />
       )}
       {next !== undefined && (
-        <path className="cell-next" aria-hidden d={`M${next.x} ${LOG.row / 2 - 5}l7 5l-7 5Z`} />
+        <path className="cell-next" aria-hidden d={`M${next.x} ${height / 2 - 5}l7 5l-7 5Z`} />
       )}
       {block === undefined && row.cells.length === 0 && (
         <g role="cell" aria-label={messages.member.none} />
@@ -222,12 +225,12 @@ export function LogDrawing({
     >
       <g className="log-header" aria-hidden>
         {scene.blockTo > 0 && (
-          <text x={LOG.block / 2} y={13}>
+          <text x={LOG.block / 2} y={11}>
             1–{scene.blockTo}
           </text>
         )}
         {scene.columns.map((column) => (
-          <text key={column.index} x={column.x + scene.cell / 2} y={13}>
+          <text key={column.index} x={column.x + scene.cell / 2} y={11}>
             {column.index}
           </text>
         ))}
@@ -236,7 +239,7 @@ export function LogDrawing({
         <Row
           key={row.member.name}
           row={row}
-          cell={scene.cell}
+          scene={scene}
           messages={messages}
           left={left}
           selected={selected?.member === row.member.name ? selected : undefined}
@@ -256,11 +259,11 @@ export function LogDrawing({
               onFallen(each.key);
             }}
           >
-            <rect x={0.75} y={0.75} width={scene.cell - 1.5} height={LOG.row - 1.5} rx={4} />
-            <text className="cell-label" x={24} y={17}>
-              {shortLabel(each.cell.label, scene.cell)}
+            <rect x={0.75} y={0.75} width={scene.cell - 1.5} height={scene.row - 1.5} rx={4} />
+            <text className="cell-label" x={7} y={baseline(scene.row)}>
+              {`t${each.cell.term} ${shortLabel(each.cell.label, labelRoom(scene.cell, each.cell.term))}`}
             </text>
-            <path d={`M6 ${LOG.row / 2}H${scene.cell - 6}`} />
+            <path d={`M6 ${scene.row / 2}H${scene.cell - 6}`} />
           </g>
         </g>
       ))}

@@ -17,6 +17,7 @@ import {
 } from '#web/features/log/drawing/log-scene.ts';
 import { TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import {
+  coarseTimes,
   timelineHighlights,
   TIMELINE_EDGE,
   timelineDomain,
@@ -74,11 +75,26 @@ describe('log matrix', () => {
   });
 
   it("marks the leader's match and next indexes on the follower's row", () => {
-    const [own, other] = logScene([leader, follower], 'etcd-1').rows;
+    const [own, other] = logScene([leader, follower], 'etcd-1', { detailed: true }).rows;
     expect(own?.cells.map((shape) => shape.match)).toEqual([false, false]);
     expect(own?.next).toBeUndefined();
     expect(other?.cells.map((shape) => shape.match)).toEqual([true]);
     expect(other?.next?.index).toBe(6);
+  });
+
+  it('marks match and next without details only while a reachable follower is probed', () => {
+    const nextOf = (changed: Partial<MemberView['progress'][number]>): number | undefined => {
+      const tracking = { ...leader, progress: [{ ...progress('etcd-2', 5), ...changed }] };
+      return logScene([tracking, follower], 'etcd-1').rows[1]?.next?.index;
+    };
+    expect(nextOf({})).toBeUndefined();
+    expect(nextOf({ state: 'probe' })).toBe(6);
+    expect(nextOf({ state: 'probe', active: false })).toBeUndefined();
+  });
+
+  it('makes rows denser so that nine members fit in 180 px', () => {
+    const members = Array.from({ length: 9 }, (_, at) => member(`etcd-${at + 1}`, [cell(5)]));
+    expect(logScene(members, undefined).height).toBeLessThanOrEqual(180);
   });
 
   it('draws compacted entries as a block up to the compacted index', () => {
@@ -123,7 +139,7 @@ describe('log matrix', () => {
   it('is exposed as a table with a label on every cell', () => {
     const svg = renderToStaticMarkup(
       <LogDrawing
-        scene={logScene([leader, follower], 'etcd-1')}
+        scene={logScene([leader, follower], 'etcd-1', { detailed: true })}
         messages={english}
         fallen={[]}
         onFallen={() => undefined}
@@ -155,19 +171,19 @@ describe('log matrix', () => {
   });
 
   it('truncates labels that do not fit', () => {
-    expect(shortLabel('foo=bar')).toBe('foo=bar');
-    expect(shortLabel('del color')).toBe('del co…');
+    expect(shortLabel('foo=bar', 7)).toBe('foo=bar');
+    expect(shortLabel('del color', 7)).toBe('del co…');
   });
 
   it('keeps the last segment when truncating paths', () => {
-    expect(shortLabel('/app/name')).toBe('…/name');
-    expect(shortLabel('/registry/pods=1')).toBe('…/pods…');
-    expect(shortLabel('/registry…/default/web-1=running')).toBe('web-1=…');
-    expect(shortLabel('/registry…/default/web-1=is running', 170)).toBe('…/web-1=is runni…');
-    expect(shortLabel('url=http://a/b')).toBe('url=ht…');
-    expect(shortLabel('/registry/')).toBe('/regis…');
-    expect(shortLabel('/registry/pods=1', 210)).toBe('/registry/pods=1');
-    expect(shortLabel('put /a/b c')).toBe('put /a…');
+    expect(shortLabel('/app/name', 7)).toBe('…/name');
+    expect(shortLabel('/registry/pods=1', 7)).toBe('…/pods…');
+    expect(shortLabel('/registry…/default/web-1=running', 7)).toBe('web-1=…');
+    expect(shortLabel('/registry…/default/web-1=is running', 17)).toBe('…/web-1=is runni…');
+    expect(shortLabel('url=http://a/b', 7)).toBe('url=ht…');
+    expect(shortLabel('/registry/', 7)).toBe('/regis…');
+    expect(shortLabel('/registry/pods=1', 22)).toBe('/registry/pods=1');
+    expect(shortLabel('put /a/b c', 7)).toBe('put /a…');
   });
 });
 
@@ -182,29 +198,16 @@ describe('timeline', () => {
   ];
 
   it('has one band per term, extending to the start of the next', () => {
-    const scene = timelineScene(timeline, 4_500_000, 1026);
-    expect(scene.bands.map((band) => [band.term, band.x, band.width, band.leaderX]))
-      .toMatchInlineSnapshot(`
-      [
-        [
-          2,
-          238.1,
-          555.6,
-          240.1,
-        ],
-        [
-          3,
-          793.7,
-          99.2,
-          undefined,
-        ],
-      ]
-    `);
+    const scene = timelineScene(timeline, 4_500_000, 1016);
+    expect(scene.bands.map((band) => [band.term, band.x, band.width, band.leaderX])).toEqual([
+      [2, 240, 560, 242],
+      [3, 800, 100, undefined],
+    ]);
     expect(scene.commands).toHaveLength(1);
   });
 
   it('distinguishes elections that started a term from those that did not', () => {
-    const marks = timelineScene(timeline, 4_500_000, 1026).marks;
+    const marks = timelineScene(timeline, 4_500_000, 1016).marks;
     expect(marks.map(({ mark, minor }) => [mark.kind, minor])).toEqual([
       ['election', false],
       ['cut', false],
@@ -219,34 +222,54 @@ describe('timeline', () => {
     expect(to).toBeGreaterThan(600_000_000);
   });
 
+  it('keeps the visible range when times are rounded for the layout', () => {
+    for (let head = 0; head < 200_000_000; head += 730_000)
+      for (const now of [head, head * 0.6, head * 0.2]) {
+        const [coarseHead, coarseNow] = coarseTimes(head, now);
+        const [from, to] = timelineDomain(coarseHead, coarseNow);
+        expect([from, to]).toEqual(timelineDomain(head, now));
+        expect(now >= from && now <= to && coarseHead >= head).toBe(true);
+      }
+  });
+
+  it('merges markers that would overlap', () => {
+    const flood = Array.from({ length: 4000 }, (_, at): TimelineItem => ({
+      type: 'mark',
+      at: at * 1000,
+      kind: 'command',
+      label: 'put',
+    }));
+    expect(timelineScene(flood, 4_500_000, 1016).commands).toHaveLength(134);
+  });
+
   it('marks the start of the available history once older history is dropped', () => {
     const draw = (since: number): string =>
       renderToStaticMarkup(
         <TimelineDrawing
-          scene={timelineScene(timeline, 4_500_000, 1026, 4_500_000, since)}
+          scene={timelineScene(timeline, 4_500_000, 1016, 4_500_000, since)}
           messages={english}
-          time="4.500 s"
+          now={4_500_000}
         />,
       );
     expect(draw(0)).not.toContain('timeline-forgotten');
-    expect(timelineScene(timeline, 4_500_000, 1026, 4_500_000, 2_000_000).since).toBeGreaterThan(0);
+    expect(timelineScene(timeline, 4_500_000, 1016, 4_500_000, 2_000_000).since).toBeGreaterThan(0);
     expect(draw(2_000_000)).toContain('>history starts here</text>');
     // The cutoff is out of view, so all visible history is available.
     expect(
-      timelineScene(timeline, 300_000_000, 1026, 300_000_000, 2_000_000).since,
+      timelineScene(timeline, 300_000_000, 1016, 300_000_000, 2_000_000).since,
     ).toBeUndefined();
   });
 
   it('exposes the current time to screen readers', () => {
     const svg = renderToStaticMarkup(
       <TimelineDrawing
-        scene={timelineScene(timeline, 4_500_000, 1026)}
+        scene={timelineScene(timeline, 4_500_000, 1016)}
         messages={english}
-        time="4.500 s"
+        now={4_500_000}
       />,
     );
     expect(svg).toContain('aria-label="Timeline: 4.500 s"');
-    expect(svg).toContain('term 2, leader etcd-1');
+    expect(svg).toContain('term 2 · leader etcd-1');
     expect(svg).toContain('>partition<');
   });
 });
@@ -259,8 +282,9 @@ describe('long log', () => {
       { commit: 5000, applied: 4990, lastIndex: 5000, ...changed },
     );
 
-  it('uses narrow cells, while a short log uses wide cells if they fit', () => {
-    const short = member('etcd-1', [cell(5)]);
+  it('uses narrow cells, while a short log widens them for long labels if they fit', () => {
+    const short = member('etcd-1', [cell(5, { label: '/registry/pods=1' })]);
+    expect(logRange([member('etcd-1', [cell(5)])], 4000).cell).toBe(LOG.cell);
     expect(logRange([short], 200).cell).toBe(LOG.cell);
     expect(logRange([short], 4000).cell).toBeGreaterThan(LOG.cell);
     expect(logRange([long('etcd-1')], 4000).cell).toBe(LOG.cell);
@@ -271,7 +295,7 @@ describe('long log', () => {
     expect(whole).toEqual({ first: 5, last: 5000, cell: LOG.cell });
     const range = logWindow(whole, logX(1000, whole), 500, 0);
     expect(range).toEqual({ first: 1000, last: 1005 });
-    const scene = logScene([long('etcd-1')], undefined, range);
+    const scene = logScene([long('etcd-1')], undefined, { window: range });
     expect(scene.columns.map(({ index }) => index)).toEqual([1000, 1001, 1002, 1003, 1004, 1005]);
     expect(scene.width).toBe(logX(5001, whole) + 16);
     expect(scene.rows[0]?.cells).toEqual([]);
@@ -286,7 +310,10 @@ describe('long log', () => {
     const older = new Map([
       ['etcd-1', [cell(1000, { committed: false, applied: false }), cell(1001)]],
     ]);
-    const scene = logScene([long('etcd-1')], undefined, { first: 1000, last: 1001 }, older);
+    const scene = logScene([long('etcd-1')], undefined, {
+      window: { first: 1000, last: 1001 },
+      older,
+    });
     expect(
       scene.rows[0]?.cells.map(({ cell: { index, committed, applied }, x }) => [
         index,
@@ -318,7 +345,9 @@ describe('long log', () => {
 
   it('shows a compacted prefix as a block labeled with its index', () => {
     const compacted = long('etcd-1', { log: { compactedTo: 4000, bootstrapTo: 4, cells: [] } });
-    const scene = logScene([compacted, long('etcd-2')], undefined, { first: 3990, last: 4010 });
+    const scene = logScene([compacted, long('etcd-2')], undefined, {
+      window: { first: 3990, last: 4010 },
+    });
     expect(scene.rows[0]?.block).toMatchObject({ kind: 'compacted', from: 1, to: 4000 });
     expect(
       renderToStaticMarkup(
@@ -334,7 +363,9 @@ describe('long log', () => {
       { at: 2_500_000, side: 'effect' as const },
       { at: 400_000_000, side: 'effect' as const },
     ];
-    expect(timelineHighlights(instants, 4_000_000, 4_000_000, 1000 + TIMELINE_EDGE)).toEqual([
+    expect(
+      timelineHighlights(instants, timelineScene([], 4_000_000, 1000 + TIMELINE_EDGE)),
+    ).toEqual([
       { x: 500, side: 'cause' },
       { x: 500, side: 'effect' },
     ]);

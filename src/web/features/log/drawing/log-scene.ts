@@ -6,7 +6,19 @@
 
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 
-export const LOG = { cell: 98, gap: 5, row: 25, rowGap: 4, header: 20, block: 104 } as const;
+export const LOG = { cell: 112, gap: 4, rowGap: 2, header: 16, block: 104, letter: 7.2 } as const;
+
+/**
+ * Returns the row height in pixels. Rows get denser as the cluster grows, so that all of them fit.
+ * @param isSmall Whether the screen is small.
+ */
+export const logRowHeight = (members: number, isSmall = false): number =>
+  members > 7 ? 16 : members > 5 ? 18 : members > 3 || isSmall ? 21 : 25;
+
+/** Returns how many characters of an entry's label fit beside its term. */
+export const labelRoom = (width: number, term: number): number =>
+  Math.floor((width - 12) / LOG.letter) - `t${term} `.length;
+
 /** Number of newest columns shown when no window is given. */
 export const LOG_COLUMNS_MAX = 40;
 
@@ -44,13 +56,15 @@ export interface LogScene {
   readonly width: number;
   /** Cell width in pixels. */
   readonly cell: number;
+  /** Row height in pixels. */
+  readonly row: number;
   readonly height: number;
   readonly columns: readonly { readonly index: number; readonly x: number }[];
   /** The last index covered by the leading block, across all members. */
   readonly blockTo: number;
   readonly rows: readonly LogRowShape[];
-  /** The leader whose replication progress is shown. */
-  readonly leader: string | undefined;
+  /** Whether applied entries are marked. */
+  readonly detailed: boolean;
 }
 
 /** An inclusive range of log indexes. */
@@ -64,8 +78,8 @@ export interface LogColumns extends LogRange {
   readonly cell: number;
 }
 
-/** Candidate cell widths in pixels. A short log has room for longer labels. */
-const CELLS = [210, 170, 130, LOG.cell] as const;
+/** Candidate cell widths in pixels. A short log uses wider cells if its labels need them. */
+const CELLS = [210, 170, 136, LOG.cell] as const;
 
 const foldedTo = (member: MemberView): number =>
   Math.max(member.log.bootstrapTo, member.log.compactedTo);
@@ -83,11 +97,18 @@ export function logRange(members: readonly MemberView[], room = 0): LogColumns {
   const known = members.filter((member) => member.log.cells.length > 0 || foldedTo(member) > 0);
   const least = known.length === 0 ? 0 : Math.min(...known.map(foldedTo));
   const range = { first: least + 1, last: Math.max(0, ...members.map(lastOf)) };
-  return {
-    ...range,
-    cell: CELLS.find((cell) => logX(range.last + 1, { ...range, cell }) + END <= room) ?? LOG.cell,
-  };
+  const fitting = CELLS.filter((cell) => logWidth({ ...range, cell }) <= room);
+  const showsLabels = (width: number): boolean =>
+    members.every(({ log }) =>
+      log.cells.every(
+        ({ index, label, term }) => index < range.first || label.length <= labelRoom(width, term),
+      ),
+    );
+  return { ...range, cell: fitting.findLast(showsLabels) ?? fitting[0] ?? LOG.cell };
 }
+
+/** Returns the width of the whole matrix in pixels. */
+export const logWidth = (whole: LogColumns): number => logX(whole.last + 1, whole) + END;
 
 /** Returns the left edge of a column in pixels. */
 export const logX = (index: number, whole: LogColumns): number =>
@@ -159,18 +180,33 @@ function unknownOf(
     : { x: logX(from, whole), width: logX(to, whole) + whole.cell - logX(from, whole) };
 }
 
-/**
- * @param leader The leader whose match and next indexes are marked, if any.
- * @param window The visible range. Defaults to the newest columns.
- * @param older Cells that frames no longer include, by member.
- * @param room Visible width in pixels.
- */
+interface LogSceneOptions {
+  /** The visible range. Defaults to the newest columns. */
+  readonly window?: LogRange;
+  /** Cells that frames no longer include, by member. */
+  readonly older?: ReadonlyMap<string, readonly LogCell[]>;
+  /** Visible width and row height, in pixels. */
+  readonly room?: number;
+  readonly row?: number;
+  /** Whether to mark applied entries and every follower's match and next indexes. */
+  readonly detailed?: boolean;
+}
+
+/** Returns whether the leader is searching for the last entry that a reachable follower shares. */
+const isProbed = (peer: MemberView['progress'][number]): boolean =>
+  peer.state !== 'replicate' && peer.active;
+
+/** @param leader The leader whose match and next indexes are marked, if any. */
 export function logScene(
   members: readonly MemberView[],
   leader: string | undefined,
-  window?: LogRange,
-  older: ReadonlyMap<string, readonly LogCell[]> = new Map(),
-  room = 0,
+  {
+    window,
+    older,
+    room = 0,
+    row = logRowHeight(members.length),
+    detailed = false,
+  }: LogSceneOptions = {},
 ): LogScene {
   const all = logRange(members, room);
   const seen = window ?? {
@@ -185,7 +221,7 @@ export function logScene(
   }));
   const leading = members.find((member) => member.name === leader);
   const cellsByName = new Map(
-    members.map((member) => [member.name, cellsOf(member, seen, older.get(member.name) ?? [])]),
+    members.map((member) => [member.name, cellsOf(member, seen, older?.get(member.name) ?? [])]),
   );
   const termAt = new Map(
     (leading === undefined ? [] : (cellsByName.get(leading.name) ?? [])).map(({ index, term }) => [
@@ -195,12 +231,12 @@ export function logScene(
   );
   const rows = members.map((member, at): LogRowShape => {
     const peer = leading?.progress.find(
-      (each) => each.name === member.name && each.name !== leader,
+      (each) => each.name === member.name && each.name !== leader && (detailed || isProbed(each)),
     );
     const cells = cellsByName.get(member.name) ?? [];
     return {
       member,
-      y: LOG.header + at * (LOG.row + LOG.rowGap),
+      y: LOG.header + at * (row + LOG.rowGap),
       block: blockOf(member, whole, all.first < whole.first ? whole.first + 1 : whole.first),
       cells: cells.map((cell) => ({
         cell,
@@ -215,15 +251,14 @@ export function logScene(
           : { index: peer.next, x: logX(peer.next, whole) },
     };
   });
-  const right = logX(whole.last + 1, whole) + END;
-  const { cell } = whole;
   return {
-    width: right,
-    cell,
-    height: LOG.header + members.length * (LOG.row + LOG.rowGap),
+    width: logWidth(whole),
+    cell: whole.cell,
+    row,
+    height: LOG.header + members.length * (row + LOG.rowGap),
     columns,
     blockTo: whole.first - 1,
     rows,
-    leader,
+    detailed,
   };
 }

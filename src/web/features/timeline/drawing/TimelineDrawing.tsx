@@ -1,22 +1,29 @@
 /** Renders the timeline as SVG. */
 
-import type { JSX } from 'react';
+import { memo, useId, type JSX } from 'react';
+import { symbol, symbolDiamond2 } from 'd3';
+import { round } from '#web/shared/drawing/point.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { placeBandLabel } from '#web/features/timeline/drawing/band-label.ts';
+import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
 import type { DecisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
 import type {
   TimelineHighlight,
   TimelineScene,
 } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
+import '#web/features/timeline/drawing/timeline-drawing.css';
 
-/** Heights of the marker label, term band and axis rows, in px. */
-export const TIMELINE = { labels: 18, band: 34, axis: 22, height: 76 } as const;
+/** Heights of the term band and of the whole drawing, which adds the axis, in px. */
+const [BAND, HEIGHT] = [24, 40];
+/** Baseline of the labels on the axis, in px. */
+const AXIS_TEXT = HEIGHT - 3;
 /** Top and bottom (px) of curves drawn over the bands, inset so that strokes are not clipped. */
-export const TIMELINE_ROWS = [TIMELINE.labels + 1, TIMELINE.labels + TIMELINE.band - 1] as const;
+export const TIMELINE_ROWS = [1, BAND - 1] as const;
+
+const DIAMOND = symbol(symbolDiamond2, 40).digits(1)() ?? '';
 
 /** Width needed for the label on discarded history, in px. */
-const PAST_WORDS = 190;
+const PAST_WORDS = 120;
 
 /**
  * Plots an outcome's probability over time. Each curve is outlined in the card color so it is
@@ -42,146 +49,168 @@ function OutcomeCurves({
   );
 }
 
-const NOTHING_LIT: readonly TimelineHighlight[] = [];
-
-/**
- * @param time the playhead's label
- * @param lit causes and effects of the hovered or selected item
- * @param decided outcome probability curves
- */
-export function TimelineDrawing({
-  scene,
-  messages,
-  time,
-  lit = NOTHING_LIT,
-  decided,
-}: {
+interface LayerProps {
   readonly scene: TimelineScene;
   readonly messages: LocaleMessages;
-  readonly time: string;
-  readonly lit?: readonly TimelineHighlight[];
+  /** Outcome probability curves. */
   readonly decided?: DecisionPointScene | undefined;
-}): JSX.Element {
-  const end = TIMELINE.labels + TIMELINE.band;
+}
+
+/** Draws each term in its color, hatched while it has no leader. */
+const Bands = memo(function Bands({ scene, messages, decided }: LayerProps): JSX.Element {
+  const hatch = useId();
+  const lines = (decided?.lines ?? []).map(({ points }) => points);
   return (
-    <svg
-      className="timeline-drawing"
-      width={scene.width}
-      height={TIMELINE.height}
-      role="img"
-      aria-label={`${messages.transport.timeline}: ${time}`}
-    >
-      {scene.ticks.map((tick) => (
-        <g key={tick.label} className="timeline-tick" transform={`translate(${tick.x} ${end})`}>
-          <path d="M0 0V5" />
-          <text y={18} className={tick.x < 12 ? 'timeline-first' : undefined}>
-            {tick.label}
-          </text>
-        </g>
-      ))}
-      <path className="timeline-base" d={`M0 ${end}H${scene.width}`} />
-      {scene.bands.map((band) => (
-        <g
-          key={band.term}
-          className={`band ${termClass(band.term)}`}
-          transform={`translate(${band.x} ${TIMELINE.labels})`}
+    <>
+      <pattern
+        id={hatch}
+        width={8}
+        height={8}
+        patternUnits="userSpaceOnUse"
+        patternTransform="rotate(45)"
+      >
+        <rect className="band-hatch" width={3} height={8} />
+      </pattern>
+      {scene.bands.map((band) => {
+        const { term, x, width, leaderX, leaderEnd = x + width } = band;
+        return (
+          <g key={term} className={`band ${termClass(term)}`}>
+            <rect className="band-waiting" x={x} width={width} height={BAND} />
+            <rect fill={`url(#${hatch})`} x={x} width={width} height={BAND} />
+            {leaderX !== undefined && (
+              <rect
+                className="band-led"
+                x={leaderX}
+                width={round(Math.max(0, leaderEnd - leaderX))}
+                height={BAND}
+              />
+            )}
+            {placeBandLabels(band, scene, messages, lines).map((label) => (
+              <text key={label.x} x={label.x} y={label.y}>
+                {label.text}
+              </text>
+            ))}
+          </g>
+        );
+      })}
+    </>
+  );
+});
+
+/** Draws the axis, the markers and everything else that lies over the bands. */
+const Markers = memo(function Markers({ scene, messages, decided }: LayerProps): JSX.Element {
+  const { marks, forgotten, forgottenExplained } = messages.transport;
+  const { since } = scene;
+  return (
+    <>
+      {scene.ticks.map(({ x, label }) => (
+        <text
+          key={label}
+          className="timeline-tick"
+          x={x}
+          y={AXIS_TEXT}
+          textAnchor={x < 12 ? 'start' : 'middle'}
         >
-          <rect className="band-waiting" width={band.width} height={TIMELINE.band} />
-          {band.leaderX !== undefined && (
-            <rect
-              className="band-led"
-              x={band.leaderX - band.x}
-              width={Math.max(0, (band.leaderEnd ?? band.x + band.width) - band.leaderX)}
-              height={TIMELINE.band}
-            />
-          )}
-        </g>
+          {label}
+        </text>
       ))}
-      {scene.marks.map(({ mark, x, label, minor, later }) => (
+      {scene.marks.map(({ mark, x, labeled, minor }) => (
         <g
-          key={`${mark.at}.${mark.kind}.${mark.label}`}
-          className={`timeline-mark mark-${mark.kind}${later ? ' timeline-later' : ''}`}
+          key={`${mark.at}.${mark.kind}`}
+          className={`timeline-mark mark-${mark.kind}`}
           transform={`translate(${x} 0)`}
         >
-          <title>{`${messages.transport.marks[mark.kind]} ${mark.label}`}</title>
-          <path
-            d={minor ? `M0 ${TIMELINE.labels - 3}v5` : `M0 ${label === undefined ? 14 : 2}V${end}`}
-          />
-          {label !== undefined && (
-            <text
-              x={label === 'left' ? -5 : 5}
-              y={12}
-              textAnchor={label === 'left' ? 'end' : 'start'}
-            >
-              {messages.transport.marks[mark.kind]}
+          <title>{`${marks[mark.kind]} ${mark.label}`}</title>
+          <path d={`M0 0V${minor ? 4 : labeled ? AXIS_TEXT : BAND}`} />
+          {labeled && (
+            <text x={4} y={AXIS_TEXT}>
+              {marks[mark.kind]}
             </text>
           )}
         </g>
       ))}
       {decided !== undefined && <OutcomeCurves scene={decided} />}
-      {scene.bands.map((band) => {
-        const { x, y, text } = placeBandLabel(
-          band,
-          scene,
-          messages,
-          (decided?.lines ?? []).map(({ points }) => points),
-          TIMELINE.labels,
-        );
-        return (
-          <g
-            key={band.term}
-            className={`band ${termClass(band.term)}`}
-            transform={`translate(${band.x} ${TIMELINE.labels})`}
-          >
-            <text x={x} y={y}>
-              {text}
-            </text>
-          </g>
-        );
-      })}
-      {scene.commands.map((command, at) => (
+      {scene.commands.map(({ x, label }) => (
         <path
-          key={`${command.x}.${at}`}
-          className={command.later ? 'timeline-command timeline-later' : 'timeline-command'}
-          d={`M${command.x} ${end - 13}l5 5l-5 5l-5 -5Z`}
+          key={x}
+          className="timeline-command"
+          d={DIAMOND}
+          transform={`translate(${x} ${BAND - 1})`}
         >
-          <title>{command.label}</title>
+          <title>{label}</title>
         </path>
       ))}
-      {scene.head > scene.playhead && (
-        <rect
-          className="timeline-future"
-          x={scene.playhead}
-          y={TIMELINE.labels}
-          width={scene.head - scene.playhead}
-          height={TIMELINE.band}
-        />
-      )}
-      {scene.since !== undefined && (
+      {since !== undefined && (
         <g className="timeline-forgotten">
-          <title>{messages.transport.forgottenExplained}</title>
-          <rect y={TIMELINE.labels} width={scene.since} height={TIMELINE.band} />
-          <path d={`M${scene.since} ${TIMELINE.labels - 4}V${end}`} />
-          <text
-            x={scene.since > PAST_WORDS ? scene.since - 6 : scene.since + 6}
-            y={end - 8}
-            textAnchor={scene.since > PAST_WORDS ? 'end' : 'start'}
-          >
-            {messages.transport.forgotten}
-          </text>
+          <title>{forgottenExplained}</title>
+          <rect width={since} height={BAND} />
+          <path d={`M${since} 0V${BAND}`} />
+          {since > PAST_WORDS && (
+            <text x={since - 6} y={16} textAnchor="end">
+              {forgotten}
+            </text>
+          )}
         </g>
       )}
-      {lit.map(({ x, side }) => (
-        <path
-          key={`${side}.${x}`}
-          className={`timeline-lit timeline-${side}`}
-          d={side === 'cause' ? `M${x} ${end}l-4 7h8Z` : `M${x} ${end}v8`}
+    </>
+  );
+});
+
+const Highlights = memo(function Highlights({
+  lit,
+}: {
+  readonly lit: readonly TimelineHighlight[];
+}): JSX.Element[] {
+  return lit.map(({ x, side }) => (
+    <path
+      key={`${side}.${x}`}
+      className={`timeline-lit timeline-${side}`}
+      d={side === 'cause' ? `M${x} ${BAND - 4}l-4 7h8Z` : `M${x} ${BAND - 5}v8`}
+    />
+  ));
+});
+
+const NOTHING_LIT: readonly TimelineHighlight[] = [];
+
+interface TimelineDrawingProps extends LayerProps {
+  /** The displayed time and the end of the run, in µs. */
+  readonly now: number;
+  readonly head?: number;
+  /** Causes and effects of the hovered or selected item. */
+  readonly lit?: readonly TimelineHighlight[];
+}
+
+export function TimelineDrawing({
+  now,
+  head = now,
+  lit = NOTHING_LIT,
+  ...layer
+}: TimelineDrawingProps): JSX.Element {
+  const { scale, width } = layer.scene;
+  const { transport } = layer.messages;
+  const [playhead, end] = [round(scale(now)), round(Math.min(width, scale(head)))];
+  return (
+    <svg
+      className="timeline-drawing"
+      width={width}
+      height={HEIGHT}
+      role="img"
+      aria-label={`${transport.timeline}: ${transport.now(now)}`}
+    >
+      <Bands {...layer} />
+      {/* The bands are laid out ahead of time, so cover the part that has not happened yet. */}
+      <rect className="timeline-track" x={end} width={round(width - end)} height={BAND} />
+      <Markers {...layer} />
+      {end > playhead && (
+        <rect
+          className="timeline-future"
+          x={playhead}
+          width={round(end - playhead)}
+          height={BAND}
         />
-      ))}
-      <g className="playhead" transform={`translate(${scene.playhead} 0)`}>
-        <path d={`M0 6V${end}`} />
-        <circle cy={6} r={4.5} />
-      </g>
+      )}
+      <Highlights lit={lit} />
+      <rect className="playhead" x={playhead - 1.5} y={-2} width={3} height={BAND + 4} rx={1.5} />
     </svg>
   );
 }

@@ -1,4 +1,4 @@
-/** Renders bookmarks and branches below the timeline as SVG buttons. */
+/** Renders bookmarks and branches on the timeline's axis as SVG buttons. */
 
 import type { JSX, KeyboardEvent } from 'react';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
@@ -32,6 +32,22 @@ function asButton(label: string, press: () => void) {
   };
 }
 
+/** The clickable area of an item and, if it fits, its name. */
+function Label({ name, named }: { readonly name: string; readonly named: boolean }): JSX.Element {
+  const width = named ? STRIP.named : STRIP.unnamed;
+  return (
+    <>
+      <title>{name}</title>
+      <rect className="strip-touch" x={-3} width={width} height={STRIP.height} rx={4} />
+      {named && (
+        <text x={15} y={13}>
+          {name.length > 12 ? `${name.slice(0, 11)}…` : name}
+        </text>
+      )}
+    </>
+  );
+}
+
 function Flag({
   flag,
   messages,
@@ -49,58 +65,32 @@ function Flag({
         onBookmark(bookmark.at);
       })}
     >
-      <title>{bookmark.name}</title>
-      <rect className="strip-touch" x={-4} width={named ? 92 : 16} height={STRIP.row} rx={4} />
+      <Label name={bookmark.name} named={named} />
       <path d="M0 15V3H9L6.5 6.2L9 9.5H0" />
-      {named && (
-        <text x={13} y={12.5}>
-          {bookmark.name.length > 12 ? `${bookmark.name.slice(0, 11)}…` : bookmark.name}
-        </text>
-      )}
     </g>
   );
 }
 
 function Branch({
   shape,
-  width,
   messages,
   onBranch,
-}: { readonly shape: StripBranch; readonly width: number } & Pick<
+}: { readonly shape: StripBranch } & Pick<
   TimelineStripProps,
   'messages' | 'onBranch'
 >): JSX.Element {
-  const { branch, from, to, y, indirect } = shape;
-  const name = messages.branches.name(branch.id, branch.name);
-  const left = to > width - 110;
+  const { branch, x, named, indirect } = shape;
   return (
     <g
       className="strip-branch"
+      transform={`translate(${x} 0)`}
       {...asButton(messages.notices.goBackTo(branch.id), () => {
         onBranch(branch.id);
       })}
     >
-      <title>{name}</title>
-      <rect
-        className="strip-touch"
-        x={Math.min(from, to) - 4}
-        y={y - STRIP.row / 2}
-        width={Math.max(20, to - from + 100)}
-        height={STRIP.row}
-        rx={4}
-      />
-      <path
-        className={indirect ? 'strip-line strip-indirect' : 'strip-line'}
-        d={`M${from} 0C${from} ${y} ${from} ${y} ${Math.min(from + 10, Math.max(from, to))} ${y}H${Math.max(to, from)}`}
-      />
-      <circle cx={Math.max(to, from)} cy={y} r={3.5} />
-      <text
-        x={left ? Math.max(to, from) - 9 : Math.max(to, from) + 9}
-        y={y + 4}
-        textAnchor={left ? 'end' : 'start'}
-      >
-        {name}
-      </text>
+      <Label name={messages.branches.name(branch.id, branch.name)} named={named} />
+      <path className={indirect ? 'strip-line strip-indirect' : 'strip-line'} d="M0 0Q0 9 8 9" />
+      <circle cx={9} cy={9} r={3} />
     </g>
   );
 }
@@ -115,18 +105,12 @@ export function TimelineStripDrawing({
     <svg
       className="timeline-strip"
       width={strip.width}
-      height={strip.height}
+      height={STRIP.height}
       role="group"
       aria-label={messages.branches.title}
     >
       {strip.branches.map((shape) => (
-        <Branch
-          key={shape.branch.id}
-          shape={shape}
-          width={strip.width}
-          messages={messages}
-          onBranch={onBranch}
-        />
+        <Branch key={shape.branch.id} shape={shape} messages={messages} onBranch={onBranch} />
       ))}
       {strip.flags.map((flag) => (
         <Flag key={flag.bookmark.id} flag={flag} messages={messages} onBookmark={onBookmark} />

@@ -1,65 +1,72 @@
 import { describe, expect, it } from 'vitest';
-
-import { placeBandLabel, type LinePoints } from '#web/features/timeline/drawing/band-label.ts';
+import { elementAt } from '#base/assert.ts';
+import { placeBandLabels, type LinePoints } from '#web/features/timeline/drawing/band-label.ts';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { english } from '#web/i18n/en/messages.ts';
 
 const SECOND = 1_000_000;
-const TOP = 18;
-const scene = timelineScene(
-  [{ type: 'term', term: 1, from: 0, leader: undefined, leaderFrom: undefined }],
-  5 * SECOND,
-  720,
-);
-const [band] = scene.bands;
 
-const place = (...lines: readonly LinePoints[]): readonly [number, number] => {
-  if (band === undefined) throw new Error('no band');
-  const { x, y, text } = placeBandLabel(band, scene, english, lines, TOP);
-  expect(text).toBe('term 1');
-  return [x, y];
-};
+function labels(leaderTo: number | undefined, ...lines: readonly LinePoints[]) {
+  const scene = timelineScene(
+    [{ type: 'term', term: 2, from: 0, leader: 'etcd-1', leaderFrom: 0, leaderTo }],
+    4 * SECOND,
+    1016,
+  );
+  return placeBandLabels(elementAt(scene.bands, 0), scene, english, lines).map(({ x, text }) => [
+    x,
+    text,
+  ]);
+}
 
 describe('term band label', () => {
-  it("is placed at the top left when no line crosses the band's interior", () => {
-    expect(place()).toEqual([8, 15]);
-    expect(
-      place(
-        [
-          [0, 19],
-          [600, 19],
-        ],
-        [
-          [0, 51],
-          [600, 51],
-        ],
-      ),
-    ).toEqual([8, 15]);
+  const LED = 'term 2 · leader etcd-1';
+
+  it('names the leader during its tenure and says "no leader" after it', () => {
+    expect(labels(2 * SECOND)).toEqual([
+      [5, LED],
+      [405, 'term 2 · no leader'],
+    ]);
   });
 
-  it('moves below or beside a line to avoid it', () => {
+  it('is shortened or omitted in a narrow part', () => {
+    expect(labels(0.4 * SECOND)[0]).toEqual([5, 'term 2']);
+    expect(labels(3.6 * SECOND)[1]).toEqual([725, 'no leader']);
+    expect(labels(3.9 * SECOND)).toEqual([[5, LED]]);
+  });
+
+  it("stays at the left when no line crosses the band's interior", () => {
     expect(
-      place([
-        [0, 28],
-        [600, 19],
+      labels(
+        undefined,
+        [
+          [0, 1],
+          [600, 1],
+        ],
+        [
+          [0, 23],
+          [600, 23],
+        ],
+      ),
+    ).toEqual([[5, LED]]);
+  });
+
+  it('moves beside a line to avoid it', () => {
+    expect(
+      labels(undefined, [
+        [0, 23],
+        [30, 23],
+        [30, 1],
+        [600, 1],
       ]),
-    ).toEqual([8, 27]);
-    const [x, y] = place([
-      [0, 51],
-      [30, 51],
-      [30, 19],
-      [600, 19],
-    ]);
-    expect(x).toBeGreaterThan(30);
-    expect(y).toBe(15);
+    ).toEqual([[35, LED]]);
   });
 
   it('stays in the default position when lines leave no free space', () => {
     expect(
-      place([
-        [0, 34],
-        [700, 34],
+      labels(undefined, [
+        [0, 12],
+        [900, 12],
       ]),
-    ).toEqual([8, 15]);
+    ).toEqual([[5, LED]]);
   });
 });

@@ -2,13 +2,19 @@
  * Places term band labels on the timeline, avoiding markers and, where possible, overlaid curves.
  */
 
+import { greatest, pairs, range } from 'd3';
+import { round } from '#web/shared/drawing/point.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import type { TimelineBand, TimelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
+import type {
+  Extent,
+  TimelineBand,
+  TimelineScene,
+} from '#web/features/timeline/drawing/timeline-scene.ts';
 
 /** A polyline over the timeline, in px. */
 export type LinePoints = readonly (readonly [x: number, y: number])[];
 
-/** Label position relative to the band's top left corner, in px. */
+/** Label position on the timeline, in px. */
 interface BandLabel {
   readonly x: number;
   readonly y: number;
@@ -16,26 +22,32 @@ interface BandLabel {
 }
 
 /** Character width, left padding, and the step by which a label moves to avoid a line, in px. */
-const [CHARACTER, BEFORE, STEP] = [7.4, 8, 10];
-/**
- * Label baselines within a band, default first, followed by the clearance needed above and below,
- * in px.
- */
-const ROWS = [15, 27] as const;
-const [ABOVE, BELOW] = [12, 5];
-/** Top and half-width (px) of a command marker at the band's bottom edge. */
-const COMMAND = { top: 21, half: 5 } as const;
+const [CHARACTER, BEFORE, STEP] = [6, 5, 10];
+/** The label's baseline within a band, and the clearance it needs above and below, in px. */
+const [BASELINE, ABOVE, BELOW] = [16, 11, 3];
 
+/** Estimates a label's width in px. A Chinese character is about twice as wide as a letter. */
+const textWidth = (text: string): number =>
+  text.replaceAll(/\p{Script=Han}/gu, '00').length * CHARACTER;
+
+/** Returns the longest label that fits between `from` and `to`, in px on the timeline. */
 function bandText(
-  { term, leader, leaderEnd }: TimelineBand,
-  width: number,
-  messages: LocaleMessages,
+  { term, leader, leaderX, leaderEnd }: TimelineBand,
+  [from, to]: Extent,
+  { transport }: LocaleMessages,
 ): string {
-  const led = leaderEnd === undefined ? messages.transport.leads : messages.transport.led;
-  const whole = leader === undefined ? messages.transport.term(term) : led(term, leader);
-  if (width > whole.length * CHARACTER + 12) return whole;
-  const short = messages.transport.term(term);
-  return width > short.length * CHARACTER + 10 ? short : width > 16 ? String(term) : '';
+  const middle = (from + to) / 2;
+  const isLed = middle >= (leaderX ?? Infinity) && middle <= (leaderEnd ?? Infinity);
+  const texts =
+    isLed && leader !== undefined
+      ? [
+          transport.leads(term, leader),
+          `${transport.term(term)} · ${leader}`,
+          transport.term(term),
+          String(term),
+        ]
+      : [`${transport.term(term)} · ${transport.noLeader}`, transport.noLeader];
+  return texts.find((text) => textWidth(text) + BEFORE + 2 < to - from) ?? '';
 }
 
 /**
@@ -59,46 +71,30 @@ function passes(
 }
 
 /**
- * Places a band's label in the gap between markers that fits the most text, to the right of any
- * discarded history. A fully discarded band keeps its label, dimmed like the band.
+ * Places a label on each part of a band: before, during and after its leader's tenure. A label goes
+ * in the widest gap between markers, to the right of any discarded history.
  * @param lines curves drawn over the timeline
- * @param top y coordinate of the top of the bands
  */
-export function placeBandLabel(
+export function placeBandLabels(
   band: TimelineBand,
-  { marks, commands, since }: TimelineScene,
+  { marks, since = 0 }: TimelineScene,
   messages: LocaleMessages,
   lines: readonly LinePoints[],
-  top: number,
-): BandLabel {
-  const from =
-    since !== undefined && since > band.x && since < band.x + band.width ? since - band.x : 0;
-  const cuts = marks.flatMap(({ x, minor }) =>
-    minor || x - band.x <= from || x >= band.x + band.width ? [] : [x - band.x],
-  );
-  const ends = [...cuts, band.width];
-  const places = [from, ...cuts].map((x, at) => ({
-    x,
-    end: ends[at] ?? x,
-    text: bandText(band, (ends[at] ?? x) - x, messages),
-  }));
-  const { x, end, text } = places.reduce((best, place) =>
-    place.text.length > best.text.length ? place : best,
-  );
-  const usual = { x: x + BEFORE, y: ROWS[0], text };
-  const width = text.length * CHARACTER;
-  const isFree = (left: number, y: number): boolean => {
-    const sides = [band.x + left, band.x + left + width] as const;
-    const isOverCommand =
-      y > COMMAND.top &&
-      commands.some((one) => one.x > sides[0] - COMMAND.half && one.x < sides[1] + COMMAND.half);
-    return (
-      !isOverCommand &&
-      lines.every((line) => !passes(line, sides, [top + y - ABOVE, top + y + BELOW]))
-    );
-  };
-  if (lines.length === 0) return usual;
-  for (let left = usual.x; left === usual.x || left + width < end; left += STEP)
-    for (const y of ROWS) if (isFree(left, y)) return { x: left, y, text };
-  return usual;
+): readonly BandLabel[] {
+  const end = band.x + band.width;
+  const parts = pairs([band.x, band.leaderX ?? end, band.leaderEnd ?? end, end]);
+  return parts.flatMap(([start, to]) => {
+    const from = Math.max(start, since);
+    const cuts = marks.flatMap(({ x, minor }) => (minor || x <= from || x >= to ? [] : [x]));
+    const gap = greatest(pairs([from, ...cuts, to]), ([left, right]) => right - left) ?? [0, 0];
+    const text = bandText(band, gap, messages);
+    if (text === '') return [];
+    const [usual, width] = [gap[0] + BEFORE, textWidth(text)];
+    const isFree = (left: number): boolean =>
+      lines.every(
+        (line) => !passes(line, [left, left + width], [BASELINE - ABOVE, BASELINE + BELOW]),
+      );
+    const x = range(usual, gap[1] - width, STEP).find(isFree) ?? usual;
+    return [{ x: round(x), y: BASELINE, text }];
+  });
 }

@@ -7,7 +7,7 @@ import { curveLinear, line, scaleLinear } from 'd3';
 import type { DecisionPointResult, ReplayVariant } from '#protocol/explain/decision-point.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { LinePoints } from '#web/features/timeline/drawing/band-label.ts';
-import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/timeline-scene.ts';
+import { timelineDomain, timelineScale } from '#web/features/timeline/drawing/timeline-scene.ts';
 
 type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 
@@ -27,12 +27,9 @@ export function decisionPointScene(
   { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
   rows: readonly [top: number, bottom: number],
 ): DecisionPointScene {
-  const x = scaleLinear(
-    [...timelineDomain(head, now)],
-    [0, Math.max(1, width - TIMELINE_EDGE)],
-  ).clamp(true);
+  const x = timelineScale(head, now, width).clamp(true);
   const y = scaleLinear([0, 1], [rows[1], rows[0]]);
-  const [from, to] = x.domain() as [number, number]; // the domain has two elements
+  const [from, to] = timelineDomain(head, now);
   const drawn = line<Decided['curves'][number]['points'][number]>(
     (point) => round(x(point.at)),
     (point) => round(y(point.yes / point.of)),

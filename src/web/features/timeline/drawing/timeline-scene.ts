@@ -1,13 +1,14 @@
 /**
- * Timeline layout. Virtual time runs left to right, with terms as bands, events as markers and the
- * current time as the playhead.
+ * Timeline layout. Virtual time runs left to right, with terms as bands and events as markers.
+ * The layout changes only in steps, so that just the playhead is rendered in every frame.
  */
 
-import { scaleLinear } from 'd3';
+import { scaleLinear, type ScaleLinear } from 'd3';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { RelatedTime, RelatedSide } from '#protocol/explain/why.ts';
 import { round } from '#web/shared/drawing/point.ts';
 
+type Term = Extract<TimelineItem, { readonly type: 'term' }>;
 type Mark = Extract<TimelineItem, { readonly type: 'mark' }>;
 
 export interface TimelineBand {
@@ -15,10 +16,10 @@ export interface TimelineBand {
   readonly leader: string | undefined;
   readonly x: number;
   readonly width: number;
-  /** Where the term's leader was elected. The band is pale before this point. */
+  /** Where the term's leader was elected. The band is hatched before this point. */
   readonly leaderX: number | undefined;
   /**
-   * Where leadership ended and the band turns pale again, or undefined if it lasted to the end of
+   * Where leadership ended and the band is hatched again, or undefined if it lasted to the end of
    * the band.
    */
   readonly leaderEnd: number | undefined;
@@ -27,27 +28,20 @@ export interface TimelineBand {
 export interface TimelineMark {
   readonly mark: Mark;
   readonly x: number;
-  /** Side of the marker that has space for its label, if any. */
-  readonly label: 'left' | 'right' | undefined;
+  /** Whether there is space for its label. */
+  readonly labeled: boolean;
   /** Whether this is an election whose pre-vote failed, so no term started. */
   readonly minor: boolean;
-  /** Whether the marker is after the displayed time. */
-  readonly later: boolean;
 }
 
 export interface TimelineScene {
   readonly width: number;
   readonly bands: readonly TimelineBand[];
   readonly marks: readonly TimelineMark[];
-  readonly commands: readonly {
-    readonly x: number;
-    readonly label: string;
-    readonly later: boolean;
-  }[];
+  readonly commands: readonly { readonly x: number; readonly label: string }[];
   readonly ticks: readonly { readonly x: number; readonly label: string }[];
-  readonly playhead: number;
-  /** Position of the end of the run. It is right of the playhead while viewing the past. */
-  readonly head: number;
+  /** Maps virtual time (µs) to px. */
+  readonly scale: ScaleLinear<number, number>;
   /**
    * Position of the earliest seekable time, or undefined if it is out of view or no history was
    * discarded.
@@ -55,12 +49,25 @@ export interface TimelineScene {
   readonly since: number | undefined;
 }
 
-/** Minimum and maximum visible time range, in µs. */
-const SPAN_MIN = 5_000_000;
-const SPAN_MAX = 60_000_000;
-const LABEL_ROOM = 62;
+/** A horizontal range, in px. */
+export type Extent = readonly [left: number, right: number];
+
+const SECOND = 1_000_000;
+/** The visible time range grows through these lengths, and then moves by `PAGE` at a time. */
+const SPAN_MAX = 60 * SECOND;
+const SPANS = [5, 10, 15, 20, 30, 40].map((seconds) => seconds * SECOND);
+const PAGE = 15 * SECOND;
+/** The layout is recomputed this many times while the playhead crosses the timeline. */
+const STEPS = 20;
+/** Widths of a marker's label and of half a tick's label, in px. */
+const [LABEL_ROOM, TICK_ROOM] = [62, 20];
+/** Markers of one kind that are closer than this many px are drawn as one. */
+const MARK_GAP = 6;
 /** Right padding for the last tick label, in px. */
-export const TIMELINE_EDGE = 26;
+export const TIMELINE_EDGE = 16;
+
+const spanOf = (head: number): number =>
+  SPANS.find((span) => head <= span - span / STEPS) ?? SPAN_MAX;
 
 /**
  * Returns the visible time range: the whole run at first, then the latest minute, or the minute
@@ -69,33 +76,37 @@ export const TIMELINE_EDGE = 26;
  * @param now displayed time, at most `head`
  */
 export function timelineDomain(head: number, now = head): readonly [number, number] {
-  const span = Math.min(SPAN_MAX, Math.max(SPAN_MIN, head * 1.12));
-  const newest = Math.max(span, head + span * 0.06);
-  if (now >= newest - span) return [newest - span, newest];
-  const from = Math.max(0, now - span / 2);
+  const span = spanOf(head);
+  if (span < SPAN_MAX) return [0, span];
+  const newest = Math.max(0, Math.ceil((head + span / STEPS) / PAGE) * PAGE - span);
+  const from = now >= newest ? newest : Math.max(0, Math.floor(now / PAGE) * PAGE - span / 2);
   return [from, from + span];
 }
 
-/** Returns the time (µs) at `x` px from the timeline's left edge, clamped to the run. */
-export function timelineTimeAt(x: number, head: number, now: number, width: number): number {
-  const scale = scaleLinear(
-    [...timelineDomain(head, now)],
-    [0, Math.max(1, width - TIMELINE_EDGE)],
-  );
-  return Math.round(Math.min(head, Math.max(0, scale.invert(x))));
+/** Rounds both times so that they change rarely but still select the same visible range. */
+export function coarseTimes(head: number, now: number): readonly [head: number, now: number] {
+  const step = spanOf(head) / STEPS;
+  return [Math.ceil(head / step) * step, Math.floor(now / PAGE) * PAGE];
 }
 
-function bandsOf(
-  timeline: readonly TimelineItem[],
+/** Returns the scale from virtual time (µs) to px. */
+export const timelineScale = (
+  head: number,
   now: number,
+  width: number,
+): ScaleLinear<number, number> =>
+  scaleLinear(timelineDomain(head, now), [0, Math.max(1, width - TIMELINE_EDGE)]);
+
+function bandsOf(
+  terms: readonly Term[],
+  end: number,
   x: (at: number) => number,
 ): readonly TimelineBand[] {
-  const terms = timeline.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from);
   return terms.flatMap((item, at) => {
     const from = x(item.from);
-    const to = x(terms[at + 1]?.from ?? now);
-    if (to <= 0) return [];
+    const to = x(terms[at + 1]?.from ?? end);
     const left = Math.max(0, from);
+    if (to <= left) return [];
     const leaderX = item.leaderFrom === undefined ? undefined : Math.max(left, x(item.leaderFrom));
     return [
       {
@@ -118,17 +129,18 @@ function bandsOf(
  */
 const ELECTION_MAX = 100_000;
 
-function isMinor(mark: Mark, timeline: readonly TimelineItem[]): boolean {
-  if (mark.kind !== 'election') return false;
-  return !timeline.some(
-    (item) => item.type === 'term' && item.from >= mark.at && item.from <= mark.at + ELECTION_MAX,
-  );
-}
+const isMinor = ({ kind, at }: Mark, terms: readonly Term[]): boolean =>
+  kind === 'election' && !terms.some(({ from }) => from >= at && from <= at + ELECTION_MAX);
+
+/** The bands already show elections, so their markers need no label. */
+const needsLabel = ({ kind }: Mark): boolean => kind !== 'election' && kind !== 'leader';
 
 /**
- * Lays out the timeline at `now` (µs), `width` px wide.
+ * Lays out the timeline, `width` px wide.
+ * @param now displayed time (µs)
  * @param head end of the run (µs), if an earlier time is displayed
  * @param since earliest seekable time (µs)
+ * @param taken parts of the axis that bookmarks and branches occupy
  */
 export function timelineScene(
   timeline: readonly TimelineItem[],
@@ -136,50 +148,43 @@ export function timelineScene(
   width: number,
   head = now,
   since = 0,
+  taken: readonly Extent[] = [],
 ): TimelineScene {
-  const end = Math.max(now, head);
-  const domain = timelineDomain(end, now);
-  const scale = scaleLinear([...domain], [0, Math.max(1, width - TIMELINE_EDGE)]);
+  const scale = timelineScale(head, now, width);
+  const terms = timeline.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from);
   const marks: TimelineMark[] = [];
-  const commands: { x: number; label: string; later: boolean }[] = [];
-  let free = -LABEL_ROOM;
-  for (const item of timeline.filter((each) => each.type === 'mark').sort((a, b) => a.at - b.at)) {
-    const x = scale(item.at);
-    if (x < 0 || x > width || item.at > end) continue;
-    const later = item.at > now;
-    if (item.kind === 'command') {
-      commands.push({ x: round(x), label: item.label, later });
+  const commands: { x: number; label: string }[] = [];
+  const labels = [...taken];
+  const isFree = (left: number, right: number): boolean =>
+    labels.every(([from, to]) => right <= from || left >= to);
+  const lastX = new Map<string, number>();
+  for (const mark of timeline.filter((each) => each.type === 'mark').sort((a, b) => a.at - b.at)) {
+    const x = round(scale(mark.at));
+    if (x < 0 || x > width || mark.at > head) continue;
+    const minor = isMinor(mark, terms);
+    const kind = minor ? 'minor' : mark.kind;
+    if (x - (lastX.get(kind) ?? -Infinity) < MARK_GAP) continue;
+    lastX.set(kind, x);
+    if (mark.kind === 'command') {
+      commands.push({ x, label: mark.label });
       continue;
     }
-    if (isMinor(item, timeline)) {
-      marks.push({ mark: item, x: round(x), label: undefined, minor: true, later });
-      continue;
-    }
-    const right = x + LABEL_ROOM < Math.min(width, scale(end));
-    const label = right
-      ? x >= free
-        ? 'right'
-        : undefined
-      : x - LABEL_ROOM >= Math.max(0, free)
-        ? 'left'
-        : undefined;
-    if (label !== undefined) free = right ? x + LABEL_ROOM : x;
-    marks.push({ mark: item, x: round(x), label, minor: false, later });
+    const labeled = needsLabel(mark) && x + LABEL_ROOM <= width && isFree(x, x + LABEL_ROOM);
+    if (labeled) labels.push([x, x + LABEL_ROOM]);
+    marks.push({ mark, x, labeled, minor });
   }
   const ticks = scale
     .ticks(Math.max(2, Math.floor(width / 130)))
-    .map((at) => ({ x: round(scale(at)), label: `${Number((at / 1_000_000).toFixed(2))} s` }));
-  const begins = since > 0 && scale(since) > 0 ? round(scale(since)) : undefined;
-  const [playhead, last] = [round(scale(now)), round(scale(end))];
+    .map((at) => ({ x: round(scale(at)), label: `${at / SECOND} s` }))
+    .filter(({ x }) => isFree(x - TICK_ROOM, x + TICK_ROOM));
   return {
     width,
-    bands: bandsOf(timeline, end, scale),
+    bands: bandsOf(terms, head, (at) => Math.min(width, scale(at))),
     marks,
     commands,
     ticks,
-    playhead,
-    head: last,
-    since: begins,
+    scale,
+    since: since > 0 && scale(since) > 0 ? round(scale(since)) : undefined,
   };
 }
 
@@ -195,14 +200,8 @@ export interface TimelineHighlight {
  */
 export function timelineHighlights(
   instants: readonly RelatedTime[],
-  head: number,
-  now: number,
-  width: number,
+  { scale, width }: Pick<TimelineScene, 'scale' | 'width'>,
 ): readonly TimelineHighlight[] {
-  const scale = scaleLinear(
-    [...timelineDomain(head, now)],
-    [0, Math.max(1, width - TIMELINE_EDGE)],
-  );
   const lit = new Map<string, TimelineHighlight>();
   for (const { at, side } of instants) {
     const x = Math.round(scale(at) * 2) / 2;

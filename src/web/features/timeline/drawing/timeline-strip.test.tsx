@@ -23,11 +23,11 @@ const bookmark = (id: number, at: number, changed: Partial<BookmarkView> = {}): 
   here: true,
   ...changed,
 });
-const view = { head: 4 * SECOND, now: 4 * SECOND, width: 800 };
+const view = { head: 4 * SECOND, now: 4 * SECOND, width: 816 };
 
 describe('timeline strip', () => {
-  it('has zero height when empty', () => {
-    expect(timelineStrip([branch(1, { current: true })], [], view).height).toBe(0);
+  it('takes no space when empty', () => {
+    expect(timelineStrip([branch(1, { current: true })], [], view).taken).toEqual([]);
   });
 
   it("draws the parent branch from the current branch's fork, and other branches from their own forks", () => {
@@ -40,13 +40,10 @@ describe('timeline strip', () => {
       [],
       view,
     );
-    expect(
-      strip.branches.map(({ branch: { id }, from, to, indirect }) => [id, from, to, indirect]),
-    ).toEqual([
-      [3, 154.8, 464.4, true],
-      [1, 309.6, 619.2, false],
+    expect(strip.branches.map(({ branch: { id }, x, indirect }) => [id, x, indirect])).toEqual([
+      [1, 320, false],
+      [3, 160, true],
     ]);
-    expect(strip.height).toBe(2 * STRIP.row);
   });
 
   it('labels bookmarks where they fit and omits those of other branches', () => {
@@ -56,8 +53,20 @@ describe('timeline strip', () => {
       view,
     );
     expect(strip.flags.map(({ bookmark: { id }, named }) => [id, named])).toEqual([
-      [1, true],
-      [2, false],
+      [1, false],
+      [2, true],
+    ]);
+  });
+
+  it('separates items at the same time so that each can be clicked', () => {
+    const strip = timelineStrip(
+      [branch(1), branch(2, { current: true, forkedAt: SECOND })],
+      [bookmark(1, SECOND)],
+      view,
+    );
+    expect([...strip.flags, ...strip.branches].map(({ x }) => x)).toEqual([
+      160,
+      160 + STRIP.unnamed,
     ]);
   });
 
@@ -77,7 +86,7 @@ describe('timeline strip', () => {
       />,
     );
     expect(svg).toMatchInlineSnapshot(
-      `"<svg class="timeline-strip" width="800" height="36" role="group" aria-label="Branches"><g class="strip-branch" role="button" tabindex="0" aria-label="Go to branch 1"><title>Branch 1</title><rect class="strip-touch" x="305.6" y="18" width="409.6" height="18" rx="4"></rect><path class="strip-line" d="M309.6 0C309.6 27 309.6 27 319.6 27H619.2"></path><circle cx="619.2" cy="27" r="3.5"></circle><text x="628.2" y="31" text-anchor="start">Branch 1</text></g><g class="strip-flag" transform="translate(154.8 0)" role="button" tabindex="0" aria-label="Go to Bookmark 1"><title>Bookmark 1</title><rect class="strip-touch" x="-4" width="92" height="18" rx="4"></rect><path d="M0 15V3H9L6.5 6.2L9 9.5H0"></path><text x="13" y="12.5">Bookmark 1</text></g></svg>"`,
+      `"<svg class="timeline-strip" width="816" height="16" role="group" aria-label="Branches"><g class="strip-branch" transform="translate(320 0)" role="button" tabindex="0" aria-label="Go to branch 1"><title>Branch 1</title><rect class="strip-touch" x="-3" width="104" height="16" rx="4"></rect><text x="15" y="13">Branch 1</text><path class="strip-line" d="M0 0Q0 9 8 9"></path><circle cx="9" cy="9" r="3"></circle></g><g class="strip-flag" transform="translate(160 0)" role="button" tabindex="0" aria-label="Go to Bookmark 1"><title>Bookmark 1</title><rect class="strip-touch" x="-3" width="104" height="16" rx="4"></rect><text x="15" y="13">Bookmark 1</text><path d="M0 15V3H9L6.5 6.2L9 9.5H0"></path></g></svg>"`,
     );
   });
 });

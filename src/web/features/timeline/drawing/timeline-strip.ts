@@ -1,12 +1,12 @@
 /**
- * Layout of the strip below the timeline, with bookmarks as flags and other branches as lines from
- * their fork points.
+ * Layout of the bookmarks and other branches on the timeline's axis. A bookmark is a flag, and a
+ * branch is a line that leaves the timeline at its fork point.
  */
 
-import { scaleLinear } from 'd3';
+import { pairs } from 'd3';
 import type { BookmarkView, BranchView } from '#protocol/controller.ts';
 import { round } from '#web/shared/drawing/point.ts';
-import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/timeline-scene.ts';
+import { timelineScale, type Extent } from '#web/features/timeline/drawing/timeline-scene.ts';
 
 export interface StripFlag {
   readonly bookmark: BookmarkView;
@@ -17,10 +17,10 @@ export interface StripFlag {
 
 export interface StripBranch {
   readonly branch: BranchView;
-  /** X range from the fork point (or the left edge) to the branch's head. */
-  readonly from: number;
-  readonly to: number;
-  readonly y: number;
+  /** Position of the fork point, or the left edge. */
+  readonly x: number;
+  /** Whether the name fits. */
+  readonly named: boolean;
   /**
    * Whether the branch forked from a different branch than the current one, or before the visible
    * range. Such branches are drawn dotted.
@@ -30,16 +30,14 @@ export interface StripBranch {
 
 export interface TimelineStrip {
   readonly width: number;
-  readonly height: number;
   readonly flags: readonly StripFlag[];
   readonly branches: readonly StripBranch[];
-  /** Number of branches that did not fit. */
-  readonly more: number;
+  /** The parts of the axis that they occupy. */
+  readonly taken: readonly Extent[];
 }
 
-/** Row height in px, and maximum number of branch rows. */
-export const STRIP = { row: 18, rows: 3 } as const;
-const NAME_ROOM = 92;
+/** Height of the strip, and the width of an item with and without its name, in px. */
+export const STRIP = { height: 16, named: 104, unnamed: 16 } as const;
 
 /**
  * @param head end of the run, in µs
@@ -50,42 +48,31 @@ export function timelineStrip(
   bookmarks: readonly BookmarkView[],
   { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
 ): TimelineStrip {
-  const scale = scaleLinear(
-    [...timelineDomain(head, now)],
-    [0, Math.max(1, width - TIMELINE_EDGE)],
-  );
-  const inside = (at: number): number => round(Math.max(0, Math.min(width, scale(at))));
-  let free = -Infinity;
-  const flags = bookmarks
-    .filter(({ here, at }) => here && scale(at) >= 0 && scale(at) <= width)
-    .map((bookmark): StripFlag => {
-      const x = inside(bookmark.at);
-      const named = x >= free && x + NAME_ROOM <= width + 20;
-      if (named) free = x + NAME_ROOM;
-      return { bookmark, x, named };
-    });
+  const scale = timelineScale(head, now, width);
   const current = branches.find((branch) => branch.current);
-  const others = branches.filter((branch) => branch !== current).toSorted((a, b) => b.id - a.id);
-  const top = flags.length === 0 ? 0 : STRIP.row;
-  const shown = others.slice(0, STRIP.rows).map((branch, at): StripBranch => {
-    // The parent branch continues from the point where the current branch forked.
-    const isAncestor = current?.parent === branch.id;
-    const leaves = isAncestor ? current.forkedAt : branch.forkedAt;
-    const indirect = (!isAncestor && branch.parent !== current?.id) || scale(leaves) < 0;
-    return {
-      branch,
-      from: inside(leaves),
-      to: inside(Math.max(leaves, branch.head)),
-      y: top + at * STRIP.row + STRIP.row / 2,
-      indirect,
-    };
-  });
-  const rows = shown.length + (flags.length === 0 ? 0 : 1);
+  const flags = bookmarks
+    .map((bookmark) => ({ bookmark, x: round(scale(bookmark.at)) }))
+    .filter(({ bookmark, x }) => bookmark.here && x >= 0 && x <= width);
+  const forks = branches
+    .filter((branch) => branch !== current)
+    .map((branch) => {
+      // The parent branch continues from the point where the current branch forked.
+      const isAncestor = current?.parent === branch.id;
+      const x = scale(isAncestor ? current.forkedAt : branch.forkedAt);
+      const indirect = (!isAncestor && branch.parent !== current?.id) || x < 0;
+      return { branch, x: round(Math.max(0, Math.min(width, x))), indirect };
+    });
+  // Items at the same position move right, so that each one can be clicked.
+  const items = [...flags, ...forks].sort((a, b) => a.x - b.x);
+  for (const [before, item] of pairs(items)) item.x = Math.max(item.x, before.x + STRIP.unnamed);
+  const isNamed = ({ x }: { readonly x: number }): boolean =>
+    x + STRIP.named <= (items.find((next) => next.x > x)?.x ?? width + 12);
+  const place = <T extends { readonly x: number }>(list: readonly T[]) =>
+    list.filter(({ x }) => x <= width).map((item) => ({ ...item, named: isNamed(item) }));
   return {
     width,
-    height: rows * STRIP.row,
-    flags,
-    branches: shown,
-    more: others.length - shown.length,
+    flags: place(flags),
+    branches: place(forks),
+    taken: place(items).map(({ x, named }) => [x, x + (named ? STRIP.named : STRIP.unnamed)]),
   };
 }

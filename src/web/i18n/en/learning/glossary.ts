@@ -72,10 +72,10 @@ export const englishGlossary: Glossary = {
     found: String.raw`\bpublish(?:es)?\b`,
   },
   empty: {
-    name: '∅',
+    name: 'no-op',
     means:
-      'A no-op entry. A new leader appends one because committing it also commits all earlier entries.',
-    found: '∅',
+      'An empty entry. A new leader appends one because committing it also commits all earlier entries.',
+    found: 'no-op',
   },
   snapshot: {
     name: 'snapshot',

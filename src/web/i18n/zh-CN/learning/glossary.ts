@@ -62,9 +62,9 @@ export const chineseGlossary: Glossary = {
     found: String.raw`\bpublish\b`,
   },
   empty: {
-    name: '∅',
+    name: 'no-op',
     means: '空条目：新领导者最先写入它，它提交时，之前的条目也随之提交。',
-    found: '∅',
+    found: 'no-op',
   },
   snapshot: {
     name: '快照 snapshot',

@@ -1,0 +1,82 @@
+/** The timeline's less common controls, and the menu that holds them on small screens. */
+
+import { useId, useState, type ComponentProps, type JSX } from 'react';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { LastCommand } from '#web/features/timeline/LastCommand.tsx';
+import { StepSizeChoice } from '#web/features/timeline/PlaybackControls.tsx';
+
+type ButtonProps = Pick<ComponentProps<'button'>, 'className' | 'popoverTarget'>;
+
+/** Opens the list of branches and bookmarks, if there are any. */
+export function BranchesButton(props: ButtonProps): JSX.Element | undefined {
+  const messages = useMessages();
+  const branches = useAppState((state) => state.branches.length);
+  const bookmarks = useAppState((state) => state.bookmarks.length);
+  if (branches <= 1 && bookmarks === 0) return undefined;
+  return (
+    <CommandButton id="branches" {...props}>
+      {messages.branches.open(branches)}
+      {bookmarks > 0 && ` · ${messages.controls.bookmark.count(bookmarks)}`}
+    </CommandButton>
+  );
+}
+
+export function TimelineTools(props: ButtonProps): JSX.Element {
+  const messages = useMessages();
+  const breakpoints = useAppState((state) => state.breakpoints.length);
+  return (
+    <>
+      <CommandButton id="bookmark" title={messages.controls.commands.bookmark} {...props}>
+        {messages.transport.bookmark}
+      </CommandButton>
+      <CommandButton id="breakpoints" {...props}>
+        {messages.views.breakpoints}
+        {breakpoints > 0 && ` · ${breakpoints}`}
+      </CommandButton>
+    </>
+  );
+}
+
+export function TimelineMenu(): JSX.Element {
+  const messages = useMessages();
+  const id = useId();
+  const [isOpen, setOpen] = useState(false);
+  // A button that targets the open popover closes it.
+  const item = { className: 'text-button', popoverTarget: id };
+  return (
+    <>
+      <button
+        type="button"
+        className="button timeline-more"
+        popoverTarget={id}
+        aria-label={messages.transport.more}
+        title={messages.transport.more}
+      >
+        <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
+          {[-6, 0, 6].map((x) => (
+            <circle key={x} cx={x} r={1.7} />
+          ))}
+        </svg>
+      </button>
+      <div
+        id={id}
+        popover="auto"
+        className="timeline-menu"
+        onBeforeToggle={(event) => setOpen(event.newState === 'open')}
+      >
+        {isOpen && (
+          <>
+            <LastCommand />
+            <CommandButton id="undo" {...item}>
+              {messages.controls.commands.undo}
+            </CommandButton>
+            <TimelineTools {...item} />
+            <BranchesButton {...item} />
+            <StepSizeChoice />
+          </>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,35 @@
+import { useEffect, useRef, type RefObject } from 'react';
+import { drag, select, type D3DragEvent } from 'd3';
+import { useActions } from '#web/shared/hooks/playground-context.ts';
+
+/**
+ * Seeks while the referenced element is pressed or dragged.
+ * @param timeAt returns the time (µs) at a distance in px from the element's left edge
+ */
+export function useScrubbing(timeAt: (x: number) => number): RefObject<HTMLDivElement | null> {
+  const { seek } = useActions();
+  const ref = useRef<HTMLDivElement>(null);
+  const latest = useRef(timeAt);
+  useEffect(() => {
+    latest.current = timeAt;
+  });
+  useEffect(() => {
+    const element = ref.current;
+    if (element === null) return undefined;
+    type Drag = D3DragEvent<HTMLDivElement, unknown, unknown>;
+    const scrub = drag<HTMLDivElement, unknown>()
+      .container(element)
+      .on('start', (start: Drag) => {
+        // Seeking can move the visible time range, so keep the one in which the drag started.
+        const timeAtStart = latest.current;
+        // d3 reports screen pixels, which differ from the drawing's under CSS zoom.
+        const zoom = element.getBoundingClientRect().width / element.offsetWidth;
+        const move = ({ x }: Drag): void => seek(timeAtStart(x / zoom));
+        start.on('drag', move);
+        move(start);
+      });
+    const selection = select(element).call(scrub);
+    return () => void selection.on('.drag', null);
+  }, [seek]);
+  return ref;
+}
