@@ -6,7 +6,7 @@ test.use({ ...FULL_MOTION, pace: 'adaptive' });
  * A user's first few minutes, with elements located by role and label as a user would find them.
  */
 test.describe('a new user', () => {
-  test('sees an uncluttered page and an election within the first eight simulated seconds', async ({
+  test('sees the log, the Client panel and an election within the first eight simulated seconds', async ({
     playground,
     page,
   }) => {
@@ -31,52 +31,28 @@ test.describe('a new user', () => {
     expect(leader).toBeGreaterThanOrEqual(election);
     for (const name of ['etcd-1', 'etcd-2', 'etcd-3'])
       await expect(playground.member(name)).toBeVisible();
-    await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeHidden();
+    await expect(page.locator('.log-card')).toBeVisible();
+    await expect(playground.requestForm).toBeVisible();
     await expect(playground.terminal).toBeHidden();
-    await expect(page.getByText('3 members')).toBeVisible();
+    await expect(page.getByRole('button', { name: '3 members' })).toBeVisible();
   });
 
-  test('follows the hints: puts a key, kills the leader, restarts it', async ({
-    playground,
-    page,
-  }) => {
+  test('puts a key, kills the leader, restarts it and reads the key from it', async ({ playground, page }) => {
     await playground.open();
     const first = await playground.waitForLeader();
-    await page.getByRole('button', { name: 'Not now' }).click();
-    await page.getByRole('button', { name: 'Put a key' }).click();
+    await playground.requestForm.getByRole('button', { name: 'Send' }).click();
     await expect(playground.answers).toContainText('OK');
-    await expect(playground.lastLine).toContainText('put foo bar');
-    await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeHidden();
-    await page.getByRole('button', { name: 'Show the logs' }).click();
-    await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeVisible();
-
-    await page.getByRole('button', { name: `Kill ${first.leader}` }).click();
-    await expect(playground.lastLine).toHaveText(`play kill ${first.leader}`);
+    await page.getByRole('button', { name: 'Kill the leader' }).click();
     const second = await playground.waitForLeader({ after: first.term });
     expect(second.leader).not.toBe(first.leader);
-    await expect(playground.headline).toContainText(`${first.leader} is down`);
 
-    await page.getByRole('button', { name: `Restart ${first.leader}` }).click();
+    await playground.clickMemberAction(first.leader, 'Restart');
     await expect(playground.member(first.leader)).toHaveAccessibleName(
       new RegExp(`follower, term ${String(second.term)}, up`),
-      {
-        timeout: 15_000,
-      },
+      { timeout: 15_000 },
     );
-    const answer = await playground.request('get', 'foo', { through: first.leader });
-    await expect(answer).toContainText('bar');
-  });
-
-  test('starts a watch and receives the event for a put', async ({ playground }) => {
-    await playground.open();
-    const watch = await playground.request('watch', 'foo', { through: 'etcd-2' });
-    await expect(watch).toContainText('watching');
-    await playground.request('put', 'foo', { value: 'seen', through: 'etcd-3' });
-    const fired = playground.answers.getByRole('listitem').filter({ hasText: 'watch foo' });
-    await expect(fired).toContainText('PUT');
-    await expect(fired).toContainText('seen');
-    await fired.getByRole('button', { name: 'Stop' }).click();
-    await expect(fired).toContainText('stopped');
+    const answer = await playground.request('get', 'color', { through: first.leader });
+    await expect(answer).toContainText('blue');
   });
 
   test('freezes a member and thaws it', async ({ playground }) => {
@@ -97,12 +73,8 @@ test.describe('a new user', () => {
   }) => {
     await playground.open();
     const { leader, term } = await playground.waitForLeader();
-    // Wait until all three members have published their attributes. As in etcd, a member
-    // partitioned before that serves no requests for seven seconds.
-    await expect(playground.headline).toContainText(/Commit index: (8|9|\d\d)\./, {
-      timeout: 15_000,
-    });
-    await page.getByRole('button', { name: 'Partition network' }).click();
+    await page.getByRole('button', { name: 'Partition the network' }).click();
+    await page.getByRole('menuitem', { name: /DRAWLINE/ }).click();
     await playground.member(leader).click();
     // The clicked member has focus. Enter must confirm the partition rather than deselect the
     // member.
@@ -112,15 +84,17 @@ test.describe('a new user', () => {
     const minorityAnswer = playground.answers
       .getByRole('listitem')
       .filter({ hasText: 'put foo lost' });
-    await expect(minority).toContainText('waiting');
+    await expect(minority).toContainText('Waiting for a quorum: 1 of 2 copies written.');
     const second = await playground.waitForLeader({ after: term });
     await playground.request('put', 'foo', { value: 'kept', through: second.leader });
     await expect(
       playground.answers.getByRole('listitem').filter({ hasText: 'put foo kept' }),
     ).toContainText('OK', { timeout: 15_000 });
-    await expect(minorityAnswer).toContainText('context deadline exceeded', { timeout: 20_000 });
+    await page.getByRole('button', { name: '1 earlier' }).click({ timeout: 30_000 });
+    await expect(minorityAnswer).toContainText('context deadline exceeded');
+    await expect(minorityAnswer).toContainText('it may still be applied');
 
-    await page.getByRole('button', { name: 'Heal' }).first().click();
+    await page.getByRole('button', { name: 'Repair everything' }).click();
     await expect(playground.member(leader)).toHaveAccessibleName(
       new RegExp(`follower, term ${String(second.term)}`),
       { timeout: 15_000 },
@@ -147,7 +121,7 @@ test.describe('a new user', () => {
 
   test('starts a new five-member cluster', async ({ playground, page }) => {
     await playground.open();
-    await page.getByRole('button', { name: 'New cluster' }).click();
+    await page.getByRole('button', { name: '3 members' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('5 members').check();
     await dialog.getByRole('button', { name: 'Start' }).click();
@@ -155,7 +129,7 @@ test.describe('a new user', () => {
     await playground.waitForLeader();
   });
 
-  test("starts a cluster with a different etcd version from the header's version button", async ({
+  test("starts a cluster with a different etcd version from the cluster settings", async ({
     playground,
     page,
   }) => {

@@ -9,6 +9,7 @@ import type { EtcdVersion } from '#base/etcd-version.ts';
 import type { BranchComparison } from '#protocol/branch-comparison.ts';
 import type { AddBreakpointResult, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { DataResponse, DataQuery } from '#protocol/data/data.ts';
+import type { KeyCopies, KeyCopiesQuery } from '#protocol/data/key-copies.ts';
 import type { Explainer } from '#protocol/explain/explainer.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { Frame, LogCell, PlaybackSpeed } from '#protocol/frame.ts';
@@ -400,6 +401,8 @@ export interface RunQueries {
   history(query: HistoryQuery): Promise<SpaceTimeData>;
   /** Runs a query for the data views. Rejects if there is no run yet. */
   data(query: DataQuery): Promise<DataResponse>;
+  /** Returns each member's copy of the most recently written keys. */
+  keyCopies(query: KeyCopiesQuery): Promise<KeyCopies>;
 }
 
 /**

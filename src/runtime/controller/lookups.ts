@@ -2,6 +2,7 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import { runDataQuery } from '#runtime/data/run-query.ts';
+import { readKeyCopies } from '#runtime/data/read-key-copies.ts';
 import { readLogWindow } from '#runtime/data/read-log.ts';
 import type { RunQueries } from '#protocol/controller.ts';
 
@@ -14,6 +15,11 @@ export function lookups(session: Session): RunQueries {
         const run = session.shown;
         if (run === undefined) throw new Error('there is no run yet');
         return runDataQuery(run, query);
+      }),
+    keyCopies: (query) =>
+      session.ask(() => {
+        const run = session.shown;
+        return run === undefined ? { members: [], rows: [] } : readKeyCopies(run, query);
       }),
   };
 }

@@ -15,6 +15,7 @@ interface InspectResults {
   readonly entries: readonly Entry[];
   readonly keys: KeysInspection;
   readonly 'key-changes': KeyChangesInspection;
+  readonly 'recent-keys': { readonly keys: readonly Bytes[] };
   readonly changes: ChangesInspection;
   readonly hash: HashInspection;
   readonly watchers: WatchersInspection;

@@ -417,6 +417,8 @@ export type InspectQuery =
       readonly before: number;
       readonly limit: number;
     }
+  /** Distinct keys, most recently changed first, including deleted ones. Never scans all keys. */
+  | { readonly type: 'recent-keys'; readonly limit: number }
   /** Up to 10,000 retained changes in main revisions `from` to `to`, inclusive. */
   | { readonly type: 'changes'; readonly from: number; readonly to: number }
   /** etcd's HashKV at a revision (0 for the latest). */

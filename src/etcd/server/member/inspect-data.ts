@@ -5,7 +5,7 @@
 
 import { Permission_Type } from '#etcd/api/gen/auth.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { bytesToKey, isInRange, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { bytesToKey, isInRange, keyRange, keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import type { NodeView } from '#etcd/v2store/event.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
@@ -23,7 +23,22 @@ import { KEYS } from '#etcd/server/state/v2-store.ts';
 const SCANNED_MAX = 10_000;
 /** Number of main revisions read at a time. */
 const WINDOW = 500;
+/** Number of changes that count as recent. */
+const RECENT = 100;
 const V2_NODES_MAX = 2000;
+
+/**
+ * Returns the keys of the latest changes. If there are too few, such as after a compaction, the
+ * first keys of the store follow.
+ */
+export function inspectRecentKeys(server: ServerState, limit: number): readonly Bytes[] {
+  const { kv } = server.machine;
+  const changes = kv.changesBetween(Math.max(1, kv.currentRevision - RECENT + 1), kv.currentRevision);
+  const keys = new Set(changes.slice(-RECENT).map(({ key }) => bytesToKey(key)).toReversed());
+  if (keys.size < limit)
+    for (const { key } of kv.histories(Uint8Array.of(0), Uint8Array.of(0), limit)) keys.add(key);
+  return [...keys].slice(0, limit).map((key) => keyToBytes(key));
+}
 
 /** Scans the store's changes backward, one window of revisions at a time. */
 export function inspectKeyChanges(

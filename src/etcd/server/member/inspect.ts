@@ -23,6 +23,7 @@ import { formatMetrics } from '#etcd/server/http/metrics.ts';
 import {
   inspectAuth,
   inspectKeyChanges,
+  inspectRecentKeys,
   serializableQuota,
   inspectV2Keys,
 } from '#etcd/server/member/inspect-data.ts';
@@ -52,6 +53,8 @@ export function inspect(server: ServerState, question: InspectQuery): InspectRes
       return inspectWatchers(server);
     case 'leases':
       return inspectLeases(server);
+    case 'recent-keys':
+      return { keys: inspectRecentKeys(server, question.limit) };
     case 'key-changes':
       return inspectKeyChanges(server, question);
     case 'auth':

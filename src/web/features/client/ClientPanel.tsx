@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { KeyTable } from '#web/features/client/KeyTable.tsx';
 import { RequestForm } from '#web/features/client/RequestForm.tsx';
 import { Responses } from '#web/features/client/Responses.tsx';
 import { Watches } from '#web/features/client/Watches.tsx';
@@ -13,6 +14,7 @@ export function ClientPanel(): JSX.Element {
       <RequestForm />
       <Responses />
       <Watches />
+      <KeyTable />
     </section>
   );
 }

@@ -2,6 +2,7 @@
 
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
+import type { KeyCopiesQuery } from '#protocol/data/key-copies.ts';
 import type { RequestProgressQuery } from '#protocol/explain/request-progress.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { HistoryQuery } from '#protocol/space-time.ts';
@@ -108,6 +109,7 @@ export function requestActions({ env, store, send }: ActionContext) {
       else remove(id);
     },
     requestProgress,
+    keyCopies: (query: KeyCopiesQuery) => env.controller.keyCopies(query),
     editRequest: (changes: Partial<RequestDraft>) => {
       store.setState(({ requestDraft }) => ({ requestDraft: { ...requestDraft, ...changes } }));
     },

@@ -107,7 +107,8 @@ export const englishClient = {
     stale: 'stale',
     unknown: 'unknown',
     absent: 'no key',
-    legend: 'differs from the latest committed value',
+    caption: 'Each member keeps its own copy of the keys.',
+    legend: 'Stale or missing: the latest write is not applied there.',
     more: 'All keys',
   },
 };

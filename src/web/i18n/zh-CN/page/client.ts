@@ -104,7 +104,8 @@ export const chineseClient: typeof englishClient = {
     stale: '过时',
     unknown: '未知',
     absent: '无此键',
-    legend: '与最新提交的值不同',
+    caption: '每个成员各自保存一份键的副本。',
+    legend: '过时或缺失：该成员还没有应用最新的写入。',
     more: '全部键',
   },
 };

@@ -1,0 +1,82 @@
+import { axeViolations } from '../support/accessibility.ts';
+import { expect, test } from '../support/playground.ts';
+
+test('the default target keeps a put and a watch working across the loss of the leader', async ({
+  playground,
+  page,
+}) => {
+  await page.goto('./');
+  const send = playground.requestForm.getByRole('button', { name: 'Send' });
+  await send.click();
+  await expect(playground.answers).toContainText('put color blue → OK · revision 2', { timeout: 30_000 });
+  await playground.setSpeed('1×');
+  const watch = await playground.request('watch', 'color');
+  await expect(await playground.request('put', 'color', { value: 'red' })).toContainText('OK');
+  await expect(watch).toContainText('PUT red · revision 3');
+
+  // While paused, the second put is certain to be sent before the election.
+  await playground.pause();
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await expect(page.getByRole('columnheader', { name: 'down' })).toBeVisible();
+  const put = await playground.request('put', 'color', { value: 'green' });
+  await expect(put).toContainText('Waiting for a leader');
+  await playground.resume();
+  await expect(put).toContainText('OK · revision 4', { timeout: 30_000 });
+  await expect(watch).toContainText('PUT green · revision 4');
+  await expect(page.getByRole('cell', { name: 'red stale' })).toBeInViewport();
+  expect(await axeViolations(page, { part: '.client-panel' })).toEqual([]);
+
+  await watch.getByRole('button', { name: 'Stop' }).click();
+  await expect(playground.watches).toBeHidden();
+});
+
+test('a member that is cut off serves a stale serializable read and times out a linearizable one', async ({
+  playground,
+  page,
+}) => {
+  await playground.openCluster(1);
+  const { leader } = await playground.waitForLeader();
+  const follower = leader === 'etcd-1' ? 'etcd-2' : 'etcd-1';
+  await playground.request('put', 'color', { value: 'blue' });
+  await expect(page.getByRole('cell', { name: 'blue' })).toHaveCount(3);
+  await playground.type(`play isolate ${follower}`);
+  await expect(await playground.request('put', 'color', { value: 'red' })).toContainText('OK');
+
+  const panel = page.getByRole('region', { name: 'Client', exact: true });
+  const read = await playground.request('get', 'color', { through: follower });
+  await expect(panel).toContainText(`${follower} is cut off from the majority.`);
+  await playground.setSpeed('as fast as possible');
+  await expect(read).toContainText('context deadline exceeded', { timeout: 30_000 });
+  await playground.setSpeed('1×');
+  await panel.getByLabel('Consistency').selectOption('Serializable');
+  await panel.getByRole('button', { name: 'Send' }).click();
+  await expect(read).toContainText(`blue · from ${follower} · revision 2`);
+  await expect(read).toContainText('This result is stale');
+
+  await playground.type((await panel.locator('.request-command').textContent()) ?? '');
+  await expect(playground.output).toContainText(/--consistency=s\s*color\s*blue/);
+});
+
+test('n focuses the form, whose draft survives a change of tab', async ({ playground, page }) => {
+  await playground.open();
+  await page.keyboard.press('n');
+  const key = playground.requestForm.getByLabel('Key', { exact: true });
+  await expect(key).toBeFocused();
+  await key.fill('my key');
+  await playground.openPanel('Terminal');
+  await playground.openRequests();
+  await expect(page.locator('.request-command')).toContainText("put 'my key' blue");
+});
+
+test('a watch from before a reload does not block new requests', async ({ playground, page }) => {
+  await playground.open();
+  const watch = await playground.request('watch', 'color');
+  await playground.request('put', 'color', { value: 'red' });
+  await expect(watch).toContainText('PUT red');
+  await playground.pause();
+  await page.reload();
+  await playground.waitForLeader();
+  await playground.pause();
+  await playground.resume();
+  await expect(await playground.request('get', 'color')).toContainText('red', { timeout: 30_000 });
+});
