@@ -37,7 +37,10 @@ test.describe('a new user', () => {
     await expect(page.getByRole('button', { name: '3 members' })).toBeVisible();
   });
 
-  test('puts a key, kills the leader, restarts it and reads the key from it', async ({ playground, page }) => {
+  test('puts a key, kills the leader, restarts it and reads the key from it', async ({
+    playground,
+    page,
+  }) => {
     await playground.open();
     const first = await playground.waitForLeader();
     await playground.requestForm.getByRole('button', { name: 'Send' }).click();
@@ -74,7 +77,7 @@ test.describe('a new user', () => {
     await playground.open();
     const { leader, term } = await playground.waitForLeader();
     await page.getByRole('button', { name: 'Partition the network' }).click();
-    await page.getByRole('menuitem', { name: /DRAWLINE/ }).click();
+    await page.getByRole('menuitem', { name: /choose members/ }).click();
     await playground.member(leader).click();
     // The clicked member has focus. Enter must confirm the partition rather than deselect the
     // member.
@@ -129,7 +132,7 @@ test.describe('a new user', () => {
     await playground.waitForLeader();
   });
 
-  test("starts a cluster with a different etcd version from the cluster settings", async ({
+  test('starts a cluster with a different etcd version from the cluster settings', async ({
     playground,
     page,
   }) => {

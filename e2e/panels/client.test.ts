@@ -8,7 +8,9 @@ test('the default target keeps a put and a watch working across the loss of the 
   await page.goto('./');
   const send = playground.requestForm.getByRole('button', { name: 'Send' });
   await send.click();
-  await expect(playground.answers).toContainText('put color blue → OK · revision 2', { timeout: 30_000 });
+  await expect(playground.answers).toContainText('put color blue → OK · revision 2', {
+    timeout: 30_000,
+  });
   await playground.setSpeed('1×');
   const watch = await playground.request('watch', 'color');
   await expect(await playground.request('put', 'color', { value: 'red' })).toContainText('OK');

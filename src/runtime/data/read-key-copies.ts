@@ -33,7 +33,13 @@ async function valueOf(
   const revision = isRunning(member) ? 0 : member.status?.revision;
   if (revision === undefined) return 'unknown';
   const { actor } = isRunning(member) ? member : source;
-  const found = await run.ask(actor, { type: 'keys', key, rangeEnd: EMPTY_BYTES, revision, limit: 1 });
+  const found = await run.ask(actor, {
+    type: 'keys',
+    key,
+    rangeEnd: EMPTY_BYTES,
+    revision,
+    limit: 1,
+  });
   return found?.error === '' ? (found.keys[0]?.value ?? 'absent') : 'unknown';
 }
 
@@ -57,7 +63,10 @@ export async function readKeyCopies(run: ReadableRun, query: KeyCopiesQuery): Pr
     const values = await Promise.all(cluster.map((each) => valueOf(run, each, source, key)));
     if (values.every((value) => typeof value === 'string')) continue;
     const latest = values[cluster.indexOf(source)] ?? 'unknown';
-    rows.push({ key: showLine(key, SHOWN_MAX), copies: values.map((each) => compare(each, latest)) });
+    rows.push({
+      key: showLine(key, SHOWN_MAX),
+      copies: values.map((each) => compare(each, latest)),
+    });
     if (rows.length === COPIED_KEYS_MAX) break;
   }
   return { members, rows };

@@ -33,8 +33,16 @@ const V2_NODES_MAX = 2000;
  */
 export function inspectRecentKeys(server: ServerState, limit: number): readonly Bytes[] {
   const { kv } = server.machine;
-  const changes = kv.changesBetween(Math.max(1, kv.currentRevision - RECENT + 1), kv.currentRevision);
-  const keys = new Set(changes.slice(-RECENT).map(({ key }) => bytesToKey(key)).toReversed());
+  const changes = kv.changesBetween(
+    Math.max(1, kv.currentRevision - RECENT + 1),
+    kv.currentRevision,
+  );
+  const keys = new Set(
+    changes
+      .slice(-RECENT)
+      .map(({ key }) => bytesToKey(key))
+      .toReversed(),
+  );
   if (keys.size < limit)
     for (const { key } of kv.histories(Uint8Array.of(0), Uint8Array.of(0), limit)) keys.add(key);
   return [...keys].slice(0, limit).map((key) => keyToBytes(key));

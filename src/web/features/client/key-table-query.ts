@@ -19,6 +19,11 @@ export function keyCopiesVersion(state: PlaygroundState): string {
     keyCopiesQuery(state),
     frame?.run.generation,
     branches.find(({ current }) => current)?.id,
-    frame?.members.map((each) => [each.life, each.incarnation, each.revision, each.compactRevision]),
+    frame?.members.map((each) => [
+      each.life,
+      each.incarnation,
+      each.revision,
+      each.compactRevision,
+    ]),
   ]);
 }

@@ -8,7 +8,12 @@ import { latestEvents } from '#web/features/client/watch-events.ts';
 const GET = { method: 'get', key: 'a', prefix: false } as const;
 const PUT = { method: 'put', key: 'a', value: '1' } as const;
 
-const result = (input: RequestInput, text: string, code = 0, step: RequestStep = { type: 'responding' }) =>
+const result = (
+  input: RequestInput,
+  text: string,
+  code = 0,
+  step: RequestStep = { type: 'responding' },
+) =>
   resultOf({
     id: 1,
     terminal: 'request-1',
@@ -26,7 +31,10 @@ describe('the result of a request', () => {
   });
 
   it('shortens a long value', () => {
-    expect(result(GET, `a\n${'x'.repeat(9000)}\n`)).toEqual({ type: 'value', text: `${'x'.repeat(300)}…` });
+    expect(result(GET, `a\n${'x'.repeat(9000)}\n`)).toEqual({
+      type: 'value',
+      text: `${'x'.repeat(300)}…`,
+    });
   });
 
   it.each([
@@ -36,7 +44,11 @@ describe('the result of a request', () => {
     [GET, { type: 'sent' }, 'no-response'],
   ] as const)('explains a timeout of %j at %j', (input, step, advice) => {
     const text = 'Error: context deadline exceeded';
-    expect(result(input, `{"level":"warn"}\n${text}\n`, 1, step)).toEqual({ type: 'error', text, advice });
+    expect(result(input, `{"level":"warn"}\n${text}\n`, 1, step)).toEqual({
+      type: 'error',
+      text,
+      advice,
+    });
   });
 });
 
@@ -55,7 +67,9 @@ describe('the events of a watch', () => {
   });
 
   it('are limited to the latest ones', () => {
-    const lines = Array.from({ length: 301 }, (_, at) => line({ kv: { key: '', mod_revision: at } }));
+    const lines = Array.from({ length: 301 }, (_, at) =>
+      line({ kv: { key: '', mod_revision: at } }),
+    );
     const events = latestEvents(withOutput(EMPTY_TERMINAL, lines.join(''), false), 3);
     expect(events.map(({ revision }) => revision)).toEqual([300, 299, 298]);
   });

@@ -27,7 +27,9 @@ describe('a request without a chosen member', () => {
     ['there is no leader', leaderless(true)],
     [
       'the leader is cut off',
-      frame({ links: ['etcd-2', 'etcd-3'].map((to) => ({ from: 'etcd-1', to, cut: true, note: '' })) }),
+      frame({
+        links: ['etcd-2', 'etcd-3'].map((to) => ({ from: 'etcd-1', to, cut: true, note: '' })),
+      }),
     ],
   ])('waits for the election if %s, and is then sent once', (_, before) => {
     const { actions, executed } = opened(before);

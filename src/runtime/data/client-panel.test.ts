@@ -1,0 +1,115 @@
+/** Tests the Client panel's queries against a cluster in a test page. */
+import { describe, expect, it } from 'vitest';
+import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+
+const SECOND = 1_000_000;
+const AT_2 = 'etcdctl --endpoints=127.0.0.1:2479';
+
+/** Runs the lines on three members, with etcd-1 as the leader. */
+async function after(...lines: readonly string[]): Promise<Page> {
+  const page = await new Page(new FakeStorage()).boot();
+  await page.run('play new --nodes 3 --seed 7');
+  await page.controller.setSpeed({ type: 'fixed', rate: 10 });
+  await page.run('play until leader; sleep 1', 60 * SECOND);
+  const id = page.frame.members[0]?.id ?? '';
+  for (const line of [`at leader: etcdctl move-leader ${id}`, 'sleep 1', ...lines])
+    await page.run(line, 60 * SECOND);
+  return page;
+}
+
+async function table(page: Page, key = '', member = 'etcd-1'): Promise<readonly string[]> {
+  const { rows } = await page.controller.keyCopies({ member, key });
+  return rows.map(
+    (row) =>
+      `${row.key}: ${row.copies.map((copy) => ('value' in copy ? `${copy.value} ${copy.type}` : copy.type)).join(', ')}`,
+  );
+}
+
+describe('the copies of the keys', () => {
+  it.each(['isolate', 'kill'])('show stale and missing values after play %s', async (fault) => {
+    const page = await after(
+      'etcdctl put same 1; etcdctl put gone 1; etcdctl put a 1; sleep 1',
+      `play ${fault} etcd-2`,
+      'etcdctl put same 1; etcdctl del gone; etcdctl put a 2; etcdctl put b 1; sleep 1',
+    );
+    expect(await table(page, 'a')).toEqual([
+      'a: 2 current, 1 stale, 2 current',
+      'b: 1 current, missing, 1 current',
+      'gone: absent, 1 stale, absent',
+      'same: 1 current, 1 current, 1 current',
+    ]);
+  });
+
+  it('are unknown for a stopped member whose last revision was compacted', async () => {
+    const page = await after(
+      'etcdctl put a 1; sleep 1; play kill etcd-2',
+      'etcdctl put b 1; etcdctl put b 2; etcdctl compact 4; sleep 1',
+    );
+    expect(await table(page)).toEqual([
+      'b: 2 current, unknown, 2 current',
+      'a: 1 current, unknown, 1 current',
+    ]);
+  });
+
+  it('are limited to the newest keys, escape binary values and follow time travel', async () => {
+    const page = await after("etcdctl put k0 $'\\x01'; sleep 1");
+    const then = page.frame.now;
+    await page.run('for i in 1 2 3 4 5 6; do etcdctl put k$i v; done; sleep 1', 60 * SECOND);
+    expect((await table(page)).map((row) => row.slice(0, 2))).toEqual([
+      'k6',
+      'k5',
+      'k4',
+      'k3',
+      'k2',
+    ]);
+    await page.controller.seek(then);
+    expect(await table(page)).toEqual(['k0: \\x01 current, \\x01 current, \\x01 current']);
+  });
+
+  it('are not compared across clusters', async () => {
+    const [client, peer] = ['http://127.0.0.1:3379', 'http://127.0.0.1:3380'];
+    const page = await after(
+      `etcd --name copy --listen-client-urls ${client} --advertise-client-urls ${client} --listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer} --initial-cluster copy=${peer} 2> copy.log &`,
+      `sleep 3; etcdctl put a 1; etcdctl --endpoints ${client} put a 2; sleep 1`,
+    );
+    expect(await table(page)).toEqual(['a: 1 current, 1 current, 1 current']);
+    expect(await table(page, '', 'copy')).toEqual(['a: 2 current']);
+  });
+});
+
+describe('the progress of a request', () => {
+  async function progressOf(page: Page, line: string, staleKey?: string) {
+    const since = page.frame.now;
+    await page.controller.execute('request-1', line);
+    await page.run('sleep 0.5', 60 * SECOND);
+    const staleRange =
+      staleKey === undefined ? undefined : { key: utf8(staleKey), rangeEnd: EMPTY_BYTES };
+    return page.controller.requestProgress({ terminal: 'request-1', since, staleRange });
+  }
+
+  it.each([
+    ['play isolate etcd-1', 'etcdctl put a 1', { type: 'replicating', written: 1, quorum: 2 }],
+    ['play isolate etcd-1', 'etcdctl get a', { type: 'confirming' }],
+    ['play kill etcd-1', `${AT_2} put a 1`, { type: 'forward-lost', leader: 'etcd-1' }],
+    ['play kill etcd-2', `${AT_2} put a 1`, { type: 'unreachable' }],
+    ['play isolate etcd-2; sleep 3', `${AT_2} put a 1`, { type: 'no-leader' }],
+  ])('after "%s", "%s" stops at %j', async (fault, line, step) => {
+    expect((await progressOf(await after(fault), line))?.step).toEqual(step);
+  });
+
+  it('marks a serializable read as stale only if its own key changed', async () => {
+    const page = await after(
+      'etcdctl put a 1; etcdctl put b 1; sleep 1',
+      'play isolate etcd-2; etcdctl put a 2',
+    );
+    const read = (key: string) => progressOf(page, `${AT_2} get ${key} --consistency=s`, key);
+    expect(await read('a')).toMatchObject({
+      member: 'etcd-2',
+      revision: 3,
+      outdated: { latest: 4, isCertain: true },
+    });
+    expect(await read('b')).toMatchObject({ revision: 3, outdated: undefined });
+  });
+});
