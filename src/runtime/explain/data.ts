@@ -13,7 +13,7 @@ import {
 } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { commitOf, whyCommitted } from '#runtime/explain/replication.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
 interface Explanation {
@@ -99,7 +99,9 @@ export async function whyLease(context: ExplainContext, lease: string): Promise<
     member: slot.name,
     ttlSeconds: Number(found.ttl),
     leftMicros:
-      found.expiresAt === undefined ? undefined : Math.max(0, found.expiresAt - context.now),
+      found.expiresAt === undefined
+        ? undefined
+        : Math.max(0, memberTimeToSimTime(slot, found.expiresAt) - context.now),
     keys: found.keys.map((key) => fromUtf8(key)),
   } as const;
   return { question, reasons: [stateReason(context, fact)], root: undefined };

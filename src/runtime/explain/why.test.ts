@@ -833,3 +833,19 @@ describe('related events', () => {
     ).toBe(true);
   });
 });
+
+describe('lease explanations', () => {
+  it("give the remaining time in simulation time when the leader's clock runs fast", async () => {
+    const lab = new LiveRunFixture(7, { nodes: 3 });
+    const leader = await lab.untilLeader();
+    await lab.type(`play clock ${leader} --rate 2`);
+    await lab.pass(3 * SECOND);
+    await lab.type('etcdctl lease grant 60');
+    await lab.pass(SECOND);
+    const found = await lab.inquiry.run.ask(lab.slot(leader).actor, { type: 'leases' });
+    const id = found?.leases[0]?.id.toString(16) ?? '';
+    const [state] = factsOf(await whyOf(lab.inquiry, { type: 'lease', id }), 'lease-state');
+    // 60 s on the leader's clock take 30 s, and one of them has passed.
+    expect((state?.leftMicros ?? 0) / SECOND).toBeCloseTo(29, 0);
+  });
+});
