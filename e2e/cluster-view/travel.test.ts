@@ -102,3 +102,30 @@ test.describe('time travel', () => {
     await expect(page.getByText('In the past: 2.000 s of 4.500 s.')).toBeVisible();
   });
 });
+
+test('on a phone, the timeline keeps its height and has its other controls in a menu', async ({
+  playground,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await playground.open();
+  const { leader } = await playground.waitForLeader();
+  const card = page.getByRole('region', { name: 'Time', exact: true });
+  const box = await card.boundingBox();
+  const choose = async (name: string | RegExp): Promise<void> => {
+    await card.getByRole('button', { name: 'More time controls' }).click();
+    await card.getByRole('button', { name }).click();
+  };
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await expect(playground.member(leader)).toHaveAccessibleName(/down/);
+  await playground.pause();
+  await choose('Undo the last command');
+  await expect(playground.member(leader)).toHaveAccessibleName(/up$/);
+  await choose(/^Bookmark$/);
+  await expect(card.getByRole('button', { name: 'Go to Bookmark 1' })).toBeVisible();
+  await dragTo(playground, 0.02);
+  await expect(card.getByRole('button', { name: 'Return to present' })).toBeVisible();
+  expect(await card.boundingBox()).toEqual(box);
+  await choose('Breakpoints');
+  await expect(page.getByRole('dialog', { name: 'Breakpoints' })).toBeVisible();
+});

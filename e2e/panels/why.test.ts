@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { axeViolations } from '../support/accessibility.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
 /** Tests for the explanation panels, with elements located as a user would find them. */
@@ -9,6 +10,9 @@ const tab = (playground: Playground, name: string): Locator =>
   playground.page.getByRole('tab', { name, exact: true });
 const feed = (playground: Playground): Locator =>
   playground.page.getByRole('list', { name: 'Events' });
+
+const askWhyLeader = (playground: Playground): Promise<void> =>
+  playground.page.getByRole('button', { name: /^Why is etcd-\d the leader\?$/ }).click();
 
 /** Opens a cluster with a fixed seed, waits for a leader and opens the side panel. */
 async function startCluster(
@@ -36,6 +40,7 @@ async function waitUntilServing(playground: Playground, member: string): Promise
 async function openRequestStages(playground: Playground, line: string): Promise<Locator> {
   const { page } = playground;
   await playground.type(`etcdctl ${line}`);
+  await askWhyLeader(playground);
   await page.getByText('Request lifecycle').click();
   const choice = page.getByLabel('Request to inspect');
   const option = choice.locator('option', { hasText: line });
@@ -59,16 +64,27 @@ const findVisibleAppend = async (
     return undefined;
   });
 
-test.describe('the Why panel', () => {
-  test('explains the current leader by default, citing the votes and the paper', async ({
+test.describe('the Events tab', () => {
+  test('lists the election, and explains the leader on request, citing the paper', async ({
     playground,
+    page,
   }) => {
     const { leader } = await startCluster(playground, 3);
+    await expect(feed(playground).getByRole('listitem').first()).toContainText(
+      `${leader} won the election for term 2`,
+    );
+    await expect(why(playground)).toBeHidden();
+    expect(await axeViolations(page)).toEqual([]);
+    await askWhyLeader(playground);
     await expect(why(playground).getByRole('heading')).toHaveText(
       `Why is ${leader} the leader in term 2?`,
     );
     await expect(why(playground)).toContainText('voted for it; quorum is 2.');
     await expect(why(playground)).toContainText('Raft §5.2');
+    await expect(page.getByRole('button', { name: 'Back to events' })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(why(playground)).toBeHidden();
+    await expect(feed(playground)).toBeFocused();
   });
 
   test('explains a request stuck in a partition: missing acknowledgments and when the leader steps down', async ({
@@ -82,6 +98,7 @@ test.describe('the Why panel', () => {
     await playground.setSpeed('1/50×');
     await playground.type(`play isolate ${leader}`);
     await playground.request('put', 'foo', { value: 'lost', through: leader });
+    await askWhyLeader(playground);
     await page.getByText('Request lifecycle').click();
     const choice = page.getByLabel('Request to inspect');
     await expect(choice.locator('option', { hasText: 'put foo lost' })).toHaveCount(1);
@@ -106,7 +123,7 @@ test.describe('the Why panel', () => {
     await playground.request('put', 'foo', { value: 'lost', through: leader });
     await playground.openPanel('Log');
     const cell = page
-      .getByRole('table', { name: 'Log' })
+      .getByRole('table', { name: 'Raft log' })
       .getByRole('row', { name: leader })
       .getByRole('cell')
       .last();
@@ -121,6 +138,7 @@ test.describe('the Why panel', () => {
 
   test('jumps to the time of a clicked reason', async ({ playground, page }) => {
     await startCluster(playground, 3);
+    await askWhyLeader(playground);
     await why(playground)
       .getByRole('button', { name: /voted for it;/ })
       .click();
@@ -144,15 +162,14 @@ test.describe('the Why panel', () => {
     );
     await expect(why(playground)).toContainText('less than an election timeout');
     await page.keyboard.press('Escape');
-    await expect(why(playground).getByRole('heading')).toHaveText(
-      /^Why is etcd-\d the leader in term/,
-    );
+    await expect(why(playground)).toBeHidden();
   });
 });
 
 test('the event feed can be searched and filtered', async ({ playground, page }) => {
   const { leader } = await startCluster(playground, 3);
   await playground.type('etcdctl put needle 1');
+  await page.getByRole('button', { name: 'Filter' }).click();
   await page.getByRole('searchbox', { name: 'Search' }).fill('needle');
   await expect(
     feed(playground).getByRole('listitem').filter({ hasText: 'needle' }).first(),
@@ -161,7 +178,7 @@ test('the event feed can be searched and filtered', async ({ playground, page })
     0,
   );
   await page.getByRole('searchbox', { name: 'Search' }).fill('');
-  await page.getByLabel('Source').selectOption({ label: 'elections' });
+  await page.getByLabel('Event type').selectOption({ label: 'elections' });
   await expect(feed(playground)).toContainText(`${leader} became leader in term 2`);
   await expect(feed(playground)).not.toContainText('needle');
 });
@@ -217,7 +234,7 @@ test.describe('request lifecycle', () => {
     await expect(table.getByRole('rowheader', { name: /acknowledges/ })).toHaveCount(2);
     await playground.openPanel('Log');
     await playground.pause();
-    const lit = page.getByRole('table', { name: 'Log' }).locator('.cell-effect');
+    const lit = page.getByRole('table', { name: 'Raft log' }).locator('.cell-effect');
     await expect(lit).toHaveCount(3);
     await expect(lit.first()).toHaveAccessibleName(/a=1/);
     await expect(
@@ -226,7 +243,7 @@ test.describe('request lifecycle', () => {
     // With the leader's entry selected, the request is a cause and only the followers' entries are
     // effects.
     await page
-      .getByRole('table', { name: 'Log' })
+      .getByRole('table', { name: 'Raft log' })
       .getByRole('row', { name: leader })
       .getByRole('cell', { name: /a=1/ })
       .click();

@@ -6,6 +6,7 @@
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/controller.ts';
 import type { ProcessStatus, MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
+import { englishBriefFact } from '#web/i18n/en/cluster/brief-facts.ts';
 import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
 import { englishFaultToolbar, englishNavigation } from '#web/i18n/en/page/navigation.ts';
 import { englishLesson } from '#web/i18n/en/learning/lesson.ts';
@@ -326,15 +327,22 @@ export const english = {
     safety: 'Safety',
   },
   events: {
-    empty: 'No events yet.',
+    empty: 'No events yet. Elections, requests and faults will appear here.',
+    brief: englishBriefFact,
+    sentence: (text: string): string =>
+      `${text.replace(/^(you|the)\b/, (word) => (word === 'you' ? 'You' : 'The'))}.`,
+    why: 'Why?',
+    whyLeader: (leader: string | undefined): string =>
+      leader === undefined ? 'Why is there no leader?' : `Why is ${leader} the leader?`,
+    back: 'Back to events',
     newer: (count: number): string => (count === 1 ? '1 newer event' : `${count} newer events`),
     quiet: 'Show all events',
     quietExplained: 'include acknowledgments, disk writes and lost heartbeats',
     time: 'time (s)',
-    filter: 'Event type',
+    filter: 'Filter',
     search: 'Search',
-    about: 'Source',
-    everyone: 'all sources',
+    about: 'Event type',
+    everyone: 'all members',
     groups: {
       all: 'all types',
       election: 'elections',

@@ -2,6 +2,7 @@
  * Chinese message catalog. Technical terms include the English word on first use, as in “任期 term”.
  */
 
+import { chineseBriefFact } from '#web/i18n/zh-CN/cluster/brief-facts.ts';
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import { chineseGlossary } from '#web/i18n/zh-CN/learning/glossary.ts';
 import { chineseEventCaptions } from '#web/i18n/zh-CN/cluster/event-captions.ts';
@@ -273,14 +274,20 @@ export const chinese: LocaleMessages = {
     safety: '安全',
   },
   events: {
-    empty: '还没有发生任何事件。',
+    empty: '还没有事件。选举、请求和故障会显示在这里。',
+    brief: chineseBriefFact,
+    sentence: (text) => `${text}。`,
+    why: '为什么？',
+    whyLeader: (leader) =>
+      leader === undefined ? '为什么没有领导者？' : `为什么 ${leader} 是领导者？`,
+    back: '返回事件列表',
     newer: (count) => `${count} 条新事件`,
     quiet: '显示全部',
     quietExplained: '包括确认、落盘和丢失的心跳',
     time: '时间（秒）',
-    filter: '哪些事件',
+    filter: '筛选',
     search: '搜索',
-    about: '关于',
+    about: '事件类型',
     everyone: '所有成员',
     groups: { all: '全部', election: '选举', log: '日志', request: '请求', fault: '故障' },
     noMatch: '没有匹配的事件。请清除搜索或筛选。',

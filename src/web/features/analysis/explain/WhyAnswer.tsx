@@ -129,7 +129,7 @@ const keyOf = (selection: Selection | undefined): string =>
 
 export function WhyAnswer(): JSX.Element {
   const why = useExplainMessages();
-  const { explainer, letGo, seek } = useActions();
+  const { explainer, seek } = useActions();
   const selected = useAppState((state) => state.selected);
   const answer = useLiveQuery(keyOf(selected), () => explainer.why(selected));
   const timeline = useAppState((state) => state.timeline);
@@ -156,23 +156,11 @@ export function WhyAnswer(): JSX.Element {
                 {formatTime(selected.at)}
               </button>
             )}
-            {selected !== undefined && (
-              <button
-                type="button"
-                className="icon-button"
-                aria-label={why.letGo}
-                title={`${why.letGo} (Esc)`}
-                onClick={letGo}
-              >
-                ×
-              </button>
-            )}
           </header>
           <Reasons answer={answer} />
           {asked !== undefined && !isAsked && (
             <DecisionPointButton asked={asked} at={outcomeAt(answer, now)} />
           )}
-          {selected === undefined && <p className="quiet why-hint">{why.nothingSelected}</p>}
         </>
       )}
     </section>

@@ -1,20 +1,76 @@
-/** The Why tab: an explanation of the selection, followed by the event feed. */
+/** The Events tab: the event feed and, above it, an explanation once the user asks for one. */
 
-import type { JSX } from 'react';
-import { DecisionPointPanel } from '#web/features/analysis/explain/DecisionPointPanel.tsx';
+import { lazy, useEffect, useRef, useState, type JSX } from 'react';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { EventFeed } from '#web/features/analysis/explain/EventFeed.tsx';
-import { MessageInspector } from '#web/features/analysis/explain/MessageInspector.tsx';
-import { RequestLife } from '#web/features/analysis/explain/RequestLife.tsx';
-import { WhyAnswer } from '#web/features/analysis/explain/WhyAnswer.tsx';
+import '#web/features/analysis/explain/events.css';
+
+const Explanation = lazy(async () => ({
+  default: (await import('#web/features/analysis/explain/Explanation.tsx')).Explanation,
+}));
 
 export function WhyTab(): JSX.Element {
+  const { events } = useMessages();
+  const { select, leaveDecided } = useActions();
+  const selected = useAppState((state) => state.selected);
+  const leader = useAppState(({ frame }) =>
+    frame?.headline.type === 'leader' ? frame.headline.leader : undefined,
+  );
+  // A lesson shows its decision point in its own panel.
+  const hasDecisionPoint = useAppState(
+    ({ decided, lesson }) => decided !== undefined && lesson?.decided === undefined,
+  );
+  const [asksLeader, setAsksLeader] = useState(false);
+  if (asksLeader && selected !== undefined) setAsksLeader(false);
+  const isExplaining = selected !== undefined || asksLeader || hasDecisionPoint;
+  const tab = useRef<HTMLDivElement>(null);
+  const back = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    tab.current?.scrollTo({ top: 0 });
+    // The event that was clicked is now out of view, so the keyboard continues at the explanation.
+    if (document.activeElement?.closest('.events')) back.current?.focus({ preventScroll: true });
+  }, [selected, asksLeader]);
+  const close = (): void => {
+    setAsksLeader(false);
+    select(undefined);
+    if (hasDecisionPoint) leaveDecided();
+    tab.current?.querySelector<HTMLElement>('.event-list')?.focus({ preventScroll: true });
+  };
   return (
-    <div className="why">
-      <WhyAnswer />
-      <DecisionPointPanel />
-      <MessageInspector />
-      <RequestLife />
-      <EventFeed />
+    <div className="why" ref={tab}>
+      {isExplaining && (
+        <div
+          className="why-explanation"
+          onKeyDown={(event) => {
+            if (event.key !== 'Escape') return;
+            event.stopPropagation();
+            close();
+          }}
+        >
+          <div className="events-bar why-back">
+            <button ref={back} type="button" className="link-button" onClick={close}>
+              <span aria-hidden>← </span>
+              {events.back}
+            </button>
+          </div>
+          <LazyPart>
+            <Explanation />
+          </LazyPart>
+        </div>
+      )}
+      <EventFeed>
+        <button
+          type="button"
+          className="link-button"
+          onClick={() => {
+            select(undefined);
+            setAsksLeader(true);
+          }}
+        >
+          {events.whyLeader(leader)}
+        </button>
+      </EventFeed>
     </div>
   );
 }

@@ -36,6 +36,24 @@ const GROUP: Readonly<Partial<Record<FeedEvent['type'], FeedGroup>>> = {
   'watch-cancelled': 'request',
 };
 
+/** Events of the fault group that are not failures. */
+const HARMLESS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
+  'started',
+  'thawed',
+  'healed',
+  'command',
+  'retried',
+  'timer-set',
+  'client-changed',
+  'link-changed',
+  'disk-changed',
+  'clock-changed',
+]);
+
+/** Returns whether an event is a failure. A changed setting is not, since it can be a repair. */
+export const isFailure = (fact: FeedEvent): boolean =>
+  fact.type === 'answered' ? !fact.ok : GROUP[fact.type] === undefined && !HARMLESS.has(fact.type);
+
 export interface FeedFilter {
   /** Undefined matches all members. */
   readonly member: string | undefined;

@@ -1,6 +1,6 @@
-/** The default event filter, which hides routine events. */
+/** Filters that hide routine events. */
 
-import type { FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
 /** Matches the cluster's internal housekeeping entries. */
 const OWN_ENTRY = /^(empty|publish|cluster-version|conf-change\b)/;
@@ -40,5 +40,42 @@ export function notableEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
     if (isRepeated(item, lastOf.get(item.member))) return false;
     lastOf.set(item.member, item);
     return true;
+  });
+}
+
+/** Steps of an election or a request that its explanation covers. */
+const STEPS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
+  'became-follower',
+  'became-pre-candidate',
+  'vote-granted',
+  'replicated',
+  'append-refused',
+  'applied',
+  'forwarded',
+  'recovered',
+  'snapshot-sent',
+  'watch-created',
+  'command',
+]);
+
+/** Returns the events listed by default: elections, requests, their commits, and faults. */
+export function keyEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
+  // Only entries that a client requested have a label.
+  let writes: readonly number[] = [];
+  return notableEvents(feed).filter(({ fact }) => {
+    switch (fact.type) {
+      case 'appended':
+        if (fact.label !== '') writes = [...writes, fact.index];
+        return false;
+      case 'committed': {
+        const commitsWrite = writes.some((index) => index <= fact.index);
+        writes = writes.filter((index) => index > fact.index);
+        return commitsWrite;
+      }
+      case 'started':
+        return fact.incarnation > 1;
+      default:
+        return !STEPS.has(fact.type);
+    }
   });
 }

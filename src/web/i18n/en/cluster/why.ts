@@ -568,10 +568,8 @@ export const englishWhy = {
   title: 'Why',
   /** Heading of the causal chain. */
   chain: 'Causal chain',
-  nothingSelected: 'Select a member, message, log entry or event to see an explanation.',
   forgotten: 'This event is too old to be kept in memory. Rewind the timeline to see it again.',
   noReasons: 'No further explanation is available.',
-  letGo: 'Deselect',
   /** Prefix for a reason that describes an earlier state. */
   asOf: (instant: string): string => `At ${instant}:`,
   goThere: (text: string): string => `Go to: ${text}`,

@@ -1,0 +1,84 @@
+/** One event of the feed: its time, a sentence, and a way to ask why it happened. */
+
+import { memo, type JSX } from 'react';
+import type { FeedItem } from '#protocol/feed.ts';
+import type { Selection } from '#protocol/selection.ts';
+import { formatTime } from '#web/i18n/measure.ts';
+import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
+import { clientName } from '#web/shared/text/client-name.ts';
+import { isFailure } from '#web/features/analysis/explain/feed-filter.ts';
+
+/** An event's relation to the hovered or selected item. */
+export type EventMark = 'selected' | 'cause' | 'effect' | undefined;
+
+interface SentenceProps {
+  readonly item: FeedItem;
+  /** Whether to show the full sentence and the rule that it cites. */
+  readonly detailed: boolean;
+}
+
+function Sentence({ item, detailed }: SentenceProps): JSX.Element {
+  const messages = useMessages();
+  const { actor, text, rule } = messages.fact(item);
+  if (item.fact.type === 'command')
+    return (
+      <code>
+        $ <CommandLine line={text} />
+      </code>
+    );
+  const name = clientName(actor, messages);
+  const brief = detailed ? undefined : messages.events.brief(item);
+  return (
+    <>
+      <NonBreakingNames
+        text={brief ?? messages.events.sentence(`${name}${messages.space(name, text)}${text}`)}
+      />
+      {detailed && rule !== undefined && <small>{rule}</small>}
+    </>
+  );
+}
+
+export const EventRow = memo(function EventRow({
+  item,
+  detailed,
+  mark,
+}: SentenceProps & { readonly mark: EventMark }): JSX.Element {
+  const { events } = useMessages();
+  const { select } = useActions();
+  const selection: Selection | undefined =
+    item.id === 0 ? undefined : { type: 'event', id: item.id, at: item.at };
+  const pointing = useHoverHighlight(selection);
+  const tone = isFailure(item.fact) ? ' event-failure' : '';
+  const body = (
+    <>
+      <span className="event-time">{formatTime(item.at)}</span>
+      <span className={`event-text event-${item.fact.type}${tone}`}>
+        <Sentence item={item} detailed={detailed} />
+      </span>
+    </>
+  );
+  return (
+    <li className={mark === undefined ? undefined : `event-is-${mark}`}>
+      {selection === undefined ? (
+        <div className="event">{body}</div>
+      ) : (
+        <button
+          type="button"
+          className="event"
+          aria-pressed={mark === 'selected'}
+          onClick={() => select(mark === 'selected' ? undefined : selection)}
+          {...pointing}
+        >
+          {body}
+          <span className="event-why">{events.why}</span>
+          {(mark === 'cause' || mark === 'effect') && (
+            <span className="visually-hidden">{events[mark]}</span>
+          )}
+        </button>
+      )}
+    </li>
+  );
+});
