@@ -10,21 +10,26 @@ import { runOf, type LeaderTermPlan } from '#analysis/reachability/run.ts';
 import { scenarioOf } from '#analysis/reachability/scenario.ts';
 import { findPathToSketch } from '#analysis/reachability/search.ts';
 import { smallestPart } from '#analysis/reachability/smallest-part.ts';
+import type { Replay, SketchScenario } from '#analysis/reachability/steps.ts';
 
 export type ReachabilityResult =
   /**
    * `drawing` includes the members that the sketch omitted. `lines` is a scenario that ends in the
    * state and can be run to verify it.
    */
-  | {
+  | ({
       readonly type: 'possible';
       readonly drawing: StateSketch;
       readonly run: readonly LeaderTermPlan[];
-      readonly lines: readonly string[];
-    }
+    } & SketchScenario)
   /** `part` is a minimal part that is impossible on its own, and `breach` refers to it. */
   | { readonly type: 'impossible'; readonly part: StateSketch; readonly breach: RuleViolation }
   | { readonly type: 'not-found'; readonly steps: number };
+
+/** A result whose run, if it has one, has been replayed in the simulator. */
+export type ReplayedResult =
+  | Exclude<ReachabilityResult, { readonly type: 'possible' }>
+  | (Extract<ReachabilityResult, { readonly type: 'possible' }> & { readonly replay: Replay });
 
 /** Step limit for a search. Typical sketches take a few hundred. */
 export const STEPS_MAX = 100_000;
@@ -43,7 +48,7 @@ export function checkReachability(drawn: StateSketch, stepsMax = STEPS_MAX): Rea
       if (way.type === 'undecided') return { type: 'not-found', steps: way.steps };
       if (way.type === 'none') continue;
       const run = runOf(way.elections, prefixes, drawing.length);
-      return { type: 'possible', drawing, run, lines: scenarioOf(drawing, run, emptyEntry) };
+      return { type: 'possible', drawing, run, ...scenarioOf(drawing, run, emptyEntry) };
     }
   }
   const part = smallestPart(drawing, (smaller) => breachOf(smaller, PART_STEPS_MAX)?.rule);

@@ -9,6 +9,7 @@ import {
   type LeaderTermPlan,
   type ReplicationStep,
 } from '#analysis/reachability/run.ts';
+import type { RunStep, SketchScenario } from '#analysis/reachability/steps.ts';
 
 /** A new cluster writes its own entries, up to term 2, before the sketched ones. */
 const TERMS_BEFORE = 2;
@@ -23,7 +24,8 @@ const nameOf = (member: number): string => `etcd-${member + 1}`;
 const listOf = (members: readonly number[]): string => members.map(nameOf).join(',');
 
 class Writer {
-  readonly lines: string[] = [];
+  readonly #lines: string[] = [];
+  readonly #steps: SketchScenario['steps'][number][] = [];
   readonly #drawing: StateSketch;
   readonly #run: readonly LeaderTermPlan[];
   /** Whether leaders start with an empty entry, as in etcd. */
@@ -51,6 +53,20 @@ class Writer {
     this.#terms = drawing.map(() => TERMS_BEFORE);
   }
 
+  get scenario(): SketchScenario {
+    const bootstrap = { entries: this.#offset, terms: TERMS_BEFORE };
+    return { lines: this.#lines, steps: this.#steps, bootstrap };
+  }
+
+  /** Records that the lines so far complete a step. */
+  #complete(step: RunStep): void {
+    const last = this.#steps.at(-1)?.step;
+    const lineCount = this.#lines.length;
+    if (step.type === 'append' && last?.type === 'elect')
+      this.#steps.splice(-1, 1, { step: { ...last, to: step.to }, lineCount });
+    else this.#steps.push({ step, lineCount });
+  }
+
   begin(): void {
     const flags = [
       '--prevote=false',
@@ -59,7 +75,7 @@ class Writer {
       ...(this.#emptyEntry ? [] : ['--break no-empty-entry']),
     ];
     const names = this.#drawing.map(({ name }, member) => `${nameOf(member)} is ${name}`);
-    this.lines.push(
+    this.#lines.push(
       `# ${names.join(', ')}.`,
       `# The cluster bootstraps with ${this.#offset} entries, up to term ${TERMS_BEFORE}: entry 1 of term 1 is entry ${this.#offset + 1} of term ${TERMS_BEFORE + 1} here.`,
       ...(this.#emptyEntry
@@ -77,9 +93,17 @@ class Writer {
   }
 
   term({ term, leader, voters, before, log, reaches }: LeaderTermPlan): void {
-    this.lines.push('', `# Term ${term}: ${this.#drawing[leader]?.name ?? ''} leads.`);
+    this.#lines.push('', `# Term ${term}: ${this.#drawing[leader]?.name ?? ''} leads.`);
     this.#elect(leader, voters, term + TERMS_BEFORE);
     let length = this.#emptyEntry ? before + 1 : before;
+    this.#complete({
+      type: 'elect',
+      member: leader,
+      term,
+      voters: voters.filter((voter) => voter !== leader).toSorted((a, b) => a - b),
+      from: before + 1,
+      to: length,
+    });
     for (const reach of reaches) {
       this.#write(leader, log, length, reach.length);
       length = Math.max(length, reach.length);
@@ -87,6 +111,9 @@ class Writer {
       else
         for (const member of reach.members)
           this.#reachSlowly(leader, member, log.slice(0, reach.length));
+      const followers = reach.members.toSorted((a, b) => a - b);
+      if (followers.length > 0)
+        this.#complete({ type: 'replicate', member: leader, followers, to: reach.length });
     }
     this.#write(leader, log, length, log.length);
   }
@@ -97,20 +124,20 @@ class Writer {
    */
   #connect(leader: number, others: readonly number[]): void {
     const former = others.filter((member) => this.#leading.delete(member));
-    if (former.length > 0) this.lines.push(`play timeout ${listOf(former)} --step-down`);
+    if (former.length > 0) this.#lines.push(`play timeout ${listOf(former)} --step-down`);
     const alone = this.#drawing.flatMap((_, member) =>
       member === leader || others.includes(member) ? [] : [` / ${nameOf(member)}`],
     );
-    this.lines.push(`play partition ${listOf([leader, ...others])}${alone.join('')}`);
+    this.#lines.push(`play partition ${listOf([leader, ...others])}${alone.join('')}`);
   }
 
   #elect(leader: number, voters: readonly number[], term: number): void {
     const name = nameOf(leader);
-    if (this.#leading.delete(leader)) this.lines.push(`play timeout ${name} --step-down`);
+    if (this.#leading.delete(leader)) this.#lines.push(`play timeout ${name} --step-down`);
     for (let now = this.#terms[leader] ?? 0; now < term - 1; now++)
-      this.lines.push(`play timeout ${name}`);
+      this.#lines.push(`play timeout ${name}`);
     this.#connect(leader, voters);
-    this.lines.push(
+    this.#lines.push(
       `play timeout ${name}`,
       `play until "role = leader on ${name} and term = ${term} on ${name}" --within 1s`,
       'play isolate all',
@@ -124,11 +151,12 @@ class Writer {
     for (let entry = from + 1; entry <= to; entry++) {
       const term = log[entry - 1] ?? 0;
       const value = this.#alone.has(`${term} ${entry}`) ? '$filling' : term;
-      this.lines.push(
+      this.#lines.push(
         `&t${term}e${entry} at ${nameOf(leader)}: etcdctl put entry-${entry} ${value}`,
       );
     }
-    this.lines.push(`play until "last = ${to + this.#offset} on ${nameOf(leader)}" --within 1s`);
+    this.#lines.push(`play until "last = ${to + this.#offset} on ${nameOf(leader)}" --within 1s`);
+    this.#complete({ type: 'append', member: leader, from: from + 1, to });
   }
 
   #reach(
@@ -140,7 +168,7 @@ class Writer {
     const index = length + this.#offset;
     const conditions = members.map((member) => this.#ends(member, log.slice(0, length)));
     if (commits) conditions.push(`commit >= ${index} on ${nameOf(leader)}`);
-    this.lines.push(`play until "${conditions.join(' and ')}" --within 10s`, 'play isolate all');
+    this.#lines.push(`play until "${conditions.join(' and ')}" --within 10s`, 'play isolate all');
     for (const member of members) this.#terms[member] = this.#terms[leader] ?? 0;
   }
 
@@ -149,7 +177,7 @@ class Writer {
    * the link can be cut before the next one.
    */
   #reachSlowly(leader: number, member: number, log: readonly number[]): void {
-    this.lines.push(`play link ${nameOf(leader)} > ${nameOf(member)} --bandwidth 100MB`);
+    this.#lines.push(`play link ${nameOf(leader)} > ${nameOf(member)} --bandwidth 100MB`);
     this.#reach(leader, { length: log.length, members: [member], commits: false }, log);
   }
 
@@ -166,14 +194,15 @@ class Writer {
   /** Makes members campaign unsuccessfully until they reach their sketched terms. */
   #raiseTerms(): void {
     for (const { member, term } of loneTermBumps(this.#drawing, this.#run)) {
-      this.lines.push(
+      this.#lines.push(
         '',
         `# ${this.#drawing[member]?.name ?? ''} comes to term ${term}: its vote requests are lost.`,
       );
       if (this.#leading.delete(member))
-        this.lines.push(`play timeout ${nameOf(member)} --step-down`);
+        this.#lines.push(`play timeout ${nameOf(member)} --step-down`);
       for (let now = this.#terms[member] ?? 0; now < term + TERMS_BEFORE; now++)
-        this.lines.push(`play timeout ${nameOf(member)}`);
+        this.#lines.push(`play timeout ${nameOf(member)}`);
+      this.#complete({ type: 'campaign', member, term });
     }
   }
 
@@ -184,7 +213,7 @@ class Writer {
   end(): void {
     this.#raiseTerms();
     const dead = this.#drawing.flatMap(({ isDead }, member) => (isDead ? [member] : []));
-    this.lines.push('', '# The sketched state.', ...(dead.length === 0 ? [] : ['play run 1s']));
+    this.#lines.push('', '# The sketched state.', ...(dead.length === 0 ? [] : ['play run 1s']));
     for (const [member, { log, leads, term }] of this.#drawing.entries()) {
       const conditions =
         log === undefined
@@ -197,25 +226,26 @@ class Writer {
       const own = leads ?? term;
       if (own !== undefined) conditions.push(`term = ${own + TERMS_BEFORE} on ${nameOf(member)}`);
       if (conditions.length > 0)
-        this.lines.push(`play until "${conditions.join(' and ')}" --within 1ms`);
+        this.#lines.push(`play until "${conditions.join(' and ')}" --within 1ms`);
     }
     if (dead.length === 0) return;
-    this.lines.push(
+    this.#lines.push(
       `play kill ${listOf(dead)}`,
       `play until "${dead.map((member) => `dead ${nameOf(member)}`).join(' and ')}" --within 1ms`,
     );
+    this.#complete({ type: 'stop', members: dead });
   }
 }
 
-/** Returns the lines of a scenario that ends in the sketched state. */
+/** Returns a scenario that ends in the sketched state. */
 export function scenarioOf(
   drawing: StateSketch,
   run: readonly LeaderTermPlan[],
   emptyEntry: boolean,
-): readonly string[] {
+): SketchScenario {
   const writer = new Writer(drawing, run, emptyEntry);
   writer.begin();
   for (const led of run) writer.term(led);
   writer.end();
-  return writer.lines;
+  return writer.scenario;
 }
