@@ -1,6 +1,6 @@
 /** An incident's time axis. It is linear, except that long idle periods are compressed. */
 
-import { firstFrom } from '#analysis/incident/observation-index.ts';
+import { scaleLinear } from 'd3';
 import { round } from '#web/shared/drawing/point.ts';
 
 export interface IncidentGap {
@@ -58,20 +58,18 @@ export function incidentAxis(
   }
   const whole = Math.max(1, knots.at(-1)?.drawn ?? 1);
   const room = Math.min(WIDTH_MAX, Math.max(width - left, (whole / 1000) * SECOND));
-  const px = room / whole;
-  const x = (at: number): number => {
-    const after = firstFrom(knots, at);
-    const [a, b] = [knots[after - 1], knots[after]];
-    if (b === undefined) return round(left + room);
-    if (a === undefined || b.at === a.at) return round(left + b.drawn * px);
-    return round(left + (a.drawn + ((at - a.at) / (b.at - a.at)) * (b.drawn - a.drawn)) * px);
-  };
+  const toPixels = scaleLinear([0, whole], [left, left + room]);
+  const scale = scaleLinear(
+    knots.map(({ at }) => at),
+    knots.map(({ drawn }) => toPixels(drawn)),
+  ).clamp(true);
   return {
     width: Math.ceil(left + room),
-    x,
+    // A scale needs two distinct times.
+    x: (at) => (knots.length < 2 ? left : round(scale(at))),
     gaps: cuts.map(({ from, to, length }) => ({
-      x: round(left + from * px),
-      width: round((to - from) * px),
+      x: round(toPixels(from)),
+      width: round(toPixels(to) - toPixels(from)),
       length,
     })),
   };
