@@ -1,6 +1,6 @@
 /**
- * Actions for "When was it decided?". The analysis runs in the background while the cluster keeps
- * running.
+ * Actions for "Find the point of no return". The analysis runs in the background while the cluster
+ * keeps running.
  */
 
 import type { QueriedOutcome } from '#protocol/explain/decision-point.ts';

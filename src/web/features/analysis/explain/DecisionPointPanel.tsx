@@ -1,5 +1,5 @@
 /**
- * The "When was it decided?" button and its result. The probability curve is drawn over the
+ * The "Find the point of no return" button and its result. The probability curve is drawn over the
  * timeline.
  */
 
@@ -42,13 +42,12 @@ export function DecisionPointButton({
   const messages = useDecisionPointMessages();
   const { queryDecisionPoint } = useActions();
   return (
-    <button
-      type="button"
-      className="button ask-decided"
-      onClick={() => queryDecisionPoint(asked, at)}
-    >
-      {messages.ask}
-    </button>
+    <div className="ask-decided">
+      <button type="button" className="button" onClick={() => queryDecisionPoint(asked, at)}>
+        {messages.ask}
+      </button>
+      <p className="quiet">{messages.about}</p>
+    </div>
   );
 }
 
@@ -129,9 +128,10 @@ function Found({ answer }: { readonly answer: Decided }): JSX.Element {
   const { curves, steps, replays } = answer;
   const [first] = curves[0]?.points ?? [];
   const isOld = first !== undefined && first.yes / first.of >= NEARLY_ALL;
+  const withoutSteps = isOld ? messages.beginning(first.at) : messages.gradually;
   return (
     <>
-      {steps.length === 0 && <p>{isOld ? messages.beginning(first.at) : messages.gradually}</p>}
+      <p className="decided-verdict">{steps.length > 0 ? messages.verdict(steps) : withoutSteps}</p>
       <ol className="decided-steps">
         {steps.map((step) => (
           <Step key={step.at} step={step} />

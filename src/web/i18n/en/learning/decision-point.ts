@@ -1,6 +1,10 @@
-/** English messages for "When was it decided?". */
+/** English messages for "Find the point of no return". */
 
-import type { QueriedOutcome, ReplayVariant } from '#protocol/explain/decision-point.ts';
+import type {
+  DecisionPointView,
+  QueriedOutcome,
+  ReplayVariant,
+} from '#protocol/explain/decision-point.ts';
 import type { SafetyProperty } from '#protocol/safety.ts';
 import { formatTime, formatPercent } from '#web/i18n/measure.ts';
 
@@ -10,7 +14,9 @@ const LINES: Readonly<Record<ReplayVariant, string>> = {
 };
 
 export const englishDecisionPoint = {
-  ask: 'When was it decided?',
+  ask: 'Find the point of no return',
+  about:
+    'Replays the run from earlier and earlier moments, with different random timing, to find where this outcome stopped being a matter of luck.',
   outcome: (asked: QueriedOutcome, nameOf: (property: SafetyProperty) => string): string => {
     switch (asked.type) {
       case 'guarantee':
@@ -23,9 +29,16 @@ export const englishDecisionPoint = {
         return `“${asked.label}” failed`;
     }
   },
-  working: 'Replaying the run with different random seeds…',
+  working: 'Replaying the run from earlier and earlier moments…',
   cancel: 'Cancel',
   close: 'Close result',
+  verdict: (steps: readonly DecisionPointView[]): string =>
+    `This outcome was settled ${new Intl.ListFormat('en').format(
+      steps.map(
+        ({ at, commands }) =>
+          `at ${formatTime(at)} s by ${commands.length > 0 ? 'a command' : 'chance'}`,
+      ),
+    )}.`,
   /** Used when a command decided the outcome. */
   byCommand: (at: number): string => `At ${formatTime(at)} s, by this command:`,
   /** Used when different latencies or election timeouts would have changed the outcome. */
@@ -38,11 +51,11 @@ export const englishDecisionPoint = {
   before: 'Rewind to just before',
   beginning: (at: number): string =>
     `As early as ${formatTime(at)} s, nearly every replay had this outcome.`,
-  gradually: 'There was no single decision point. The outcome became more likely over time.',
+  gradually: 'There was no single point of no return: the outcome became more likely over time.',
   absent: 'That part of the run is no longer in memory, so it cannot be analyzed.',
   failed: (detail: string): string => `The run could not be replayed: ${detail}`,
   lines: LINES,
   replays: (count: number): string =>
-    `${count} replays. The chart above the timeline shows the share with this outcome from each starting time`,
-  columns: { at: 'Time', share: 'Replays with this outcome' },
+    `The curves on the timeline summarize ${count} replays. Left to right is the moment a replay starts from. The height is the share of replays with this outcome, from 0% at the bottom to 100% at the top.`,
+  columns: { at: 'Replayed from', share: 'Replays with this outcome' },
 };
