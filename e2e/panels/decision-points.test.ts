@@ -1,6 +1,6 @@
 /**
- * Tests for "When was it decided?", which replays the run in the background and draws an outcome's
- * decision points on the timeline.
+ * Tests for "Find the point of no return", which replays the run in the background and draws an
+ * outcome's decision points on the timeline.
  */
 
 import { axeViolations } from '../support/accessibility.ts';
@@ -16,8 +16,8 @@ test("attributes an election to the leader's death and to timeouts randomized mu
   await playground.type('play kill leader');
   await playground.waitForLeader({ after: 2 });
   await playground.pause();
-  await page.getByRole('button', { name: 'When was it decided?' }).click();
-  const answer = page.getByRole('region', { name: 'When was it decided?' });
+  await page.getByRole('button', { name: 'Find the point of no return' }).click();
+  const answer = page.getByRole('region', { name: 'Find the point of no return' });
   await expect(answer.getByRole('heading')).toHaveText(/^etcd-\d won the election in term 3$/);
   // The cluster stays visible during the analysis.
   await expect(playground.member(leader)).toBeVisible();
@@ -56,9 +56,9 @@ test('a violation can be analyzed from the Safety panel on a phone, and the anal
     await playground.type(line);
   await playground.openPanel('Details');
   await page.getByRole('tab', { name: 'Safety' }).click();
-  const ask = page.getByRole('button', { name: 'When was it decided?' });
+  const ask = page.getByRole('button', { name: 'Find the point of no return' });
   await ask.click();
-  const answer = page.getByRole('region', { name: 'When was it decided?' });
+  const answer = page.getByRole('region', { name: 'Find the point of no return' });
   await answer.getByRole('button', { name: 'Cancel' }).click();
   await expect(answer).toBeHidden();
   await ask.click();
@@ -70,22 +70,15 @@ test('a violation can be analyzed from the Safety panel on a phone, and the anal
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
-test('a scenario offers the analysis and shows the result in its panel', async ({
-  playground,
-  page,
-}) => {
-  await playground.open();
-  await page.getByRole('button', { name: 'Help' }).click();
-  await page.getByRole('button', { name: 'Scenarios: short guided demos' }).click();
-  const scenario = page
-    .getByRole('dialog', { name: 'Scenarios' })
-    .getByRole('listitem', { name: 'An election decided early' });
-  await scenario.getByRole('button', { name: 'Open' }).click();
+test('a scenario offers the analysis and shows the result in its panel', async ({ page }) => {
+  await page.goto('./?page=analyze');
+  await page.getByRole('link', { name: 'See an election that was decided early' }).click();
   const panel = page.getByRole('region', { name: 'Lesson' });
   await panel.getByRole('button', { name: /^Next/ }).click({ timeout: 60_000 });
-  await panel.getByRole('button', { name: 'When was it decided?' }).click();
+  await panel.getByRole('button', { name: 'Find the point of no return' }).click();
   await expect(
     panel.getByRole('listitem').filter({ hasText: 'by chance: etcd-2 voted for etcd-3' }),
   ).toBeVisible({ timeout: 120_000 });
+  await expect(panel).toContainText(/This outcome was settled at [\d.]+ s by chance/);
   expect(await axeViolations(page)).toEqual([]);
 });

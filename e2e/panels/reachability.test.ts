@@ -3,13 +3,13 @@
  * that forbids it.
  */
 
-import type { Locator, Page } from '@playwright/test';
-import { expect, test } from '../support/playground.ts';
+import type { Locator } from '@playwright/test';
+import { expect, test, type Playground } from '../support/playground.ts';
 
-async function openQuestion(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: 'Help' }).click();
-  await page.getByRole('button', { name: 'Can this happen? Check a cluster state' }).click();
-  return page.getByRole('dialog', { name: 'Can this happen?' });
+async function openQuestion(playground: Playground): Promise<Locator> {
+  await playground.goTo('Analyze');
+  await playground.page.getByRole('link', { name: 'Can this happen?' }).click();
+  return playground.page.getByRole('main');
 }
 
 test('a sketch yields either a run that reaches it or the rule that forbids it', async ({
@@ -17,33 +17,30 @@ test('a sketch yields either a run that reaches it or the rule that forbids it',
   page,
 }) => {
   await playground.open();
-  const dialog = await openQuestion(page);
-  const ask = dialog.getByRole('button', { name: 'Can this happen?' });
-  await dialog
+  const tool = await openQuestion(playground);
+  const ask = tool.getByRole('button', { name: 'Can this happen?' });
+  await tool
     .getByRole('combobox', { name: 'Load an example…' })
     .selectOption('A log whose terms decrease');
   await ask.click();
-  await expect(dialog).toContainText(
+  await expect(tool).toContainText(
     'No. Terms never decrease within a log. Entry 4 of S1 is from term 2',
   );
-  await expect(dialog.getByRole('img', { name: 'S1, entry 4: term 2' })).toBeVisible();
+  await expect(tool.getByRole('img', { name: 'S1, entry 4: term 2' })).toBeVisible();
   // Fix the invalid entry and delete the next one, by keyboard.
-  await dialog.getByRole('button', { name: 'S1, entry 3: term 3' }).focus();
+  await tool.getByRole('button', { name: 'S1, entry 3: term 3' }).focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('4');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Delete');
   await expect(
-    dialog
-      .getByRole('group', { name: 'S1', exact: true })
-      .getByRole('button', { name: /entry \d/ }),
+    tool.getByRole('group', { name: 'S1', exact: true }).getByRole('button', { name: /entry \d/ }),
   ).toHaveText(['1', '1', '3', '4']);
   await ask.click();
-  await expect(dialog).toContainText('Yes. This run reaches the state:');
-  await dialog.getByRole('button', { name: 'Replay this run' }).click();
-  await expect(dialog).toBeHidden();
-  await expect(page.getByText(/^In the past: /)).toBeVisible();
+  await expect(tool).toContainText('Yes. These steps lead to this state:');
+  await tool.getByRole('button', { name: 'Open in the playground' }).click();
   await expect(playground.member('etcd-1')).toBeVisible();
+  await expect(page.getByText(/^In the past: /)).toBeVisible();
 });
 
 test('a sketch can include dead members and the terms of non-leaders', async ({
@@ -51,52 +48,53 @@ test('a sketch can include dead members and the terms of non-leaders', async ({
   page,
 }) => {
   await playground.open();
-  const dialog = await openQuestion(page);
-  const ask = dialog.getByRole('button', { name: 'Can this happen?' });
-  await dialog
+  const tool = await openQuestion(playground);
+  const ask = tool.getByRole('button', { name: 'Can this happen?' });
+  await tool
     .getByRole('combobox', { name: 'Load an example…' })
     .selectOption('Two leaders at once');
-  await dialog.getByRole('checkbox', { name: 'S2 is down' }).click();
+  await tool.getByRole('checkbox', { name: 'S2 is down' }).click();
   await ask.click();
-  await expect(dialog).toContainText(
+  await expect(tool).toContainText(
     'No. A member that is down cannot be the leader. S2 is dead but leads term 3',
   );
-  await dialog.getByRole('combobox', { name: 'Role of S2' }).selectOption('in term 3');
+  await tool.getByRole('combobox', { name: 'Role of S2' }).selectOption('in term 3');
   // By keyboard.
-  await dialog.getByRole('checkbox', { name: 'S3 is down' }).focus();
+  await tool.getByRole('checkbox', { name: 'S3 is down' }).focus();
   await page.keyboard.press('Space');
-  await dialog.getByRole('combobox', { name: 'Role of S3' }).selectOption('in term 4');
+  await tool.getByRole('combobox', { name: 'Role of S3' }).selectOption('in term 4');
   await ask.click();
-  await expect(dialog).toContainText(
-    'S3 moves to term 4: it starts an election, but its vote requests are lost.S2, S3 go down.',
-  );
-  await dialog.getByRole('button', { name: 'Replay this run' }).click();
-  await expect(dialog).toBeHidden();
+  await expect(tool.getByRole('list', { name: 'Steps' }).getByRole('listitem')).toContainText([
+    'S3 starts an election for term 4, but its vote requests are lost.',
+    'S2 and S3 go down.',
+  ]);
+  await tool.getByRole('button', { name: 'Open in the playground' }).click();
+  await expect(playground.member('etcd-1')).toBeVisible();
   // The run ends in the sketched state, so sketching the running cluster reproduces it.
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: /command/i }).fill('Can this happen');
   await page.keyboard.press('Enter');
-  await dialog.getByRole('button', { name: 'Load current cluster' }).click();
+  await tool.getByRole('button', { name: 'Load current cluster' }).click();
   for (const name of ['etcd-2', 'etcd-3'])
-    await expect(dialog.getByRole('checkbox', { name: `${name} is down` })).toBeChecked();
-  await expect(dialog.getByRole('checkbox', { name: 'etcd-1 is down' })).not.toBeChecked();
-  await expect(dialog.getByRole('combobox', { name: 'Role of etcd-1' })).toHaveValue(/^\d+$/);
-  await expect(dialog.getByRole('combobox', { name: 'Role of etcd-3' })).toHaveValue(/^in \d+$/);
+    await expect(tool.getByRole('checkbox', { name: `${name} is down` })).toBeChecked();
+  await expect(tool.getByRole('checkbox', { name: 'etcd-1 is down' })).not.toBeChecked();
+  await expect(tool.getByRole('combobox', { name: 'Role of etcd-1' })).toHaveValue(/^\d+$/);
+  await expect(tool.getByRole('combobox', { name: 'Role of etcd-3' })).toHaveValue(/^in \d+$/);
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('the running cluster can be sketched and edited by touch', async ({ playground, page }) => {
+  test('the running cluster can be sketched and edited by touch', async ({ playground }) => {
     await playground.open();
     await playground.waitForLeader();
-    const dialog = await openQuestion(page);
-    await dialog.getByRole('button', { name: 'Load current cluster' }).tap();
-    await dialog.getByRole('button', { name: /^etcd-2, entry 1: term 1/ }).tap();
-    await dialog.getByRole('button', { name: 'Higher term' }).tap();
-    await expect(dialog.getByRole('button', { name: /^etcd-2, entry 1: term 2/ })).toBeVisible();
-    await dialog.getByRole('button', { name: 'Can this happen?' }).tap();
-    await expect(dialog).toContainText('No.');
+    const tool = await openQuestion(playground);
+    await tool.getByRole('button', { name: 'Load current cluster' }).tap();
+    await tool.getByRole('button', { name: /^etcd-2, entry 1: term 1/ }).tap();
+    await tool.getByRole('button', { name: 'Higher term' }).tap();
+    await expect(tool.getByRole('button', { name: /^etcd-2, entry 1: term 2/ })).toBeVisible();
+    await tool.getByRole('button', { name: 'Can this happen?' }).tap();
+    await expect(tool).toContainText('No.');
   });
 });
 
@@ -109,12 +107,12 @@ test('a scenario opens a sketch that is unreachable only because of a commit mar
     timeout: 60_000,
   });
   await panel.getByRole('button', { name: 'Can this happen?' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Can this happen?' });
-  const ask = dialog.getByRole('button', { name: 'Can this happen?' });
+  const tool = page.getByRole('main');
+  const ask = tool.getByRole('button', { name: 'Can this happen?' });
   await ask.click();
-  await expect(dialog).toContainText('No.');
-  await dialog.getByRole('button', { name: /^S1, entry 1: term 1/ }).focus();
+  await expect(tool).toContainText('No.');
+  await tool.getByRole('button', { name: /^S1, entry 1: term 1/ }).focus();
   await page.keyboard.press('c');
   await ask.click();
-  await expect(dialog).toContainText('Yes. This run reaches the state:');
+  await expect(tool).toContainText('Yes. These steps lead to this state:');
 });

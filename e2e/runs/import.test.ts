@@ -56,17 +56,17 @@ test('a client history is checked without replacing the cluster', async ({ playg
       buffer: Buffer.from(lines.join('\r\n')),
     });
   await open(operations);
-  const dialog = page.getByRole('dialog', { name: 'Client history: register.edn' });
-  await expect(dialog.getByRole('status')).toContainText('Not linearizable: no order explains');
-  await expect(dialog.getByRole('listitem').filter({ hasText: 'read → 2' })).toBeVisible();
-  await dialog.getByRole('combobox', { name: 'Model' }).selectOption({ label: 'mutex' });
-  await expect(dialog.getByRole('status')).toContainText(
+  const report = page.getByRole('main');
+  await expect(report.getByRole('heading', { name: 'Client history: register.edn' })).toBeVisible();
+  await expect(report.getByRole('status')).toContainText('Not linearizable: no order explains');
+  await expect(report.getByRole('listitem').filter({ hasText: 'read → 2' })).toBeVisible();
+  await report.getByRole('combobox', { name: 'Model' }).selectOption({ label: 'mutex' });
+  await expect(report.getByRole('status')).toContainText(
     'Line 1: the mutex model does not support this operation',
   );
-  await dialog.getByRole('button', { name: 'Close' }).click();
-  await page.getByRole('button', { name: 'Share' }).click();
   await open(operations.slice(0, 2));
-  await expect(dialog.getByRole('status')).toContainText('Linearizable: there is an order');
+  await expect(report.getByRole('status')).toContainText('Linearizable: there is an order');
+  await playground.goTo('Playground');
   await expect(playground.runLine).toHaveText(run);
 });
 
@@ -108,8 +108,8 @@ test('imported etcd logs are analyzed without replacing the cluster and can be r
     line(2, 'b2 became leader at term 2'),
   );
   await page.getByLabel('Open a file…').setInputFiles([one]);
-  const dialog = page.getByRole('dialog', { name: 'Incident report: one.log' });
-  const killed = dialog
+  const report = page.getByRole('main');
+  const killed = report
     .getByRole('listitem')
     .filter({ hasText: 'ends without logging a shutdown.' });
   await expect(killed).toContainText('probably b2’s process ends');
@@ -117,13 +117,14 @@ test('imported etcd logs are analyzed without replacing the cluster and can be r
   await expect(killed).toContainText('one.log:4');
   await expect(killed).toContainText('unexpected EOF');
   // The other member's log confirms the guess and supplies its name.
-  await dialog.locator('input[type=file]').setInputFiles([two]);
+  await report.locator('input[type=file]').setInputFiles([two]);
   await expect(killed).toContainText(/\d db-2’s process ends/);
-  await dialog.getByRole('button', { name: 'Explain' }).click();
-  await expect(dialog).toContainText('its heartbeats stopped');
+  await expect(report).toContainText('its heartbeats stopped');
+  await page.goBack();
   await expect(playground.runLine).toHaveText(run);
-  await dialog.getByRole('button', { name: 'Reproduce' }).click();
-  await expect(dialog).toBeHidden();
+  await page.goForward();
+  await report.getByRole('button', { name: 'Reproduce' }).click();
+  await expect(playground.member('etcd-1')).toBeVisible();
   await expect(playground.runLine).not.toHaveText(run);
   await page.getByRole('button', { name: 'Restore previous cluster' }).click();
   await expect(playground.runLine).toHaveText(run);

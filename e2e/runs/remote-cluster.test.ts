@@ -121,7 +121,6 @@ for (const release of ETCD_RELEASES)
         });
         expect(await response.text()).toContain(btoa('from a real cluster'));
       }).toPass();
-      await page.getByRole('button', { name: 'Details' }).click();
       await page.getByRole('tab', { name: 'Data' }).click();
       await page.getByLabel('Speed').selectOption('10');
       await expect(page.getByRole('treeitem', { name: /copied/ })).toContainText(
@@ -161,7 +160,6 @@ for (const release of ETCD_RELEASES)
       await expect(page.getByRole('button', { name: 'New key' })).toHaveCount(0);
       await page.getByRole('textbox', { name: /^Key prefix/ }).fill('dir');
       await page.getByRole('button', { name: 'Copy keys' }).click();
-      await page.getByRole('button', { name: 'Details' }).click();
       await page.getByRole('tab', { name: 'Data' }).click();
       await page.getByLabel('Speed').selectOption('10');
       await expect(page.getByRole('treeitem', { name: /direct/ })).toContainText(
@@ -191,6 +189,8 @@ for (const release of ETCD_RELEASES)
           /^real-\d is leader in term \d+$/,
         );
         await page.goBack();
+        await expect(form).toBeVisible();
+        await page.getByRole('link', { name: 'Playground', exact: true }).click();
         await expect(page.getByRole('region', { name: 'Cluster view' })).toBeVisible();
       });
 

@@ -5,6 +5,7 @@
  */
 
 import { expose } from 'comlink';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { createController } from '#runtime/controller.ts';
 import type { SimController } from '#protocol/controller.ts';
 import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/decision-point.ts';
@@ -21,6 +22,8 @@ type ControllerServices = { readonly [K in keyof SimController]?: never } & Read
 >;
 
 const replayer = {
+  checkSketch: async (sketch: StateSketch) =>
+    (await import('#analysis/reachability/play-command/replay.ts')).checkAndReplay(sketch),
   findDecision: async (
     run: DecisionPointInput,
     onProgress: (part: number) => void,

@@ -6,7 +6,7 @@
 import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { sketchFromText, EXAMPLES } from '#analysis/reachability/examples.ts';
-import type { ReachabilityResult } from '#analysis/reachability/check.ts';
+import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { BookmarkView, BranchView, Notice } from '#protocol/controller.ts';
 import type { QueriedOutcome, DecisionPointResult } from '#protocol/explain/decision-point.ts';
@@ -124,13 +124,15 @@ export interface HistoryState {
 
 export interface IncidentState {
   readonly files: readonly File[];
+  /** Whether these are the built-in logs, which the user's logs replace instead of joining. */
+  readonly isSample: boolean;
   /** Read progress, from 0 to 1. */
   readonly part: number;
   /** Undefined until the files have been read. */
   readonly answer: Extract<IncidentReportResult, { readonly type: 'told' }> | undefined;
 }
 
-/** State of the "Can this happen?" dialog. */
+/** State of "Can this happen?". */
 export interface ReachabilityState {
   readonly drawing: StateSketch;
   /**
@@ -139,10 +141,10 @@ export interface ReachabilityState {
    */
   readonly about: { readonly leftOut: number; readonly lower: number } | 'too-much' | undefined;
   /** `asked` while the search is running. */
-  readonly answer: ReachabilityResult | 'asked' | undefined;
+  readonly answer: ReplayedResult | 'asked' | undefined;
 }
 
-/** State of a "When was it decided?" query. */
+/** State of a search for the point of no return. */
 export interface DecisionPointState {
   readonly asked: QueriedOutcome;
   /** Replay progress, from 0 to 1. */
@@ -240,11 +242,7 @@ export interface PlaygroundState {
   readonly dialog:
     | 'course'
     | 'sheet'
-    | 'history'
     | 'snapshot'
-    | 'attach'
-    | 'incident'
-    | 'possible'
     | 'defects'
     | 'help'
     | 'new'

@@ -156,19 +156,14 @@ const spans: Readonly<Record<RoleSpan['role'], string>> = {
 
 /** Messages for the incident dialog. */
 const page = {
-  title: (files: readonly string[]): string =>
-    `Incident report: ${files.length > 3 ? `${files.length} logs` : files.join(', ')}`,
-  reading: 'Reading the logs. The cluster keeps running.',
-  private: 'The logs are processed in your browser and are never uploaded.',
-  cancel: 'Cancel',
+  title: 'Timeline',
+  reading: 'Reading the logs…',
   span: (day: string, members: number): string =>
     `${day}, times in UTC · ${members === 1 ? '1 member' : `${members} members`}`,
   parts: (events: number): string => `${events} events, split into parts. This part starts at`,
-  add: 'Add logs from other members',
   passedOver: (files: readonly string[]): string =>
     `Skipped, because they are not etcd logs: ${files.join(', ')}.`,
-  explain: 'Explain',
-  play: 'Reproduce',
+  play: 'Reproduce it in the playground',
   playing: 'Searching for a run that elects the same leaders…',
   notPlayed: (why: string): string => `This incident cannot be reproduced: ${why}`,
   drawing: 'Chart of leader changes and member events',

@@ -142,15 +142,11 @@ const spans: Readonly<Record<RoleSpan['role'], string>> = {
 };
 
 const page: typeof englishIncident.page = {
-  title: (files) => `事故经过：${files.length > 3 ? `${files.length} 份日志` : files.join('、')}`,
-  reading: '正在读取日志。集群照常运行。',
-  private: '日志只在本浏览器中读取，不会发送到任何地方。',
-  cancel: '取消',
+  title: '时间线',
+  reading: '正在读取日志…',
   span: (day, members) => `${day}，时间为 UTC · ${members} 个成员`,
   parts: (events) => `共 ${events} 个事件，分段显示和重现。本段开始于`,
-  add: '添加其他成员的日志',
   passedOver: (files) => `已略过不是 etcd 日志的文件：${files.join('、')}。`,
-  explain: '解释',
   play: '重现这次事故',
   playing: '正在寻找得到相同领导者的运行…',
   notPlayed: (why) => `无法重现：${why}`,

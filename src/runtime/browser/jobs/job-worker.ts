@@ -1,13 +1,10 @@
 /** Entry script of the worker that runs one slow job while the cluster keeps running. */
 
 import { expose } from 'comlink';
-import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { HistoryOptions } from '#protocol/explain/client-history.ts';
 
 /** Each job loads only its own code. */
 const jobs = {
-  checkSketch: async (sketch: StateSketch) =>
-    (await import('#analysis/reachability/check.ts')).checkReachability(sketch),
   checkHistory: async (file: Uint8Array, options: HistoryOptions) =>
     (await import('#runtime/browser/jobs/check-history.ts')).checkHistory(file, options),
   readIncident: async (files: readonly File[], onProgress: (part: number) => void) =>

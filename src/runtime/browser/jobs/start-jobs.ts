@@ -2,7 +2,7 @@
 
 import { proxy, type Remote } from 'comlink';
 import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
-import type { ReachabilityResult } from '#analysis/reachability/check.ts';
+import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
@@ -34,8 +34,9 @@ const recover = <T>(
   end,
 });
 
-export const startSketchCheck = (sketch: StateSketch): WorkerJob<ReachabilityResult> =>
-  start<ReachabilityResult>((jobs) => jobs.checkSketch(sketch));
+/** Replays the run that it finds, so it needs a worker with the whole engine. */
+export const startSketchCheck = (sketch: StateSketch): WorkerJob<ReplayedResult> =>
+  runJob<Replayer, ReplayedResult>(startEngine(), (replayer) => replayer.checkSketch(sketch));
 
 export const startHistoryCheck = (
   file: Uint8Array,

@@ -9,12 +9,14 @@ import type { englishReachability } from '#web/i18n/en/learning/reachability.ts'
 import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import type { DocsMessages } from '#web/i18n/en/page/docs.ts';
+import type { englishAnalyze } from '#web/i18n/en/page/analyze.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
 import type { SnapshotMessages } from '#web/i18n/en/page/snapshot.ts';
 
 /** The English text of `page` is in the entry bundle. The others load with their features. */
 export interface Namespaces {
   readonly page: LocaleMessages;
+  readonly analyze: typeof englishAnalyze;
   readonly data: DataMessages;
   readonly decisionPoint: typeof englishDecisionPoint;
   readonly docs: DocsMessages;

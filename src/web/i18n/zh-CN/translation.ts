@@ -10,12 +10,14 @@ import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { chineseDocs } from '#web/i18n/zh-CN/page/docs.ts';
+import { chineseAnalyze } from '#web/i18n/zh-CN/page/analyze.ts';
 import { chineseRemote } from '#web/i18n/zh-CN/page/remote.ts';
 import { chineseSnapshot } from '#web/i18n/zh-CN/page/snapshot.ts';
 
 /** Typed as `Namespaces` instead of `Translation`, so that a missing message fails to compile. */
 export const translation: Namespaces = {
   page: chinese,
+  analyze: chineseAnalyze,
   data: chineseData,
   decisionPoint: chineseDecisionPoint,
   docs: chineseDocs,

@@ -4,6 +4,7 @@
  * same keys.
  */
 
+import { toolRoute } from '#web/store/navigation/analyze-route.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { SidePanelTab } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -156,8 +157,8 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   course: dialog('course'),
   scenarios: dialog('scenarios'),
   defects: dialog('defects'),
-  possible: dialog('possible'),
-  attach: dialog('attach'),
+  possible: page(toolRoute('reachability')),
+  attach: page(toolRoute('connect')),
   docs: page({ page: 'docs' }),
   room: {
     key: 'w',

@@ -3,7 +3,7 @@
 import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import type { ReachabilityResult } from '#analysis/reachability/check.ts';
+import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { StoreApi } from 'zustand/vanilla';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { SimController } from '#protocol/controller.ts';
@@ -47,7 +47,7 @@ export interface PageEnvironment {
   ) => { readonly answer: Promise<IncidentReportResult>; readonly end: () => void };
   /** Checks whether a sketched state is reachable. */
   readonly checkSketch: (drawing: StateSketch) => {
-    readonly answer: Promise<ReachabilityResult>;
+    readonly answer: Promise<ReplayedResult>;
     readonly end: () => void;
   };
   /** Replays a run to find when its outcome was decided, and reports progress from 0 to 1. */

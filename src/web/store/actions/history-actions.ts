@@ -1,10 +1,11 @@
 /**
- * Actions for imported histories, which are checked in the background while the cluster keeps
- * running.
+ * Actions for imported histories, which are checked in the background. The result is kept until it
+ * is cleared or replaced.
  */
 
 import type { HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { showTool } from '#web/store/navigation/analyze-route.ts';
 
 export function historyActions({ env, store }: ActionContext) {
   let end: (() => void) | undefined;
@@ -13,7 +14,7 @@ export function historyActions({ env, store }: ActionContext) {
     const asked = env.judgeHistory(file, options);
     end = asked.end;
     const history = { name, file, options, answer: undefined };
-    store.setState({ history, dialog: 'history', unopened: undefined });
+    store.setState({ ...showTool('history'), history, unopened: undefined });
     void asked.answer.then((answer) => {
       // Ignore the result if a newer check has started.
       store.setState((state) =>
@@ -29,7 +30,7 @@ export function historyActions({ env, store }: ActionContext) {
       if (history !== undefined)
         judge(history.name, history.file, { ...history.options, ...options });
     },
-    leaveHistory: () => {
+    clearHistory: () => {
       end?.();
       end = undefined;
       if (store.getState().history !== undefined) store.setState({ history: undefined });

@@ -7,7 +7,8 @@ import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
-import { SHOW_RUN } from '#web/store/state.ts';
+import { showTool, toolOf } from '#web/store/navigation/analyze-route.ts';
+import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 
 type Failed = Extract<IncidentReportResult, { readonly type: 'error' }>;
 
@@ -18,13 +19,15 @@ function unopened({ problem }: Failed): OpenFileError {
 
 export function incidentActions({ env, store, exclusively }: ActionContext) {
   let end: (() => void) | undefined;
-  const leaveIncident = (): void => {
+  const clearLogs = (): void => {
     end?.();
     end = undefined;
-    if (store.getState().incident !== undefined) store.setState({ incident: undefined });
+    store.setState({ incident: undefined });
   };
-  const openLogs = (files: readonly File[], otherwise?: OpenFileError): void => {
+  /** @param otherwise the error to report if the files are not logs */
+  const read = (files: readonly File[], isSample: boolean, otherwise?: OpenFileError): void => {
     end?.();
+    const before = store.getState();
     const asked = env.readIncident(files, (part) => {
       store.setState(({ incident }) =>
         incident?.files === files ? { incident: { ...incident, part } } : {},
@@ -32,33 +35,39 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
     });
     end = asked.end;
     store.setState({
-      incident: { files, part: 0, answer: undefined },
-      dialog: 'incident',
+      ...showTool('logs'),
+      incident: { files, isSample, part: 0, answer: undefined },
       unopened: undefined,
     });
-    const refuse = (name: string, reason: OpenFileError): void => {
-      store.setState({ incident: undefined, dialog: undefined, unopened: { name, reason } });
+    /** Returns to the previous page and report, so that a wrong file loses nothing. */
+    const fail = (failure: Partial<PlaygroundState>): void => {
+      const { incident, route } = store.getState();
+      if (incident?.files !== files) return;
+      store.setState({
+        ...failure,
+        incident: before.incident?.answer === undefined ? undefined : before.incident,
+        route: toolOf(route) === 'logs' ? before.route : route,
+      });
     };
+    const refuse = (name: string, reason: OpenFileError): void =>
+      fail({ unopened: { name, reason } });
     void asked.answer.then(
       (answer) => {
         const { incident } = store.getState();
-        // Ignore the result if other logs have been opened since.
-        if (incident?.files !== files) return;
         if (answer.type === 'error') refuse(answer.file, otherwise ?? unopened(answer));
-        else store.setState({ incident: { ...incident, answer } });
+        // Ignore the result if other logs have been opened since.
+        else if (incident?.files === files) store.setState({ incident: { ...incident, answer } });
       },
       (error: unknown) => {
-        if (isLoadFailure(error))
-          store.setState({ incident: undefined, dialog: undefined, loadFailed: true });
+        if (isLoadFailure(error)) fail({ loadFailed: true });
         else refuse(files[0]?.name ?? '', { type: 'unreadable' });
       },
     );
   };
   return {
-    openLogs,
-    leaveIncident,
-    addLogs: (files: readonly File[]) =>
-      openLogs([...(store.getState().incident?.files ?? []), ...files]),
+    openLogs: (files: readonly File[], otherwise?: OpenFileError) => read(files, false, otherwise),
+    openSampleLogs: (files: readonly File[]) => read(files, true),
+    clearLogs,
     playFirst: async (
       name: string,
       scenarios: Iterable<string>,
@@ -74,7 +83,6 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
           toEnd,
         );
         if (answer.type === 'ok') {
-          leaveIncident();
           store.setState(SHOW_RUN);
           const { end: at } = answer;
           if (at !== undefined) await exclusively((controller) => controller.seek(at));

@@ -1,6 +1,5 @@
 /** Tests for the course actions and for opening files. */
 import { describe, expect, it, vi } from 'vitest';
-import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
 import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -111,39 +110,6 @@ describe('lesson actions', () => {
       () => expect(store.getState().unopened).toEqual({ name: 'mine.play', reason }),
       PATIENCE,
     );
-  });
-
-  it('opens member logs one at a time or together', async () => {
-    const read: string[] = [];
-    // The contents do not matter in this test.
-    const incident = { type: 'told' } as unknown as IncidentReportResult;
-    const { actions, store, controller } = testPlayground({
-      readIncident: (files) => {
-        read.push(files.map(({ name }) => name).join(' '));
-        const isLog = files.every(({ name }) => name.endsWith('.log'));
-        const answer: IncidentReportResult = isLog
-          ? incident
-          : { type: 'error', file: 'x.txt', problem: { type: 'no-log', kind: undefined } };
-        return { answer: Promise.resolve(answer), end: () => undefined };
-      },
-    });
-    controller.openFile = async () => ({
-      type: 'error',
-      reason: { type: 'other', kind: 'member-log' },
-    });
-    actions.openFile(new File(['a'], 'a.log'));
-    await vi.waitFor(() => expect(store.getState().incident?.answer).toBe(incident), PATIENCE);
-    actions.openFile(new File(['b'], 'b.log'));
-    actions.show(undefined);
-    expect(store.getState().incident).toBeUndefined();
-    actions.openFile(new File(['c'], 'c.log'), new File(['d'], 'x.txt'));
-    await vi.waitFor(
-      () =>
-        expect(store.getState().unopened).toEqual({ name: 'x.txt', reason: { type: 'no-log' } }),
-      PATIENCE,
-    );
-    expect(store.getState().dialog).toBeUndefined();
-    expect(read).toEqual(['a.log', 'a.log b.log', 'c.log x.txt']);
   });
 
   it('runs the first valid scenario, or returns the error if none is valid', async () => {

@@ -11,15 +11,16 @@ import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
 import { deletePreferences, readPreferences, type Theme } from '#web/store/saved/preferences.ts';
 import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
+import { toolOf } from '#web/store/navigation/analyze-route.ts';
 import { viewOf } from '#web/store/navigation/shared-view.ts';
 import { INITIAL_TABS } from '#web/store/terminal/terminal-tabs.ts';
 import type { Language } from '#web/i18n/locales.ts';
 
 export function pageActions(tools: ActionContext) {
   const { env, store, send, prefer } = tools;
-  const { openHistory, recheckHistory, leaveHistory } = historyActions(tools);
+  const { openHistory, recheckHistory, clearHistory } = historyActions(tools);
   const { openSnapshot, readSnapshot, leaveSnapshot } = snapshotActions(tools);
-  const { openLogs, addLogs, playFirst, leaveIncident } = incidentActions(tools);
+  const { openLogs, openSampleLogs, playFirst, clearLogs } = incidentActions(tools);
   const dismissNotice = (id: number): void => {
     store.setState((state) => ({ notices: state.notices.filter((each) => each.id !== id) }));
   };
@@ -58,10 +59,16 @@ export function pageActions(tools: ActionContext) {
     );
     const other =
       answer.type === 'error' && answer.reason.type === 'other' ? answer.reason.kind : undefined;
+    // Unrecognized text fails as a scenario. On a tool's page, that tool has the better message.
+    const tool =
+      answer.type === 'error' && answer.reason.type === 'script'
+        ? toolOf(store.getState().route)
+        : undefined;
     if (other === 'snapshot') openSnapshot(file);
     else if (answer.type === 'lesson') lessonActions(tools).openLessonText(file.name, answer.text);
-    else if (other === 'history') openHistory(file.name, new Uint8Array(bytes));
-    else if (other === 'member-log') openLogs([file]);
+    else if (other === 'history' || tool === 'history')
+      openHistory(file.name, new Uint8Array(bytes));
+    else if (other === 'member-log' || tool === 'logs') openLogs([file]);
     // The file may still be a log, since logs can be large when decompressed and can contain
     // invalid text bytes.
     else if (
@@ -85,6 +92,7 @@ export function pageActions(tools: ActionContext) {
      */
     openCopy: (name: string, text: string) => send(openCopy(name, text)),
     recheckHistory,
+    clearHistory,
     readSnapshot,
     prefer,
     dismissNotice,
@@ -112,9 +120,7 @@ export function pageActions(tools: ActionContext) {
       store.setState(({ preferences }) => ({ theme: preferences.theme ?? theme }));
     },
     show: (dialog: PlaygroundState['dialog']) => {
-      if (dialog !== 'history') leaveHistory();
       if (dialog !== 'snapshot') leaveSnapshot();
-      if (dialog !== 'incident') leaveIncident();
       store.setState({ dialog, loadFailed: false });
     },
     /**
@@ -143,13 +149,15 @@ export function pageActions(tools: ActionContext) {
      */
     openFile: (...files: readonly File[]) => {
       const [file, ...more] = files;
-      // While the incident dialog is open, add the files to its logs.
-      if (store.getState().dialog === 'incident') addLogs(files);
+      const { route, incident } = store.getState();
+      // While a report of the user's logs is shown, add the files to it.
+      if (file !== undefined && toolOf(route) === 'logs' && incident?.isSample === false)
+        openLogs([...incident.files, ...files]);
       else if (more.length > 0) openLogs(files);
       else if (file !== undefined) send(openFile(file));
     },
-    /** Adds more member logs to the current incident. */
-    addLogs,
+    openSampleLogs,
+    clearLogs,
     /**
      * Opens the first scenario that runs successfully. If none does, keeps the current run and
      * returns the last error.

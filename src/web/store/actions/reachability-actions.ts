@@ -1,13 +1,11 @@
-/**
- * Actions for "Can this happen?". The sketched state is checked in the background while the cluster
- * keeps running.
- */
+/** Actions for "Can this happen?". The sketched state is checked in the background. */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { sketchFromText } from '#analysis/reachability/examples.ts';
-import type { ReachabilityResult } from '#analysis/reachability/check.ts';
+import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
+import { showTool } from '#web/store/navigation/analyze-route.ts';
 import { sketchCluster } from '#web/store/sketch-cluster.ts';
 import type { ReachabilityState } from '#web/store/state.ts';
 
@@ -34,7 +32,7 @@ export function reachabilityActions({ env, store, send }: ActionContext) {
     /** Opens the sketch editor with a state given as text. */
     drawText: (text: string) => {
       draw(sketchFromText(text), undefined);
-      store.setState({ dialog: 'possible' });
+      store.setState(showTool('reachability'));
     },
     /** Sketches the running cluster's state. */
     drawPresent: () => send(drawPresent()),
@@ -46,7 +44,7 @@ export function reachabilityActions({ env, store, send }: ActionContext) {
       end = asked.end;
       set({ answer: 'asked' });
       // Treat a failed search as inconclusive.
-      const found = asked.answer.catch((error: unknown): ReachabilityResult | undefined => {
+      const found = asked.answer.catch((error: unknown): ReplayedResult | undefined => {
         if (!isLoadFailure(error)) return { type: 'not-found', steps: 0 };
         store.setState({ loadFailed: true });
         return undefined;

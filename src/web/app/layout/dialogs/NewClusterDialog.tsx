@@ -11,6 +11,7 @@ import {
   type EtcdVersion,
 } from '#base/etcd-version.ts';
 import { newClusterLine, type NewClusterInput } from '#web/store/command-lines.ts';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -139,7 +140,7 @@ function MoreSettings({ more, change }: MoreProps): JSX.Element {
 
 export function NewClusterDialog(): JSX.Element {
   const messages = useMessages();
-  const { newRun, show } = useActions();
+  const { newRun } = useActions();
   const run = useAppState((state) => state.frame?.run);
   const [nodes, setNodes] = useState<number>(run?.nodes ?? 3);
   const [seed, setSeed] = useState(String(run?.seed ?? 1));
@@ -193,9 +194,9 @@ export function NewClusterDialog(): JSX.Element {
         <button type="submit" className="button button-strong">
           {messages.actions.start}
         </button>
-        <button type="button" className="link-button" onClick={() => show('attach')}>
+        <CommandButton id="attach" className="link-button">
           {messages.controls.commands.attach}
-        </button>
+        </CommandButton>
       </form>
     </Dialog>
   );

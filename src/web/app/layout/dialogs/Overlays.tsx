@@ -29,21 +29,8 @@ const CompareDialog = lazy(async () => ({
 const ScenariosDialog = lazy(async () => ({
   default: (await import('#web/features/share/ScenariosDialog.tsx')).ScenariosDialog,
 }));
-const AttachDialog = lazy(async () => ({
-  default: (await import('#web/features/remote/AttachDialog.tsx')).AttachDialog,
-}));
 const SnapshotDialog = lazy(async () => ({
   default: (await import('#web/features/share/SnapshotDialog.tsx')).SnapshotDialog,
-}));
-const HistoryDialog = lazy(async () => ({
-  default: (await import('#web/features/analysis/safety/HistoryDialog.tsx')).HistoryDialog,
-}));
-const IncidentDialog = lazy(async () => ({
-  default: (await import('#web/features/analysis/incident/IncidentDialog.tsx')).IncidentDialog,
-}));
-const PossibleDialog = lazy(async () => ({
-  default: (await import('#web/features/analysis/reachability/ReachabilityDialog.tsx'))
-    .ReachabilityDialog,
 }));
 const DefectsDialog = lazy(async () => ({
   default: (await import('#web/features/course/KnownIssuesDialog.tsx')).KnownIssuesDialog,
@@ -101,9 +88,7 @@ export function Overlays(): JSX.Element {
 
 function Dialogs(): JSX.Element {
   const dialog = useAppState((state) => state.dialog);
-  const history = useAppState((state) => state.history);
   const snapshot = useAppState((state) => state.snapshot);
-  const incident = useAppState((state) => state.incident);
   const compared = useAppState((state) => state.compared);
   return (
     <Suspense>
@@ -116,11 +101,7 @@ function Dialogs(): JSX.Element {
         <CompareDialog key={compared} branch={compared} />
       )}
       {dialog === 'share' && <ShareDialog />}
-      {dialog === 'attach' && <AttachDialog />}
       {dialog === 'snapshot' && snapshot !== undefined && <SnapshotDialog snapshot={snapshot} />}
-      {dialog === 'history' && history !== undefined && <HistoryDialog history={history} />}
-      {dialog === 'incident' && incident !== undefined && <IncidentDialog incident={incident} />}
-      {dialog === 'possible' && <PossibleDialog />}
       {dialog === 'defects' && <DefectsDialog />}
       {dialog === 'scenarios' && <ScenariosDialog />}
       {dialog === 'course' && <CourseDialog />}

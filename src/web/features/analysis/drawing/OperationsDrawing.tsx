@@ -15,9 +15,14 @@ export interface OperationsDrawingProps {
   readonly scene: OperationsScene;
   readonly clientOf: (client: string) => string;
   readonly titleOf: (operation: ClientOperation) => string;
+  /** Returns a short label, which is drawn in the bars that have room for it. */
+  readonly labelOf?: (operation: ClientOperation) => string;
   /** Formats a timestamp, which for imported histories may not be in this cluster's time. */
   readonly timeOf?: (at: number) => string;
 }
+
+/** The narrowest bar that gets a label, in pixels. */
+const LABELED_WIDTH = 24;
 
 const barPath = (x: number, y: number, width: number, open: boolean): string => {
   const bottom = y + OPERATIONS.bar;
@@ -30,6 +35,7 @@ export function OperationsDrawing({
   scene,
   clientOf,
   titleOf,
+  labelOf,
   timeOf = formatTime,
 }: OperationsDrawingProps): JSX.Element {
   const { width, height, lanes, bars, from, to } = scene;
@@ -63,6 +69,11 @@ export function OperationsDrawing({
           <path className="operation-bar" d={barPath(x, y + 4, wide, open)} />
           {point !== undefined && (
             <path className="operation-point" d={`M${point} ${y}V${y + OPERATIONS.row - 3}`} />
+          )}
+          {labelOf !== undefined && wide >= LABELED_WIDTH && (
+            <text x={x + 4} y={y + 8 + OPERATIONS.bar / 2}>
+              {labelOf(operation)}
+            </text>
           )}
           <title>{titleOf(operation)}</title>
         </g>

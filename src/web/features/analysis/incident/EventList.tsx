@@ -60,8 +60,8 @@ function Entry({ event, incident, quotes, messages, isOpen, onToggle }: EntryPro
 
 export function EventList({ chosen, onChoose, ...all }: EventListProps): JSX.Element {
   return (
-    <section className="incident-events">
-      <h3>{all.messages.page.events}</h3>
+    <section className="card tool-card incident-events">
+      <h2>{all.messages.page.events}</h2>
       <ol>
         {all.incident.events.map((event, at) => (
           <Entry

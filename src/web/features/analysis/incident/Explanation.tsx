@@ -73,8 +73,8 @@ export function Explanation({ incident, quotes, messages }: ExplanationProps): J
     })),
   ].toSorted((a, b) => a.at - b.at);
   return (
-    <section className="incident-why">
-      <h3>{messages.page.why}</h3>
+    <section className="card tool-card incident-why">
+      <h2>{messages.page.why}</h2>
       <ol>
         {told.map(({ at, head, why, advice, lines }) => (
           <li key={`${at} ${head}`}>

@@ -4,41 +4,16 @@
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import type { ReachabilityResult } from '#analysis/reachability/check.ts';
-import { loneTermBumps, type LeaderTermPlan } from '#analysis/reachability/run.ts';
+import { elementAt } from '#base/assert.ts';
+import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { Entries } from '#web/features/analysis/reachability/StateGrid.tsx';
+import { StepReplay } from '#web/features/analysis/reachability/StepReplay.tsx';
 
 type Words = typeof englishReachability;
-type Possible = Extract<ReachabilityResult, { readonly type: 'possible' }>;
-type Impossible = Extract<ReachabilityResult, { readonly type: 'impossible' }>;
-
-function TermSummary({
-  led,
-  names,
-  messages,
-}: {
-  readonly led: LeaderTermPlan;
-  readonly names: readonly string[];
-  readonly messages: Words;
-}): JSX.Element {
-  const nameOf = (members: readonly number[]): readonly string[] =>
-    members.map((member) => names[member] ?? '');
-  const { term, leader, voters, before, log, reaches } = led;
-  return (
-    <li>
-      <strong>
-        {messages.elected(term, names[leader] ?? '', nameOf(voters.toSorted((a, b) => a - b)))}
-      </strong>{' '}
-      {messages.writes(before + 1, log.length)}{' '}
-      {reaches
-        .filter(({ members }) => members.length > 0)
-        .map((reach) => messages.reaches(nameOf(reach.members), reach))
-        .join(' ')}
-    </li>
-  );
-}
+type Possible = Extract<ReplayedResult, { readonly type: 'possible' }>;
+type Impossible = Extract<ReplayedResult, { readonly type: 'impossible' }>;
 
 function ReachableResult({
   answer,
@@ -50,7 +25,6 @@ function ReachableResult({
   const { playFirst, prefer } = useActions();
   const [said, setSaid] = useState('');
   const names = answer.drawing.map(({ name }) => name);
-  const dead = answer.drawing.filter(({ isDead }) => isDead).map(({ name }) => name);
   const play = async (): Promise<void> => {
     setSaid(messages.playing);
     const failure = await playFirst('possible.play', [answer.lines.join('\n')], true);
@@ -58,18 +32,17 @@ function ReachableResult({
     if (failure === undefined) prefer({ log: true });
     setSaid(failure === undefined ? '' : `${messages.notPlayed} ${failure}`);
   };
+  const { replay } = answer;
+  if (replay.type === 'error')
+    return <p role="status">{`${messages.notPlayed} ${replay.message}`}</p>;
   return (
     <>
-      <p>{messages.possible}</p>
-      <ol className="state-way">
-        {answer.run.map((led) => (
-          <TermSummary key={led.term} led={led} names={names} messages={messages} />
-        ))}
-        {loneTermBumps(answer.drawing, answer.run).map(({ member, term }) => (
-          <li key={names[member]}>{messages.comesAlone(names[member] ?? '', term)}</li>
-        ))}
-        {dead.length > 0 && <li>{messages.die(dead)}</li>}
-      </ol>
+      <p role="status" className="tool-verdict">
+        <strong>{replay.steps.length > 0 ? messages.possible : messages.noSteps}</strong>
+      </p>
+      {replay.steps.length > 0 && (
+        <StepReplay steps={replay.steps} names={names} messages={messages} />
+      )}
       <div className="share-row">
         <button
           type="button"
@@ -79,7 +52,9 @@ function ReachableResult({
         >
           {messages.play}
         </button>
-        <span role="status">{said}</span>
+        <span role="status" className="quiet state-renumbered">
+          {said === '' ? messages.renumbered(elementAt(names, 0), answer.bootstrap) : said}
+        </span>
       </div>
     </>
   );
@@ -97,7 +72,7 @@ function UnreachableResult({
     [breach, breach.other].some((place) => place?.member === member && place.entry === entry);
   return (
     <>
-      <p>
+      <p role="status" className="tool-verdict">
         <strong>
           {messages.impossible} {messages.rules[breach.rule]}
         </strong>{' '}
@@ -132,19 +107,19 @@ export function ReachabilityResultView({
   answer,
   messages,
 }: {
-  readonly answer: ReachabilityResult;
+  readonly answer: ReplayedResult;
   readonly messages: Words;
 }): JSX.Element {
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {
-    // On a phone, the result is below the fold.
+    // The result is usually below the fold.
     ref.current?.scrollIntoView({ block: 'nearest' });
   }, [answer]);
   return (
-    <section ref={ref} className="state-answer" aria-live="polite">
+    <section ref={ref} className="card tool-card state-answer">
       {answer.type === 'possible' && <ReachableResult answer={answer} messages={messages} />}
       {answer.type === 'impossible' && <UnreachableResult answer={answer} messages={messages} />}
-      {answer.type === 'not-found' && <p>{messages.notFound(answer.steps)}</p>}
+      {answer.type === 'not-found' && <p role="status">{messages.notFound(answer.steps)}</p>}
     </section>
   );
 }

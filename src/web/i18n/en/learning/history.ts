@@ -19,7 +19,7 @@ const MODELS: Readonly<Record<HistoryModel, string>> = {
 
 export const englishHistory = {
   title: (name: string): string => `Client history: ${name}`,
-  working: 'Searching for a valid linearization. The cluster keeps running.',
+  working: 'Searching for a valid linearization…',
   verdict: ({ verdict, count, operations }: Judged): string => {
     switch (verdict) {
       case 'linearizable':
@@ -33,9 +33,12 @@ export const englishHistory = {
     }
   },
   explained: {
-    linearizable: '| possible linearization point · open-ended: outcome unknown',
-    'not linearizable': '| longest valid order found · red: none of these can be next',
-    undecided: 'open-ended: outcome unknown',
+    linearizable:
+      'Each bar lasts from a request to its response, and an open end means that the outcome is unknown. A tick marks when the operation could have taken effect.',
+    'not linearizable':
+      'Each bar lasts from a request to its response. The ticks show the longest valid order found, and none of the red operations can come next.',
+    undecided:
+      'Each bar lasts from a request to its response, and an open end means that the outcome is unknown.',
   } satisfies Record<Judged['verdict'], string>,
   begins: (initial: readonly string[]): string => `Initial value: ${initial.join(' or ')}.`,
   shown: (shown: number, count: number): string => `The first ${shown} of ${count} operations.`,

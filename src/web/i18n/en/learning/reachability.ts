@@ -2,8 +2,8 @@
 
 import { formatRuleViolation } from '#analysis/reachability/format.ts';
 import type { ExampleName } from '#analysis/reachability/examples.ts';
-import type { ReplicationStep } from '#analysis/reachability/run.ts';
 import type { Rule } from '#analysis/reachability/rules.ts';
+import type { SketchScenario } from '#analysis/reachability/steps.ts';
 
 const EXAMPLES: Readonly<Record<ExampleName, string>> = {
   'figure-7': 'Logs when a new leader is elected (figure 7 of the paper)',
@@ -29,12 +29,13 @@ const RULES: Readonly<Record<Rule, string>> = {
 };
 
 const entries = (from: number, to: number): string =>
-  from === to ? `entry ${from}` : `entries ${from} to ${to}`;
+  from === to ? `entry ${from}` : `entries ${from}–${to}`;
+
+const list = (names: readonly string[]): string => new Intl.ListFormat('en').format(names);
 
 export const englishReachability = {
-  title: 'Can this happen?',
-  about:
-    'Sketch each member’s log, where each number is an entry’s term. Set the roles and terms, and mark members that are down. The result is a run that reaches this state, or the Raft rule that prevents it.',
+  title: 'Cluster state',
+  about: 'Each row is a member’s log, and each number is the term of an entry.',
   keys: 'With an entry selected, type a digit to set its term, + or − to change it, c to commit up to it, or Delete to remove it. Arrow keys move the selection.',
   ask: 'Can this happen?',
   present: 'Load current cluster',
@@ -69,24 +70,50 @@ export const englishReachability = {
   tooMuch: 'The current cluster’s logs differ by too many entries to fit in the editor.',
   working: 'Searching for a run…',
   cancel: 'Cancel',
-  possible: 'Yes. This run reaches the state:',
+  possible: 'Yes. These steps lead to this state:',
+  noSteps: 'Yes. A new cluster is already in this state.',
   impossible: 'No.',
   notFound: (steps: number): string =>
     `In ${steps} steps, the search found neither a run that reaches this state nor a proof that none exists. It may still be possible.`,
   notPlayed: 'No rule forbids it, but the simulator could not reproduce the run that was found.',
-  play: 'Replay this run',
-  playing: 'Replaying…',
+  play: 'Open in the playground',
+  playing: 'Opening…',
   part: 'The smallest impossible subset:',
   rules: RULES,
   breach: formatRuleViolation,
-  elected: (term: number, leader: string, voters: readonly string[]): string =>
-    `Term ${term}: ${voters.join(', ')} elect ${leader}.`,
-  comesAlone: (name: string, term: number): string =>
-    `${name} moves to term ${term}: it starts an election, but its vote requests are lost.`,
-  die: (names: readonly string[]): string =>
-    `${names.join(', ')} ${names.length === 1 ? 'goes down' : 'go down'}.`,
-  writes: (from: number, to: number): string =>
-    to < from ? 'It appends no entries.' : `It appends ${entries(from, to)}.`,
-  reaches: (members: readonly string[], { length, commits }: ReplicationStep): string =>
-    `${members.join(', ')} ${members.length === 1 ? 'receives' : 'receive'} its log up to entry ${length}${commits ? ', which commits it' : ''}.`,
+  steps: 'Steps',
+  previous: 'Previous',
+  next: 'Next',
+  afterStep: (step: number, count: number): string => `After step ${step} of ${count}`,
+  columns: { member: 'Member', role: 'Role', term: 'Term' },
+  roles: {
+    follower: 'follower',
+    'pre-candidate': 'pre-candidate',
+    candidate: 'candidate',
+    leader: 'leader',
+    stale: 'stale leader',
+    down: 'down',
+  },
+  legend: {
+    committed: 'known to be committed',
+    uncommitted: 'not known to be committed',
+    changed: 'written in this step',
+  },
+  sentences: (parts: readonly string[]): string => parts.join(' '),
+  elected: (leader: string, term: number, voters: readonly string[]): string =>
+    `${leader} wins the election for term ${term}${voters.length === 0 ? '' : ` with ${voters.length === 1 ? 'a vote' : 'votes'} from ${list(voters)}`}.`,
+  thenAppends: (from: number, to: number): string => `It appends ${entries(from, to)}.`,
+  appends: (leader: string, from: number, to: number): string =>
+    `${leader} appends ${entries(from, to)}.`,
+  replicates: (leader: string, from: number, to: number, followers: readonly string[]): string =>
+    `${leader} replicates ${entries(from, to)} to ${list(followers)}.`,
+  overwrites: (names: readonly string[]): string =>
+    `This overwrites conflicting entries on ${list(names)}.`,
+  commits: (index: number): string => `Entry ${index} is now committed.`,
+  campaigns: (name: string, term: number): string =>
+    `${name} starts an election for term ${term}, but its vote requests are lost.`,
+  stop: (names: readonly string[]): string =>
+    `${list(names)} ${names.length === 1 ? 'goes down' : 'go down'}.`,
+  renumbered: (first: string, { entries: count, terms }: SketchScenario['bootstrap']): string =>
+    `There, ${first === 'etcd-1' ? '' : `${first} is named etcd-1, `}indexes are ${count} higher and terms are ${terms} higher, because a new cluster first writes its own entries.`,
 };

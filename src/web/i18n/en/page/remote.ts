@@ -73,6 +73,13 @@ export const englishRemote = {
     elsewhere:
       'A separate page contacts the members from this browser. This page may only contact its own host.',
     open: 'Open connection page',
+    sample: {
+      title: 'Try it with a local cluster',
+      start: 'Start a simulated cluster that serves clients on this machine:',
+      inspect: 'In a second terminal, inspect it as you would a real one:',
+      copy: (line: string): string => `Copy ${line}`,
+      install: 'How to install etcd-playground',
+    },
     command:
       'To avoid browser restrictions, run etcd-playground --attach. It supports client certificates, and allows changes with --write.',
     direct: (origin: string): string =>

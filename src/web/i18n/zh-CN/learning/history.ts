@@ -4,7 +4,7 @@ import type { englishHistory } from '#web/i18n/en/learning/history.ts';
 
 export const chineseHistory: typeof englishHistory = {
   title: (name) => `客户端的请求与响应：${name}`,
-  working: '正在寻找能解释所有响应的次序，集群照常运行。',
+  working: '正在寻找能解释所有响应的次序…',
   verdict: ({ verdict, count, operations }) => {
     switch (verdict) {
       case 'linearizable':
@@ -18,9 +18,10 @@ export const chineseHistory: typeof englishHistory = {
     }
   },
   explained: {
-    linearizable: '| 每个操作可能生效的时刻 · 右端开口：不知道是否执行过',
-    'not linearizable': '| 找到的最长次序 · 红色：其中没有一个能排在后面',
-    undecided: '右端开口：不知道是否执行过',
+    linearizable: '每个横条从请求延续到响应，右端开口表示结果未知。竖线标出操作可能生效的时刻。',
+    'not linearizable':
+      '每个横条从请求延续到响应。竖线标出找到的最长合法次序，红色的操作都不能排在其后。',
+    undecided: '每个横条从请求延续到响应，右端开口表示结果未知。',
   },
   begins: (initial) =>
     `开始时的值：${initial.map((value) => (value === 'nothing' ? '无' : value)).join(' / ')}。`,

@@ -51,12 +51,11 @@ function breach(drawing: StateSketch, found: RuleViolation): string {
 }
 
 const entries = (from: number, to: number): string =>
-  from === to ? `条目 ${from}` : `条目 ${from} 到 ${to}`;
+  from === to ? `条目 ${from}` : `条目 ${from}–${to}`;
 
 export const chineseReachability: typeof englishReachability = {
-  title: '这种状态可能吗？',
-  about:
-    '画出一个集群的日志：每个数字是一个条目的任期。可以指定谁领导、成员处于哪个任期、谁已停止。结果是一次到达该状态的运行，或者禁止它的规则。',
+  title: '集群状态',
+  about: '每一行是一个成员的日志，每个数字是一个条目的任期。',
   keys: '在条目上按键：数字设定任期，+ 和 − 改变任期，c：提交到此处，Delete 删除，方向键移动。',
   ask: '这可能发生吗？',
   present: '画出当前集群',
@@ -95,13 +94,14 @@ export const chineseReachability: typeof englishReachability = {
   tooMuch: '当前集群各份日志的差别太大，无法画出。',
   working: '正在寻找到达该状态的路径…',
   cancel: '取消',
-  possible: '可能。这次运行会到达该状态：',
+  possible: '可能。以下步骤会到达该状态：',
+  noSteps: '可能。新建的集群就处于这个状态。',
   impossible: '不可能。',
   notFound: (steps) =>
     `在 ${steps} 步内，既没有找到到达该状态的运行，也没有证明它不存在。这不等于“不可能”。`,
   notPlayed: '没有规则禁止它，但集群没有按应当到达该状态的运行进行。',
-  play: '重现这次运行',
-  playing: '正在重现…',
+  play: '在模拟集群中打开',
+  playing: '正在打开…',
   part: '其中已经不可能的最小部分：',
   rules: {
     'no-holes': '日志没有空洞。',
@@ -115,10 +115,31 @@ export const chineseReachability: typeof englishReachability = {
     'majority-elects': '领导者由多数派选出，且日志不能落后于投票者。',
   },
   breach,
-  elected: (term, leader, voters) => `任期 ${term}：${voters.join('、')} 选出 ${leader}。`,
-  comesAlone: (name, term) => `${name} 进入任期 ${term}：它请求投票，但没有成员听到。`,
-  die: (names) => `${names.join('、')} 停止。`,
-  writes: (from, to) => (to < from ? '它没有写入条目。' : `它写入${entries(from, to)}。`),
-  reaches: (members, { length, commits }) =>
-    `${members.join('、')} 得到它的日志，直到条目 ${length}${commits ? '，该条目由此提交' : ''}。`,
+  steps: '步骤',
+  previous: '上一步',
+  next: '下一步',
+  afterStep: (step, count) => `第 ${step} 步之后（共 ${count} 步）`,
+  columns: { member: '成员', role: '角色', term: '任期' },
+  roles: {
+    follower: '跟随者',
+    'pre-candidate': '预候选者',
+    candidate: '候选者',
+    leader: '领导者',
+    stale: '旧领导者',
+    down: '已停止',
+  },
+  legend: { committed: '已知已提交', uncommitted: '尚不知已提交', changed: '本步写入' },
+  sentences: (parts) => parts.join(''),
+  elected: (leader, term, voters) =>
+    `${leader} ${voters.length === 0 ? '' : `获得 ${voters.join('、')} 的选票，`}赢得任期 ${term} 的选举。`,
+  thenAppends: (from, to) => `它追加${entries(from, to)}。`,
+  appends: (leader, from, to) => `${leader} 追加${entries(from, to)}。`,
+  replicates: (leader, from, to, followers) =>
+    `${leader} 把${entries(from, to)} 复制给 ${followers.join('、')}。`,
+  overwrites: (names) => `${names.join('、')} 上冲突的条目被覆盖。`,
+  commits: (index) => `条目 ${index} 由此提交。`,
+  campaigns: (name, term) => `${name} 发起任期 ${term} 的选举，但它的投票请求丢失了。`,
+  stop: (names) => `${names.join('、')} 停止。`,
+  renumbered: (first, { entries: count, terms }) =>
+    `在那里，${first === 'etcd-1' ? '' : `${first} 名为 etcd-1，`}索引大 ${count}，任期大 ${terms}，因为新集群会先写入自己的条目。`,
 };

@@ -42,6 +42,13 @@ export const chineseRemote: RemoteMessages = {
       '由 etcd-playground 命令询问这些成员，不询问其他任何地址。密码和密钥只保存在它的内存中。这里的集群会等你回来。',
     elsewhere: '由一个单独的页面从本浏览器询问各成员。当前页面只能访问自己的主机。',
     open: '打开该页面',
+    sample: {
+      title: '用本地集群试一试',
+      start: '启动一个在本机为客户端提供服务的模拟集群：',
+      inspect: '在另一个终端中，像查看真实集群一样查看它：',
+      copy: (line) => `复制 ${line}`,
+      install: '如何安装 etcd-playground',
+    },
     command:
       '命令 etcd-playground --attach 也能做到，而且没有浏览器的限制：可以使用证书，加上 --write 还可以修改。',
     direct: (origin) =>

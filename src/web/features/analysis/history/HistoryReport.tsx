@@ -5,13 +5,12 @@ import { HISTORY_MODELS, type HistoryCheckResult } from '#protocol/explain/clien
 import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
-import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/shared/styles/sections.css';
 import '#web/features/analysis/explain/explain.css';
 import '#web/features/analysis/safety/safety.css';
-import '#web/shared/styles/share.css';
+import '#web/features/analysis/history/history.css';
 
 type CheckedHistory = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
 
@@ -27,23 +26,27 @@ function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Elemen
     );
     return operationsScene(operations, last + 1, Math.max(280, size.width));
   }, [operations, size.width]);
+  // Jepsen numbers its processes, and a bare number would not read as a name.
+  const clientOf = (client: string): string =>
+    /^\d+$/.test(client) ? messages.history.process(client) : client;
   return (
     <div ref={ref} className="history">
-      <p className="quiet">{messages.history.explained[verdict]}</p>
       {verdict !== 'not linearizable' && operations.length < count && (
         <p className="quiet">{messages.history.shown(operations.length, count)}</p>
       )}
       {verdict === 'not linearizable' && <p>{messages.history.begins(initial)}</p>}
       <OperationsDrawing
         scene={scene}
-        clientOf={messages.history.process}
+        clientOf={clientOf}
+        labelOf={(shown) => `${operations.findIndex(({ call }) => call === shown.call) + 1}`}
         titleOf={({ text }) => text}
         timeOf={noTime}
       />
+      <p className="quiet">{messages.history.explained[verdict]}</p>
       <ol className="history-list">
         {operations.map(({ client, call, text, place, isStuck }) => (
           <li key={call} className={isStuck === true ? 'history-stuck' : undefined}>
-            {messages.history.process(client)} <code>{text}</code>{' '}
+            {clientOf(client)} <code>{text}</code>{' '}
             <span className="quiet">{messages.history.place(place)}</span>
           </li>
         ))}
@@ -52,51 +55,54 @@ function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Elemen
   );
 }
 
-export function HistoryDialog({ history }: { readonly history: HistoryState }): JSX.Element {
+export function HistoryReport({ history }: { readonly history: HistoryState }): JSX.Element {
   const messages = useMessages();
   const { recheckHistory } = useActions();
   const { name, options, answer } = history;
   const { model, initial = '' } = options;
   return (
-    <Dialog title={messages.history.title(name)} isTall>
-      <p role="status">
+    <section className="card tool-card">
+      <h2>{messages.history.title(name)}</h2>
+      <p role="status" className="tool-verdict">
         {answer === undefined && messages.history.working}
         {answer?.type === 'error' && messages.history.failed(answer.line, answer.message)}
         {answer?.type === 'judged' && <strong>{messages.history.verdict(answer)}</strong>}
       </p>
-      <label className="field-row">
-        {messages.history.model}{' '}
-        <select
-          value={model ?? ''}
-          onChange={({ target }) =>
-            recheckHistory({ model: HISTORY_MODELS.find((each) => each === target.value) })
-          }
-        >
-          <option value="">
-            {messages.history.guessed}
-            {model === undefined &&
-              answer?.type === 'judged' &&
-              `: ${messages.history.models[answer.model]}`}
-          </option>
-          {HISTORY_MODELS.map((each) => (
-            <option key={each} value={each}>
-              {messages.history.models[each]}
-            </option>
-          ))}
-        </select>
-      </label>
-      <label className="field-row">
-        {messages.history.initial}{' '}
-        <input
-          type="text"
-          value={initial}
-          placeholder={messages.history.initialHint}
-          onChange={({ target }) =>
-            recheckHistory({ initial: target.value === '' ? undefined : target.value })
-          }
-        />
-      </label>
       {answer?.type === 'judged' && answer.operations.length > 0 && <Operations judged={answer} />}
-    </Dialog>
+      <div className="tool-options">
+        <label>
+          {messages.history.model}{' '}
+          <select
+            value={model ?? ''}
+            onChange={({ target }) =>
+              recheckHistory({ model: HISTORY_MODELS.find((each) => each === target.value) })
+            }
+          >
+            <option value="">
+              {messages.history.guessed}
+              {model === undefined &&
+                answer?.type === 'judged' &&
+                `: ${messages.history.models[answer.model]}`}
+            </option>
+            {HISTORY_MODELS.map((each) => (
+              <option key={each} value={each}>
+                {messages.history.models[each]}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label>
+          {messages.history.initial}{' '}
+          <input
+            type="text"
+            value={initial}
+            placeholder={messages.history.initialHint}
+            onChange={({ target }) =>
+              recheckHistory({ initial: target.value === '' ? undefined : target.value })
+            }
+          />
+        </label>
+      </div>
+    </section>
   );
 }

@@ -1,13 +1,12 @@
 /**
- * The "Can this happen?" dialog, where the user sketches a cluster state and checks whether it is
- * reachable.
+ * The editor of "Can this happen?", where the user sketches a cluster state and checks whether it
+ * is reachable.
  */
 
 import { useState, type JSX } from 'react';
 import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { sketchFromText, EXAMPLE_NAMES, EXAMPLES } from '#analysis/reachability/examples.ts';
 import { englishReachability } from '#web/i18n/en/learning/reachability.ts';
-import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import {
   withCommitted,
@@ -70,7 +69,7 @@ function EntryTools({ drawing, chosen, messages }: ToolsProps): JSX.Element {
   );
 }
 
-export function ReachabilityDialog(): JSX.Element {
+export function SketchEditor(): JSX.Element {
   const messages = useNamespace('reachability', englishReachability);
   const { drawing, about, answer } = useAppState((state) => state.possible);
   const { draw, drawPresent, checkSketchReachability } = useActions();
@@ -89,58 +88,63 @@ export function ReachabilityDialog(): JSX.Element {
         ? ''
         : messages.fromCluster(about.leftOut, about.lower);
   return (
-    <Dialog title={messages.title}>
-      <p className="quiet">{messages.about}</p>
-      <div className="share-row state-from">
-        <button type="button" className="button" onClick={drawPresent}>
-          {messages.present}
-        </button>
-        <select
-          aria-label={messages.example}
-          value=""
-          onChange={({ target }) => {
-            const name = EXAMPLE_NAMES.find((one) => one === target.value);
-            if (name !== undefined) draw(sketchFromText(EXAMPLES[name]));
-          }}
-        >
-          <option value="">{messages.example}</option>
-          {EXAMPLE_NAMES.map((name) => (
-            <option key={name} value={name}>
-              {messages.examples[name]}
-            </option>
-          ))}
-        </select>
-      </div>
-      {taken !== '' && <p className="quiet">{taken}</p>}
-      <StateGrid
-        drawing={drawing}
-        messages={messages}
-        broken={broken}
-        chosen={chosen}
-        onChoose={setChosen}
-        onChange={draw}
-      />
-      <EntryTools drawing={drawing} chosen={chosen} messages={messages} />
-      <p className="quiet state-keys">{messages.keys}</p>
-      <div className="share-row">
-        <button
-          type="button"
-          className="button button-strong"
-          disabled={answer === 'asked'}
-          onClick={checkSketchReachability}
-        >
-          {messages.ask}
-        </button>
-        {answer === 'asked' && (
-          <>
-            <span role="status">{messages.working}</span>
-            <button type="button" className="button" onClick={() => draw(drawing, about)}>
-              {messages.cancel}
-            </button>
-          </>
-        )}
-      </div>
+    <>
+      <section className="card tool-card" aria-label={messages.title}>
+        <header>
+          <h2>{messages.title}</h2>
+          <p className="quiet">{messages.about}</p>
+        </header>
+        <div className="share-row state-from">
+          <button type="button" className="button" onClick={drawPresent}>
+            {messages.present}
+          </button>
+          <select
+            aria-label={messages.example}
+            value=""
+            onChange={({ target }) => {
+              const name = EXAMPLE_NAMES.find((one) => one === target.value);
+              if (name !== undefined) draw(sketchFromText(EXAMPLES[name]));
+            }}
+          >
+            <option value="">{messages.example}</option>
+            {EXAMPLE_NAMES.map((name) => (
+              <option key={name} value={name}>
+                {messages.examples[name]}
+              </option>
+            ))}
+          </select>
+        </div>
+        {taken !== '' && <p className="quiet">{taken}</p>}
+        <StateGrid
+          drawing={drawing}
+          messages={messages}
+          broken={broken}
+          chosen={chosen}
+          onChoose={setChosen}
+          onChange={draw}
+        />
+        <EntryTools drawing={drawing} chosen={chosen} messages={messages} />
+        {chosen !== undefined && <p className="quiet state-keys">{messages.keys}</p>}
+        <div className="share-row">
+          <button
+            type="button"
+            className="button button-strong"
+            disabled={answer === 'asked'}
+            onClick={checkSketchReachability}
+          >
+            {messages.ask}
+          </button>
+          {answer === 'asked' && (
+            <>
+              <span role="status">{messages.working}</span>
+              <button type="button" className="button" onClick={() => draw(drawing, about)}>
+                {messages.cancel}
+              </button>
+            </>
+          )}
+        </div>
+      </section>{' '}
       {typeof answer === 'object' && <ReachabilityResultView answer={answer} messages={messages} />}
-    </Dialog>
+    </>
   );
 }

@@ -1,6 +1,6 @@
-/** Shows an incident reconstructed from real members' logs, alongside the running cluster. */
+/** Shows an incident reconstructed from real members' logs. */
 
-import { useMemo, useRef, useState, type JSX } from 'react';
+import { useMemo, useState, type JSX } from 'react';
 import type { Incident } from '#analysis/incident/incident.ts';
 import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/parts.ts';
 import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
@@ -9,11 +9,9 @@ import { englishIncident } from '#analysis/incident/messages/en.ts';
 import type { IncidentState } from '#web/store/state.ts';
 import { IncidentDrawing } from '#web/features/analysis/incident/drawing/IncidentDrawing.tsx';
 import { INCIDENT, incidentScene } from '#web/features/analysis/incident/drawing/incident-scene.ts';
-import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { EventList } from '#web/features/analysis/incident/EventList.tsx';
 import { Explanation } from '#web/features/analysis/incident/Explanation.tsx';
-import { useActions, useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';
-import { FileInput } from '#web/shared/components/FileInput.tsx';
+import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/shared/styles/share.css';
 import '#web/features/analysis/incident/incident.css';
@@ -136,54 +134,44 @@ function PartChoice({
   );
 }
 
-function IncidentReport({
+function Findings({
   answer,
   messages,
 }: {
   readonly answer: NonNullable<IncidentState['answer']>;
   readonly messages: Words;
 }): JSX.Element {
-  const page = useMessages();
   const { incident: whole, quotes, passedOver } = answer;
   const [part, setPart] = useState(0);
   const incident = useMemo(() => partOf(whole, part), [whole, part]);
   const played = useMemo(() => reproduciblePart(whole, part), [whole, part]);
   const [chosen, setChosen] = useState<number>();
-  const [isExplained, setExplained] = useState(false);
-  const input = useRef<HTMLInputElement>(null);
   const isDoubted = incident.events.some(({ isSuggested }) => isSuggested);
   return (
     <>
-      <p className="quiet">
-        {messages.page.span(formatLogTime(incident.from).slice(0, 10), incident.lanes.length)}
-      </p>
-      <PartChoice
-        incident={whole}
-        messages={messages}
-        onChoose={(next) => {
-          setPart(next);
-          setChosen(undefined);
-        }}
-      />
-      <Lanes incident={incident} messages={messages} chosen={chosen} onChoose={setChosen} />
-      {isDoubted && <p className="quiet">{messages.page.suggestedMeans}</p>}
-      {passedOver.length > 0 && <p className="quiet">{messages.page.passedOver(passedOver)}</p>}
-      <div className="share-row">
-        <Play key={part} incident={played} messages={messages} />
-        <button
-          type="button"
-          className="button"
-          aria-expanded={isExplained}
-          onClick={() => setExplained(!isExplained)}
-        >
-          {messages.page.explain}
-        </button>
-        <button type="button" className="button" onClick={() => input.current?.click()}>
-          {messages.page.add}
-        </button>
-        <FileInput input={input} label={page.share.openFile} />
-      </div>
-      {isExplained && <Explanation incident={incident} quotes={quotes} messages={messages} />}
+      <section className="card tool-card">
+        <header>
+          <h2>{messages.page.title}</h2>
+          <p className="quiet">
+            {messages.page.span(formatLogTime(incident.from).slice(0, 10), incident.lanes.length)}
+          </p>
+        </header>
+        <PartChoice
+          incident={whole}
+          messages={messages}
+          onChoose={(next) => {
+            setPart(next);
+            setChosen(undefined);
+          }}
+        />
+        <Lanes incident={incident} messages={messages} chosen={chosen} onChoose={setChosen} />
+        {isDoubted && <p className="quiet">{messages.page.suggestedMeans}</p>}
+        {passedOver.length > 0 && <p className="quiet">{messages.page.passedOver(passedOver)}</p>}
+        <div className="share-row">
+          <Play key={part} incident={played} messages={messages} />
+        </div>
+      </section>
+      <Explanation incident={incident} quotes={quotes} messages={messages} />
       <EventList
         incident={incident}
         quotes={quotes}
@@ -195,24 +183,14 @@ function IncidentReport({
   );
 }
 
-export function IncidentDialog({ incident }: { readonly incident: IncidentState }): JSX.Element {
+export function IncidentReport({ incident }: { readonly incident: IncidentState }): JSX.Element {
   const messages = useNamespace('incident', englishIncident);
-  const { show } = useActions();
-  const { files, part, answer } = incident;
+  const { part, answer } = incident;
+  if (answer !== undefined) return <Findings answer={answer} messages={messages} />;
   return (
-    <Dialog title={messages.page.title(files.map(({ name }) => name))} isTall isWide>
-      <p className="quiet">{messages.page.private}</p>
-      {answer === undefined ? (
-        <div className="share-row">
-          <span role="status">{messages.page.reading}</span>
-          <progress value={part} aria-label={messages.page.reading} />
-          <button type="button" className="button" onClick={() => show(undefined)}>
-            {messages.page.cancel}
-          </button>
-        </div>
-      ) : (
-        <IncidentReport answer={answer} messages={messages} />
-      )}
-    </Dialog>
+    <div className="card tool-card">
+      <p role="status">{messages.page.reading}</p>
+      <progress value={part} aria-label={messages.page.reading} />
+    </div>
   );
 }

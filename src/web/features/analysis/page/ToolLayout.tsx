@@ -1,0 +1,37 @@
+/** The layout of a tool: its heading and input on one side, and its result on the other. */
+
+import type { JSX, ReactNode } from 'react';
+import { ANALYZE_TOOLS, toolRoute, type AnalyzeTool } from '#web/store/navigation/analyze-route.ts';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { PageHeading } from '#web/shared/components/PageHeading.tsx';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { useAnalyzeMessages } from '#web/features/analysis/page/analyze-messages.ts';
+
+interface ToolLayoutProps {
+  readonly tool: AnalyzeTool;
+  readonly input?: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function ToolLayout({ tool, input, children }: ToolLayoutProps): JSX.Element {
+  const { tools, otherTools } = useAnalyzeMessages();
+  return (
+    <div className="tool">
+      <div className="tool-input">
+        <PageHeading title={tools[tool].title} summary={tools[tool].summary} />
+        {input}
+      </div>
+      <div className="tool-result">
+        <LazyPart>{children}</LazyPart>
+      </div>
+      <nav className="card tool-card tool-others" aria-label={otherTools}>
+        <h2>{otherTools}</h2>
+        {ANALYZE_TOOLS.filter((other) => other !== tool).map((other) => (
+          <PageLink key={other} to={toolRoute(other)}>
+            {tools[other].title}
+          </PageLink>
+        ))}
+      </nav>
+    </div>
+  );
+}

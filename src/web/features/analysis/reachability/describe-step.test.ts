@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+
+import type { ReplayedMember } from '#analysis/reachability/steps.ts';
+import { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import { describeStep } from '#web/features/analysis/reachability/describe-step.ts';
+
+const member = (log: readonly number[], committed = 0): ReplayedMember => ({
+  role: 'follower',
+  term: 3,
+  log,
+  committed,
+});
+
+function describeReplication(before: ReplayedMember[], after: ReplayedMember[]): string {
+  const step = { type: 'replicate', member: 0, followers: [1], to: 3 } as const;
+  return describeStep({ step, before, after }, ['a', 'b'], englishReachability).join(' ');
+}
+
+describe('the description of a replication step', () => {
+  it('names only the entries that the follower lacked', () => {
+    const log = [1, 1, 3];
+    expect(describeReplication([member(log), member([1, 1])], [member(log), member(log)])).toBe(
+      'a replicates entry 3 to b.',
+    );
+  });
+
+  it('reports overwritten entries and a new commit', () => {
+    const log = [1, 1, 3];
+    expect(describeReplication([member(log), member([1, 2])], [member(log, 3), member(log)])).toBe(
+      'a replicates entries 2–3 to b. This overwrites conflicting entries on b. Entry 3 is now committed.',
+    );
+  });
+});

@@ -1,0 +1,89 @@
+/**
+ * Connects to a real cluster. Shows a form if `etcd-playground` serves the page, and otherwise
+ * links to the direct connection page.
+ */
+
+import { useState, type JSX } from 'react';
+import { englishRemote, type RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import { AttachForm } from '#web/features/remote/AttachForm.tsx';
+import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import '#web/shared/styles/forms.css';
+import '#web/features/remote/remote.css';
+
+/** Relative to the main page. */
+const PAGE = './real.html';
+
+/** The ports avoid 2379, where a real etcd or this page's own cluster may be listening. */
+const SAMPLE_COMMANDS = [
+  ['start', 'etcd-playground --headless --client-port 23790'],
+  [
+    'inspect',
+    'etcd-playground --attach http://127.0.0.1:23790,http://127.0.0.1:23890,http://127.0.0.1:23990',
+  ],
+] as const;
+
+function Sample({ sample }: Pick<RemoteMessages['attach'], 'sample'>): JSX.Element {
+  const { copy } = useActions();
+  const [copied, setCopied] = useState('');
+  return (
+    <section className="card attach-card">
+      <h2>{sample.title}</h2>
+      {SAMPLE_COMMANDS.map(([step, line]) => (
+        <div key={step}>
+          <p>{sample[step]}</p>
+          <p className="attach-command">
+            <code>
+              <CommandLine line={line} />
+            </code>
+            <button
+              type="button"
+              className="icon-button"
+              aria-label={sample.copy(line)}
+              onClick={() => void copy(line).then((isDone) => setCopied(isDone ? line : ''))}
+            >
+              <CopyIcon done={copied === line} />
+            </button>
+          </p>
+        </div>
+      ))}
+      <p>
+        <PageLink
+          to={{ page: 'docs', path: 'guide/getting-started', section: 'install-the-command' }}
+        >
+          {sample.install}
+        </PageLink>
+      </p>
+    </section>
+  );
+}
+
+export function AttachPanel(): JSX.Element {
+  const { attach: messages } = useNamespace('remote', englishRemote);
+  const { attach } = useActions();
+  return (
+    <>
+      <div className="card attach-card">
+        {attach === undefined ? (
+          <>
+            <p>{messages.elsewhere}</p>
+            <p>
+              <a className="button button-strong" href={PAGE}>
+                {messages.open}
+              </a>
+            </p>
+            <p className="quiet">{messages.command}</p>
+          </>
+        ) : (
+          <>
+            <p className="quiet">{messages.explained}</p>
+            <AttachForm attach={attach} hasFiles messages={messages} />
+          </>
+        )}
+      </div>
+      <Sample sample={messages.sample} />
+    </>
+  );
+}
