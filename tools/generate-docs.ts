@@ -1,11 +1,16 @@
-/** `npm run docs`: updates the page's fault menu and the generated regions of the reference. */
+/**
+ * `npm run docs`: updates the page's fault menu, its lists of lessons and examples, and the
+ * generated regions of the reference.
+ */
 
 import { writeFileSync } from 'node:fs';
 
+import { updateCatalogs } from './docs/catalogs.ts';
 import { updateFaultMenu } from './docs/fault-menu.ts';
 import { fillRegions, readPage, REFERENCE_FOLDER, referencePages } from './docs/pages.ts';
 
-if (await updateFaultMenu()) console.log('Updated src/protocol/fault-menu.ts');
+await updateFaultMenu();
+await updateCatalogs();
 
 // The list of shortcuts depends on the fault menu, so load it after the update.
 const { REGIONS } = await import('./docs/regions.ts');

@@ -10,21 +10,21 @@ test('a known issue opens from the list and links to the upstream report', async
   await playground.open();
   await page.getByRole('button', { name: 'Help' }).click();
   await page.getByRole('button', { name: 'Known etcd bugs and pitfalls' }).click();
-  const dialog = page.getByRole('dialog', { name: 'etcd bugs and pitfalls' });
-  await expect(dialog.getByRole('listitem')).toHaveCount(KNOWN_ISSUE_IDS.length);
-  const defect = dialog.getByRole('listitem').filter({ hasText: 'Neither equal nor unequal' });
-  await expect(defect.getByRole('link', { name: 'etcd issue 10566' })).toHaveAttribute(
+  const bugs = page.getByRole('region', { name: 'etcd bugs and pitfalls' });
+  await expect(bugs.getByRole('heading', { level: 2 })).toBeInViewport();
+  await expect(bugs.getByRole('listitem')).toHaveCount(KNOWN_ISSUE_IDS.length);
+  const card = bugs.getByRole('listitem', { name: 'Comparing a missing key' });
+  await expect(card.getByRole('link', { name: 'Issue 10566' })).toHaveAttribute(
     'href',
     'https://github.com/etcd-io/etcd/issues/10566',
   );
-  await defect.getByRole('button', { name: 'Open' }).click();
-  await expect(dialog).toBeHidden();
+  await card.getByRole('link', { name: 'Comparing a missing key' }).click();
   const panel = page.getByRole('region', { name: 'Lesson' });
   await expect(panel).toContainText('etcdctl get a', { timeout: 60_000 });
   await panel.getByRole('button', { name: /^Next/ }).click();
   await expect(panel.getByRole('link', { name: 'etcd issue 10566' })).toBeVisible();
-  await panel.getByRole('button', { name: 'All bugs and pitfalls' }).click();
-  await expect(dialog).toBeVisible();
+  await panel.getByRole('link', { name: 'All examples' }).click();
+  await expect(bugs.getByRole('heading', { level: 2 })).toBeInViewport();
 });
 
 test('a link to a known issue opens it at the relevant step', async ({ page }) => {

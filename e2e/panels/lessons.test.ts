@@ -6,6 +6,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
+import { axeViolations } from '../support/accessibility.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
 
@@ -48,6 +49,31 @@ class LessonPanel {
   }
 }
 
+test('the Course page opens a lesson, and saves and loads the progress', async ({ page }) => {
+  const lesson = new LessonPanel(page);
+  await page.goto('?page=course');
+  await expect(page.getByRole('link', { name: /^Start: One machine/ })).toBeVisible();
+  const chapter = page.getByRole('region', { name: 'One leader' });
+  const row = chapter.getByRole('link', { name: /^The leader dies/ });
+  await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies');
+  await row.click();
+  await lesson.isSeen();
+  await lesson.next.click();
+  await lesson.isAt(2);
+  await page.goBack();
+  await expect(row).toContainText('step 2 of');
+  expect(await axeViolations(page)).toEqual([]);
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save progress' }).click();
+  const file = await (await download).path();
+
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies');
+  await page.locator('input[type=file]').setInputFiles(file);
+  await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies&beat=2');
+});
+
 test.describe('a lesson', () => {
   test('disproves a wrong prediction and keeps the explanation in view', async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
@@ -69,7 +95,7 @@ test.describe('a lesson', () => {
     const lesson = new LessonPanel(page);
     await lesson.open('05-split-vote', 5);
     await lesson.isSeen();
-    await expect(lesson.panel.getByRole('button', { name: 'All lessons' })).toBeVisible();
+    await expect(lesson.panel.getByRole('link', { name: 'All lessons' })).toBeVisible();
     await lesson.panel.getByRole('button', { name: 'Next: How many members?' }).click();
     await expect(lesson.panel).toContainText('Two machines, two copies of everything', {
       timeout: 60_000,
@@ -189,8 +215,7 @@ test.describe('a lesson', () => {
   });
 
   test('includes a black-on-white QR code in the printable plan', async ({ page }) => {
-    await page.goto('./');
-    await page.getByRole('button', { name: 'Course', exact: true }).click();
+    await page.goto('?page=course');
     await page.getByRole('button', { name: 'Print lesson plan' }).first().click();
     await expect(page.getByRole('heading', { name: /One machine is not enough/ })).toBeVisible({
       timeout: 60_000,
@@ -246,7 +271,8 @@ test.describe('a lesson', () => {
     await expect(lesson.panel).toBeHidden();
     await expect(page.getByText('3 members · seed 7')).toBeVisible();
     await playground.waitForLeader();
-    await page.getByRole('button', { name: 'Resume lesson 4' }).click();
+    await page.getByRole('link', { name: 'Course', exact: true }).click();
+    await page.getByRole('link', { name: 'Continue: The leader dies' }).click();
     await lesson.isAt(4);
   });
 

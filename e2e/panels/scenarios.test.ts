@@ -1,7 +1,4 @@
-/**
- * Tests for scenarios, which are hidden until requested, open just before the event they show, and
- * can be shared as QR codes.
- */
+/** Tests for the Examples page, whose cards open just before the event that they show. */
 import { axeViolations } from '../support/accessibility.ts';
 import { expect, Playground, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
@@ -11,22 +8,21 @@ test('a scenario is found by name, opens just before its event, and explains it'
   page,
 }) => {
   await playground.open();
-  await expect(page.getByText('Scenarios')).toBeHidden();
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Commands' }).fill('scenarios');
   await page.keyboard.press('Enter');
-  const dialog = page.getByRole('dialog', { name: 'Scenarios' });
-  const scenario = dialog.getByRole('listitem', { name: 'Leader failure' });
-  await expect(scenario).toContainText('requests votes and becomes leader in the next term');
+  const scenario = page.getByRole('listitem', { name: 'Leader failure' });
+  await expect(scenario).toContainText(/wins the election for the next term.*\d+ s/);
+  const link = scenario.getByRole('link', { name: 'Leader failure' });
+  await expect(link).toHaveAttribute('href', '?lesson=leader-killed');
+  expect(await axeViolations(page)).toEqual([]);
   await scenario.getByRole('button', { name: 'QR code' }).click();
   await expect(scenario.getByRole('img', { name: 'QR code for “Leader failure”' })).toBeVisible();
-  expect(await axeViolations(page)).toEqual([]);
-  // The QR code fills the screen. Escape closes only the code, not the dialog.
   await page.keyboard.press('Escape');
-  await scenario.getByRole('button', { name: 'Open' }).click();
-  await expect(dialog).toBeHidden({ timeout: 30_000 });
+  // The picture is part of the link.
+  await scenario.click({ position: { x: 100, y: 60 } });
   const panel = page.getByRole('region', { name: 'Lesson' });
-  await expect(panel).toContainText('Watch the arcs of the other two');
+  await expect(panel).toContainText('Watch the arcs of the other two', { timeout: 30_000 });
   await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/, { timeout: 30_000 });
   // The client's subsequent request and its response.
   await expect(panel.getByText('etcdctl get a')).toBeVisible({ timeout: 60_000 });
@@ -35,10 +31,14 @@ test('a scenario is found by name, opens just before its event, and explains it'
   await expect(panel.getByRole('button', { name: 'Next: Two leaders' })).toBeEnabled({
     timeout: 30_000,
   });
+  await page.goBack();
+  await expect(link).toBeVisible();
+  await page.goForward();
+  await expect(panel).toContainText('Another member leads the next term');
 });
 
 test(
-  'scenarios are listed in the Help and Share dialogs, and a copied link opens in another tab',
+  'the Help and Share dialogs lead to the examples, and a copied link opens in another tab',
   FRESH_BROWSER,
   async ({ playground, page }) => {
     await page.addInitScript(() => {
@@ -48,16 +48,12 @@ test(
     });
     await playground.open();
     await page.getByRole('button', { name: 'Help' }).click();
-    await page.getByRole('button', { name: 'Scenarios: short guided demos' }).click();
-    await page
-      .getByRole('dialog', { name: 'Scenarios' })
-      .getByRole('button', { name: 'Close' })
-      .click();
+    await page.getByRole('button', { name: 'Examples: scenarios and experiments' }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Examples');
+    await page.goBack();
     await page.getByRole('button', { name: 'Share' }).click();
-    await page.getByRole('button', { name: 'Scenarios: short guided demos' }).click();
-    const scenario = page
-      .getByRole('dialog', { name: 'Scenarios' })
-      .getByRole('listitem', { name: 'A safety violation' });
+    await page.getByRole('link', { name: 'Examples: scenarios and experiments' }).click();
+    const scenario = page.getByRole('listitem', { name: 'Commit without a quorum' });
     await scenario.getByRole('button', { name: 'Copy link' }).click();
     await expect(page.getByText('Copied.')).toBeVisible();
     const link = (await page.evaluate(() => (globalThis as { copied?: string }).copied)) ?? '';

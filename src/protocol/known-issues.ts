@@ -4,12 +4,7 @@
  */
 
 /** Fixed bugs that are deliberately reintroduced. Their files are in a separate folder. */
-const FIXED_ISSUE_IDS: readonly string[] = [
-  'issue-14370',
-  'issue-17780',
-  'issue-18089',
-  'issue-15271',
-];
+const FIXED_ISSUE_IDS = ['issue-14370', 'issue-17780', 'issue-18089', 'issue-15271'] as const;
 
 /** Display order: current behavior first, then fixed bugs. */
 export const KNOWN_ISSUE_IDS = [
@@ -38,6 +33,7 @@ export const KNOWN_ISSUE_IDS = [
 
 /** Returns the lesson's path relative to content/known-issues. */
 export const knownIssueFile = (id: string): string =>
-  `${FIXED_ISSUE_IDS.includes(id) ? 'fixed/' : ''}${id}.play`;
+  `${FIXED_ISSUE_IDS.some((fixed) => fixed === id) ? 'fixed/' : ''}${id}.play`;
 
-export const isKnownIssue = (name: string): boolean => name.startsWith('issue-');
+/** Returns the number of the etcd issue that a lesson reproduces, if any. */
+export const issueNumberOf = (name: string): string | undefined => /^issue-(\d+)$/.exec(name)?.[1];

@@ -14,9 +14,6 @@ export const SCENARIO_IDS = [
   'lease-survives',
   'watch-goes-on',
   'decided-early',
-  'rule-broken',
   'two-candidates',
   'two-pasts',
 ] as const;
-
-export type ScenarioId = (typeof SCENARIO_IDS)[number];

@@ -10,6 +10,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/lessons/decision-point.test.ts',
   'src/analysis/chaos/seeds/3-members.test.ts',
   'src/analysis/chaos/seeds/5-members-every-fault.test.ts',
+  'tools/docs/catalogs.test.ts',
   'src/runtime/share/released.test.ts',
   'src/node/cli/commands.test.ts',
   'tools/lint/docs.test.ts',

@@ -19,34 +19,35 @@ const LESSONS = nonEmpty(readdirSync(new URL('lessons', FOLDER)), 'lessons').map
   (file) => `lessons/${file}`,
 );
 
-it.each([...LESSONS, ...SCENARIO_IDS.map((id) => `scenarios/${id}.play`)])(
-  '%s plays to its end on the requested ports',
-  async (file) => {
-    const page = await new Page(new FakeStorage()).boot();
-    const { controller } = page;
-    const ports = new Set<number>();
-    await controller.serveExternal((text) => {
-      for (const message of readFromTab(text) ?? [])
-        if (message.tell === 'members') for (const { port } of message.places) ports.add(port);
-    }, PORT);
-    expect(await controller.openLesson('', readFileSync(new URL(file, FOLDER), 'utf8'), 0)).toEqual(
-      { type: 'ok' },
+it.each([
+  ...LESSONS,
+  ...SCENARIO_IDS.map((id) => `scenarios/${id}.play`),
+  'experiments/rule-broken.play',
+])('%s plays to its end on the requested ports', async (file) => {
+  const page = await new Page(new FakeStorage()).boot();
+  const { controller } = page;
+  const ports = new Set<number>();
+  await controller.serveExternal((text) => {
+    for (const message of readFromTab(text) ?? [])
+      if (message.tell === 'members') for (const { port } of message.places) ports.add(port);
+  }, PORT);
+  expect(await controller.openLesson('', readFileSync(new URL(file, FOLDER), 'utf8'), 0)).toEqual({
+    type: 'ok',
+  });
+  await page.until(() => page.lesson !== undefined, SECOND);
+  const beats = page.lesson?.beats ?? 0;
+  for (let beat = 0; beat < beats; beat++) {
+    if (beat > 0) await controller.nextStep();
+    await page.until(
+      () => page.lesson?.beat === beat && page.lesson.phase !== 'playing',
+      600 * SECOND,
     );
-    await page.until(() => page.lesson !== undefined, SECOND);
-    const beats = page.lesson?.beats ?? 0;
-    for (let beat = 0; beat < beats; beat++) {
-      if (beat > 0) await controller.nextStep();
-      await page.until(
-        () => page.lesson?.beat === beat && page.lesson.phase !== 'playing',
-        600 * SECOND,
-      );
-      if (page.lesson?.phase === 'asking') await controller.answerLesson('');
-      else if (page.lesson?.phase === 'doing') await controller.showWay();
-      await page.until(() => page.lesson?.phase === 'standing', 600 * SECOND);
-    }
-    expect(page.lesson).toMatchObject({ beat: beats - 1 });
-    expect(page.frame.members[0]?.clientUrl).toMatch(/:2379$/);
-    expect(ports.size).toBeGreaterThan(0);
-    expect(hostPortsFrom(PORT)).toEqual(expect.arrayContaining([...ports]));
-  },
-);
+    if (page.lesson?.phase === 'asking') await controller.answerLesson('');
+    else if (page.lesson?.phase === 'doing') await controller.showWay();
+    await page.until(() => page.lesson?.phase === 'standing', 600 * SECOND);
+  }
+  expect(page.lesson).toMatchObject({ beat: beats - 1 });
+  expect(page.frame.members[0]?.clientUrl).toMatch(/:2379$/);
+  expect(ports.size).toBeGreaterThan(0);
+  expect(hostPortsFrom(PORT)).toEqual(expect.arrayContaining([...ports]));
+});

@@ -240,16 +240,13 @@ export interface PlaygroundState {
   readonly route: Route;
   /** The open dialog. */
   readonly dialog:
-    | 'course'
     | 'sheet'
     | 'snapshot'
-    | 'defects'
     | 'help'
     | 'new'
     | 'branches'
     | 'compare'
     | 'share'
-    | 'scenarios'
     | 'palette'
     | 'breakpoints'
     | undefined;

@@ -4,8 +4,9 @@
  */
 
 import { lazy, useEffect, useRef, useState, type JSX } from 'react';
-import { isCourseLesson, type LessonText, type LessonView } from '#protocol/lesson.ts';
-import { isKnownIssue } from '#protocol/known-issues.ts';
+import type { LessonText, LessonView } from '#protocol/lesson.ts';
+import { exampleSectionOf } from '#protocol/examples.ts';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { Answers } from '#web/features/course/Answers.tsx';
 import { DrillSolutions, DrillLoss } from '#web/features/course/DrillSolutions.tsx';
@@ -104,7 +105,7 @@ function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
 
 /** Renders a source reference, as a link if it is an etcd issue URL. */
 function Source({ text }: { readonly text: LessonText }): JSX.Element {
-  const { issue } = useMessages().lesson.defects;
+  const { issue } = useMessages().lesson;
   const url = text[DEFAULT_LOCALE.tag] ?? '';
   const [, number] = /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(url) ?? [];
   if (number === undefined) return <Sentence text={text} />;
@@ -179,14 +180,13 @@ function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | un
 /** Buttons to continue or leave the lesson. */
 function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages().lesson;
-  const { leaveLesson, nextStep, revealAnswer, show } = useActions();
+  const { leaveLesson, nextStep, revealAnswer } = useActions();
   const waits = useLayout().hasAudience && lesson.phase === 'asking';
   const opening = useAppState((state) => state.lessonOpening !== undefined);
   const localize = useLocalizeLessonText();
   const { beat, beats, phase, name } = lesson;
   const isLast = beat + 1 === beats;
-  const list =
-    name === '' || isCourseLesson(name) ? 'course' : isKnownIssue(name) ? 'defects' : 'scenarios';
+  const section = exampleSectionOf(name)?.id;
   const next = useNextLesson(name, isLast);
   const on = !isLast
     ? messages.next
@@ -196,15 +196,12 @@ function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element 
   return (
     <footer>
       {isLast && (
-        <button type="button" className="text-button" onClick={() => show(list)}>
-          {
-            {
-              course: messages.all,
-              defects: messages.defects.all,
-              scenarios: messages.allScenarios,
-            }[list]
-          }
-        </button>
+        <PageLink
+          className="text-button"
+          to={section === undefined ? { page: 'course' } : { page: 'examples', section }}
+        >
+          {section === undefined ? messages.all : messages.allExamples}
+        </PageLink>
       )}
       <button type="button" className="text-button" onClick={leaveLesson}>
         {isLast ? messages.keep : messages.leave}

@@ -24,16 +24,14 @@ export function useNextLesson(name: string, isWanted: boolean): LessonSummary | 
   return isWanted && found?.after === name ? found.head : undefined;
 }
 
-/** Returns summaries of the named lessons, or of the whole course. Undefined while loading. */
-export function useLessonSummaries(
-  names?: readonly string[],
-): readonly LessonSummary[] | undefined {
+/** Returns summaries of the named lessons. Undefined while loading. */
+export function useLessonSummaries(names: readonly string[]): readonly LessonSummary[] | undefined {
   const { lessonSummaries } = useActions();
   const [heads, setHeads] = useState<readonly LessonSummary[]>();
-  const wanted = names?.join();
+  const wanted = names.join();
   useEffect(() => {
     let here = true;
-    void lessonSummaries(wanted?.split(',').filter((name) => name !== '')).then((found) => {
+    void lessonSummaries(wanted.split(',').filter((name) => name !== '')).then((found) => {
       if (here) setHeads(found);
     });
     return () => {

@@ -1,7 +1,62 @@
-import type { JSX } from 'react';
+/** The gallery of examples. `npm run docs` generates their pictures and lengths. */
+
+import { useEffect, useId, useRef, type JSX } from 'react';
+import {
+  EXAMPLE_SECTIONS,
+  type ExampleId,
+  type ExampleSection,
+  type ExampleSummary,
+} from '#protocol/examples.ts';
+import catalog from '#web/features/examples/catalog.json' with { type: 'json' };
+import { ExampleCard } from '#web/features/examples/ExampleCard.tsx';
+import { englishExamples } from '#web/i18n/en/learning/examples.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
-import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { useAppState, useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/examples/examples.css';
+
+const EXAMPLES: Readonly<Record<ExampleId, ExampleSummary>> = catalog;
+
+function Section({ id, examples }: ExampleSection): JSX.Element {
+  const { title, about } = useNamespace('examples', englishExamples).sections[id];
+  const route = useAppState((state) => state.route);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const headingId = useId();
+  useEffect(() => {
+    if (route.section !== id) return;
+    heading.current?.scrollIntoView();
+    heading.current?.focus({ preventScroll: true });
+  }, [route, id]);
+  return (
+    <section className="example-section" aria-labelledby={headingId}>
+      <h2 id={headingId} ref={heading} tabIndex={-1}>
+        {title}
+      </h2>
+      <p>{about}</p>
+      <ul>
+        {examples.map((example) => (
+          <ExampleCard key={example} id={example} example={EXAMPLES[example]} />
+        ))}
+      </ul>
+    </section>
+  );
+}
 
 export function ExamplesPage(): JSX.Element {
-  return <PageHeading title={useMessages().navigation.pages.examples} summary="" />;
+  const messages = useNamespace('examples', englishExamples);
+  return (
+    <div className="examples">
+      <PageHeading title={useMessages().navigation.pages.examples} summary={messages.about} />
+      <nav aria-label={messages.contents}>
+        {EXAMPLE_SECTIONS.map(({ id, examples }) => (
+          <PageLink key={id} to={{ page: 'examples', section: id }} className="button">
+            {messages.sections[id].title} <span>{examples.length}</span>
+          </PageLink>
+        ))}
+      </nav>
+      {EXAMPLE_SECTIONS.map((section) => (
+        <Section key={section.id} {...section} />
+      ))}
+    </div>
+  );
 }

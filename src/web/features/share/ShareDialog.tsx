@@ -2,6 +2,7 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
 import {
   useActions,
   usePage,
@@ -209,7 +210,7 @@ function EmbedPart({
 
 export function ShareDialog(): JSX.Element {
   const messages = useMessages();
-  const { copy: copyText, sharedRun, show, traceJson, setLoadFailed } = useActions();
+  const { copy: copyText, sharedRun, traceJson, setLoadFailed } = useActions();
   const generation = useAppState((state) => state.frame?.run.generation);
   const [shared, setShared] = useState<ExportedRun>();
   const [said, setSaid] = useState<ShareStatus>({ type: 'none' });
@@ -270,9 +271,9 @@ export function ShareDialog(): JSX.Element {
           <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />
         )}
         <p>
-          <button type="button" className="button" onClick={() => show('scenarios')}>
-            {messages.scenarios.more}
-          </button>
+          <PageLink to={{ page: 'examples' }} className="button">
+            {messages.controls.commands.scenarios}
+          </PageLink>
         </p>
         <ToolsPart copy={copy} act={act} />
         {shared?.address !== undefined && <EmbedPart address={shared.address} copy={copy} />}

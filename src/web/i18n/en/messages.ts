@@ -11,7 +11,6 @@ import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
 import { englishFaultToolbar, englishNavigation } from '#web/i18n/en/page/navigation.ts';
 import { englishLesson } from '#web/i18n/en/learning/lesson.ts';
 import { englishNewCluster } from '#web/i18n/en/page/new-cluster.ts';
-import { englishScenarios } from '#web/i18n/en/learning/scenarios.ts';
 import { englishClient } from '#web/i18n/en/page/client.ts';
 import { englishCompare } from '#web/i18n/en/page/compare.ts';
 import { englishFiles } from '#web/i18n/en/page/files.ts';
@@ -277,7 +276,6 @@ export const english = {
   share: englishShare,
   compare: englishCompare,
   newCluster: englishNewCluster,
-  scenarios: englishScenarios,
   lesson: englishLesson,
   branches: {
     title: 'Branches',
@@ -493,7 +491,7 @@ export const english = {
       unknown: (name: string, value: string): string =>
         `The link has an unknown parameter, which was ignored: “${name}=${value}”.`,
     },
-    browse: { course: 'Show all lessons', scenarios: 'Show all scenarios' },
+    browse: { course: 'Show all lessons', examples: 'Show all examples' },
     openFailed: (reason: string): string => `The cluster could not be started: ${reason}`,
   },
   failedPart: {

@@ -12,7 +12,6 @@ import { chineseControls } from '#web/i18n/zh-CN/page/controls.ts';
 import { chineseHeadline } from '#web/i18n/zh-CN/page/headline.ts';
 import { chineseLesson } from '#web/i18n/zh-CN/learning/lesson.ts';
 import { chineseNewCluster } from '#web/i18n/zh-CN/page/new-cluster.ts';
-import { chineseScenarios } from '#web/i18n/zh-CN/learning/scenarios.ts';
 import { chineseClient } from '#web/i18n/zh-CN/page/client.ts';
 import { chineseCompare } from '#web/i18n/zh-CN/page/compare.ts';
 import { chineseFiles } from '#web/i18n/zh-CN/page/files.ts';
@@ -226,7 +225,6 @@ export const chinese: LocaleMessages = {
   share: chineseShare,
   compare: chineseCompare,
   newCluster: chineseNewCluster,
-  scenarios: chineseScenarios,
   lesson: chineseLesson,
   branches: {
     title: '分支',
@@ -423,7 +421,7 @@ export const chinese: LocaleMessages = {
       port: (name, value) => `链接中的端口无效，已忽略：“${name}=${value}”。`,
       unknown: (name, value) => `链接中有未知参数，已忽略：“${name}=${value}”。`,
     },
-    browse: { course: '查看全部课程', scenarios: '查看全部场景' },
+    browse: { course: '查看全部课程', examples: '查看全部示例' },
     openFailed: (reason) => `无法启动集群：${reason}`,
   },
   failedPart: {

@@ -5,7 +5,9 @@ import type { Namespaces } from '#web/i18n/registry/namespaces.ts';
 import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
 import { chineseInspect } from '#web/i18n/zh-CN/cluster/inspect.ts';
 import { chineseWhy } from '#web/i18n/zh-CN/cluster/why.ts';
+import { chineseCourse } from '#web/i18n/zh-CN/learning/course.ts';
 import { chineseDecisionPoint } from '#web/i18n/zh-CN/learning/decision-point.ts';
+import { chineseExamples } from '#web/i18n/zh-CN/learning/examples.ts';
 import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
@@ -18,9 +20,11 @@ import { chineseSnapshot } from '#web/i18n/zh-CN/page/snapshot.ts';
 export const translation: Namespaces = {
   page: chinese,
   analyze: chineseAnalyze,
+  course: chineseCourse,
   data: chineseData,
   decisionPoint: chineseDecisionPoint,
   docs: chineseDocs,
+  examples: chineseExamples,
   incident: chineseIncident,
   inspect: chineseInspect,
   reachability: chineseReachability,

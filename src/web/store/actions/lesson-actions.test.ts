@@ -137,7 +137,7 @@ describe('lesson actions', () => {
         declined: false,
       }),
     );
-    await vi.waitFor(() => expect(store.getState().dialog).toBe('course'), PATIENCE);
+    await vi.waitFor(() => expect(store.getState().route.page).toBe('course'), PATIENCE);
     expect(store.getState().course).toMatchObject({
       last: '02-two',
       lessons: { '02-two': { beat: 1, done: true }, '01-one': { beat: 3, done: false } },

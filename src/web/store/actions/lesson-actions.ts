@@ -6,8 +6,7 @@
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
-import { KNOWN_ISSUE_IDS } from '#protocol/known-issues.ts';
-import { SCENARIO_IDS } from '#protocol/scenario.ts';
+import { exampleSectionOf } from '#protocol/examples.ts';
 
 /** Returns the kind of item that the current question expects the user to click, if any. */
 export const expectedClickTarget = ({ lesson }: PlaygroundState): 'member' | 'entry' | undefined =>
@@ -34,16 +33,15 @@ export function lessonActions(tools: ActionContext) {
       ...(answer.type === 'ok' ? { ...SHOW_RUN, selected: undefined } : {}),
     });
   };
-  const lessonSummaries = async (names = lessons.names): Promise<readonly LessonSummary[]> => {
+  const lessonSummaries = async (names: readonly string[]): Promise<readonly LessonSummary[]> => {
     const files = await Promise.all(
       names.map(async (name) => [name, (await lessons.text(name)) ?? ''] as const),
     );
     return controller.lessonSummaries(files);
   };
   const nameAfter = (name: string): string | undefined => {
-    const lists: readonly (readonly string[])[] = [lessons.names, SCENARIO_IDS, KNOWN_ISSUE_IDS];
-    const names = lists.find((list) => list.includes(name));
-    return names?.[names.indexOf(name) + 1];
+    const names: readonly string[] = exampleSectionOf(name)?.examples ?? lessons.names;
+    return names.includes(name) ? names[names.indexOf(name) + 1] : undefined;
   };
   const openLesson = (name = lessons.names[0] ?? '', beat?: number): void => {
     store.setState({ lessonOpening: name });
@@ -60,7 +58,7 @@ export function lessonActions(tools: ActionContext) {
     sendOpening(opened);
   };
   return {
-    /** Returns summaries of the named lessons, or of all lessons in course order. */
+    /** Returns summaries of the named lessons. */
     lessonSummaries,
     /** Returns the next lesson's summary, or undefined after the last one. */
     lessonAfter: async (name: string) => {

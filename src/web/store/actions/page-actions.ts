@@ -31,10 +31,11 @@ export function pageActions(tools: ActionContext) {
   const openProgress = (name: string, text: string): void => {
     const read = readProgressFile(text);
     if (read.type === 'error') return refuse(name, { ...read, type: 'run' });
-    store.setState(({ course }) => ({
+    store.setState(({ course, route }) => ({
       course: joinProgress(course, read),
       unopened: undefined,
-      dialog: 'course',
+      dialog: undefined,
+      route: route.page === 'course' ? route : { page: 'course' },
     }));
   };
   const openFile = async (file: File): Promise<void> => {

@@ -97,7 +97,7 @@ export function HelpDialog(): JSX.Element {
       ))}
       <p>
         <CommandButton id="scenarios" className="button">
-          {messages.scenarios.more}
+          {messages.controls.commands.scenarios}
         </CommandButton>{' '}
         <CommandButton id="defects" className="button">
           {messages.controls.commands.defects}

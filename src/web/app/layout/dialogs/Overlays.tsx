@@ -26,20 +26,11 @@ const BreakpointsDialog = lazy(async () => ({
 const CompareDialog = lazy(async () => ({
   default: (await import('#web/features/timeline/CompareDialog.tsx')).CompareDialog,
 }));
-const ScenariosDialog = lazy(async () => ({
-  default: (await import('#web/features/share/ScenariosDialog.tsx')).ScenariosDialog,
-}));
 const SnapshotDialog = lazy(async () => ({
   default: (await import('#web/features/share/SnapshotDialog.tsx')).SnapshotDialog,
 }));
-const DefectsDialog = lazy(async () => ({
-  default: (await import('#web/features/course/KnownIssuesDialog.tsx')).KnownIssuesDialog,
-}));
 const ShareDialog = lazy(async () => ({
   default: (await import('#web/features/share/ShareDialog.tsx')).ShareDialog,
-}));
-const CourseDialog = lazy(async () => ({
-  default: (await import('#web/features/course/CourseDialog.tsx')).CourseDialog,
 }));
 const SheetDialog = lazy(async () => ({
   default: (await import('#web/features/course/SheetDialog.tsx')).SheetDialog,
@@ -102,9 +93,6 @@ function Dialogs(): JSX.Element {
       )}
       {dialog === 'share' && <ShareDialog />}
       {dialog === 'snapshot' && snapshot !== undefined && <SnapshotDialog snapshot={snapshot} />}
-      {dialog === 'defects' && <DefectsDialog />}
-      {dialog === 'scenarios' && <ScenariosDialog />}
-      {dialog === 'course' && <CourseDialog />}
       {dialog === 'sheet' && <SheetDialog />}
     </Suspense>
   );

@@ -3,14 +3,14 @@
 import { lazy, useEffect, useRef, type ComponentType, type JSX } from 'react';
 import type { PageId } from '#web/store/navigation/route.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 
 type ContentPage = Exclude<PageId, 'playground'>;
 
 const PAGES: Readonly<Record<ContentPage, ComponentType>> = {
   course: lazy(async () => ({
-    default: (await import('#web/features/course/CoursePage.tsx')).CoursePage,
+    default: (await import('#web/features/course/page/CoursePage.tsx')).CoursePage,
   })),
   examples: lazy(async () => ({
     default: (await import('#web/features/examples/ExamplesPage.tsx')).ExamplesPage,
@@ -26,6 +26,7 @@ const PAGES: Readonly<Record<ContentPage, ComponentType>> = {
 export function ContentLayout({ page }: { readonly page: ContentPage }): JSX.Element {
   const Page = PAGES[page];
   const path = useAppState((state) => state.route.path);
+  const { loadingPage } = useMessages().navigation;
   const main = useRef<HTMLElement>(null);
   useEffect(() => {
     // As after a page load, the keyboard and screen readers start at the top of the new page.
@@ -35,7 +36,14 @@ export function ContentLayout({ page }: { readonly page: ContentPage }): JSX.Ele
     <>
       <Banner />
       <main className="content" ref={main} tabIndex={-1}>
-        <LazyPart resetKey={page}>
+        <LazyPart
+          resetKey={page}
+          fallback={
+            <p className="quiet" role="status">
+              {loadingPage}
+            </p>
+          }
+        >
           <Page />
         </LazyPart>
       </main>

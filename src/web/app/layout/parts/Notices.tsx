@@ -147,8 +147,8 @@ const QUOTED_MAX = 60;
 
 function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
   const messages = useMessages();
-  const { setBadParameter, show } = useActions();
-  const list = name.endsWith('scenario') ? 'scenarios' : 'course';
+  const { setBadParameter, navigate } = useActions();
+  const list = name.endsWith('scenario') ? 'examples' : 'course';
   return (
     <div className="told notice notice-grave" role="alert">
       <p>
@@ -163,7 +163,7 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
           className="button"
           onClick={() => {
             setBadParameter(undefined);
-            show(list);
+            navigate({ page: list });
           }}
         >
           {messages.notices.browse[list]}

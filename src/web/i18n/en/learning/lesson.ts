@@ -1,7 +1,6 @@
 /** English messages for the course UI. Lesson content is in the lesson files. */
 
 export const englishLesson = {
-  course: 'Course',
   region: 'Lesson',
   /** Formats the 1-based position of a lesson step. */
   place: (beat: number, beats: number): string => `${beat} of ${beats}`,
@@ -25,10 +24,6 @@ export const englishLesson = {
     commands === 1 ? 'Your solution: one command' : `Your solution: ${commands} commands`,
   knownWay: (commands: number): string =>
     commands === 1 ? 'Shortest known: one command' : `Shortest known: ${commands} commands`,
-  progress:
-    'Your progress is stored in this browser. Save it to a file to use it elsewhere. Loading a file merges it with your current progress.',
-  saveProgress: 'Save progress',
-  readProgress: 'Load saved progress…',
   /** Printable lesson plans for teachers. */
   paper: 'Print lesson plan',
   sheet: 'For teachers',
@@ -55,17 +50,9 @@ export const englishLesson = {
   end: 'Finish lesson',
   nextLesson: (title: string): string => `Next: ${title}`,
   all: 'All lessons',
-  allScenarios: 'All scenarios',
-  defects: {
-    title: 'etcd bugs and pitfalls',
-    about:
-      'Each scenario reproduces an issue reported to etcd and explains its symptoms, cause, fix and workaround. It opens at the key moment.',
-    all: 'All bugs and pitfalls',
-    issue: (number: string): string => `etcd issue ${number}`,
-  },
+  allExamples: 'All examples',
+  issue: (number: string): string => `etcd issue ${number}`,
   heard: 'Client responses',
-  listing: 'Loading the list…',
-  quiz: 'quiz',
   /** Formats the number of quiz questions answered correctly on the first try. */
   score: (right: number, questions: number): string =>
     right === questions
@@ -76,12 +63,4 @@ export const englishLesson = {
   unasked: 'Not answered yet',
   leave: 'Exit lesson and keep cluster',
   keep: 'Keep this cluster',
-  begin: 'Start lesson 1',
-  goOn: (number: string): string => `Resume lesson ${number}`,
-  about:
-    'Each lesson takes about five minutes. Predict how a simulated etcd cluster will behave, then watch it run.',
-  done: 'done',
-  begun: 'started',
-  open: 'Start',
-  resume: 'Continue',
 };

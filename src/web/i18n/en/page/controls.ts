@@ -128,7 +128,7 @@ export const englishControls = {
     branches: 'Branches',
     share: 'Share this run',
     course: 'Course: learn Raft and etcd',
-    scenarios: 'Scenarios: short guided demos',
+    scenarios: 'Examples: scenarios and experiments',
     defects: 'Known etcd bugs and pitfalls',
     possible: 'Can this happen? Check a cluster state',
     attach: 'Connect to a live cluster…',

@@ -11,6 +11,7 @@ export const englishNavigation = {
     analyze: 'Analyze',
     docs: 'Docs',
   },
+  loadingPage: 'Loading…',
   notices: 'Notices',
   menu: 'Menu',
   introduction: richText`A simulated ${'etcd'} cluster. Write a key, kill the leader, split the network, and watch ${'Raft'} keep the data consistent.`,

@@ -4,7 +4,6 @@ import { chineseSentence } from '#web/i18n/zh-CN/sentence.ts';
 import type { englishLesson } from '#web/i18n/en/learning/lesson.ts';
 
 export const chineseLesson: typeof englishLesson = {
-  course: '课程',
   region: '课',
   place: (beat, beats) => `第 ${beat} 步，共 ${beats} 步`,
   opening: '正在准备这一课。',
@@ -23,10 +22,7 @@ export const chineseLesson: typeof englishLesson = {
   again: '重新开始',
   ownWay: (commands) => `你的做法：${commands} 条命令`,
   knownWay: (commands) => `已知最短的做法：${commands} 条命令`,
-  progress: '学习进度保存在这个浏览器里。存成文件就可以带走；读取文件会加到已有的进度上。',
-  saveProgress: '保存我的进度',
-  readProgress: '读取已保存的进度…',
-  paper: '上课用：打印教案',
+  paper: '打印教案',
   sheet: '给老师',
   print: '打印',
   sheetWorking: (done, all) => `集群正在找出答案：${all} 课中已完成 ${done} 课。`,
@@ -50,17 +46,9 @@ export const chineseLesson: typeof englishLesson = {
   end: '结束这一课',
   nextLesson: (title) => `下一课：${title}`,
   all: '全部课程',
-  allScenarios: '全部场景',
-  defects: {
-    title: 'etcd 的缺陷与意外行为',
-    about:
-      '每一个都曾报告给 etcd，这里由引擎重演：会看到什么、原因、哪个版本修复、如何应对。链接会直接打开那一刻。',
-    all: '全部缺陷与意外行为',
-    issue: (number) => `etcd issue ${number}`,
-  },
+  allExamples: '全部示例',
+  issue: (number) => `etcd issue ${number}`,
   heard: '客户端得到的响应',
-  listing: '正在读取课程列表。',
-  quiz: '测验',
   score: (right, questions) =>
     right === questions
       ? `${questions} 题全部一次答对。`
@@ -70,11 +58,4 @@ export const chineseLesson: typeof englishLesson = {
   unasked: '还没有回答',
   leave: '离开课程，保留集群',
   keep: '保留这个集群',
-  begin: '开始第 1 课',
-  goOn: (number) => `回到第 ${number} 课`,
-  about: '每课大约五分钟，先预测模拟的 etcd 集群会怎样，再看它实际运行。',
-  done: '已完成',
-  begun: '已开始',
-  open: '开始',
-  resume: '继续',
 };

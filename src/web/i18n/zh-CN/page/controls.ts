@@ -123,7 +123,7 @@ export const chineseControls: ControlMessages = {
     branches: '分支',
     share: '分享本次运行',
     course: '课程：从头认识 Raft 和 etcd',
-    scenarios: '场景：每个演示一个现象',
+    scenarios: '示例：场景与实验',
     defects: 'etcd 的缺陷与意外行为：短场景',
     possible: '这可能发生吗？画出状态来提问',
     attach: '显示真实集群…',

@@ -6,6 +6,7 @@ import { richText } from '#web/i18n/rich-text.ts';
 export const chineseNavigation: typeof englishNavigation = {
   title: '页面',
   pages: { playground: '演练场', course: '课程', examples: '示例', analyze: '分析', docs: '文档' },
+  loadingPage: '正在加载…',
   notices: '通知',
   menu: '菜单',
   introduction: richText`一个模拟的 ${'etcd'} 集群。写入键、杀死领导者、制造网络分区，看 ${'Raft'} 如何保持数据一致。`,

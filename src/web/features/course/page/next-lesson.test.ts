@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { nextLessonOf, savedStepOf } from '#web/features/course/page/next-lesson.ts';
+import { NO_PROGRESS, withStep } from '#web/store/saved/course-progress.ts';
+
+const lesson = (name: string) => ({ name, title: {}, chapter: undefined, beats: 4, isQuiz: false });
+const COURSE = ['a', 'b', 'c'].map(lesson);
+const finished = (...names: string[]) =>
+  names.reduce((progress, name) => withStep(progress, name, 0, true), NO_PROGRESS);
+
+it.each([
+  ['nothing is started', NO_PROGRESS, 'start', 'a'],
+  ['a lesson is in progress', withStep(finished('b'), 'a', 2), 'resume', 'a'],
+  ['a lesson was just finished', finished('b'), 'resume', 'c'],
+  ['only a skipped lesson is left', finished('a', 'c'), 'resume', 'b'],
+  ['all lessons are finished', finished('a', 'b', 'c'), 'review', 'a'],
+  ['the last lesson no longer exists', withStep(NO_PROGRESS, 'gone', 1), 'start', 'a'],
+])('suggests a lesson when %s', (_, progress, action, name) => {
+  expect(nextLessonOf(COURSE, progress)).toEqual({ action, lesson: lesson(name) });
+});
+
+it('resumes at the last step if the saved one no longer exists', () => {
+  expect(savedStepOf(lesson('a'), withStep(NO_PROGRESS, 'a', 9))).toBe(3);
+});

@@ -1,0 +1,99 @@
+/** An example in the gallery. The whole card opens it. */
+
+import { useId, useState, type JSX } from 'react';
+import type { ExampleId, ExampleSummary } from '#protocol/examples.ts';
+import { issueNumberOf } from '#protocol/known-issues.ts';
+import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+import { ClusterThumbnail } from '#web/features/examples/drawing/ClusterThumbnail.tsx';
+import { englishExamples } from '#web/i18n/en/learning/examples.ts';
+import { QrCode } from '#web/shared/components/QrCode.tsx';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  useNamespace,
+} from '#web/shared/hooks/playground-context.ts';
+
+/** Shows the violated guarantee, or else a line of output. */
+function Outcome({ violated, output }: ExampleSummary): JSX.Element | undefined {
+  const messages = useNamespace('examples', englishExamples);
+  if (violated !== undefined)
+    return (
+      <p className="example-outcome" data-error>
+        {messages.violated(violated)}
+      </p>
+    );
+  return (
+    output && (
+      <p className="example-outcome" data-error={output.isError} aria-hidden>
+        <samp>{output.text}</samp>
+      </p>
+    )
+  );
+}
+
+interface ExampleCardProps {
+  readonly id: ExampleId;
+  readonly example: ExampleSummary;
+}
+
+export function ExampleCard({ id, example }: ExampleCardProps): JSX.Element {
+  const messages = useNamespace('examples', englishExamples);
+  const { lesson, share } = useMessages();
+  const { copy, lessonLink } = useActions();
+  const [, title] = useLocalizeLessonText()(example.title);
+  const isOpening = useAppState((state) => state.lessonOpening === id);
+  const [isCopied, setCopied] = useState(false);
+  const [showsQr, setShowsQr] = useState(false);
+  const heading = useId();
+  const link = lessonLink(id, 0);
+  const issue = issueNumberOf(id);
+  return (
+    <li className="card example" aria-labelledby={heading}>
+      <div className="example-picture">
+        <ClusterThumbnail picture={example.picture} />
+        <Outcome {...example} />
+      </div>
+      <h3 id={heading}>
+        <OpenLessonLink name={id}>
+          <Sentence text={example.title} />
+        </OpenLessonLink>
+      </h3>
+      <p className="example-summary">{isOpening ? lesson.opening : messages.summaries[id]}</p>
+      <div className="example-footer">
+        <span>{messages.seconds(example.seconds)}</span>
+        {issue !== undefined && (
+          <a
+            href={`https://github.com/etcd-io/etcd/issues/${issue}`}
+            target="_blank"
+            rel="noreferrer"
+          >
+            {messages.issue(issue)}
+          </a>
+        )}
+        <button
+          type="button"
+          className="text-button"
+          aria-describedby={heading}
+          aria-live="polite"
+          onClick={() => void copy(link).then(setCopied)}
+          onBlur={() => setCopied(false)}
+        >
+          {isCopied ? share.copied : messages.copyLink}
+        </button>
+        <button
+          type="button"
+          className="text-button"
+          aria-describedby={heading}
+          onClick={() => setShowsQr(true)}
+        >
+          {messages.qr}
+        </button>
+      </div>
+      {showsQr && (
+        <QrCode text={link} label={messages.qrLabel(title)} onClose={() => setShowsQr(false)} />
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,80 @@
+/** Checks the examples' promises, and that the generated lists are up to date. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+
+import { BREAK_RECIPES } from '#analysis/chaos/break-recipes.ts';
+import { EXPERIMENT_IDS } from '#protocol/examples.ts';
+import { SCENARIO_IDS } from '#protocol/scenario.ts';
+import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { lintLesson } from '#runtime/lessons/lint.ts';
+
+import {
+  COURSE_CATALOG,
+  EXAMPLE_CATALOG,
+  EXAMPLE_IDS,
+  exampleText,
+  parseExample,
+  playbackSeconds,
+  playExample,
+  summarizeCourse,
+  summarizeExample,
+} from './catalogs.ts';
+import { captureExample } from './example-picture.ts';
+
+const examples = JSON.parse(readFileSync(EXAMPLE_CATALOG, 'utf8')) as Record<string, unknown>;
+
+/** Wall-clock seconds from opening an example to its first command, and to its key event. */
+const FIRST_ACTION_SECONDS_MAX = 2;
+const MOMENT_SECONDS_MAX = 8;
+
+describe('the generated lists (to update them, run npm run docs)', () => {
+  it('have every lesson of the course', () => {
+    expect(JSON.parse(readFileSync(COURSE_CATALOG, 'utf8'))).toEqual(summarizeCourse());
+  });
+
+  it('have every example', () => {
+    expect(Object.keys(examples)).toEqual(EXAMPLE_IDS);
+    const files = (ids: readonly string[]) => ids.map((id) => `${id}.play`).sort();
+    expect(readdirSync('content/scenarios').sort()).toEqual(files(SCENARIO_IDS));
+    expect(readdirSync('content/experiments').sort()).toEqual(files(EXPERIMENT_IDS));
+  });
+
+  it.each(EXAMPLE_IDS)('describe %s, which opens just before its key event', (id) => {
+    const lesson = parseExample(exampleText(id));
+    const step = playExample(lesson);
+    expect(examples[id]).toEqual(summarizeExample(lesson, step));
+    expect(['see', 'do']).toContain(lesson.beats[0]?.type);
+    const { from, to, moment = to, spec, before } = step;
+    const firstAction = Math.min(spec.commands[before]?.at ?? Infinity, moment);
+    expect.soft(playbackSeconds(lesson, firstAction - from)).toBeLessThan(FIRST_ACTION_SECONDS_MAX);
+    expect.soft(playbackSeconds(lesson, moment - from)).toBeLessThan(MOMENT_SECONDS_MAX);
+  });
+});
+
+describe('experiments', () => {
+  it.each(EXPERIMENT_IDS)('%s violates a guarantee only because of its broken rule', (id) => {
+    const text = exampleText(id);
+    const lesson = parseExample(text);
+    const played = playLessonSync(lesson);
+    expect(played.problem).toBeUndefined();
+    expect(lesson.languages).toEqual(['en', 'zh-CN']);
+    expect(lintLesson(lesson, played)).toEqual([]);
+    expect(lesson.beats[0]?.moment?.text).toMatch(/^violated/);
+    // The violation must happen while the user watches, not during the setup.
+    expect(played.beats[0]?.moment).toBeGreaterThan(played.beats[0]?.from ?? Infinity);
+    const correct = parseExample(text.replace(/ --break \S+/, ''));
+    expect(captureExample(correct, 0).violated).toBeUndefined();
+  });
+
+  it('cover the rules of npm run breaks, except those that the live checks cannot show', () => {
+    const covered = EXAMPLE_IDS.map((id) => /--break (\S+)/.exec(exampleText(id))?.[1]);
+    expect(Object.keys(BREAK_RECIPES).filter((rule) => !covered.includes(rule))).toEqual([
+      // These two only affect availability. See `issue-9563` and `two-leaders`.
+      'no-pre-vote',
+      'no-check-quorum',
+      'compact-too-far',
+      'watch-skip-slow',
+    ]);
+  });
+});

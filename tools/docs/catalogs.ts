@@ -1,0 +1,115 @@
+/**
+ * Derives the lists on the Course and Examples pages from the files in `content`, so that the pages
+ * open without loading or running any lesson.
+ */
+
+import { readdirSync, readFileSync } from 'node:fs';
+
+import {
+  exampleSectionOf,
+  EXAMPLE_SECTIONS,
+  type ExampleId,
+  type ExampleSummary,
+} from '#protocol/examples.ts';
+import { knownIssueFile } from '#protocol/known-issues.ts';
+import type { LessonSummary } from '#protocol/lesson.ts';
+import { summarizeLessons } from '#runtime/course/open-lesson.ts';
+import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import type { Lesson } from '#runtime/lessons/lesson.ts';
+import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+
+import { captureExample } from './example-picture.ts';
+import { updateGeneratedFile } from './generated-file.ts';
+
+export const COURSE_CATALOG = 'src/web/features/course/page/catalog.json';
+export const EXAMPLE_CATALOG = 'src/web/features/examples/catalog.json';
+
+const CONTENT = new URL('../../content/', import.meta.url);
+const readContent = (path: string): string => readFileSync(new URL(path, CONTENT), 'utf8');
+
+/** Silent reading at 200 words per minute. */
+const WORDS_PER_SECOND = 200 / 60;
+/** Approximate playback speed for steps that do not set one. */
+const USUAL_SPEED = 1 / 4;
+const ROUND_TO_SECONDS = 5;
+
+export const EXAMPLE_IDS = EXAMPLE_SECTIONS.flatMap<ExampleId>(({ examples }) => examples);
+
+export function exampleText(id: ExampleId): string {
+  const section = exampleSectionOf(id)?.id;
+  return readContent(
+    section === 'bugs' ? `known-issues/${knownIssueFile(id)}` : `${section}/${id}.play`,
+  );
+}
+
+export function parseExample(text: string): Lesson {
+  const read = readLesson(text);
+  if (read.type === 'error') throw new Error(`Line ${read.line}: ${read.message}`);
+  return read.lesson;
+}
+
+/** Runs an example. Only its first step advances time, because the second is the explanation. */
+export function playExample(lesson: Lesson): PlayedStep {
+  const { beats, problem } = playLessonSync(lesson);
+  const [first] = beats;
+  if (problem !== undefined || first === undefined) throw new Error(problem?.message);
+  return first;
+}
+
+/** Returns the wall-clock seconds that the first step takes to play a span of virtual µs. */
+export const playbackSeconds = ({ beats }: Lesson, micros: number): number =>
+  micros / 1e6 / (beats[0]?.pace ?? USUAL_SPEED);
+
+/** Adds the playback time to the time that it takes to read the English text. */
+function lengthOf(lesson: Lesson, { from, to }: PlayedStep): number {
+  const words = lesson.beats
+    .flatMap(({ text, because }) => [text, because])
+    .flatMap((text) => text?.['en']?.split(/\s+/) ?? []);
+  const seconds = playbackSeconds(lesson, to - from) + words.length / WORDS_PER_SECOND;
+  return Math.ceil(seconds / ROUND_TO_SECONDS) * ROUND_TO_SECONDS;
+}
+
+/** Returns the first line of an error, without the prefixes that wrap its cause. */
+function errorOutput(message: string): ExampleSummary['output'] {
+  const cause =
+    /etcdserver: (?:mvcc: )?([^)\n]+)/.exec(message) ?? /^(?:Error: )?(.+)/.exec(message);
+  return cause?.[1] === undefined ? undefined : { text: cause[1], isError: true };
+}
+
+/** Returns the last error that a client received, or else the last short response to etcdctl. */
+function clientOutput({ heard }: PlayedStep): ExampleSummary['output'] {
+  const failed = heard.findLast(({ isError }) => isError);
+  if (failed !== undefined) return errorOutput(failed.answer);
+  const last = heard.at(-1);
+  const command = last && /^etcdctl ((?:get|put|watch) [\w ]+)$/.exec(last.line)?.[1];
+  if (last === undefined || command === undefined) return undefined;
+  return { text: `${command} → ${last.answer.trim().split('\n').at(-1)}`, isError: false };
+}
+
+export function summarizeExample(lesson: Lesson, step: PlayedStep): ExampleSummary {
+  const { picture, violated, crash } = captureExample(lesson, step.from);
+  const output = crash === undefined ? clientOutput(step) : errorOutput(crash);
+  return {
+    title: lesson.title,
+    seconds: lengthOf(lesson, step),
+    picture,
+    ...(violated === undefined ? output && { output } : { violated }),
+  };
+}
+
+export const summarizeCourse = (): readonly LessonSummary[] =>
+  summarizeLessons(
+    readdirSync(new URL('lessons', CONTENT))
+      .sort()
+      .map((file) => [file.replace(/\.play$/, ''), readContent(`lessons/${file}`)]),
+  );
+
+export async function updateCatalogs(): Promise<void> {
+  const examples = EXAMPLE_IDS.map((id) => {
+    const lesson = parseExample(exampleText(id));
+    return [id, summarizeExample(lesson, playExample(lesson))] as const;
+  });
+  await updateGeneratedFile(EXAMPLE_CATALOG, JSON.stringify(Object.fromEntries(examples)));
+  await updateGeneratedFile(COURSE_CATALOG, JSON.stringify(summarizeCourse()));
+}
