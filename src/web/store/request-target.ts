@@ -25,15 +25,20 @@ function clusterOf(frame: Frame, member: MemberView): readonly MemberView[] {
   return frame.members.filter(({ name }) => names.has(name) === names.has(member.name));
 }
 
-/** Returns whether cut links separate a member from a majority of its cluster's voters. */
-export function isCutOff(frame: Frame, member: MemberView): boolean {
-  const cut = frame.links.filter((link) => link.cut && [link.from, link.to].includes(member.name));
-  if (cut.length === 0) return false;
-  const voters = clusterOf(frame, member).filter(({ learner }) => !learner);
-  const reachable = voters.filter(
-    ({ name }) => name === member.name || !cut.some(({ from, to }) => from === name || to === name),
+/** Returns whether a partition or a cut link blocks either direction between two members. */
+function isSeparated({ partition, links }: Frame, a: string, b: string): boolean {
+  const sides = partition.filter((side) => side.includes(a) || side.includes(b));
+  return (
+    sides.length > 1 ||
+    links.some(({ cut, from, to }) => cut && ((from === a && to === b) || (from === b && to === a)))
   );
-  return reachable.length * 2 <= voters.length;
+}
+
+/** Returns whether the network separates a member from a majority of its cluster's voters. */
+export function isCutOff(frame: Frame, member: MemberView): boolean {
+  const voters = clusterOf(frame, member).filter(({ learner }) => !learner);
+  const separated = voters.filter(({ name }) => isSeparated(frame, member.name, name));
+  return separated.length > 0 && separated.length * 2 >= voters.length;
 }
 
 /**

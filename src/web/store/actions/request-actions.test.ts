@@ -25,6 +25,7 @@ function opened(first = frame()) {
 describe('a request without a chosen member', () => {
   it.each([
     ['there is no leader', leaderless(true)],
+    ['the leader is in a minority', frame({ partition: [['etcd-1'], ['etcd-2', 'etcd-3']] })],
     [
       'the leader is cut off',
       frame({
@@ -81,9 +82,9 @@ it('keeps a watch and its terminal however many requests follow', () => {
 });
 
 it('saves the outcome of a request when it finishes', async () => {
-  const { store, actions, controller } = opened();
+  const { store, actions, controller } = opened(frame({ now: 1000.5 }));
   const outcome = { member: 'etcd-1', step: { type: 'responding' }, revision: 7 } as const;
-  controller.requestProgress = async () => outcome;
+  controller.requestProgress = async ({ since }) => (since <= 1000 ? outcome : undefined);
   actions.request(PUT, undefined);
   actions.receive(update({ terminal: [{ type: 'exit', terminal: 'request-1', code: 0 }] }));
   await vi.waitFor(() => expect(store.getState().requests[0]?.outcome).toEqual(outcome));

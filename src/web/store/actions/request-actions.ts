@@ -59,7 +59,9 @@ export function requestActions({ env, store, send }: ActionContext) {
     const { members, awaitsLeader } = requestTarget(frame, request.input, request.endpoint);
     if (awaitsLeader) return;
     const line = requestLine(request.input, ...members.map(({ clientUrl }) => clientUrl));
-    change(request.id, { sent: { at: frame.now, members: members.map(({ name }) => name) } });
+    // A command runs at a whole µs and no later than the next event, unlike the playhead.
+    const at = Math.floor(Math.min(frame.now, frame.until));
+    change(request.id, { sent: { at, members: members.map(({ name }) => name) } });
     store.setState(({ terminals }) => ({
       lastCommand: { line, error: undefined },
       terminals: withClick(terminals, line),
