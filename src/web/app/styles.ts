@@ -8,6 +8,7 @@ import '#web/shared/styles/cluster-card.css';
 import '#web/shared/styles/parts.css';
 import '#web/shared/styles/drawing.css';
 import '#web/shared/styles/controls.css';
+import '#web/features/cluster/cluster-view.css';
 import '#web/shared/styles/terminal.css';
 import '#web/shared/styles/presentation-mode.css';
 import '#web/shared/styles/presenting.css';

@@ -211,9 +211,10 @@ describe('English and Chinese catalogs', () => {
       'log',
       'commit',
       'revision',
-      'heartbeat',
-      'append',
-      'snapshot',
+      'Heartbeat',
+      'AppendEntries',
+      'RequestVote',
+      'InstallSnapshot',
       'lease',
       'watch',
     ])

@@ -14,6 +14,8 @@ import { IncidentDrawing } from '#web/features/analysis/incident/drawing/Inciden
 import { incidentScene } from '#web/features/analysis/incident/drawing/incident-scene.ts';
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
 import { logScene } from '#web/features/log/drawing/log-scene.ts';
+import { MemberLabel } from '#web/features/cluster/drawing/MemberLabel.tsx';
+import { isDown, memberRole } from '#web/features/member/member-status.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import {
   BundleDrawing,
@@ -52,8 +54,6 @@ const member = (name: string, changed: Partial<MemberView>, now?: number): Sampl
         shape={{
           member: sampleMember(1, changed),
           radius: 36,
-          place: { x: 0, y: 0 },
-          label: { x: 0, y: 0, anchor: 'middle' },
           crown: crownAbove(36),
         }}
         termWord={messages.stage.term}
@@ -130,14 +130,15 @@ function ring(count: number, width: number, height: number, messages: LocaleMess
           <g transform={`translate(${shape.place.x} ${shape.place.y})`}>
             <MemberDrawing shape={shape} termWord={messages.stage.term} now={undefined} />
           </g>
-          <text
-            className="member-name"
-            x={shape.label.x}
-            y={shape.label.y}
-            textAnchor={shape.label.anchor}
-          >
-            {shape.member.name}
-          </text>
+          <MemberLabel
+            ring={scene.ring}
+            label={shape.label}
+            name={shape.member.name}
+            role={memberRole(shape.member, messages)}
+            isDown={isDown(shape.member)}
+            indexes={messages.stage.indexes(shape.member.lastIndex, shape.member.commit)}
+            warnings=""
+          />
         </g>
       ))}
       {shapes.map((shape) => (

@@ -3,7 +3,7 @@
  * network.
  */
 
-import { useMemo, type JSX } from 'react';
+import { useMemo, useState, type JSX } from 'react';
 import type { ClientView } from '#protocol/frame.ts';
 import {
   clusterViewScene,
@@ -15,8 +15,9 @@ import { useLayout, useAppState, useMessages } from '#web/shared/hooks/playgroun
 import { ClusterViewClients } from '#web/features/cluster/ClusterViewClients.tsx';
 import { ClusterViewLinks } from '#web/features/cluster/ClusterViewLinks.tsx';
 import { ClusterViewMembers } from '#web/features/cluster/ClusterViewMembers.tsx';
-import { ClusterViewMessages } from '#web/features/cluster/ClusterViewMessages.tsx';
+import { ClusterViewMessages, MessageLabels } from '#web/features/cluster/ClusterViewMessages.tsx';
 import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
+import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 
 /** The user's client, which is shown even before the first request. */
@@ -28,7 +29,9 @@ export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
   const clients = useAppState((state) => state.frame?.clients);
   const links = useAppState((state) => state.frame?.links);
   const partition = useAppState((state) => state.frame?.partition);
-  const bare = useLayout().largeText;
+  const { largeText } = useLayout();
+  const touch = useMedia(`${NARROW}, (pointer: coarse)`);
+  const cutLabel = useMessages().stage.cut;
   return useMemo(() => {
     if (
       members === undefined ||
@@ -43,9 +46,9 @@ export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
       { members, clients: present, links, partition },
       size.width,
       size.height,
-      { bare },
+      { largeText, touch, cutLabel },
     );
-  }, [members, clients, links, partition, size, bare]);
+  }, [members, clients, links, partition, size, largeText, touch, cutLabel]);
 }
 
 /** Draws the stroke in progress with a preview of its effect. */
@@ -79,17 +82,18 @@ function StrokeLine({
 export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
   const messages = useMessages();
   const { ring } = scene;
-  const [stroke, handlers] = useStroke(scene);
+  const [svg, setSvg] = useState<SVGSVGElement | null>(null);
+  const stroke = useStroke(svg, scene);
   const menu = useMenu({ type: 'stage' });
   return (
     <svg
+      ref={setSvg}
       className="cluster-view-drawing"
       width={ring.width}
       height={ring.height}
       role="group"
       aria-label={messages.stage.ring}
       onContextMenu={menu.onContextMenu}
-      {...handlers}
     >
       <defs>
         <pattern
@@ -105,6 +109,7 @@ export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JS
       <ClusterViewLinks scene={scene} />
       <ClusterViewClients scene={scene} />
       <ClusterViewMembers scene={scene} />
+      <MessageLabels scene={scene} />
       <ClusterViewMessages scene={scene} />
       {stroke !== undefined && <StrokeLine stroke={stroke} width={ring.width} />}
     </svg>

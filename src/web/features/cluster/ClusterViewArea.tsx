@@ -7,6 +7,7 @@ import { MemberCard } from '#web/features/member/MemberCard.tsx';
 import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
+import { KillButtons } from '#web/features/cluster/KillButtons.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { isPanelOpen } from '#web/store/navigation/layout.ts';
 
@@ -23,11 +24,13 @@ const SPACE_TIME_HEIGHT = 218;
 /** Shows the members as a ring, a space-time diagram or a table, in the space that it is given. */
 export function ClusterViewArea(): JSX.Element {
   const messages = useMessages();
-  const { largeText: bare, maxScale } = useLayout();
+  const { largeText, maxScale } = useLayout();
   const [ref, place] = useSize<HTMLDivElement>();
   const count = useAppState((state) => state.frame?.members.length ?? 0);
   const zoom =
-    maxScale === undefined ? 1 : fittingScale(count, place.width, place.height, maxScale, { bare });
+    maxScale === undefined
+      ? 1
+      : fittingScale(count, place.width, place.height, maxScale, largeText);
   const size = useMemo(
     () => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }),
     [place, zoom],
@@ -45,7 +48,7 @@ export function ClusterViewArea(): JSX.Element {
   // Partition sides can only be chosen on the ring.
   const view = choosing === undefined ? wanted : 'ring';
   const minHeight = Math.max(
-    minClusterViewHeight(count, size.width, { bare }),
+    minClusterViewHeight(count, size.width, largeText),
     view === 'time' ? SPACE_TIME_HEIGHT : 0,
   );
   return (
@@ -58,7 +61,12 @@ export function ClusterViewArea(): JSX.Element {
     >
       <div className="cluster-view-area" style={{ zoom }}>
         {scene === undefined && <p className="cluster-view-empty">{messages.loading}</p>}
-        {scene !== undefined && view === 'ring' && <ClusterView scene={scene} />}
+        {scene !== undefined && view === 'ring' && (
+          <>
+            <ClusterView scene={scene} />
+            <KillButtons scene={scene} />
+          </>
+        )}
         {scene !== undefined && view === 'table' && (
           <LazyPart>
             <RingTable />

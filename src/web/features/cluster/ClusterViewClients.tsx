@@ -4,7 +4,11 @@
  */
 
 import { memo, type JSX, type KeyboardEvent } from 'react';
-import type { ClientShape } from '#web/features/cluster/drawing/client-layout.ts';
+import {
+  ACTIVITY_DROP,
+  shortName,
+  type ClientShape,
+} from '#web/features/cluster/drawing/client-layout.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -14,9 +18,6 @@ import { clientName } from '#web/shared/text/client-name.ts';
 /** Truncates an activity label to fit. */
 const shortActivity = (activity: string, most: number): string =>
   activity.length > most ? `${activity.slice(0, most - 1)}…` : activity;
-/** Truncates a name but keeps its end, which distinguishes clients of the same kind. */
-const shortName = (name: string, most: number): string =>
-  name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name;
 
 const Client = memo(function Client({ shape }: { readonly shape: ClientShape }): JSX.Element {
   const messages = useMessages();
@@ -68,7 +69,12 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
           {shortName(name, nameCharacters)}
         </text>
         {client.activity !== undefined && characters > 0 && (
-          <text className="client-activity" x={label.x} y={label.y + 17} textAnchor={label.anchor}>
+          <text
+            className="client-activity"
+            x={label.x}
+            y={label.y + ACTIVITY_DROP}
+            textAnchor={label.anchor}
+          >
             {shortActivity(client.activity, characters)}
           </text>
         )}

@@ -164,9 +164,11 @@ export const ClusterViewLinks = memo(function ClusterViewLinks({
       {scene.cuts.map((cut) => (
         <g key={cut.path} className="cut">
           <path d={cut.path} />
-          <text x={cut.label.x} y={cut.label.y} textAnchor={cut.label.anchor}>
-            {messages.stage.cut}
-          </text>
+          {cut.label !== undefined && (
+            <text x={cut.label.x} y={cut.label.y} textAnchor={cut.label.anchor}>
+              {messages.stage.cut}
+            </text>
+          )}
         </g>
       ))}
       {scene.everyLink !== '' && (

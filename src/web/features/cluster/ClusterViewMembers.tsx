@@ -5,11 +5,8 @@
 import { memo, type JSX, type KeyboardEvent } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import {
-  truncateToView,
-  LABEL_LINE,
-  CLUSTER_VIEW_TYPE,
-} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { MemberLabel } from '#web/features/cluster/drawing/MemberLabel.tsx';
+import type { RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
@@ -17,28 +14,34 @@ import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import {
-  formatMemberFaults,
+  isDown,
   memberLabel,
-  memberLines,
+  memberRole,
+  memberWarnings,
 } from '#web/features/member/member-status.ts';
+
+/** The only part of a member that renders on every animation frame, because its timer moves. */
+function LiveDisc({
+  shape,
+  termWord,
+}: {
+  readonly shape: MemberShape;
+  readonly termWord: string | undefined;
+}): JSX.Element {
+  const now = useNow(shape.member.timer !== undefined);
+  return <MemberDrawing shape={shape} termWord={termWord} now={now} />;
+}
 
 interface MemberButtonProps {
   readonly shape: MemberShape;
-  /** Whether only the name fits. */
-  readonly crowded: boolean;
-  /** Width of the cluster view in pixels. */
-  readonly width: number;
-  /** Font size of the fault label in pixels. */
-  readonly faultType: number;
+  readonly ring: RingLayout;
   readonly pressed: boolean;
   readonly onOtherSide: boolean;
 }
 
 const MemberButton = memo(function MemberButton({
   shape,
-  crowded,
-  width,
-  faultType,
+  ring,
   pressed,
   onOtherSide,
 }: MemberButtonProps): JSX.Element {
@@ -48,13 +51,7 @@ const MemberButton = memo(function MemberButton({
   const pointing = useHoverHighlight({ type: 'member', name: member.name });
   const canCut = useAppState((state) => (state.choosing?.length ?? 0) > 0);
   const menu = useMenu({ type: 'member', name: member.name });
-  const now = useNow(member.timer !== undefined);
-  const status = onOtherSide
-    ? [messages.stage.sideB]
-    : crowded
-      ? []
-      : memberLines(member, messages);
-  const faults = crowded ? '' : formatMemberFaults(member, messages);
+  const warnings = memberWarnings(member, messages);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (menu.openByKey(event) || (event.key !== 'Enter' && event.key !== ' ')) return;
     event.preventDefault();
@@ -83,33 +80,25 @@ const MemberButton = memo(function MemberButton({
       {...pointing}
     >
       <g transform={`translate(${place.x} ${place.y})`}>
-        <circle className="halo" r={radius + 15} />
-        <MemberDrawing shape={shape} termWord={messages.stage.term} now={now} />
+        <circle className="halo" r={radius + 12} />
+        <LiveDisc shape={shape} termWord={ring.largeText ? undefined : messages.stage.term} />
+        {/* The label has room only for the name. The member's card lists the faults. */}
+        {warnings !== '' && label.role === undefined && (
+          <g className="member-alert" transform={`translate(${-radius} ${radius * 0.7})`}>
+            <circle r={7} />
+            <path d="M0 -4.5V1M0 2.5V4.5" />
+          </g>
+        )}
       </g>
-      <text className="member-name" x={label.x} y={label.y} textAnchor={label.anchor}>
-        {member.name}
-      </text>
-      {status.map((line, at) => (
-        <text
-          key={line}
-          className="member-role"
-          x={label.x}
-          y={label.y + (at + 1) * LABEL_LINE}
-          textAnchor={label.anchor}
-        >
-          {line}
-        </text>
-      ))}
-      {faults !== '' && (
-        <text
-          className="member-faults"
-          x={label.x}
-          y={label.y + (status.length + 1) * LABEL_LINE - 1}
-          textAnchor={label.anchor}
-        >
-          {truncateToView(faults, label, faultType, width)}
-        </text>
-      )}
+      <MemberLabel
+        ring={ring}
+        label={label}
+        name={member.name}
+        role={onOtherSide ? messages.stage.sideB : memberRole(member, messages)}
+        isDown={isDown(member)}
+        indexes={member.term === 0 ? '' : messages.stage.indexes(member.lastIndex, member.commit)}
+        warnings={warnings}
+      />
     </g>
   );
 });
@@ -127,9 +116,7 @@ export function ClusterViewMembers({ scene }: { readonly scene: ClusterViewScene
           <MemberButton
             key={name}
             shape={shape}
-            crowded={ring.crowded}
-            width={ring.width}
-            faultType={CLUSTER_VIEW_TYPE[ring.bare ? 'bare' : 'page'].fault}
+            ring={ring}
             pressed={selected === name || chosen}
             onOtherSide={chosen}
           />

@@ -1,12 +1,14 @@
 /** Messages in flight between members and clients. */
 
-import { useMemo, type JSX, type ReactNode } from 'react';
+import { memo, useMemo, type JSX, type ReactNode } from 'react';
 import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
 import {
   BundleDrawing,
   MessageDrawing,
+  MessageLabelDrawing,
   type Emphasis,
 } from '#web/features/cluster/drawing/MessageDrawing.tsx';
+import { labelMessages } from '#web/features/cluster/drawing/message-label.ts';
 import { placeMessages } from '#web/features/cluster/drawing/message-place.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
@@ -61,6 +63,29 @@ function MessageHit({
     </g>
   );
 }
+
+/** The names of messages. They stand still, so they do not render on animation frames. */
+export const MessageLabels = memo(function MessageLabels({
+  scene,
+}: {
+  readonly scene: ClusterViewScene;
+}): JSX.Element {
+  const messages = useMessages();
+  const { ticker } = usePage();
+  const inFlight = useAppState((state) => state.frame?.messages) ?? NO_MESSAGES;
+  const pausedAt = useAppState(({ frame }) => (frame?.playing === false ? frame.now : undefined));
+  const rate = useAppState((state) => state.frame?.rate ?? 0);
+  const playback = pausedAt === undefined ? { rate } : { pausedAt };
+  const labels = labelMessages(scene, inFlight, playback, messages, { still: ticker.still() });
+  const keys = distinctKeys(labels.map(({ id }) => id));
+  return (
+    <g aria-hidden>
+      {labels.map((label, at) => (
+        <MessageLabelDrawing key={keys[at]} label={label} />
+      ))}
+    </g>
+  );
+});
 
 export function ClusterViewMessages({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
   const messages = useMessages();

@@ -1,33 +1,33 @@
 import type { JSX } from 'react';
-import type { MessageForm } from '#web/features/cluster/drawing/message-place.ts';
+import type { MessageView } from '#protocol/frame.ts';
+import { messageForm } from '#web/features/cluster/drawing/message-place.ts';
 import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
-const SHORT: readonly (readonly [
-  MessageForm,
-  'append' | 'ack' | 'vote' | 'heartbeat' | 'client',
-])[] = [
-  ['append', 'append'],
-  ['ack', 'ack'],
-  ['vote', 'vote'],
-  ['heartbeat', 'heartbeat'],
-  ['client', 'client'],
+const KINDS: readonly MessageView['kind'][] = [
+  'append',
+  'append-ack',
+  'append-nack',
+  'vote',
+  'vote-grant',
+  'vote-refusal',
+  'heartbeat',
+  'snapshot',
+  'call',
+  'reply',
 ];
 
-/** The legend of message shapes. `all` includes the less common ones. */
-export function Legend({ all }: { readonly all: boolean }): JSX.Element {
+/** The legend of message shapes. */
+export function Legend(): JSX.Element {
   const messages = useMessages();
-  const items = all
-    ? [...SHORT, ['nack', 'nack'] as const, ['snapshot', 'snapshot'] as const]
-    : SHORT;
   return (
     <ul className="legend" aria-label={messages.legend.title}>
-      {items.map(([form, name]) => (
-        <li key={name}>
+      {KINDS.map((kind) => (
+        <li key={kind}>
           <svg width={20} height={20} viewBox="-10 -10 20 20" aria-hidden>
-            <MessageGlyph form={form} />
+            <MessageGlyph form={messageForm(kind)} />
           </svg>
-          {messages.legend[name]}
+          {messages.kinds[kind]}
         </li>
       ))}
       <li>

@@ -4,7 +4,12 @@ import type { JSX } from 'react';
 import type { MenuTarget } from '#web/store/state.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useLayout,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { formatMemberFaults, memberStatus } from '#web/features/member/member-status.ts';
@@ -150,6 +155,7 @@ function Messages(): JSX.Element {
 }
 
 export function RingTable(): JSX.Element {
+  const { hasAudience } = useLayout();
   const messages = useMessages();
   return (
     <div
@@ -161,9 +167,12 @@ export function RingTable(): JSX.Element {
       <Members />
       <Links />
       <Messages />
-      <CommandButton id="table" className="button ring-table-close">
-        {messages.controls.table.close}
-      </CommandButton>
+      {/* Presentation mode has no view switch. */}
+      {hasAudience && (
+        <CommandButton id="table" className="button ring-table-close">
+          {messages.controls.table.close}
+        </CommandButton>
+      )}
     </div>
   );
 }

@@ -12,16 +12,13 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
-import { memberStatus } from '#web/features/member/member-status.ts';
+import { formatMemberFaults, memberStatus } from '#web/features/member/member-status.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
 const CARD = { width: 256, height: 226, gap: 30 } as const;
 
 /** Actions that have a button, in order. The rest are in the menu. */
 const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as const;
-
-/** Height of the cluster view's toolbar, in pixels. */
-const TOOLS_HEIGHT = 50;
 
 function placeOf(
   shape: MemberShape,
@@ -33,9 +30,8 @@ function placeOf(
     right + CARD.width + 8 <= scene.ring.width ? right : place.x - radius - CARD.gap - CARD.width;
   return {
     left: Math.max(8, left),
-    // Stay below the toolbar to avoid covering it.
     top: Math.min(
-      Math.max(TOOLS_HEIGHT, place.y - CARD.height / 2),
+      Math.max(8, place.y - CARD.height / 2),
       Math.max(8, scene.ring.height - CARD.height - 8),
     ),
   };
@@ -83,11 +79,13 @@ export function MemberCard({
   const alone = useAppState((state) => state.frame?.members.length === 1);
   // If the card covers the ring, close it after an action so that the effect is visible.
   const covers = useLayout().maxScale !== undefined || scene.ring.compact;
+  const faults = formatMemberFaults(member, messages);
   const facts: readonly (readonly [string, string])[] = [
     [messages.member.term, String(member.term)],
     [messages.member.commit, String(member.commit)],
     [messages.member.last, String(member.lastIndex)],
     [messages.member.revision, String(member.revision)],
+    ...(faults === '' ? [] : [[messages.controls.table.faults, faults] as const]),
   ];
   return (
     <section
@@ -109,8 +107,8 @@ export function MemberCard({
           ×
         </button>
       </header>
-      <DescriptionList facts={facts} tight />
       <MemberActions member={member} {...(covers ? { onDone: () => select(undefined) } : {})} />
+      <DescriptionList facts={facts} tight />
       <div className="member-links">
         <button
           type="button"

@@ -2,7 +2,9 @@ import type { LatencyView, MemberView } from '#protocol/frame.ts';
 import { formatShortDuration } from '#web/i18n/measure.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
-/** Returns a short status for a member, shown under its name and read by screen readers. */
+export const isDown = ({ life }: MemberView): boolean => life === 'dead' || life === 'crashed';
+
+/** Returns a short status for a member, shown on its card and read by screen readers. */
 export function memberStatus(member: MemberView, messages: LocaleMessages): string {
   if (member.life === 'dead' && member.incarnation === 0) return messages.stage.notStarted;
   if (member.life !== 'up') return messages.lives[member.life];
@@ -10,13 +12,9 @@ export function memberStatus(member: MemberView, messages: LocaleMessages): stri
   return member.learner ? messages.stage.learner : messages.roles[member.role];
 }
 
-/** Returns the status split into short lines for the cluster view. */
-export function memberLines(member: MemberView, messages: LocaleMessages): readonly string[] {
-  const alone = member.life === 'up' && member.role === 'leader' && member.leadsWithoutQuorum;
-  return alone
-    ? [messages.roles.leader, messages.stage.noQuorum]
-    : [memberStatus(member, messages)];
-}
+/** Returns the word beside a member's name. {@link memberWarnings} reports a missing quorum. */
+export const memberRole = (member: MemberView, messages: LocaleMessages): string =>
+  memberStatus({ ...member, leadsWithoutQuorum: false }, messages);
 
 const latencyText = ({ minMicros, maxMicros }: LatencyView): string =>
   minMicros === maxMicros
@@ -46,11 +44,17 @@ export function formatMemberFaults({ inForce }: MemberView, messages: LocaleMess
   ].join(' · ');
 }
 
+/** Returns a member's missing quorum and its faults. Empty if all is well. */
+export function memberWarnings(member: MemberView, messages: LocaleMessages): string {
+  const quorum = member.leadsWithoutQuorum ? messages.stage.noQuorum : '';
+  return [quorum, formatMemberFaults(member, messages)].filter((part) => part !== '').join(' · ');
+}
+
 /** Describes a member in one phrase. */
 export function memberLabel(member: MemberView, messages: LocaleMessages): string {
   const faults = formatMemberFaults(member, messages);
   const rest = faults === '' ? '' : `, ${faults}`;
-  if (member.life === 'dead' || member.life === 'crashed')
+  if (isDown(member))
     return messages.stage.down(member.name, memberStatus(member, messages)) + rest;
   const role = memberStatus({ ...member, life: 'up' }, messages);
   return messages.stage.member(member.name, role, member.term, messages.lives[member.life]) + rest;

@@ -49,8 +49,6 @@ function Samples(): JSX.Element {
               shape={{
                 member,
                 radius: 24,
-                place: { x: 0, y: 0 },
-                label: { x: 0, y: 0, anchor: 'middle' },
                 crown: crownAbove(24),
               }}
               termWord={messages.stage.term}
@@ -108,7 +106,7 @@ export function HelpDialog(): JSX.Element {
       </p>
       <h3>{messages.help.legend}</h3>
       <Samples />
-      <Legend all />
+      <Legend />
       <h3>{messages.glossary.title}</h3>
       <GlossaryList />
       <h3>{messages.help.keysTitle}</h3>

@@ -11,22 +11,20 @@ import { termClass } from '#web/shared/drawing/term-color.ts';
 
 /** Distance from the disc's edge to the middle of the role ring. */
 const RING = 7;
+/** Smallest radii that fit the word above the term, and a larger number, in pixels. */
+const WORD_RADIUS = 22;
+const LARGE_RADIUS = 32;
+
+const drawArc = arc().digits(1);
 
 /**
  * Returns the SVG path of the election timer arc, clockwise from the top. `left` is the remaining
  * fraction.
  */
 export function timerArc(radius: number, left: number): string {
-  const path = arc()({
-    innerRadius: radius + RING - 1.5,
-    outerRadius: radius + RING + 1.5,
-    startAngle: 0,
-    endAngle: 2 * Math.PI * Math.min(1, Math.max(0, left)),
-    padAngle: 0,
-  });
-  return (path ?? '').replace(/-?(?<!\d)\d+\.\d+(?:e-?\d+)?/g, (number) =>
-    String(round(Number(number))),
-  );
+  const endAngle = 2 * Math.PI * Math.min(1, Math.max(0, left));
+  const [innerRadius, outerRadius] = [radius + RING - 1.5, radius + RING + 1.5];
+  return drawArc({ innerRadius, outerRadius, startAngle: 0, endAngle }) ?? '';
 }
 
 /**
@@ -82,7 +80,7 @@ function Votes({
   return (
     <g
       className="votes"
-      transform={`translate(${round((-step * (member.votes.length - 1)) / 2)} ${round(radius * 0.55)})`}
+      transform={`translate(${round((-step * (member.votes.length - 1)) / 2)} ${round(radius * 0.6)})`}
     >
       {member.votes.map((vote, at) => (
         <g
@@ -101,21 +99,25 @@ function Votes({
   );
 }
 
-/** Draws the disc and term without the name. `termWord` appears under the number if it fits. */
+/** Draws the disc and term without the name. `termWord` appears above the number if it fits. */
 export function MemberDrawing({
   shape,
   termWord,
   now,
 }: {
-  readonly shape: MemberShape;
-  readonly termWord: string;
+  readonly shape: Pick<MemberShape, 'member' | 'radius' | 'crown'>;
+  readonly termWord: string | undefined;
   readonly now: number | undefined;
 }): JSX.Element {
   const { member, radius } = shape;
   const down = member.life === 'dead' || member.life === 'crashed';
   const electing = member.role === 'candidate' || member.role === 'pre-candidate';
-  const large = radius >= 32;
-  const under = electing && !down ? 'votes' : large ? 'word' : 'none';
+  const large = radius >= LARGE_RADIUS;
+  // A member that never started has no term.
+  const hasTerm = member.term > 0 || !down;
+  const hasVotes = electing && !down;
+  const hasWord = termWord !== undefined && radius >= (hasVotes ? LARGE_RADIUS : WORD_RADIUS);
+  const baseline = (large ? 8 : 6) + (hasWord ? 7 : 0) - (hasVotes ? 5 : 0);
   const left = now === undefined ? undefined : timerLeft(member, now);
   return (
     <g
@@ -125,18 +127,17 @@ export function MemberDrawing({
       {left !== undefined && !down && <path className="timer" d={timerArc(radius, left)} />}
       <circle className="disc" r={radius} />
       {member.life === 'frozen' && <circle className="hatch" r={radius} />}
-      <text
-        className={large ? 'term-number' : 'term-number term-number-small'}
-        y={under === 'none' ? (large ? 8 : 6) : large ? 3 : 1}
-      >
-        {member.term}
-      </text>
-      {under === 'word' && (
-        <text className="term-word" y={19}>
+      {hasWord && hasTerm && (
+        <text className="term-word" y={baseline - (large ? 23 : 16)}>
           {termWord}
         </text>
       )}
-      {under === 'votes' && <Votes member={member} radius={radius} />}
+      {hasTerm && (
+        <text className={large ? 'term-number' : 'term-number term-number-small'} y={baseline}>
+          {member.term}
+        </text>
+      )}
+      {hasVotes && <Votes member={member} radius={radius} />}
       {member.saving && !down && (
         <g
           className="member-saving"
@@ -146,16 +147,11 @@ export function MemberDrawing({
           <path d="M0 -3.5V1M-2.5 -1L0 1.5L2.5 -1M-3.5 3.8H3.5" />
         </g>
       )}
-      {member.life === 'dead' && member.incarnation > 0 && (
-        <path
-          className="crossed"
-          d={`M${round(-radius * 0.62)} ${round(-radius * 0.62)}L${round(radius * 0.62)} ${round(radius * 0.62)}M${round(radius * 0.62)} ${round(-radius * 0.62)}L${round(-radius * 0.62)} ${round(radius * 0.62)}`}
-        />
-      )}
       {member.life === 'crashed' && (
         <path
           className="crashed-mark"
-          d={`M${round(radius * 0.15)} ${round(-radius * 0.8)}L${round(-radius * 0.3)} ${round(radius * 0.1)}H${round(radius * 0.25)}L${round(-radius * 0.15)} ${round(radius * 0.8)}`}
+          transform={`translate(${round(radius * 0.8)} ${round(-radius * 0.7)})`}
+          d="M2 -9L-4 1H4L-2 9"
         />
       )}
       {member.role === 'leader' && !down && (

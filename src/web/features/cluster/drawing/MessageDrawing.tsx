@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { round } from '#web/shared/drawing/point.ts';
+import type { MessageLabel } from '#web/features/cluster/drawing/message-label.ts';
 import type {
   BundleShape,
   MessageForm,
@@ -131,6 +132,19 @@ export function MessageDrawing({
         <MessageGlyph form={form} />
       )}
       {!lost && form === 'append' && message.entries > 0 && <Boxes count={message.entries} />}
+    </g>
+  );
+}
+
+/** Draws a message's name in an outline of the message's color. */
+export function MessageLabelDrawing({ label }: { readonly label: MessageLabel }): JSX.Element {
+  const { left, top, right, bottom } = label.box;
+  return (
+    <g className={`message-label form-${label.form}`}>
+      <rect x={left} y={top} width={right - left} height={bottom - top} rx={10} />
+      <text x={(left + right) / 2} y={bottom - 5.5}>
+        {label.text}
+      </text>
     </g>
   );
 }

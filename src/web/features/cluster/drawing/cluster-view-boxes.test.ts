@@ -1,29 +1,29 @@
 /**
- * Checks that members, crowns, labels, clients and partition labels never overlap, at every view
- * size that the page uses.
+ * Checks that members, crowns, labels, buttons, clients and message labels never overlap, at
+ * every view size that the page uses.
  */
 import { describe, expect, it } from 'vitest';
-import type { Frame } from '#protocol/frame.ts';
+import type { Frame, MessageView } from '#protocol/frame.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english, type LocaleMessages } from '#web/i18n/en/messages.ts';
 import { touchedBy } from '#web/features/cluster/drawing/cut-path.ts';
 import {
   crownBox,
   discBox,
-  truncateToView,
-  LABEL_LINE,
+  fontSizes,
   overlap,
-  CLUSTER_VIEW_TYPE,
   textBox,
   touchesDisc,
-  type Box,
+  truncate,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import type { Box, LabelPlace } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import { labelMessages, type Playback } from '#web/features/cluster/drawing/message-label.ts';
 import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
 import {
   clusterViewScene,
   type ClusterViewScene,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { sampleMember, sampleMembers } from '#web/shared/testing/samples.ts';
+import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
 
 interface Named {
   readonly name: string;
@@ -33,64 +33,55 @@ interface Named {
 /** Distance from a disc to the outer edge of its ring, in pixels. */
 const RING = 9;
 
-/** The toolbar at the top of a narrow view. Must match the stylesheet. */
-const PHONE_TOOLS = { left: 8, bottom: 52 } as const;
+/** Returns the widest of the boxes that a line has with different texts. */
+function widest(at: LabelPlace, texts: readonly string[], size: number): Box {
+  const boxes = texts.map((text) => textBox(at, text, size));
+  return boxes.reduce((a, b) => (b.right - b.left > a.right - a.left ? b : a));
+}
 
-/**
- * Returns worst-case boxes: every member gets a crown and the status lines of a leader without a
- * quorum.
- */
-function boxesOf(
-  scene: ClusterViewScene,
-  bare: boolean,
-  lines: readonly string[],
-): readonly Named[] {
-  const type = bare ? CLUSTER_VIEW_TYPE.bare : CLUSTER_VIEW_TYPE.page;
-  const shown = scene.ring.crowded ? [] : lines;
+/** Returns worst-case boxes: every member gets a crown, the longest role and a warning. */
+function boxesOf(scene: ClusterViewScene, messages: LocaleMessages): readonly Named[] {
+  const fonts = fontSizes(scene.ring.largeText);
+  const { stage } = messages;
+  const roles = [...Object.values(messages.roles), stage.notStarted, stage.learner, stage.sideB];
+  const indexSize = scene.ring.largeText || messages === chinese ? fonts.line : 12;
   return [
-    ...scene.members.flatMap(({ member, label, place, crown }) => [
-      { name: `${member.name} name`, box: textBox(label, member.name, type.name) },
-      ...shown.map((line, at) => ({
-        name: `${member.name} line ${at}`,
-        box: textBox({ ...label, y: label.y + (at + 1) * LABEL_LINE }, line, type.line),
-      })),
-      {
-        name: `${member.name} crown`,
-        box: crownBox({ x: place.x + crown.x, y: place.y + crown.y }),
-      },
-    ]),
+    ...scene.members.flatMap((shape) => {
+      const { name, role, indexes, warnings, button } = shape.label;
+      return Object.entries({
+        name: textBox(name, shape.member.name, fonts.name),
+        role: role && widest(role, roles, fonts.line),
+        indexes: indexes && textBox(indexes, stage.indexes(999, 999), indexSize),
+        warnings: warnings && textBox(warnings, stage.noQuorum, fonts.line),
+        button,
+        crown: crownBox(shape),
+      }).flatMap(([part, box]) => (box ? [{ name: `${shape.member.name} ${part}`, box }] : []));
+    }),
     ...scene.clients.flatMap(({ client, place, label, characters }) => [
       { name: `client ${client.name}`, box: discBox(place, 10) },
-      {
-        name: `client ${client.name} name`,
-        box: textBox(label, 'you', bare ? type.name : type.line),
-      },
+      { name: `client ${client.name} name`, box: textBox(label, client.name, fonts.client) },
       ...(client.activity === undefined || characters === 0
         ? []
         : [
             {
               name: `client ${client.name} does`,
-              box: textBox(
-                { ...label, y: label.y + 17 },
-                client.activity.slice(0, characters),
-                bare ? type.line : 13,
-              ),
+              // The activity is monospaced, and `x` has about the same width in both fonts.
+              box: textBox({ ...label, y: label.y + 17 }, 'x'.repeat(characters), fonts.line),
             },
           ]),
     ]),
-    ...scene.cuts.map(({ label }, at) => ({
-      name: `cut ${at}`,
-      box: textBox(label, 'split', type.line),
-    })),
+    ...scene.cuts.flatMap(({ label }, at) =>
+      label ? [{ name: `cut ${at}`, box: textBox(label, stage.cut, fonts.cut) }] : [],
+    ),
   ];
 }
 
 function clashes(
   scene: ClusterViewScene,
-  bare: boolean,
-  lines: readonly string[],
+  messages: LocaleMessages,
+  more: readonly Named[] = [],
 ): readonly string[] {
-  const boxes = boxesOf(scene, bare, lines);
+  const boxes = [...boxesOf(scene, messages), ...more];
   const ofText = boxes.flatMap((a, at) =>
     boxes.slice(at + 1).flatMap((b) => (overlap(a.box, b.box) ? [`${a.name} / ${b.name}`] : [])),
   );
@@ -98,14 +89,10 @@ function clashes(
     scene.members
       .filter(
         ({ member, place, radius }) =>
-          !name.startsWith(`${member.name} `) && touchesDisc(box, place, radius + RING),
+          name !== `${member.name} crown` && touchesDisc(box, place, radius + RING),
       )
       .map(({ member }) => `${name} / disc of ${member.name}`),
   );
-  const tools = scene.ring.compact && !bare ? PHONE_TOOLS : undefined;
-  const underTools = boxes
-    .filter(({ box }) => tools !== undefined && box.top < tools.bottom && box.right > tools.left)
-    .map(({ name }) => `${name} lies under the tools`);
   const outside = boxes
     .filter(
       ({ box }) =>
@@ -114,8 +101,8 @@ function clashes(
         box.right > scene.ring.width ||
         box.bottom > scene.ring.height,
     )
-    .map(({ name }) => `${name} is off the stage`);
-  return [...ofText, ...onDiscs, ...underTools, ...outside];
+    .map(({ name }) => `${name} is outside the view`);
+  return [...ofText, ...onDiscs, ...outside];
 }
 
 /** An activity label too long to fit. */
@@ -125,7 +112,7 @@ function sceneOf(
   count: number,
   width: number,
   height: number,
-  { bare = false, alone = 0, busy = true } = {},
+  { largeText = false, touch = width < 620, alone = 0, busy = true } = {},
 ): ClusterViewScene {
   const members = Array.from({ length: count }, (_, at) => sampleMember(at + 1));
   const names = members.map(({ name }) => name);
@@ -140,7 +127,7 @@ function sceneOf(
     links: [],
     partition: alone === 0 ? [] : [names.slice(0, alone), names.slice(alone)],
   };
-  return clusterViewScene(frame, width, height, { bare });
+  return clusterViewScene(frame, width, height, { largeText, touch, cutLabel: english.stage.cut });
 }
 
 /**
@@ -148,6 +135,11 @@ function sceneOf(
  * `ROOMS` has the sizes on 1440 and 1024 px projectors, before scaling.
  */
 const PAGES = [
+  [1000, 480],
+  [840, 320],
+  [840, 240],
+  [600, 360],
+  [368, 300],
   [1392, 620],
   [1392, 396],
   [976, 450],
@@ -175,21 +167,19 @@ describe.each([
   ['English', english],
   ['Chinese', chinese],
 ] as const)('labels in %s', (_, messages) => {
-  const lines = [messages.roles.leader, messages.stage.noQuorum];
-
   it.each(
-    [1, 2, 3, 4, 5, 6, 7, 9].flatMap((count) =>
+    [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((count) =>
       PAGES.map(([width, height]) => [count, width, height] as const),
     ),
   )('do not overlap with %i members at %i × %i', (count, width, height) => {
-    expect(clashes(sceneOf(count, width, height), false, lines).join('\n')).toBe('');
+    expect(clashes(sceneOf(count, width, height), messages).join('\n')).toBe('');
   });
 
   it.each([1, 2, 3])('do not overlap with %i members in the shortest phone layouts', (count) => {
-    expect(clashes(sceneOf(count, 624, 208), false, lines).join('\n')).toBe('');
-    for (const width of [358, 298])
+    expect(clashes(sceneOf(count, 624, 208), messages).join('\n')).toBe('');
+    for (const width of [368, 358, 298])
       expect(
-        clashes(sceneOf(count, width, minClusterViewHeight(count, width)), false, lines).join('\n'),
+        clashes(sceneOf(count, width, minClusterViewHeight(count, width)), messages).join('\n'),
       ).toBe('');
   });
 
@@ -198,7 +188,9 @@ describe.each([
       ROOMS.map(([width, height]) => [count, width, height] as const),
     ),
   )('do not overlap with %i members in presentation mode at %i × %i', (count, width, height) => {
-    expect(clashes(sceneOf(count, width, height, { bare: true }), true, lines).join('\n')).toBe('');
+    expect(clashes(sceneOf(count, width, height, { largeText: true }), messages).join('\n')).toBe(
+      '',
+    );
   });
 
   // Lessons, panels and the log each take part of the screen, so the view can have any shape.
@@ -208,9 +200,9 @@ describe.each([
       const found = new Set<string>();
       for (let width = 500; width <= 1900; width += 70)
         for (let height = 240; height <= 1000; height += 40) {
-          const scale = fittingScale(count, width, height, 2, { bare: true });
+          const scale = fittingScale(count, width, height, 2, true);
           const [w, h] = [Math.floor(width / scale), Math.floor(height / scale)];
-          for (const clash of clashes(sceneOf(count, w, h, { bare: true }), true, lines))
+          for (const clash of clashes(sceneOf(count, w, h, { largeText: true }), messages))
             found.add(`${w} × ${h}: ${clash}`);
         }
       expect([...found].join('\n')).toBe('');
@@ -220,9 +212,9 @@ describe.each([
 
 it('places names below members when presenting beside a lesson', () => {
   expect.hasAssertions();
-  const { members } = sceneOf(5, 327, 317, { bare: true });
+  const { members } = sceneOf(5, 327, 317, { largeText: true });
   for (const { label, place } of members.slice(1))
-    expect([label.x, label.y > place.y]).toEqual([place.x, true]);
+    expect([label.name.anchor, label.box.top > place.y]).toEqual(['middle', true]);
 });
 
 it('shows client activity when it fits and drops the idle user when space is short', () => {
@@ -241,30 +233,143 @@ it('shows client activity when it fits and drops the idle user when space is sho
     activity: undefined,
     endpoint: undefined,
   }));
-  const low = clusterViewScene(
-    { members: sampleMembers(5), clients, links: [], partition: [] },
-    368,
-    190,
-    { bare: true },
-  );
-  expect(low.clients.map(({ client }) => client.name)).toEqual(['quick', 'certain']);
+  const shown = (count: number, width: number): readonly string[] =>
+    clusterViewScene(
+      { members: sampleMembers(count), clients, links: [], partition: [] },
+      width,
+      190,
+      { largeText: true },
+    ).clients.map(({ client }) => client.name);
+  expect(shown(5, 368)).toEqual(['you', 'quick', 'certain']);
+  expect(shown(7, 368)).toEqual(['quick']);
 });
 
-it("truncates a member's fault label at the edge of the view", () => {
+it("truncates a member's faults to the width of its label", () => {
   const faults = 'disk 300 ms · torn write';
-  expect(truncateToView(faults, { x: 320, y: 0, anchor: 'start' }, 15, 420)).toBe('disk 300 …');
-  expect(truncateToView(faults, { x: 60, y: 0, anchor: 'middle' }, 12, 420)).toBe(
-    'disk 300 ms · t…',
+  expect(truncate(faults, 13, 78)).toBe('disk 300 …');
+  expect(truncate(faults, 13, 200)).toBe(faults);
+});
+
+const isComplete = ({ members }: ClusterViewScene): boolean =>
+  members.every(({ label }) => label.role && label.indexes && label.warnings && label.button);
+
+describe('member label', () => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 12])(
+    'is complete with %i members at 1280 × 720 and larger',
+    (count) => {
+      const found: string[] = [];
+      for (const touch of [false, true])
+        for (const width of [840, 1000, 1480])
+          for (let height = minClusterViewHeight(count, width); height < 700; height += 13) {
+            const scene = sceneOf(count, width, height, { touch });
+            const problems = [...clashes(scene, english)];
+            if (!isComplete(scene)) problems.push('incomplete');
+            if (scene.clients.length < 2) problems.push('a client is missing');
+            found.push(...problems.map((problem) => `${width} × ${height}: ${problem}`));
+          }
+      expect(found.join('\n')).toBe('');
+    },
   );
-  expect(truncateToView(faults, { x: 320, y: 0, anchor: 'end' }, 15, 420)).toBe(faults);
+
+  it('needs at most 240 px for nine members', () => {
+    expect(minClusterViewHeight(9, 840)).toBeLessThanOrEqual(240);
+  });
+
+  it.each([358, 368, 392])('is complete with three members on a phone, %i px wide', (width) => {
+    const height = minClusterViewHeight(3, width);
+    const scene = sceneOf(3, width, height);
+    expect(height).toBeLessThanOrEqual(240);
+    expect(isComplete(scene)).toBe(true);
+    const sizes = scene.members.map(
+      ({ label: { button } }) =>
+        button && Math.min(button.right - button.left, button.bottom - button.top),
+    );
+    expect(sizes).toEqual([44, 44, 44]);
+  });
+
+  it('fits the longer names of a second cluster', () => {
+    const copies = [1, 2, 3].map((at) => sampleMember(3 + at, { name: `mirror-${at}` }));
+    const members = [...sampleMembers(3), ...copies];
+    const scene = clusterViewScene({ members, clients: [], links: [], partition: [] }, 840, 260);
+    expect([isComplete(scene), clashes(scene, english)]).toEqual([true, []]);
+  });
+
+  it.each(ROOMS)('has a role but no button in presentation mode at %i × %i', (width, height) => {
+    for (const { label } of sceneOf(3, width, height, { largeText: true }).members)
+      expect([label.role !== undefined, label.button]).toEqual([true, undefined]);
+  });
+
+  it('stays in place when roles, indexes and partitions change', () => {
+    const before = sceneOf(3, 840, 320);
+    const changed = { role: 'pre-candidate', lastIndex: 12_345, commit: 12_340 } as const;
+    const members = [1, 2, 3].map((at) => sampleMember(at, changed));
+    const partition = [['etcd-3'], ['etcd-1', 'etcd-2']];
+    const after = clusterViewScene({ members, clients: [], links: [], partition }, 840, 320);
+    expect(after.members.map(({ label }) => label)).toEqual(
+      before.members.map(({ label }) => label),
+    );
+  });
+});
+
+const labelTexts = (inFlight: readonly MessageView[], playback: Playback): readonly string[] =>
+  labelMessages(sceneOf(3, 840, 320), inFlight, playback, english, { still: false }).map(
+    ({ text }) => text,
+  );
+
+describe('message label', () => {
+  const append = sampleMessage({ entries: 1, fields: [['index', '13']] });
+  const heartbeat = sampleMessage({ id: 2, kind: 'heartbeat', to: 'etcd-3', entries: 0 });
+  const slow = { rate: 0.001 };
+
+  it('names the message and its entries', () => {
+    expect(labelTexts([append], slow)).toEqual(['AppendEntries · entry 14']);
+    expect(labelTexts([{ ...append, entries: 3 }], slow)).toEqual([
+      'AppendEntries · entries 14–16',
+    ]);
+    expect(labelTexts([{ ...append, kind: 'vote' }], slow)).toEqual(['RequestVote']);
+  });
+
+  it('is shown for a heartbeat only while time is paused', () => {
+    expect(labelTexts([heartbeat], slow)).toEqual([]);
+    expect(labelTexts([heartbeat], { pausedAt: 3000 })).toEqual(['Heartbeat']);
+  });
+
+  it('is omitted if messages are too fast or too many to read', () => {
+    expect(labelTexts([append], { rate: 1 })).toEqual([]);
+    expect(
+      labelTexts(
+        Array.from({ length: 7 }, (_, id) => ({ ...append, id })),
+        slow,
+      ),
+    ).toEqual([]);
+  });
+
+  it.each([3, 5, 9])('overlaps nothing with %i members', (count) => {
+    const inFlight = sampleMembers(Math.min(count, 4))
+      .slice(1)
+      .flatMap(({ name }, at) => [
+        { ...append, id: at, to: name },
+        { ...append, id: 10 + at, kind: 'append-ack' as const, from: name, to: 'etcd-1' },
+      ]);
+    let shown = 0;
+    for (const [width, height] of PAGES)
+      for (const playback of [slow, { pausedAt: 1500 }, { pausedAt: 3000 }]) {
+        const scene = sceneOf(count, width, height, { alone: 1 });
+        const labels = labelMessages(scene, inFlight, playback, english, { still: false });
+        const boxes = labels.map(({ id, box }) => ({ name: `message ${id}`, box }));
+        expect(clashes(scene, english, boxes).join('\n')).toBe('');
+        shown += labels.length;
+      }
+    expect(shown).toBeGreaterThan(3 * PAGES.length);
+  });
 });
 
 it('picks the largest scale that fits the available space', () => {
-  expect(fittingScale(3, 1230, 440, 2, { bare: true })).toBe(2);
-  expect(fittingScale(3, 1230, 360, 2, { bare: true })).toBe(1.85);
-  expect(fittingScale(5, 654, 640, 2, { bare: true })).toBe(2);
+  expect(fittingScale(3, 1230, 440, 2, true)).toBe(2);
+  expect(fittingScale(3, 1230, 360, 2, true)).toBe(1.85);
+  expect(fittingScale(5, 654, 640, 2, true)).toBe(2);
   expect(fittingScale(3, 780, 330, 1)).toBe(1);
-  expect(fittingScale(5, 620, 200, 1)).toBe(0.75);
+  expect(fittingScale(9, 620, 200, 1)).toBe(0.8);
 });
 
 describe('partition label', () => {
@@ -277,13 +382,21 @@ describe('partition label', () => {
   )(
     'overlaps nothing with %i members and the first %i cut off at %i × %i',
     (count, alone, width, height) => {
-      const bare = ROOMS.some(([w]) => w === width);
-      const found = clashes(sceneOf(count, width, height, { bare, alone, busy: false }), bare, [
-        english.roles.follower,
-      ]);
-      expect(found.filter((clash) => clash.includes('cut')).join('\n')).toBe('');
+      const largeText = ROOMS.some(([w]) => w === width);
+      const scene = sceneOf(count, width, height, { largeText, alone, busy: false });
+      expect(scene.cuts.map(({ label }) => label !== undefined)).toEqual([true]);
+      expect(clashes(scene, english).join('\n')).toBe('');
     },
   );
+
+  it.each(PAGES)('does not overlap the label of another partition at %i × %i', (width, height) => {
+    const members = sampleMembers(5);
+    const partition = members.map(({ name }) => [name]);
+    const frame = { members, clients: [], links: [], partition };
+    const scene = clusterViewScene(frame, width, height, { cutLabel: english.stage.cut });
+    expect(scene.cuts.filter(({ label }) => label !== undefined).length).toBeGreaterThan(1);
+    expect(clashes(scene, english).join('\n')).toBe('');
+  });
 });
 
 /**
@@ -299,14 +412,16 @@ function touchedByCuts(count: number, width: number, height: number): readonly s
   return runs.flatMap(([first, length]) => {
     const side = Array.from({ length }, (_, at) => names[(first + at) % count] ?? '');
     const partition = [side, names.filter((name) => !side.includes(name))];
-    const {
-      cuts,
-      members: shapes,
-      ring,
-    } = clusterViewScene({ members, clients: [], links: [], partition }, width, height);
+    const { cuts, ring } = clusterViewScene(
+      { members, clients: [], links: [], partition },
+      width,
+      height,
+    );
     return cuts.flatMap(({ curve }) =>
-      touchedBy(curve, shapes, ring.crowded).flatMap(({ name, part }) =>
-        part === 'line' ? [] : [`the cut of ${side.join(' and ')} touches the ${part} of ${name}`],
+      touchedBy(curve, ring).flatMap((part, at) =>
+        part === undefined || part === 'line'
+          ? []
+          : [`the cut of ${side.join(' and ')} touches the ${part} of ${names[at]}`],
       ),
     );
   });
@@ -344,7 +459,7 @@ describe('partition line', () => {
 });
 
 it('moves a crown outward if it would overlap a neighbor', () => {
-  const { members } = sceneOf(7, 487, 225, { bare: true });
+  const { members } = sceneOf(7, 487, 225, { largeText: true });
   expect(members.some(({ crown }) => crown.x !== 0)).toBe(true);
 });
 
@@ -372,7 +487,7 @@ it.each([
   expect(clients.map(({ client }) => client).slice(-3)).toEqual(busy);
   const boxes = clients.map(({ client, place, label, characters, nameCharacters }) => [
     discBox(place, 10),
-    textBox(label, client.name.slice(0, nameCharacters), CLUSTER_VIEW_TYPE.page.line),
+    textBox(label, client.name.slice(0, nameCharacters), fontSizes(false).client),
     textBox({ ...label, y: label.y + 17 }, client.activity?.slice(0, characters) ?? '', 13),
   ]);
   expect(boxes.flat().filter(({ left, right }) => left < 0 || right > width)).toEqual([]);

@@ -3,19 +3,23 @@
  * message-place.ts for messages.
  */
 
-import type { Frame } from '#protocol/frame.ts';
-import { clientShapes, type ClientShape } from '#web/features/cluster/drawing/client-layout.ts';
-import { cutShapes, type CutShape } from '#web/features/cluster/drawing/cut-line.ts';
-import { placeCutLabel } from '#web/features/cluster/drawing/cut-label.ts';
+import { assertDefined } from '#base/assert.ts';
+import type { ClientView, Frame } from '#protocol/frame.ts';
 import {
-  isSevered,
-  linkShapes,
-  type LinkShape,
-} from '#web/features/cluster/drawing/link-shapes.ts';
-import { crownPlace, placeNames } from '#web/features/cluster/drawing/member-label.ts';
+  clientShape,
+  clientSlots,
+  rankClients,
+  type ClientShape,
+  type ClientSlot,
+} from '#web/features/cluster/drawing/client-layout.ts';
+import { fontSizes, occupy, type Space } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { cutCurves } from '#web/features/cluster/drawing/cut-line.ts';
+import { labelCuts, type CutShape } from '#web/features/cluster/drawing/cut-label.ts';
+import { linkShapes, type LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
 import { between, round, rounded } from '#web/shared/drawing/point.ts';
 import {
   layOutRing,
+  spaceAround,
   type RingLayout,
   type RingOptions,
 } from '#web/features/cluster/drawing/ring-layout.ts';
@@ -29,6 +33,13 @@ export interface ClusterViewScene {
   readonly clients: readonly ClientShape[];
   /** The note that all links share, which is shown only once. */
   readonly everyLink: string;
+  /** The space that is left for the labels of messages. */
+  readonly space: Space;
+}
+
+export interface SceneOptions extends RingOptions {
+  /** The label of a partition line. */
+  readonly cutLabel?: string;
 }
 
 /** A learner's radius relative to a voter's. */
@@ -37,52 +48,90 @@ const LEARNER = 0.78;
 const NOTES_MAX = 2;
 /** Fraction of the distance that a note moves toward the center of a narrow ring. */
 const NOTE_INWARDS = 0.3;
+const CACHE_MAX = 32;
+
+/** Returns a cache for a layout search. Most frames change the scene, but not its geometry. */
+function createCache<T>(): (key: string, compute: () => T) => T {
+  const entries = new Map<string, { readonly value: T }>();
+  return (key, compute) => {
+    const entry = entries.get(key) ?? { value: compute() };
+    if (entries.size >= CACHE_MAX) entries.clear();
+    entries.set(key, entry);
+    return entry.value;
+  };
+}
+
+const cachedRing = createCache<RingLayout>();
+const cachedClients = createCache<readonly ClientSlot[] | undefined>();
+const cachedCurves = createCache<readonly CutShape['curve'][]>();
+const cachedCuts = createCache<Pick<ClusterViewScene, 'cuts' | 'space'>>();
+
+/** Places as many clients as fit, in their original order. */
+function placeClients(
+  ring: RingLayout,
+  ringKey: string,
+  clients: readonly ClientView[],
+): readonly ClientSlot[] {
+  for (let kept = rankClients(clients); kept.length > 0; kept = kept.slice(0, -1)) {
+    const names = clients.map(({ name }) => name).filter((name) => kept.includes(name));
+    const slots = cachedClients(ringKey + JSON.stringify(names), () => clientSlots(ring, names));
+    if (slots !== undefined) return slots;
+  }
+  return [];
+}
 
 /** Lays out a frame at `width` × `height` pixels. */
 export function clusterViewScene(
   frame: Pick<Frame, 'members' | 'clients' | 'links' | 'partition'>,
   width: number,
   height: number,
-  options: RingOptions = {},
+  options: SceneOptions = {},
 ): ClusterViewScene {
-  const { members, partition } = frame;
-  const ring = layOutRing(members.length, width, height, options);
-  const names = members.map((member) => member.name);
-  const apart = (a: string | undefined, b: string | undefined): boolean =>
-    isSevered([], partition, a ?? '', b ?? '');
-  // On a larger ring, the next member occupies the space to the right.
-  const cutLeft =
-    members.length <= 7 && apart(names[0], names.at(-1)) && !apart(names[0], names[1]);
-  const discs = members.map((member, at) => ({
-    member,
-    place: ring.members[at] ?? ring.centre,
-    radius: member.learner ? round(ring.nodeRadius * LEARNER) : ring.nodeRadius,
-  }));
-  const named = placeNames(ring, discs, cutLeft);
-  const shapes = named.map((shape): MemberShape => {
-    const others = named.filter((other) => other !== shape);
-    return { ...shape, crown: crownPlace(ring, shape, others) };
+  const names = frame.members.map(({ name }) => name);
+  const ringKey = JSON.stringify([names, width, height, options]);
+  const ring = cachedRing(ringKey, () => layOutRing(names, width, height, options));
+  const members = frame.members.map((member, at): MemberShape => {
+    const { place, radius, label, crown } = assertDefined(ring.slots[at], 'a slot');
+    return { member, place, label, crown, radius: round(radius * (member.learner ? LEARNER : 1)) };
   });
+
+  const slots = placeClients(ring, ringKey, frame.clients);
+  const clients = slots.map((slot) => {
+    const client = frame.clients.find(({ name }) => name === slot.name);
+    return clientShape(slot, assertDefined(client, slot.name), members);
+  });
+
+  const cutKey = ringKey + JSON.stringify(frame.partition);
+  const { cuts, space } = cachedCuts(cutKey + JSON.stringify(slots.map(({ name }) => name)), () => {
+    const free = occupy(
+      spaceAround(ring),
+      slots.map(({ box }) => box),
+    );
+    const curves = cachedCurves(cutKey, () => cutCurves(ring, names, frame.partition));
+    const shapes = labelCuts(curves, options.cutLabel ?? '', fontSizes(ring.largeText).cut, free);
+    const labels = shapes.flatMap(({ label }) => label?.box ?? []);
+    return { cuts: shapes, space: occupy(free, labels) };
+  });
+
   // In a narrow view, names sit below the members, next to the outer links.
-  const links = linkShapes(shapes, frame).map((link) =>
+  const links = linkShapes(members, frame).map((link) =>
     ring.compact
       ? { ...link, middle: rounded(between(link.middle, ring.centre, NOTE_INWARDS)) }
       : link,
   );
-  const clients = clientShapes(ring, shapes, frame.clients);
-  const [note] = links;
+  const [first] = links;
   const alike =
     links.length > NOTES_MAX &&
-    note !== undefined &&
-    links.every((link) => link.note === note.note);
+    first !== undefined &&
+    first.note !== '' &&
+    links.every((link) => link.note === first.note);
   return {
     ring,
-    members: shapes,
+    members,
     links: alike ? links.map((link) => ({ ...link, note: '' })) : links,
-    cuts: cutShapes(ring, shapes, partition).map((cut) =>
-      placeCutLabel(cut, shapes, clients, ring),
-    ),
+    cuts,
     clients,
-    everyLink: alike ? note.note : '',
+    everyLink: alike ? first.note : '',
+    space,
   };
 }

@@ -2,7 +2,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
-import { cutShapes } from '#web/features/cluster/drawing/cut-line.ts';
+import { cutCurves } from '#web/features/cluster/drawing/cut-line.ts';
 import {
   MemberDrawing,
   timerArc,
@@ -26,6 +26,12 @@ const sceneOf = (count: number, width = 1000, height = 600) =>
     width,
     height,
   );
+const ringOf = (count: number, width = 1000, height = 600) =>
+  layOutRing(
+    members(count).map(({ name }) => name),
+    width,
+    height,
+  );
 const bothWays = (
   from: string,
   to: string,
@@ -40,8 +46,6 @@ const draw = (changed: Partial<MemberView>, now?: number): string =>
       shape={{
         member: member(1, changed),
         radius: 40,
-        place: { x: 0, y: 0 },
-        label: { x: 0, y: 0, anchor: 'middle' },
         crown: crownAbove(40),
       }}
       termWord="term"
@@ -51,13 +55,24 @@ const draw = (changed: Partial<MemberView>, now?: number): string =>
 
 describe('ring', () => {
   it('places the first member at the top and continues clockwise', () => {
-    expect(layOutRing(3, 1000, 600).members).toEqual([
-      { x: 525, y: 122 },
-      { x: 808, y: 486.1 },
-      { x: 242, y: 486.1 },
-    ]);
-    expect(layOutRing(1, 1000, 600).members).toHaveLength(1);
-    expect(layOutRing(0, 1000, 600).members).toEqual([]);
+    expect(ringOf(3).slots.map(({ place }) => place)).toMatchInlineSnapshot(`
+      [
+        {
+          "x": 500,
+          "y": 105,
+        },
+        {
+          "x": 793,
+          "y": 513,
+        },
+        {
+          "x": 207,
+          "y": 513,
+        },
+      ]
+    `);
+    expect(ringOf(1).slots).toHaveLength(1);
+    expect(ringOf(0).slots).toEqual([]);
   });
 
   it.each(
@@ -71,14 +86,14 @@ describe('ring', () => {
       ].map(([width, height]) => [count, width ?? 0, height ?? 0] as const),
     ),
   )('keeps %i members in bounds and apart at %i × %i', (count, width, height) => {
-    const ring = layOutRing(count, width, height);
-    ring.members.forEach((a, at) => {
-      expect(a.x).toBeGreaterThanOrEqual(ring.nodeRadius);
-      expect(a.x).toBeLessThanOrEqual(width - ring.nodeRadius);
-      expect(a.y).toBeGreaterThanOrEqual(ring.nodeRadius);
-      expect(a.y).toBeLessThanOrEqual(height - ring.nodeRadius);
-      for (const b of ring.members.slice(at + 1))
-        expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * ring.nodeRadius);
+    const { slots } = ringOf(count, width, height);
+    slots.forEach(({ place: a, radius }, at) => {
+      expect(a.x).toBeGreaterThanOrEqual(radius);
+      expect(a.x).toBeLessThanOrEqual(width - radius);
+      expect(a.y).toBeGreaterThanOrEqual(radius);
+      expect(a.y).toBeLessThanOrEqual(height - radius);
+      for (const { place: b } of slots.slice(at + 1))
+        expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * radius);
     });
   });
 
@@ -132,30 +147,38 @@ describe('ring', () => {
 });
 
 describe('partition', () => {
-  const ring = layOutRing(5, 1000, 600);
+  const ring = ringOf(5);
   const names = members(5).map((each) => each.name);
-  const shapes = clusterViewScene(
-    { members: members(5), clients: [], links: [], partition: [] },
-    1000,
-    600,
-  ).members;
 
   it('is one line when each side is contiguous', () => {
     expect(
-      cutShapes(ring, shapes, [
+      cutCurves(ring, names, [
         ['etcd-1', 'etcd-2'],
         ['etcd-3', 'etcd-4', 'etcd-5'],
-      ]).map((shape) => shape.path),
+      ]),
     ).toMatchInlineSnapshot(`
       [
-        "M287.1 101.8Q538.9 310.2 909.9 407.8",
+        {
+          "control": {
+            "x": 514.3,
+            "y": 316,
+          },
+          "from": {
+            "x": 256.6,
+            "y": 82.4,
+          },
+          "to": {
+            "x": 893.8,
+            "y": 425.3,
+          },
+        },
       ]
     `);
   });
 
   it('is one line per run when a side is not contiguous', () => {
     expect(
-      cutShapes(ring, shapes, [
+      cutCurves(ring, names, [
         ['etcd-1', 'etcd-3'],
         ['etcd-2', 'etcd-4', 'etcd-5'],
       ]),
@@ -163,8 +186,8 @@ describe('partition', () => {
   });
 
   it('has no line with fewer than two sides', () => {
-    expect(cutShapes(ring, shapes, [])).toEqual([]);
-    expect(cutShapes(ring, shapes, [names])).toEqual([]);
+    expect(cutCurves(ring, names, [])).toEqual([]);
+    expect(cutCurves(ring, names, [names])).toEqual([]);
   });
 });
 
@@ -182,16 +205,16 @@ describe('message', () => {
     expect([start?.place, middle?.place, end?.place]).toMatchInlineSnapshot(`
       [
         {
-          "x": 553.6,
-          "y": 166.9,
+          "x": 526.9,
+          "y": 151,
         },
         {
-          "x": 662.6,
-          "y": 307.1,
+          "x": 642.4,
+          "y": 311.9,
         },
         {
-          "x": 771.5,
-          "y": 447.3,
+          "x": 758,
+          "y": 472.9,
         },
       ]
     `);
@@ -257,7 +280,7 @@ describe('message', () => {
 describe('member', () => {
   it('has a solid ring and a crown as leader', () => {
     expect(draw({ role: 'leader' })).toMatchInlineSnapshot(
-      `"<g class="member term-2 life-up role-leader"><circle class="ring ring-leader" r="47"></circle><circle class="disc" r="40"></circle><text class="term-number" y="3">2</text><text class="term-word" y="19">term</text><g transform="translate(0 -53)"><path class="crown" d="M-10 0V-13L-5 -6.5L0 -15L5 -6.5L10 -13V0Z"></path></g></g>"`,
+      `"<g class="member term-2 life-up role-leader"><circle class="ring ring-leader" r="47"></circle><circle class="disc" r="40"></circle><text class="term-word" y="-8">term</text><text class="term-number" y="15">2</text><g transform="translate(0 -51)"><path class="crown" d="M-10 0V-13L-5 -6.5L0 -15L5 -6.5L10 -13V0Z"></path></g></g>"`,
     );
   });
 
@@ -294,9 +317,15 @@ describe('member', () => {
     expect(svg).toContain('ring-candidate');
   });
 
+  it('keeps its last term while it is down, and has none before it starts', () => {
+    expect(draw({ life: 'dead', term: 7 })).toContain('>7</text>');
+    expect(draw({ life: 'dead', term: 0 })).not.toContain('<text');
+  });
+
   it('has distinct marks when frozen, dead or crashed', () => {
     expect(draw({ life: 'frozen' })).toContain('class="hatch"');
-    expect(draw({ life: 'dead', role: 'leader' })).toContain('class="crossed"');
+    expect(draw({ life: 'dead', role: 'leader' })).toContain('term-0 life-dead');
+    expect(draw({ life: 'dead', role: 'leader' })).not.toContain('class="ring');
     expect(draw({ life: 'dead', role: 'leader' })).not.toContain('crown');
     expect(draw({ life: 'crashed' })).toContain('crashed-mark');
   });

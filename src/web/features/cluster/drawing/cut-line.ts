@@ -4,33 +4,7 @@
  */
 
 import { cutCurve, type CutCurve } from '#web/features/cluster/drawing/cut-path.ts';
-import type { NamedDisc } from '#web/features/cluster/drawing/member-label.ts';
-import { ringAngle, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
-import { round, type Point } from '#web/shared/drawing/point.ts';
-
-/** One partition curve, with its SVG path and label position. */
-export interface CutShape {
-  readonly path: string;
-  readonly curve: CutCurve;
-  readonly label: Point & { readonly anchor: 'start' | 'end' };
-  /** Alternative label position at the other end. */
-  readonly otherLabel: CutShape['label'];
-}
-
-/** Minimum distance from a label to the edge of the view, in pixels. */
-const EDGE = 6;
-const WORD = 30;
-
-/** Places a label just beyond the end of a curve, within the view. */
-function wordPlace(ring: RingLayout, end: Point): CutShape['label'] {
-  const anchor = end.x >= ring.centre.x ? 'start' : 'end';
-  const wanted = anchor === 'start' ? end.x + 6 : end.x - 6;
-  const x =
-    anchor === 'start' ? Math.min(wanted, ring.width - EDGE - WORD) : Math.max(wanted, EDGE + WORD);
-  // If it does not fit beside the end, put it above.
-  const y = x === wanted ? end.y + 4 : end.y - 10;
-  return { x: round(x), y: round(Math.min(Math.max(y, 16), ring.height - EDGE)), anchor };
-}
+import type { RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
 
 /**
  * Returns the runs of adjacent members on the same side, each as a first ring position and a count.
@@ -52,15 +26,18 @@ function runsOf(
   return runs;
 }
 
-/** @param sides Member names for each side. An unlisted member forms its own side. */
-export function cutShapes(
+/**
+ * @param names All members, in ring order.
+ * @param sides Member names for each side. An unlisted member forms its own side.
+ */
+export function cutCurves(
   ring: RingLayout,
-  members: readonly NamedDisc[],
+  names: readonly string[],
   sides: readonly (readonly string[])[],
-): readonly CutShape[] {
+): readonly CutCurve[] {
   if (sides.length < 2) return [];
-  const sideAt = members.map(({ member }, at) => {
-    const side = sides.findIndex((names) => names.includes(member.name));
+  const sideAt = names.map((name, at) => {
+    const side = sides.findIndex((each) => each.includes(name));
     return side < 0 ? sides.length + at : side;
   });
   const sizes = new Map<number, number>();
@@ -68,31 +45,5 @@ export function cutShapes(
   const home = [...sizes].sort((a, b) => b[1] - a[1])[0]?.[0];
   return runsOf(sideAt)
     .filter((run) => run.side !== home)
-    .flatMap((run) => {
-      const isCutOff = (at: number): boolean =>
-        (at - run.first + members.length) % members.length < run.count;
-      const cut = {
-        from: ringAngle(run.first - 0.5, members.length),
-        to: ringAngle(run.first + run.count - 0.5, members.length),
-        count: run.count,
-        members: members.filter((_, at) => isCutOff(at)),
-      };
-      const curve = cutCurve(
-        ring,
-        cut,
-        members.filter((_, at) => !isCutOff(at)),
-      );
-      if (curve === undefined) return [];
-      const { from: a, control, to: b } = curve;
-      // Label the right end, or the upper end in a narrow view, where clients are at the bottom.
-      const [end, other] = (ring.compact ? a.y < b.y : a.x > b.x) ? [a, b] : [b, a];
-      return [
-        {
-          curve,
-          path: `M${a.x} ${a.y}Q${control.x} ${control.y} ${b.x} ${b.y}`,
-          label: wordPlace(ring, end),
-          otherLabel: wordPlace(ring, other),
-        },
-      ];
-    });
+    .flatMap((run) => cutCurve(ring, run) ?? []);
 }

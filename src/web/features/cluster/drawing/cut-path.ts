@@ -4,11 +4,11 @@
  * endpoints and bend, and the simplest one with the fewest collisions wins.
  */
 
-import { labelBoxes, type NamedDisc } from '#web/features/cluster/drawing/member-label.ts';
+import { polygonContains, scaleLinear } from 'd3';
 import type { Point } from '#web/shared/drawing/point.ts';
 import { ringPoint, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
-import type { Box } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { RING_GAP } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import { boxAt, fontSizes, labelBoxes } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { RING_GAP, type Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** A quadratic curve. */
 export interface CutCurve {
@@ -17,15 +17,10 @@ export interface CutCurve {
   readonly to: Point;
 }
 
-/**
- * Adjacent members that are cut off together. `from` and `to` are the angles (in radians) halfway
- * to the neighbors on either side.
- */
+/** Adjacent members that are cut off together, starting at ring position `first`. */
 export interface CutRun {
-  readonly from: number;
-  readonly to: number;
+  readonly first: number;
   readonly count: number;
-  readonly members: readonly NamedDisc[];
 }
 
 /** Endpoint distances from the center, in ring radii, simplest first. */
@@ -41,8 +36,6 @@ const DEPTHS = [0.5, 0.35, 0.65, 0.2, 0.8, 0.05, 0.95, -0.2, 1.2];
 const SAMPLES = 48;
 /** Costs of touching a disc, name or status line, and of deviating from the simplest curve. */
 const WEIGHT = { disc: 300, name: 60, line: 12, depth: 2, shift: 2, outside: 3 } as const;
-/** Cache size. The view is redrawn often, but its geometry rarely changes. */
-const CACHE_MAX = 32;
 
 /** Returns the point on a curve at `t`, from 0 to 1. */
 export function curvePoint({ from, control, to }: CutCurve, t: number): Point {
@@ -54,48 +47,39 @@ export function curvePoint({ from, control, to }: CutCurve, t: number): Point {
  * The most significant part of a member that a curve touches: its disc, then its name, then a
  * status line.
  */
-export interface Touched {
-  readonly name: string;
-  readonly part: 'disc' | 'name' | 'line';
-}
+type Part = 'disc' | 'name' | 'line';
 
-/** A member's disc, with its squared clearance, and its label boxes. */
+/** A member's disc, with its squared clearance, and its label boxes, starting with the name. */
 interface Obstacle {
-  readonly name: string;
   readonly place: Point;
   readonly nearest: number;
   readonly label: readonly Box[];
 }
 
-const obstacleOf =
-  (crowded: boolean) =>
-  (shape: NamedDisc): Obstacle => ({
-    name: shape.member.name,
-    place: shape.place,
-    nearest: (shape.radius + RING_GAP) ** 2,
-    label: labelBoxes(shape, crowded),
+function obstaclesOf({ slots, nameWidth, largeText }: RingLayout): readonly Obstacle[] {
+  const size = fontSizes(largeText).name;
+  return slots.map(({ place, radius, label }) => {
+    const { x, y, anchor } = label.name;
+    const left = x - { start: 0, middle: 0.5, end: 1 }[anchor] * nameWidth;
+    return {
+      place,
+      nearest: (radius + RING_GAP) ** 2,
+      label: [boxAt(left, y - 0.8 * size, nameWidth, 1.02 * size), ...labelBoxes(label)],
+    };
   });
+}
 
 const samplesOf = (curve: CutCurve): readonly Point[] =>
   Array.from({ length: SAMPLES + 1 }, (_, at) => curvePoint(curve, at / SAMPLES));
 
-/** Returns the member parts that a curve touches. */
-export function touchedBy(
-  curve: CutCurve,
-  members: readonly NamedDisc[],
-  crowded: boolean,
-): readonly Touched[] {
-  const points = samplesOf(curve);
-  return members.map(obstacleOf(crowded)).flatMap((obstacle) => {
-    const part = touchedPart(points, obstacle);
-    return part === undefined ? [] : [{ name: obstacle.name, part }];
-  });
-}
+/** Returns the part of each member that a curve touches, in ring order. */
+export const touchedBy = (curve: CutCurve, ring: RingLayout): readonly (Part | undefined)[] =>
+  obstaclesOf(ring).map((obstacle) => touchedPart(samplesOf(curve), obstacle));
 
 function touchedPart(
   points: readonly Point[],
   { place, nearest, label }: Obstacle,
-): Touched['part'] | undefined {
+): Part | undefined {
   let line = label.length;
   for (const { x, y } of points) {
     if ((x - place.x) ** 2 + (y - place.y) ** 2 < nearest) return 'disc';
@@ -114,16 +98,26 @@ interface Candidate {
   readonly plainness: number;
 }
 
-function* candidates(ring: RingLayout, run: CutRun, total: number): Generator<Candidate> {
-  const between = (2 * Math.PI) / total;
-  const axis = (run.from + run.to) / 2;
-  const last = Math.cos((Math.PI * (run.count - 1)) / total);
-  const next = Math.cos((Math.PI * (run.count + 1)) / total);
+/** Returns a function from a fractional ring position to its angle. It continues past one turn. */
+function angleScale({ angles }: RingLayout): (position: number) => number {
+  const turns = [-1, 0, 1].flatMap((turn) => angles.map((angle) => angle + 2 * Math.PI * turn));
+  return scaleLinear(
+    turns.map((_, at) => at - angles.length),
+    turns,
+  );
+}
+
+function* candidates(ring: RingLayout, run: CutRun): Generator<Candidate> {
+  const angleAt = angleScale(ring);
+  const [start, end] = [run.first - 0.5, run.first + run.count - 0.5];
+  const axis = (angleAt(start) + angleAt(end)) / 2;
+  const last = Math.cos((angleAt(end - 0.5) - angleAt(start + 0.5)) / 2);
+  const next = Math.cos((angleAt(end + 0.5) - angleAt(start - 0.5)) / 2);
   for (const [o, outside] of OUTER_RADII.entries())
     for (const [d, depth] of DEPTHS.entries())
       for (const first of SHIFTS)
         for (const second of SHIFTS) {
-          const [from, to] = [run.from + first * between, run.to + second * between];
+          const [from, to] = [angleAt(start + first), angleAt(end + second)];
           const chord = outside * Math.cos((to - from) / 2);
           // A quadratic curve passes halfway between its chord and its control point.
           const control = ringPoint(ring, axis, 2 * (last + (next - last) * depth) - chord);
@@ -142,48 +136,36 @@ function* candidates(ring: RingLayout, run: CutRun, total: number): Generator<Ca
 }
 
 /**
- * Returns whether a curve separates the run from the rest, by closing it outside the ring and
- * testing which members it contains.
+ * Returns a test of whether a curve separates the run from the rest. It closes the curve outside
+ * the ring and checks which members it contains.
  */
-function separates(
-  curve: CutCurve,
-  run: CutRun,
-  rest: readonly NamedDisc[],
-  ring: RingLayout,
-): boolean {
-  const far = ringPoint(ring, (run.from + run.to) / 2, 9);
-  const round = [run.from, run.to].map((angle) => ringPoint(ring, angle, 6));
-  const shape = [
-    ...Array.from({ length: 17 }, (_, at) => curvePoint(curve, at / 16)),
-    round[1] ?? far,
-    far,
-    round[0] ?? far,
+function separator(ring: RingLayout, run: CutRun): (curve: CutCurve) => boolean {
+  const angleAt = angleScale(ring);
+  const [from, to] = [angleAt(run.first - 0.5), angleAt(run.first + run.count - 0.5)];
+  const outside = [
+    ringPoint(ring, to, 6),
+    ringPoint(ring, (from + to) / 2, 9),
+    ringPoint(ring, from, 6),
   ];
-  return (
-    run.members.every(({ place }) => isInside(place, shape)) &&
-    rest.every(({ place }) => !isInside(place, shape))
-  );
+  const total = ring.slots.length;
+  return (curve) => {
+    const inside = Array.from({ length: 17 }, (_, at) => curvePoint(curve, at / 16));
+    const polygon = [...inside, ...outside].map(({ x, y }): [number, number] => [x, y]);
+    return ring.slots.every(({ place }, at) => {
+      const isCutOff = (at - run.first + total) % total < run.count;
+      return polygonContains(polygon, [place.x, place.y]) === isCutOff;
+    });
+  };
 }
 
-function isInside({ x, y }: Point, shape: readonly Point[]): boolean {
-  let inside = false;
-  shape.forEach((a, at) => {
-    const b = shape[(at + 1) % shape.length] ?? a;
-    if (a.y > y !== b.y > y && x < ((b.x - a.x) * (y - a.y)) / (b.y - a.y) + a.x) inside = !inside;
-  });
-  return inside;
-}
-
-function findCurve(
-  ring: RingLayout,
-  run: CutRun,
-  rest: readonly NamedDisc[],
-): CutCurve | undefined {
-  const obstacles = [...run.members, ...rest].map(obstacleOf(ring.crowded));
+/** Returns the curve between a run and the other members, or undefined if none separates them. */
+export function cutCurve(ring: RingLayout, run: CutRun): CutCurve | undefined {
+  const obstacles = obstaclesOf(ring);
+  const separates = separator(ring, run);
   let best: { readonly curve: CutCurve; readonly cost: number } | undefined;
-  for (const { curve, plainness } of candidates(ring, run, obstacles.length)) {
+  for (const { curve, plainness } of candidates(ring, run)) {
     const enough = best?.cost ?? Infinity;
-    if (plainness >= enough || !separates(curve, run, rest, ring)) continue;
+    if (plainness >= enough || !separates(curve)) continue;
     const points = samplesOf(curve);
     let cost = plainness;
     for (const obstacle of obstacles) {
@@ -194,35 +176,4 @@ function findCurve(
     if (cost < enough) best = { curve, cost };
   }
   return best?.curve;
-}
-
-const cache = new Map<string, CutCurve | undefined>();
-
-/** Returns the curve between a run and the other members, or undefined if none separates them. */
-export function cutCurve(
-  ring: RingLayout,
-  run: CutRun,
-  rest: readonly NamedDisc[],
-): CutCurve | undefined {
-  const key = [
-    ring.width,
-    ring.height,
-    ring.crowded,
-    run.from,
-    run.to,
-    ...[...run.members, ...rest].flatMap(({ place, radius, label, member }) => [
-      place.x,
-      place.y,
-      radius,
-      label.x,
-      label.y,
-      label.anchor,
-      member.name,
-    ]),
-  ].join(' ');
-  if (cache.has(key)) return cache.get(key);
-  if (cache.size >= CACHE_MAX) cache.clear();
-  const found = findCurve(ring, run, rest);
-  cache.set(key, found);
-  return found;
 }

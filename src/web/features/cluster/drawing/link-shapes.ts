@@ -37,7 +37,7 @@ function cutWay(links: readonly LinkView[], a: string, b: string): LinkShape['on
 /**
  * Returns whether two members are fully disconnected, by a partition or by cuts in both directions.
  */
-export function isSevered(
+function isSevered(
   links: readonly LinkView[],
   sides: readonly (readonly string[])[],
   a: string,

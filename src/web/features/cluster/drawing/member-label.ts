@@ -1,188 +1,228 @@
-/** Positions a member's name, status lines and crown to avoid overlaps. */
+/**
+ * Positions the members' labels, buttons and crowns. Each label reserves room for the longest role
+ * and for long indexes, so nothing moves when a member's state changes.
+ */
 
-import type { MemberView } from '#protocol/frame.ts';
 import { round, type Point } from '#web/shared/drawing/point.ts';
-import { ringAngle, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
 import {
+  boxAt,
   crownBox,
-  LABEL_LINE,
-  overlap,
-  CLUSTER_VIEW_TYPE,
-  textBox,
-  touchesDisc,
-  type Box,
+  isFree,
+  labelBoxes,
+  occupy,
+  type FontSizes,
+  type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import {
   crownAbove,
   RING_GAP,
+  type Box,
+  type LabelLayout,
   type LabelPlace,
-  type MemberShape,
+  type MemberSlot,
 } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
-/** A member on the ring, without labels. */
-interface Disc {
-  readonly member: MemberView;
-  readonly place: Point;
-  readonly radius: number;
+type Line = 'name' | 'role' | 'indexes' | 'warnings';
+
+/** The content and arrangement of a label. */
+export interface LabelStyle {
+  /** From top to bottom. */
+  readonly lines: readonly Line[];
+  /** Whether the role is on the same line as the name. */
+  readonly inlineRole?: true;
+  /** Where the button goes, relative to a label that is beside its member. */
+  readonly button?: 'below' | 'beside';
 }
 
-/** A member with its name placed, but not yet its crown. */
-export type NamedDisc = Omit<MemberShape, 'crown'>;
+/** The sizes that all labels of a ring share, in pixels. */
+export interface LabelMetrics {
+  readonly fonts: FontSizes;
+  readonly nameWidth: number;
+  readonly buttonHeight: number;
+}
 
-/**
- * Pixels that a side label starts above the member's center. Higher members get more, to clear the
- * neighbor below.
- */
-const SIDE_RISE = 4;
-const SIDE_SPREAD = 12;
-/** Baseline offset that centers a name without status lines on its member, in pixels. */
-const NAME_SINK = 5;
-const TOP_RISE = 24;
-/** Pixels from a disc to a name beside it, and to the baseline of one below or above it. */
-const BESIDE = 22;
-const BELOW = 22;
-const ABOVE = 16;
-/** A larger font needs a lower baseline. */
-const belowOf = (ring: RingLayout): number => (ring.bare ? BELOW + 6 : BELOW);
+/** Width reserved for the role, relative to its font size. */
+const ROLE_WIDTH = 7.1;
+/** Width reserved for `log 999 · commit 999`, relative to the font size of the role. */
+const INDEXES_WIDTH = 10.9;
+const BUTTON_WIDTH = 60;
+/** Gap between the parts of a label, in pixels. */
+const GAP = 6;
+/** Gap between a disc and its label, in pixels. */
+const DISC_GAP = RING_GAP + 2;
 
-/**
- * Returns the default label position: beside members at the sides of the ring, and below those at
- * the bottom.
- * @param cutLeft Whether a partition line passes to the left of the top member.
- */
-function usualLabel(
-  ring: RingLayout,
-  place: Point,
-  at: number,
-  count: number,
-  radius: number,
-  cutLeft: boolean,
-): LabelPlace {
-  const angle = ringAngle(at, count);
-  const u = Math.sin(angle);
-  const v = -Math.cos(angle);
-  if (!ring.flat && (count === 1 || v > 0.4))
-    return {
-      x: place.x,
-      y: round(place.y + radius + (ring.crowded ? belowOf(ring) : 28)),
-      anchor: 'middle',
-    };
-  const out = radius + BESIDE;
-  if (v < -0.9)
-    return {
-      x: round(place.x + (cutLeft ? out : -out)),
-      y: round(place.y - TOP_RISE),
-      anchor: cutLeft ? 'start' : 'end',
-    };
-  if (ring.compact)
-    return {
-      x: place.x,
-      y: round(place.y + radius + (ring.crowded ? belowOf(ring) : 24)),
-      anchor: 'middle',
-    };
+/** Labels with the button below them have room for more line spacing. */
+const lineHeight = (line: Line, style: LabelStyle, { fonts }: LabelMetrics): number =>
+  (line === 'name' ? fonts.name : fonts.line) + (style.button === 'below' ? 4 : 1);
+
+/** Returns the size of a label's text. */
+export function labelSize(
+  style: LabelStyle,
+  metrics: LabelMetrics,
+): { readonly width: number; readonly height: number } {
+  const { fonts, nameWidth } = metrics;
+  const role = ROLE_WIDTH * fonts.line;
+  const widths: Readonly<Record<Line, number>> = {
+    name: style.inlineRole === true ? nameWidth + GAP + role : nameWidth,
+    role,
+    indexes: INDEXES_WIDTH * fonts.line,
+    warnings: role,
+  };
   return {
-    x: round(place.x + (u >= 0 ? 1 : -1) * out),
-    // A lone name shifts away from its neighbors in either half. A name with status lines only
-    // shifts up.
-    y: round(
-      place.y +
-        (ring.crowded ? NAME_SINK + SIDE_SPREAD * v : SIDE_SPREAD * Math.min(0, v) - SIDE_RISE),
-    ),
-    anchor: u >= 0 ? 'start' : 'end',
+    width: Math.ceil(Math.max(...style.lines.map((line) => widths[line]))),
+    height: style.lines.reduce((sum, line) => sum + lineHeight(line, style, metrics), 0),
   };
 }
 
-/** Returns fallback positions for a lone name: beside the disc, above it, or diagonally offset. */
-function otherLabels(ring: RingLayout, { place, radius }: Disc): readonly LabelPlace[] {
-  const out = radius + BESIDE - 6;
-  const outwards = place.x >= ring.centre.x ? 1 : -1;
-  const beside = (side: number, down: number): LabelPlace => ({
-    x: round(place.x + side * out),
-    y: round(place.y + NAME_SINK + down),
-    anchor: side > 0 ? 'start' : 'end',
-  });
-  const slanted = (side: number, down: number): LabelPlace => ({
-    x: round(place.x - side * radius * 0.6),
-    y: round(place.y + down),
-    anchor: side > 0 ? 'start' : 'end',
-  });
-  const [below, above] = [radius + belowOf(ring), -radius - ABOVE];
-  return [
-    ...[0, -8, 8].flatMap((down) => [beside(outwards, down), beside(-outwards, down)]),
-    { x: place.x, y: round(place.y + above), anchor: 'middle' },
-    ...[below, above].flatMap((down) => [slanted(-outwards, down), slanted(outwards, down)]),
-  ];
+/** Returns how far a label and its button extend from the side of a disc. */
+export const labelReach = (style: LabelStyle, metrics: LabelMetrics): number =>
+  DISC_GAP + labelSize(style, metrics).width + (style.button === 'beside' ? GAP + BUTTON_WIDTH : 0);
+
+/** Positions the lines of a label in its box. The name is always on the anchored side. */
+function fillBox(
+  { box, anchor, button }: Candidate,
+  style: LabelStyle,
+  metrics: LabelMetrics,
+): LabelLayout {
+  const x = { start: box.left, middle: (box.left + box.right) / 2, end: box.right }[anchor];
+  const places: Partial<Record<Line, LabelPlace>> = {};
+  let top = box.top;
+  for (const line of style.lines) {
+    const size = line === 'name' ? metrics.fonts.name : metrics.fonts.line;
+    places[line] = { x: round(x), y: round(top + 0.82 * size), anchor };
+    top += lineHeight(line, style, metrics);
+  }
+  const { name = { x, y: top, anchor }, role, indexes, warnings } = places;
+  const offset = (anchor === 'end' ? -1 : 1) * (metrics.nameWidth + GAP);
+  const inline = style.inlineRole === true ? { ...name, x: round(x + offset) } : undefined;
+  return { box, name, role: inline ?? role, indexes, warnings, button };
 }
 
-/** Places each member's name. In a crowded ring, each takes the first free position. */
-export function placeNames(
-  ring: RingLayout,
-  discs: readonly Disc[],
-  cutLeft: boolean,
-): readonly NamedDisc[] {
-  const placed: NamedDisc[] = [];
-  const type = ring.flat || ring.bare ? CLUSTER_VIEW_TYPE.bare.name : CLUSTER_VIEW_TYPE.page.name;
-  discs.forEach((disc, at) => {
-    const usual = usualLabel(ring, disc.place, at, discs.length, disc.radius, cutLeft);
-    const isFree = (label: LabelPlace): boolean => {
-      const box = textBox(label, disc.member.name, type);
-      return (
-        box.left >= 0 &&
-        box.right <= ring.width &&
-        discs.every(({ place, radius }) => !touchesDisc(box, place, radius + RING_GAP)) &&
-        placed.every((other) => !overlap(box, textBox(other.label, other.member.name, type)))
-      );
+/** A possible position of a label. */
+interface Candidate extends Pick<LabelLayout, 'box' | 'button'> {
+  readonly anchor: LabelPlace['anchor'];
+}
+
+type Disc = Space['discs'][number];
+
+const clamp = (value: number, most: number): number =>
+  Math.round(Math.max(0, Math.min(value, most)));
+
+/** Yields the possible positions of a member's label, best first. */
+function* candidates(
+  { place, radius }: Disc,
+  outward: 1 | -1,
+  prefersBelow: boolean,
+  style: LabelStyle,
+  metrics: LabelMetrics,
+  space: Space,
+): Generator<Candidate> {
+  const { width, height } = labelSize(style, metrics);
+  const { buttonHeight } = metrics;
+  // Large discs are in roomy views, where the label can keep more distance.
+  const reach = radius + DISC_GAP + (radius > 24 ? 3 : 0);
+  /** Returns a box that starts `distance` pixels to one side of the member's center. */
+  const aside = (side: number, distance: number, top: number, w: number, h: number): Box =>
+    boxAt(Math.round(place.x + (side > 0 ? distance : -distance - w)), top, w, h);
+  const buttonAside = (side: number, distance: number, middle: number): Box => {
+    const top = clamp(middle - buttonHeight / 2, space.height - buttonHeight);
+    return aside(side, distance, top, BUTTON_WIDTH, buttonHeight);
+  };
+
+  const beside = (side: number, shift: number, distance = reach): Candidate => {
+    const stacked = style.button === 'below' || (style.button !== undefined && prefersBelow);
+    const whole = height + (stacked ? buttonHeight : 0);
+    // The warnings are usually empty, so center the other lines on the member.
+    const blank = style.lines[0] === 'warnings' ? -8 : 0;
+    const top = clamp(place.y - whole / 2 + blank + shift, space.height - whole);
+    const button = stacked
+      ? aside(side, distance, top + height, BUTTON_WIDTH, buttonHeight)
+      : buttonAside(side, distance + width + GAP, top + height / 2);
+    return {
+      box: aside(side, distance, top, width, height),
+      anchor: side > 0 ? 'start' : 'end',
+      button: style.button === undefined ? undefined : button,
     };
-    const label = ring.crowded ? [usual, ...otherLabels(ring, disc)].find(isFree) : undefined;
-    placed.push({ ...disc, label: label ?? usual });
-  });
-  return placed;
+  };
+
+  const stackedOn = (top: number, shift: number): Candidate => {
+    // A line with both name and role is left-aligned, so that the name stays in place.
+    const [anchor, share] =
+      style.inlineRole === true ? (['start', 0.37] as const) : (['middle', 0.5] as const);
+    const left = clamp(place.x - width * share + outward * shift, space.width - width);
+    return {
+      box: boxAt(left, Math.round(top), width, height),
+      anchor,
+      button: style.button === undefined ? undefined : buttonAside(outward, reach, place.y - 6),
+    };
+  };
+
+  const shifts = [0, -8, 8, -16, 16];
+  const isTop = space.discs.every((other) => other.place.y >= place.y);
+  if (prefersBelow && !isTop)
+    for (const shift of [0, 12, 24]) yield stackedOn(place.y + radius + RING_GAP, shift);
+  // Moving outward clears the next disc without taking space from the next label.
+  for (const shift of shifts)
+    for (const extra of [0, 8, 16]) yield beside(outward, shift, reach + extra);
+  // Only the shortest labels may move inside the ring or above their member.
+  if (style.lines.length > 2) return;
+  for (const shift of [0, 12, -12]) yield stackedOn(place.y - radius - RING_GAP - height, shift);
+  for (const shift of shifts) yield beside(-outward, shift);
 }
 
-/** A status line of typical length. */
-const USUAL_LINE = 'no quorum';
+/** Crown positions to try, in degrees from vertical. Positive is outward. */
+const CROWN_ANGLES = [0, 30, 45, -30, -45, 60, -60, 75, -75, 90, -90];
 
-/** Returns the boxes of a member's name and, unless the ring is crowded, its two status lines. */
-export function labelBoxes({ label, member }: NamedDisc, crowded: boolean): readonly Box[] {
-  const type = CLUSTER_VIEW_TYPE.bare;
-  const lines = crowded ? [] : [1, 2];
-  return [
-    textBox(label, member.name, type.name),
-    ...lines.map((line) =>
-      textBox({ ...label, y: label.y + line * LABEL_LINE }, USUAL_LINE, type.line),
-    ),
-  ];
-}
-
-/** Returns whether a box overlaps a member's label. */
-export const overlapsLabel = (box: Box, shape: NamedDisc, crowded: boolean): boolean =>
-  labelBoxes(shape, crowded).some((part) => overlap(box, part));
-
-/**
- * Places the crown above the member, or off to the side if another disc or a label is in the way.
- */
-export function crownPlace(
-  ring: RingLayout,
-  shape: NamedDisc,
-  others: readonly NamedDisc[],
-): Point {
-  const foot = shape.radius + 13;
-  const above = crownAbove(shape.radius);
-  const outwards = shape.place.x >= ring.centre.x ? 1 : -1;
-  /** Angle from vertical. Positive is outward. */
-  const beside = (degrees: number): Point => {
+/** Places the crown above the member, or off to the side if something is in the way. */
+function crownPlace(disc: Disc, outward: number, space: Space): Point | undefined {
+  const others = { ...space, discs: space.discs.filter((other) => other !== disc) };
+  const foot = disc.radius + RING_GAP;
+  return CROWN_ANGLES.map((degrees) => {
     const angle = (degrees * Math.PI) / 180;
-    return { x: round(outwards * foot * Math.sin(angle)), y: round(-foot * Math.cos(angle)) };
-  };
-  const isFree = (at: Point): boolean => {
-    const box = crownBox({ x: shape.place.x + at.x, y: shape.place.y + at.y });
-    return [shape, ...others].every(
-      (other) =>
-        (other === shape || !touchesDisc(box, other.place, other.radius + RING_GAP)) &&
-        !overlapsLabel(box, other, ring.crowded),
-    );
-  };
-  return (
-    [above, ...[30, 45, -30, -45, 60, -60, 75, -75, 90, -90].map(beside)].find(isFree) ?? above
-  );
+    return {
+      x: round(outward * (foot + 9) * Math.sin(angle)),
+      y: round(-foot * Math.cos(angle) + 6 * Math.sin(angle) ** 4),
+    };
+  }).find((crown) => isFree(crownBox({ place: disc.place, crown }), others));
+}
+
+/** Where labels go, and what to do if one does not fit. */
+export interface LabelPlacement {
+  readonly centre: Point;
+  /** Whether labels go below their members rather than beside them. */
+  readonly below: boolean;
+  /** Whether to accept overlaps rather than give up. */
+  readonly force: boolean;
+}
+
+/** Gives each disc in `space` a label and a crown. Returns undefined if they do not all fit. */
+export function placeLabels(
+  space: Space,
+  style: LabelStyle,
+  metrics: LabelMetrics,
+  { centre, below, force }: LabelPlacement,
+): readonly MemberSlot[] | undefined {
+  const outward = ({ place }: Disc): 1 | -1 => (place.x >= centre.x - 1 ? 1 : -1);
+  let rest = space;
+  const labeled: (readonly [Disc, LabelLayout])[] = [];
+  for (const disc of space.discs) {
+    const all = [...candidates(disc, outward(disc), below, style, metrics, space)];
+    const free = rest;
+    const found =
+      all.find(({ box, button }) => isFree(box, free) && isFree(button ?? box, free)) ??
+      (force ? all[0] : undefined);
+    if (found === undefined) return undefined;
+    const label = fillBox(found, style, metrics);
+    labeled.push([disc, label]);
+    rest = occupy(rest, labelBoxes(label));
+  }
+  const slots: MemberSlot[] = [];
+  for (const [disc, label] of labeled) {
+    const crown = crownPlace(disc, outward(disc), rest);
+    if (crown === undefined && !force) return undefined;
+    const slot = { ...disc, label, crown: crown ?? crownAbove(disc.radius) };
+    slots.push(slot);
+    rest = occupy(rest, [crownBox(slot)]);
+  }
+  return slots;
 }

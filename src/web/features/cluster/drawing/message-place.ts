@@ -94,6 +94,26 @@ const FORMS: Readonly<Record<MessageView['kind'], MessageForm>> = {
 
 export const messageForm = (kind: MessageView['kind']): MessageForm => FORMS[kind];
 
+/** Returns the position of a member or client, and the gap that messages keep from it. */
+function endOf(
+  scene: ClusterViewScene,
+  name: string,
+): { readonly place: Point; readonly gap: number } | undefined {
+  const shape = scene.members.find(({ member }) => member.name === name);
+  if (shape !== undefined) return { place: shape.place, gap: shape.radius + RING_GAP };
+  const client = scene.clients.find((each) => each.name === name);
+  return client && { place: client.place, gap: 14 };
+}
+
+/** Returns the start and end of a message's path, or undefined if one of them is not drawn. */
+export function messagePath(
+  scene: ClusterViewScene,
+  { from, to }: Pick<MessageView, 'from' | 'to'>,
+): readonly [Point, Point] | undefined {
+  const [a, b] = [endOf(scene, from), endOf(scene, to)];
+  return a && b && [towards(a.place, b.place, a.gap), towards(b.place, a.place, b.gap)];
+}
+
 /** With `still` (reduced motion), messages stay at the midpoint instead of moving. */
 export interface PlaceOptions {
   readonly still: boolean;
@@ -112,18 +132,11 @@ export function placeMessages(
   now: number,
   options: PlaceOptions,
 ): MessageLayout {
-  const ends = new Map<string, { readonly place: Point; readonly gap: number }>();
-  for (const shape of scene.members)
-    ends.set(shape.member.name, { place: shape.place, gap: shape.radius + RING_GAP });
-  for (const shape of scene.clients) ends.set(shape.client.name, { place: shape.place, gap: 14 });
   const shapes: MessageShape[] = [];
   for (const message of messages) {
-    const from = ends.get(message.from);
-    const to = ends.get(message.to);
-    if (from === undefined || to === undefined || now < message.sentAt || now > message.arrivesAt)
-      continue;
-    const start = towards(from.place, to.place, from.gap);
-    const end = towards(to.place, from.place, to.gap);
+    const path = messagePath(scene, message);
+    if (path === undefined || now < message.sentAt || now > message.arrivesAt) continue;
+    const [start, end] = path;
     const way = Math.max(1, message.arrivesAt - message.sentAt);
     const gone = options.still ? 0.5 : Math.min(1, (now - message.sentAt) / way);
     const lost = message.lost !== undefined && (options.still || gone >= message.lost.at);
@@ -141,15 +154,13 @@ export function placeMessages(
     });
   }
   if (shapes.length + crowd.length <= BUNDLE_FROM) return { shapes, bundles: [] };
-  return bundled(shapes, crowd, ends);
+  return bundled(shapes, crowd, scene);
 }
-
-type Ends = ReadonlyMap<string, { readonly place: Point; readonly gap: number }>;
 
 function bundled(
   shapes: readonly MessageShape[],
   crowd: readonly MessageOverflowView[],
-  ends: Ends,
+  scene: ClusterViewScene,
 ): MessageLayout {
   const ways = new Map<
     string,
@@ -183,10 +194,9 @@ function bundled(
       alone.push(...own);
       continue;
     }
-    const [a, b] = [ends.get(from), ends.get(to)];
-    if (a === undefined || b === undefined) continue;
-    const start = towards(a.place, b.place, a.gap);
-    const end = towards(b.place, a.place, b.gap);
+    const path = messagePath(scene, { from, to });
+    if (path === undefined) continue;
+    const [start, end] = path;
     const place = offsetRight(between(start, end, BUNDLE_AT[form]), start, end, 2 * KEEP_RIGHT);
     bundles.push({
       key,

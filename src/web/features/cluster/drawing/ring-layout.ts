@@ -1,98 +1,78 @@
-/** Lays out members clockwise from the top, on the largest ring that fits. */
+/**
+ * Lays out members clockwise from the top. It tries label styles from the most to the least
+ * detailed, and returns the largest ring on which every label fits.
+ */
 
+import { range, scaleLinear } from 'd3';
+import { assertDefined } from '#base/assert.ts';
 import { round, type Point } from '#web/shared/drawing/point.ts';
+import {
+  boxAt,
+  crownBox,
+  fontSizes,
+  labelBoxes,
+  textWidth,
+  type Space,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { RING_GAP, type MemberSlot } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  labelReach,
+  labelSize,
+  placeLabels,
+  type LabelMetrics,
+  type LabelStyle,
+} from '#web/features/cluster/drawing/member-label.ts';
 
-/** The ring's geometry for a given view size. */
-export interface RingLayout {
-  readonly width: number;
-  readonly height: number;
-  /** See {@link RingOptions}. */
-  readonly bare: boolean;
-  /** Whether the view is too narrow for labels beside the members. */
-  readonly compact: boolean;
-  /**
-   * Whether the view is wide but too short for labels below the members, so they go beside them.
-   */
-  readonly flat: boolean;
-  /** Whether only names fit. Roles and states are still visible in the shapes and the table. */
-  readonly crowded: boolean;
+interface Ellipse {
   readonly centre: Point;
   readonly rx: number;
   readonly ry: number;
-  /** Radius of a member's disc. */
-  readonly nodeRadius: number;
-  readonly members: readonly Point[];
 }
 
-/**
- * Layout options. `bare` means that there is no toolbar and fonts are larger, as in presentation
- * mode.
- */
+/** The ring's geometry for a given view size. */
+export interface RingLayout extends Ellipse {
+  readonly width: number;
+  readonly height: number;
+  readonly largeText: boolean;
+  /** Whether the view is as narrow as a phone. */
+  readonly compact: boolean;
+  /** Width reserved for a member's name, in pixels. */
+  readonly nameWidth: number;
+  /** Each member's angle, in radians clockwise from the top. */
+  readonly angles: readonly number[];
+  readonly slots: readonly MemberSlot[];
+}
+
 export interface RingOptions {
-  readonly bare?: boolean;
+  /** Whether text is sized for a projector. Members then have no buttons. */
+  readonly largeText?: boolean;
+  /** Whether buttons must be large enough for a finger. */
+  readonly touch?: boolean;
 }
 
-/** Below this width in pixels, labels go under the members unless the view is too short. */
-export const COMPACT_WIDTH = 620;
-const COMPACT_HEIGHT = 300;
-/**
- * Only names fit in a narrow view with this many members, or in any small view with less than
- * `ROOM_FOR_LINES` px² per member.
- */
-const CROWDED_FROM = 6;
-const ROOM_FOR_LINES = 32_500;
-/** Member count at which a narrow view uses small discs. */
-const DENSE_FROM = 8;
-/** Below this height in pixels, a wide view is flat. */
-const FLAT_HEIGHT = 330;
-/** The same threshold for `MANY` or more members. */
-const FLAT_HEIGHT_MANY = 420;
-const MANY = 6;
-/** A flat view narrower than this has its toolbar above the ring. */
-const FLAT_TIGHT_WIDTH = 1380;
-/** Returns the ring's maximum width-to-height ratio, which grows as height shrinks. */
-function squeeze(ry: number): number {
-  return Math.min(2.4, 1.4 + Math.max(0, 220 - ry) / 110);
-}
-
+const COMPACT_WIDTH = 620;
 /** Maximum member count for the shortest layouts. */
 const FEW = 3;
+const MANY = 6;
 /** Height that fits a 1024 × 768 projector in presentation mode, in pixels before scaling. */
-const BARE_HEIGHT = 190;
-/** Minimum height for status lines with more than `FEW` members. */
-const BARE_LINES_HEIGHT = 225;
-/** The same when the lines go below the members. */
-const BARE_COMPACT_LINES_HEIGHT = 440;
+const LARGE_TEXT_HEIGHT = 190;
+/** Height of a label with three lines, and of a touch target, in pixels. */
+const ROW = 44;
 
 /** Returns the minimum view height that avoids overlaps, in pixels. */
-export function minClusterViewHeight(
-  count: number,
-  width: number,
-  { bare = false }: RingOptions = {},
-): number {
-  if (bare) return BARE_HEIGHT;
-  if (width > 0 && width < COMPACT_WIDTH) return count <= FEW ? 318 : width < 340 ? 396 : 358;
-  return count <= FEW ? 208 : 254;
+export function minClusterViewHeight(count: number, width: number, largeText = false): number {
+  if (largeText) return LARGE_TEXT_HEIGHT;
+  // Beyond nine members, the discs at the sides are almost above each other and need more room.
+  const rows = 64 + (count > 9 ? ROW + 4 : ROW) * Math.floor(count / 2);
+  if (width > 0 && width < COMPACT_WIDTH) return count <= FEW ? 236 : Math.max(300, rows + 60);
+  return Math.max(count < MANY ? 200 : 208, rows);
 }
 
-/**
- * Minimum pixel widths of a bare view: flat (with few, more or many members), compact, and wide
- * with more than `FEW` members.
- */
-const BARE_WIDTH = { few: 410, more: 470, many: 500, compact: 320, wide: 720 } as const;
-/** Minimum width of a view with a toolbar, in pixels. */
-const LEAST_WIDTH = 298;
-
-function hasRoom(
-  count: number,
-  width: number,
-  height: number,
-  { bare = false }: RingOptions,
-): boolean {
-  if (!bare) return width >= LEAST_WIDTH && height >= minClusterViewHeight(count, width);
-  if (count >= MANY) return width >= BARE_WIDTH.many && height >= BARE_HEIGHT;
-  if (height >= COMPACT_HEIGHT) return width >= BARE_WIDTH.compact;
-  return width >= (count <= FEW ? BARE_WIDTH.few : BARE_WIDTH.more) && height >= BARE_HEIGHT;
+function hasRoom(count: number, width: number, height: number, largeText: boolean): boolean {
+  if (height < minClusterViewHeight(count, width, largeText)) return false;
+  if (!largeText) return width >= 298;
+  if (count >= MANY) return width >= 500;
+  return width >= (height >= 300 ? 320 : count <= FEW ? 410 : 470);
 }
 
 /** Scales are multiples of this, so that small size changes have no effect. */
@@ -105,72 +85,15 @@ export function fittingScale(
   width: number,
   height: number,
   most: number,
-  options: RingOptions = {},
+  largeText = false,
 ): number {
   for (let steps = Math.round(most / SCALE_STEP); steps * SCALE_STEP > SCALE_MIN; steps--) {
     const scale = Number((steps * SCALE_STEP).toFixed(2));
-    if (hasRoom(count, Math.floor(width / scale), Math.floor(height / scale), options))
+    if (hasRoom(count, Math.floor(width / scale), Math.floor(height / scale), largeText))
       return scale;
   }
   return SCALE_MIN;
 }
-
-const MARGIN = {
-  wide: { top: 80, right: 150, bottom: 72, left: 200 },
-  flatTight: { top: 78, right: 140, bottom: 22, left: 204 },
-  flat: { top: 34, right: 170, bottom: 22, left: 250 },
-  // Narrow and short, with clients in the corners.
-  flatNarrow: { top: 78, right: 126, bottom: 18, left: 126 },
-  // For phones, which are narrower and use the page's font sizes.
-  bareNarrow: { top: 34, right: 112, bottom: 18, left: 112 },
-  bare: { top: 34, right: 122, bottom: 18, left: 122 },
-  bareCompact: { top: 34, right: 32, bottom: 114, left: 32 },
-  bareCrowded: { top: 34, right: 18, bottom: 80, left: 18 },
-  compact: { top: 81, right: 62, bottom: 107, left: 62 },
-  crowded: { top: 83, right: 40, bottom: 80, left: 40 },
-  // Names go inside the ring.
-  dense: { top: 83, right: 26, bottom: 76, left: 26 },
-} as const;
-
-type MarginName = keyof typeof MARGIN;
-
-function marginOf(width: number, height: number, count: number, bare: boolean): MarginName {
-  if (width < COMPACT_WIDTH && height >= COMPACT_HEIGHT) {
-    if (count >= DENSE_FROM) return 'dense';
-    if (bare)
-      return count >= CROWDED_FROM || (count > FEW && height < BARE_COMPACT_LINES_HEIGHT)
-        ? 'bareCrowded'
-        : 'bareCompact';
-    return count >= CROWDED_FROM || (width * height) / count < ROOM_FOR_LINES
-      ? 'crowded'
-      : 'compact';
-  }
-  const wideFrom = bare && count > FEW ? BARE_WIDTH.wide : COMPACT_WIDTH;
-  if (width >= wideFrom && height >= (count >= MANY ? FLAT_HEIGHT_MANY : FLAT_HEIGHT))
-    return 'wide';
-  if (bare) return width < BARE_WIDTH.few ? 'bareNarrow' : 'bare';
-  if (width < COMPACT_WIDTH) return 'flatNarrow';
-  return width < FLAT_TIGHT_WIDTH || height >= FLAT_HEIGHT ? 'flatTight' : 'flat';
-}
-
-/** Maximum disc radius for each layout, in pixels. */
-const RADIUS_MAX: Readonly<Record<MarginName, number>> = {
-  wide: 42,
-  flat: 42,
-  flatTight: 26,
-  flatNarrow: 22,
-  bareNarrow: 42,
-  bare: 42,
-  bareCompact: 30,
-  bareCrowded: 24,
-  compact: 30,
-  crowded: 20,
-  dense: 16,
-};
-/** Smallest radius at which a two-digit term is legible, in pixels. */
-const RADIUS_MIN = 14;
-/** Minimum gap between two discs (both role rings plus padding), in pixels. */
-const BETWEEN_DISCS = 22;
 
 /** Returns the angle of member `at` of `count`, in radians clockwise from the top. */
 export function ringAngle(at: number, count: number): number {
@@ -178,68 +101,153 @@ export function ringAngle(at: number, count: number): number {
 }
 
 /** Returns the point at an angle, `scale` radii from the ring's center. */
-export function ringPoint(
-  ring: Pick<RingLayout, 'centre' | 'rx' | 'ry'>,
-  angle: number,
-  scale: number,
-): Point {
+export function ringPoint(ring: Ellipse, angle: number, scale: number): Point {
   return {
     x: round(ring.centre.x + ring.rx * scale * Math.sin(angle)),
     y: round(ring.centre.y - ring.ry * scale * Math.cos(angle)),
   };
 }
 
-/** Lays out `count` members in a view of `width` × `height` pixels. */
+/** Returns angles that put the members in evenly spaced rows, which a short view needs. */
+function rowAngles(count: number): readonly number[] {
+  const last = Math.floor(count / 2);
+  const rise = scaleLinear([0, last], [1, Math.cos(ringAngle(last, count))]);
+  return range(count).map((at) =>
+    at <= last ? Math.acos(rise(at)) : 2 * Math.PI - Math.acos(rise(count - at)),
+  );
+}
+
+/** A label style, and the smallest disc that is worth accepting to get it. */
+type Choice = readonly [style: LabelStyle, minRadius: number];
+
+/** Disc radii to try, in pixels. A two-digit term is legible in the smallest. */
+const RADII = [42, 37, 32, 27, 24, 22, 20, 18, 16, 14];
+const NAME_ONLY: LabelStyle = { lines: ['name'] };
+const PAGE_CHOICES: readonly Choice[] = [
+  [{ lines: ['warnings', 'name', 'indexes'], inlineRole: true, button: 'below' }, 22],
+  [{ lines: ['name', 'indexes', 'warnings'], inlineRole: true, button: 'beside' }, 14],
+  [{ lines: ['name', 'indexes', 'warnings'], inlineRole: true }, 14],
+  [{ lines: ['name', 'role', 'indexes', 'warnings'] }, 18],
+  [{ lines: ['name', 'role', 'warnings'] }, 18],
+  [{ lines: ['name', 'role'] }, 14],
+  [NAME_ONLY, 14],
+];
+const LARGE_TEXT_CHOICES: readonly Choice[] = [
+  [{ lines: ['name', 'role', 'indexes', 'warnings'] }, 22],
+  [{ lines: ['name', 'indexes', 'warnings'], inlineRole: true }, 20],
+  [{ lines: ['name', 'role', 'warnings'] }, 20],
+  [{ lines: ['name', 'role'] }, 16],
+  [NAME_ONLY, 14],
+];
+
+/** Maximum ratio of the ring's width to its height, by its vertical radius. */
+const maxAspect = scaleLinear([90, 130, 220], [2.2, 1.8, 1.35]).clamp(true);
+/** Minimum gap between two discs, by their radius. Larger discs must leave room for messages. */
+const minGap = scaleLinear([14, 42], [18, 100]);
+/** Padding above and below the ring, by the height that the view has to spare. */
+const padding = scaleLinear([0, 300], [0, 36]).clamp(true);
+/** Height of a crown above its disc, in pixels. */
+const CROWN_ROOM = 27;
+/** Distance that a narrow ring may move left to make room for the top label, in pixels. */
+const LEAN = 12;
+/** Longer names are truncated. Relative to the font size. */
+const NAME_WIDTH_MAX = 7;
+
+interface Attempt extends Ellipse {
+  readonly angles: readonly number[];
+  readonly radius: number;
+  readonly below: boolean;
+}
+
+/** Yields the rings to try for a label style and a disc radius, best first. */
+function* attempts(
+  { count, width, height }: { count: number; width: number; height: number },
+  style: LabelStyle,
+  metrics: LabelMetrics,
+  radius: number,
+): Generator<Attempt> {
+  const even = range(count).map((at) => ringAngle(at, count));
+  const reach = labelReach(style, metrics);
+  if (count <= 1) {
+    const x = Math.min(width / 2, width - reach - radius - 1);
+    for (const below of [false, true])
+      yield { centre: { x, y: height / 2 }, rx: 0, ry: 0, angles: even, radius, below };
+    return;
+  }
+  const pad = Math.round(padding(height - minClusterViewHeight(count, width)));
+  const lowest = -Math.cos(ringAngle(Math.floor(count / 2), count));
+  // Labels below the members leave a gap if their first line is empty.
+  for (const below of style.button === 'below' ? [false] : [false, true])
+    for (const angles of count > 4 ? [even, rowAngles(count)] : [even]) {
+      const widest = count === 2 ? 0.5 : Math.max(...angles.map((angle) => Math.sin(angle)));
+      const top = pad + CROWN_ROOM + radius;
+      const bottom = pad + radius + (below ? RING_GAP + labelSize(style, metrics).height + 1 : 9);
+      const tallest = (height - top - bottom) / (1 + lowest);
+      const room = (width / 2 - radius - (below ? RING_GAP : reach + 4)) / widest;
+      const most = Math.min(room, tallest * maxAspect(tallest));
+      // A narrow ring beside its labels is worse than a wide one above them.
+      if (most < Math.min(tallest * 0.7, width / 5, 140)) continue;
+      for (const rx of below ? range(most, most * 0.5, -6) : [most, most - 12])
+        for (const lean of below && (room - rx) * widest >= LEAN ? [0, LEAN] : [0]) {
+          const ry = Math.min(tallest, rx * 1.25);
+          const y = top + ry + ((tallest - ry) * (1 + lowest)) / 2;
+          yield { centre: { x: width / 2 - lean, y }, rx, ry, angles, radius, below };
+        }
+    }
+}
+
+/** Lays out the named members in a view of `width` × `height` pixels. */
 export function layOutRing(
-  count: number,
+  names: readonly string[],
   width: number,
   height: number,
-  { bare = false }: RingOptions = {},
+  { largeText = false, touch = false }: RingOptions = {},
 ): RingLayout {
-  const layout = marginOf(width, height, count, bare);
-  const tight = layout === 'crowded' || layout === 'bareCrowded' || layout === 'dense';
-  const small = layout.startsWith('flat') && (width * height) / Math.max(1, count) < ROOM_FOR_LINES;
-  const crowded =
-    tight ||
-    small ||
-    (bare && (count >= CROWDED_FROM || (height < BARE_LINES_HEIGHT && count > FEW)));
-  const compact = tight || layout === 'compact' || layout === 'bareCompact';
-  const kind = { width, height, bare, compact, crowded, flat: !compact && layout !== 'wide' };
-  const margin = MARGIN[layout];
-  const wanted = Math.max(22, Math.min(width, height) * (count > 5 ? 0.066 : 0.08));
-  const nodeRadius = round(Math.min(RADIUS_MAX[layout], wanted));
-  if (count <= 1) {
-    const centre = { x: round((compact ? 0.5 : 0.54) * width), y: round(height / 2) };
-    const ring = { centre, rx: 0, ry: 0 };
-    return { ...kind, nodeRadius, ...ring, members: count === 1 ? [centre] : [] };
-  }
-  const angles = Array.from({ length: count }, (_, at) => ringAngle(at, count));
-  const widest = Math.max(...angles.map((angle) => Math.sin(angle)), 0.1);
-  const lowest = Math.max(...angles.map((angle) => -Math.cos(angle)));
-  const free = {
-    x: width - margin.left - margin.right - 2 * nodeRadius,
-    y: height - margin.top - margin.bottom - 2 * nodeRadius,
+  const fonts = fontSizes(largeText);
+  const widest = Math.max(0, ...names.map((name) => textWidth(name, 1)));
+  const nameWidth = Math.ceil(Math.min(widest, NAME_WIDTH_MAX) * fonts.name);
+  const metrics = { fonts, nameWidth, buttonHeight: touch ? ROW : 26 };
+  const view = { width, height, largeText, nameWidth, compact: width < COMPACT_WIDTH };
+  const size = { count: names.length, width, height };
+  // The top left corner is kept for the first client.
+  const corner = boxAt(0, 0, 36 + 3 * fonts.client, 36);
+
+  const fit = (attempt: Attempt, style: LabelStyle, force = false): RingLayout | undefined => {
+    const { centre, rx, ry, angles, radius, below } = attempt;
+    const discs = angles.map((angle) => ({ place: ringPoint(attempt, angle, 1), radius }));
+    const apart = 2 * radius + minGap(radius);
+    const isCramped = discs.some(({ place: a }, at) =>
+      discs.slice(at + 1).some(({ place: b }) => Math.hypot(a.x - b.x, a.y - b.y) < apart),
+    );
+    if (isCramped && !force) return undefined;
+    const space = { width, height, discs, boxes: [corner] };
+    const slots = placeLabels(space, style, metrics, { centre, below, force });
+    return slots && { ...view, centre, rx, ry, angles, slots };
   };
-  const ry = Math.max(nodeRadius * 1.6, free.y / (1 + lowest));
-  const rx = Math.max(nodeRadius * 1.8, Math.min(free.x / (2 * widest), ry * squeeze(ry)));
-  // A wide view reserves its left side for clients and centers the ring in the rest.
-  const middle = margin.left + nodeRadius + free.x / 2;
-  const centre = { x: round(middle), y: round(margin.top + nodeRadius + ry) };
-  const ring = { centre, rx: round(rx), ry: round(Math.min(ry, rx * (compact ? 1.25 : 1.1))) };
-  const lifted =
-    ring.ry < ry
-      ? {
-          ...ring,
-          centre: { x: centre.x, y: round(centre.y + ((ry - ring.ry) * (lowest - 1)) / 2) },
-        }
-      : ring;
-  const members = angles.map((angle) => ringPoint(lifted, angle, 1));
-  const apart = Math.min(
-    ...members.map((a, at) => {
-      const b = members[(at + 1) % count] ?? a;
-      return Math.hypot(a.x - b.x, a.y - b.y);
-    }),
-  );
-  const fits = Math.max(RADIUS_MIN, (apart - BETWEEN_DISCS) / 2);
-  return { ...kind, nodeRadius: round(Math.min(nodeRadius, fits)), ...lifted, members };
+
+  const maxRadius = Math.max(24, Math.min(width * 0.07, height * 0.125));
+  for (const [style, minRadius] of largeText ? LARGE_TEXT_CHOICES : PAGE_CHOICES)
+    for (const radius of RADII.filter((each) => each >= minRadius && each <= maxRadius))
+      for (const attempt of attempts(size, style, metrics, radius)) {
+        const ring = fit(attempt, style);
+        if (ring !== undefined) return ring;
+      }
+  // The view is too small for this many members, so names may overlap.
+  const fallback = {
+    centre: { x: width / 2, y: height / 2 + 8 },
+    rx: Math.max(0, width / 2 - nameWidth - 30),
+    ry: Math.max(0, height / 2 - 34),
+    angles: names.map((_, at) => ringAngle(at, names.length)),
+    radius: 14,
+    below: false,
+  };
+  return assertDefined(fit(fallback, NAME_ONLY, true), 'a ring that allows overlaps');
 }
+
+/** Returns the space that the members, their labels and their crowns leave free. */
+export const spaceAround = ({ width, height, slots }: RingLayout): Space => ({
+  width,
+  height,
+  discs: slots,
+  boxes: slots.flatMap((slot) => [...labelBoxes(slot.label), crownBox(slot)]),
+});

@@ -3,6 +3,7 @@
  * or the links it crosses.
  */
 
+import { line as lineOf, pairs, polygonContains, sum } from 'd3';
 import type { Point } from '#web/shared/drawing/point.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 
@@ -26,14 +27,7 @@ const ENOUGH = 0.6;
 const FAR = 10_000;
 
 const lengthOf = (points: readonly Point[]): number =>
-  points.reduce(
-    (sum, point, at) =>
-      sum +
-      (at === 0
-        ? 0
-        : Math.hypot(point.x - (points[at - 1]?.x ?? 0), point.y - (points[at - 1]?.y ?? 0))),
-    0,
-  );
+  sum(pairs(points), ([a, b]) => Math.hypot(b.x - a.x, b.y - a.y));
 
 const turn = (a: Point, b: Point, c: Point): number =>
   (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
@@ -93,12 +87,8 @@ export function readStroke(scene: ClusterViewScene, points: readonly Point[]): S
   if (first === undefined || last === undefined || length < STROKE_MIN) return { type: 'nothing' };
   const crossed = scene.links.filter((link) => crossings(link.a, link.b, points) % 2 === 1);
   if (Math.hypot(first.x - last.x, first.y - last.y) < CLOSED * length) {
-    const loop = [...points, first];
-    const sides = split(
-      scene,
-      ({ place }) =>
-        crossings(place, { x: place.x + FAR, y: place.y + FAR * 0.013 }, loop) % 2 === 1,
-    );
+    const loop = points.map(({ x, y }): [number, number] => [x, y]);
+    const sides = split(scene, ({ place }) => polygonContains(loop, [place.x, place.y]));
     return sides[0].length === 0 ? { type: 'nothing' } : { type: 'partition', sides };
   }
   const sides = sidesOf(scene, points);
@@ -123,9 +113,10 @@ export function pulledLatency(distance: number): number {
   return Math.round(millis / digit) * digit * 1000;
 }
 
+const drawLine = lineOf<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+).digits(0);
+
 /** Returns the SVG path data of a stroke. */
-export function strokePath(points: readonly Point[]): string {
-  return points
-    .map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${Math.round(x)} ${Math.round(y)}`)
-    .join('');
-}
+export const strokePath = (points: readonly Point[]): string => drawLine(points) ?? '';

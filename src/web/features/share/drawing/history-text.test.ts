@@ -68,9 +68,9 @@ describe('Mermaid export', () => {
           participant p2 as etcd-2
           Note over p1: leader, term 2
           p0->>p1: request: put foo bar, 0.996 s
-          p1->>p2: append (term 2): put foo bar, 1.000 s
+          p1->>p2: AppendEntries (term 2): put foo bar, 1.000 s
           p2-->>p1: acknowledgment (term 2), 1.006 s
-          p1-xp2: append (term 2): put foo bar, 1.020 s
+          p1-xp2: AppendEntries (term 2): put foo bar, 1.020 s
           Note over p2: down
       "
     `);
@@ -139,7 +139,7 @@ describe('ShiViz export', () => {
   });
 
   it('omits the receive event of a lost message', () => {
-    expect(formatShiviz(history(), english).match(/← etcd-1 append/g)).toHaveLength(1);
+    expect(formatShiviz(history(), english).match(/← etcd-1 AppendEntries/g)).toHaveLength(1);
   });
 
   it('is empty for a history without events', () => {

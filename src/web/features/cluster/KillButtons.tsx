@@ -1,0 +1,49 @@
+/** The Kill or Restart button of each member. They are HTML elements on top of the drawing. */
+
+import { memo, type JSX } from 'react';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import { isDown } from '#web/features/member/member-status.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
+
+interface KillButtonProps {
+  readonly name: string;
+  readonly action: 'kill' | 'restart' | 'start';
+  readonly box: Box;
+}
+
+const KillButton = memo(function KillButton({ name, action, box }: KillButtonProps): JSX.Element {
+  const text = useMessages().actions[action];
+  const { clickMemberAction } = useActions();
+  const { left, top, right, bottom } = box;
+  return (
+    <button
+      type="button"
+      className="kill-button"
+      style={{ left, top, width: right - left, height: bottom - top }}
+      aria-label={`${text} ${name}`}
+      onClick={() => clickMemberAction(action === 'kill' ? 'kill' : 'restart', name)}
+    >
+      <span>{text}</span>
+    </button>
+  );
+});
+
+export function KillButtons({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+  // While the user is asked to click a member, a near miss must not kill it.
+  const isPicking = useAppState(
+    (state) => state.choosing !== undefined || expectedClickTarget(state) === 'member',
+  );
+  return (
+    <div hidden={isPicking}>
+      {scene.members.map(({ member, label }) => {
+        if (label.button === undefined) return undefined;
+        const action = isDown(member) ? (member.incarnation === 0 ? 'start' : 'restart') : 'kill';
+        return (
+          <KillButton key={member.name} name={member.name} action={action} box={label.button} />
+        );
+      })}
+    </div>
+  );
+}
