@@ -35,7 +35,12 @@ function render(flags: DataFlags, element: React.JSX.Element): string {
   const source = { flags, ask: async () => Promise.reject(new Error('nobody answers')) };
   const context = {
     playground: { ...playground, source },
-    ticker: { subscribe: () => () => undefined, now: () => 0, still: () => true },
+    ticker: {
+      subscribe: () => () => undefined,
+      now: () => 0,
+      still: () => true,
+      stagger: (update: () => void) => update(),
+    },
   };
   return renderToStaticMarkup(<PlaygroundContext value={context}>{element}</PlaygroundContext>);
 }

@@ -6,14 +6,15 @@ import { usePage } from '#web/shared/hooks/playground-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
 /**
- * Returns a selected value. Changes render immediately while the simulation is paused or slow, and
+ * Returns a selected value. Changes render promptly while the simulation is paused or slow, and
  * otherwise a few times per second. Both functions must keep their identity between renders.
  */
 export function useThrottledState<T>(
   select: (state: PlaygroundState) => T,
   isSame: (a: T, b: T) => boolean = Object.is,
 ): T {
-  const { store } = usePage().playground;
+  const { playground, ticker } = usePage();
+  const { store } = playground;
   const [value, setValue] = useState(() => select(store.getState()));
   useEffect(() => {
     let shown = select(store.getState());
@@ -21,7 +22,7 @@ export function useThrottledState<T>(
       shown = select(store.getState());
       setValue(shown);
     };
-    const throttle = createThrottle(show);
+    const throttle = createThrottle(() => ticker.stagger(show));
     show();
     const unsubscribe = store.subscribe((state) => {
       if (isSame(shown, select(state))) return;
@@ -32,6 +33,6 @@ export function useThrottledState<T>(
       unsubscribe();
       throttle.cancel();
     };
-  }, [store, select, isSame]);
+  }, [store, ticker, select, isSame]);
   return value;
 }
