@@ -1,6 +1,6 @@
 /** Media queries as React state. */
 
-import { useSyncExternalStore } from 'react';
+import { useMemo, useSyncExternalStore } from 'react';
 
 const TOO_SMALL = ['(max-width: 760px)', '(max-height: 520px)'] as const;
 
@@ -18,14 +18,15 @@ export const PHONE = TOO_SMALL.map((query) => `${query} and (pointer: coarse)`).
 
 /** Returns whether a media query matches, and rerenders when that changes. */
 export function useMedia(query: string): boolean {
-  return useSyncExternalStore(
-    (listener) => {
-      const list = window.matchMedia(query);
-      list.addEventListener('change', listener);
-      return () => {
-        list.removeEventListener('change', listener);
-      };
-    },
-    () => window.matchMedia(query).matches,
-  );
+  const { subscribe, matches } = useMemo(() => {
+    const list = window.matchMedia(query);
+    return {
+      subscribe: (listener: () => void) => {
+        list.addEventListener('change', listener);
+        return () => list.removeEventListener('change', listener);
+      },
+      matches: () => list.matches,
+    };
+  }, [query]);
+  return useSyncExternalStore(subscribe, matches);
 }

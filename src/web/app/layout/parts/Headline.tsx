@@ -2,25 +2,17 @@
 
 import type { JSX } from 'react';
 import { toPlainText, type RichText } from '#web/i18n/rich-text.ts';
-import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
+import { summarizeCluster, type ClusterSummary } from '#web/i18n/cluster-summary.ts';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
+import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 
 export function Headline(): JSX.Element {
   const messages = useMessages();
-  const headline = useAppState((state) => state.frame?.headline);
-  const members = useAppState((state) => state.frame?.members);
-  const partition = useAppState((state) => state.frame?.partition);
-  const safety = useAppState((state) => state.frame?.safety);
-  if (
-    headline === undefined ||
-    members === undefined ||
-    partition === undefined ||
-    safety === undefined
-  )
-    return <p className="headline">{messages.loading}</p>;
-  const situation = summarizeCluster({ headline, members, partition, safety });
+  const keep = useKeepUnchanged<ClusterSummary | undefined>();
+  const situation = useAppState(({ frame }) => keep(frame && summarizeCluster(frame)));
+  if (situation === undefined) return <p className="headline">{messages.loading}</p>;
   return (
     <Sentence phrase={messages.headline(situation)} violated={situation.broken !== undefined} />
   );
