@@ -1,5 +1,5 @@
 /**
- * Typed facts for the event feed, the timeline and the Why panel, each with the IDs of its trace
+ * Typed facts for the event feed, the timeline and the Events tab, each with the IDs of its trace
  * event and its cause. They contain no prose; the message catalogs turn them into sentences.
  */
 

@@ -179,7 +179,7 @@ const QUESTIONS: readonly WhyQuestion[] = [
 describe.each([
   ['English', englishWhy],
   ['Chinese', chineseWhy],
-] as const)('Why panel messages in %s', (_, messages) => {
+] as const)('Events tab messages in %s', (_, messages) => {
   it.each(Object.values(FACTS).map((fact) => [fact.type, fact] as const))(
     'explain %s',
     (__, fact) => {

@@ -207,7 +207,7 @@ export interface PlaygroundState {
   readonly lastCommand: LastCommand | undefined;
   /** Whether a command is blocked because the simulation is paused. */
   readonly needsTime: boolean;
-  /** The selected item, which the Why panel explains. */
+  /** The selected item, which the Events tab explains. */
   readonly selected: Selection | undefined;
   /**
    * The hovered or focused item. It takes precedence over the selection for highlighting causes and

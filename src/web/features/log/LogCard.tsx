@@ -78,11 +78,11 @@ export function LogCard(): JSX.Element {
           <p style={{ lineHeight: `${LOG.header - 2}px`, height: LOG.header }}>
             {messages.log.index}
           </p>
-          <ul style={{ lineHeight: `${row}px` }}>
+          <ul>
             {members.map(({ name }) => (
               <li
                 key={name}
-                style={{ marginBottom: LOG.rowGap }}
+                style={{ lineHeight: `${row}px`, marginBottom: LOG.rowGap }}
                 className={name === leader ? 'leads' : ''}
               >
                 {name}

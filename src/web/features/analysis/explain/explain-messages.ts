@@ -1,4 +1,4 @@
-/** Returns the Why tab's messages, which are loaded with the tab instead of the page. */
+/** Returns the messages for explanations, which load with them instead of the page. */
 
 import { englishWhy, type ExplainMessages } from '#web/i18n/en/cluster/why.ts';
 import { useNamespace } from '#web/shared/hooks/playground-context.ts';

@@ -65,3 +65,14 @@ it('lists a kill as a failure and a restart as a normal event', () => {
   expect(listed(...facts)).toEqual(['etcd-1 was killed.', 'etcd-1 restarted.']);
   expect(facts.map(isFailure)).toEqual([true, false]);
 });
+
+it('lists generated traffic only when a request fails', () => {
+  const answer = { type: 'answered', label: 'put a 1', error: '', revision: 2 } as const;
+  const feed = feedOf(
+    { type: 'request', client: 'load', label: 'put a 1' },
+    { ...answer, client: 'load', ok: true },
+    { ...answer, client: 'load', ok: false },
+    { ...answer, client: 'you', ok: true },
+  );
+  expect(keyEvents(feed).map(({ seq }) => seq)).toEqual([2, 3]);
+});

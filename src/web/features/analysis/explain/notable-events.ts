@@ -58,6 +58,9 @@ const STEPS: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
   'command',
 ]);
 
+/** The client of `play traffic`. Its requests would push everything else out of view. */
+const TRAFFIC_CLIENT = 'load';
+
 /** Returns the events listed by default: elections, requests, their commits, and faults. */
 export function keyEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
   // Only entries that a client requested have a label.
@@ -72,6 +75,10 @@ export function keyEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
         writes = writes.filter((index) => index > fact.index);
         return commitsWrite;
       }
+      case 'request':
+        return fact.client !== TRAFFIC_CLIENT;
+      case 'answered':
+        return fact.client !== TRAFFIC_CLIENT || !fact.ok;
       case 'started':
         return fact.incarnation > 1;
       default:

@@ -1,4 +1,4 @@
-/** English questions, explanations and labels for the Why panel. */
+/** English questions, explanations and labels for the Events tab. */
 
 import type { MessageView } from '#protocol/frame.ts';
 import type {

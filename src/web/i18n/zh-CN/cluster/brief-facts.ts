@@ -8,11 +8,11 @@ export function chineseBriefFact({ fact, member, term }: FeedItem): string | und
   if (member === undefined) return undefined;
   switch (fact.type) {
     case 'election-timeout':
-      return `${member} 没有收到领导者的消息，选举超时。`;
+      return `${member} 的选举计时器到期。`;
     case 'became-candidate':
       return `${member} 发起了任期 ${term ?? '?'} 的选举。`;
     case 'became-leader':
-      return `${member} 以 ${fact.votes}/${fact.voters} 票赢得任期 ${term ?? '?'} 的选举。`;
+      return `${member} 以 ${fact.votes}/${fact.voters} 票赢得任期 ${term ?? '?'}。`;
     case 'stepped-down':
       return `${member} 不再是领导者。`;
     case 'vote-refused':

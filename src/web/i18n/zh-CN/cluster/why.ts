@@ -1,4 +1,4 @@
-/** Chinese questions, explanations and labels for the Why panel. */
+/** Chinese questions, explanations and labels for the Events tab. */
 
 import type { MessageView } from '#protocol/frame.ts';
 import type {
