@@ -47,10 +47,10 @@ export function OperationsDrawing({
       viewBox={`0 0 ${width} ${height}`}
       aria-hidden
     >
-      <text className="life-time" x={OPERATIONS.labels} y={12}>
+      <text className="operations-time" x={OPERATIONS.labels} y={12}>
         {timeOf(from)}
       </text>
-      <text className="life-time" x={width - 6} y={12} textAnchor="end">
+      <text className="operations-time" x={width - 6} y={12} textAnchor="end">
         {timeOf(to)}
       </text>
       {lanes.map(({ client, y, height: tall }) => (
