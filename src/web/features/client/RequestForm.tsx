@@ -40,7 +40,6 @@ function MemberSelect(): JSX.Element {
   );
   return (
     <select
-      className="request-member"
       aria-label={client.member}
       value={endpoint ?? ''}
       onChange={({ target }) => setEndpoint(target.value === '' ? undefined : target.value)}

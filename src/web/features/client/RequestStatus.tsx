@@ -48,11 +48,10 @@ export function Result({ request }: Props): JSX.Element {
   return (
     <>
       <strong>
-        {result.type === 'ok' && client.ok}
+        {(result.type === 'ok' || result.type === 'keys') && client.ok}
         {result.type === 'no-key' && client.noKey}
         {result.type === 'deleted' && client.deleted(result.count)}
         {result.type === 'value' && (result.text ? <code>{result.text}</code> : client.emptyValue)}
-        {result.type === 'keys' && client.ok}
       </strong>
       {outcome !== undefined && (
         <span className="quiet">

@@ -52,7 +52,7 @@ export const chineseClient: typeof englishClient = {
   },
   send: '发送',
   warnings: {
-    down: (member) => `${member} 已宕机。请重启它，或选择其他成员。`,
+    down: (member) => `${member} 已停止。请重启它，或选择其他成员。`,
     frozen: (member) => `${member} 已冻结。请解冻它，或选择其他成员。`,
     'cut-off': (member) => `${member} 与多数派断开。请修复网络，或选择其他成员。`,
   },
@@ -98,8 +98,8 @@ export const chineseClient: typeof englishClient = {
   copies: {
     title: '各成员的键副本',
     empty: '还没有键。发送一次写入，这里就会显示各成员的副本。',
-    allDown: '所有成员都已宕机。重启一个即可查看它的键。',
-    down: '宕机',
+    allDown: '所有成员都已停止。重启一个即可查看它的键。',
+    down: '已停止',
     missing: '缺失',
     stale: '过时',
     unknown: '未知',
