@@ -38,7 +38,10 @@ export function explainer(session: Session): Explainer {
       ),
     requests: () => inquire([], (answers, q) => answers.requests(q)),
     requestLife: (id) => inquire(undefined, (answers, q) => answers.life(q, id)),
-    requestProgress: (query) => inquire(undefined, (answers, q) => answers.progress(q, query)),
+    requestProgress: async (query) => {
+      const { requestProgressOf } = await import('#runtime/client-panel/request-progress.ts');
+      return inquire(undefined, (_, q) => requestProgressOf(q, query));
+    },
     inspectMember: (member) => inquire(undefined, (answers, q) => answers.member(q, member)),
     memberLog: (query) => inquire([], (answers, q) => answers.log(q, query)),
     memberMetrics: (member) => inquire('', (answers, q) => answers.metrics(q, member)),

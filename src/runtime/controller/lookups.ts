@@ -2,7 +2,7 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import { runDataQuery } from '#runtime/data/run-query.ts';
-import { readKeyCopies } from '#runtime/data/read-key-copies.ts';
+import { readKeyCopies } from '#runtime/client-panel/read-key-copies.ts';
 import { readLogWindow } from '#runtime/data/read-log.ts';
 import type { RunQueries } from '#protocol/controller.ts';
 

@@ -7,7 +7,6 @@ import { feedReasons, nameOf, type ExplainContext } from '#runtime/explain/conte
 import { inspectMember, memberLog, memberMetrics } from '#runtime/explain/member-inspection.ts';
 import { relatedTo } from '#runtime/explain/related.ts';
 import { requestLifecycleOf, requestsOf } from '#runtime/explain/request-lifecycle.ts';
-import { requestProgressOf } from '#runtime/explain/request-progress.ts';
 import { whyCluster, whyLink, whyMember, whyEntryNow } from '#runtime/explain/cluster.ts';
 import { whyKey, whyLease, whyWatch } from '#runtime/explain/data.ts';
 import { whyLeads, winOf } from '#runtime/explain/election.ts';
@@ -184,7 +183,6 @@ export const explainQueries = {
   related: relatedTo,
   requests: requestsOf,
   life: requestLifecycleOf,
-  progress: requestProgressOf,
   member: inspectMember,
   log: memberLog,
   metrics: memberMetrics,

@@ -8,6 +8,9 @@ import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
 
 const isOutdated = ({ type }: KeyCopy): boolean => type === 'stale' || type === 'missing';
 
+/** Shortens a key to its end, because long keys usually share a prefix. */
+const keyEnd = (key: string): string => key.replace(/^.{2,}(.{9})$/su, '…$1');
+
 function Cell({ copy }: { readonly copy: KeyCopy }): JSX.Element {
   const { copies, emptyValue } = useMessages().client;
   if (!('value' in copy))
@@ -62,7 +65,7 @@ export function KeyTable(): JSX.Element | undefined {
             {rows.map(({ key, copies }, row) => (
               <tr key={row}>
                 <th scope="row" title={key}>
-                  <code>{key}</code>
+                  <code>{keyEnd(key)}</code>
                 </th>
                 {copies.map((copy, column) => (
                   <Cell key={column} copy={copy} />

@@ -39,7 +39,7 @@ export const englishClient = {
   value: 'Value',
   member: 'Member',
   toLeader: 'to the leader',
-  toAny: 'to any member',
+  toAny: 'to the cluster',
   to: (member: string) => `to ${member}`,
   prefix: 'Prefix',
   prefixHelp: 'Match every key that starts with this text',

@@ -40,7 +40,7 @@ export const chineseClient: typeof englishClient = {
   value: '值',
   member: '成员',
   toLeader: '发往领导者',
-  toAny: '发往任一成员',
+  toAny: '发往集群',
   to: (member) => `发往 ${member}`,
   prefix: '前缀',
   prefixHelp: '匹配所有以此开头的键',

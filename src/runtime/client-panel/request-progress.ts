@@ -2,7 +2,7 @@
 
 import { NO_NODE } from '#base/brand.ts';
 import { nameOf, simMemberAt, type ExplainContext } from '#runtime/explain/context.ts';
-import { outdatedRead } from '#runtime/explain/outdated-read.ts';
+import { outdatedRead } from '#runtime/client-panel/outdated-read.ts';
 import { traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';

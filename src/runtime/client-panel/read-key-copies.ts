@@ -1,7 +1,8 @@
 /** Reads a few keys from every member of a cluster and compares them. */
 
+import { elementAt } from '#base/assert.ts';
 import { EMPTY_BYTES, equalBytes, utf8, type Bytes } from '#base/bytes.ts';
-import { clusterOf, freshestOf, isRunning } from '#runtime/data/cluster-members.ts';
+import { clusterOf, freshestOf, isRunning } from '#runtime/client-panel/cluster-members.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { canRecoverFromDisk, type SimMember } from '#sim/state/sim-member.ts';
 import { byteId, showLine } from '#protocol/data/byte-text.ts';
@@ -13,9 +14,10 @@ import {
 } from '#protocol/data/key-copies.ts';
 
 /** Bytes of a key or value to show. */
-const SHOWN_MAX = 48;
+const KEY_MAX = 200;
+const VALUE_MAX = 48;
 /** Number of keys to try. Some of them may have been deleted on every member. */
-const CANDIDATES_MAX = 2 * COPIED_KEYS_MAX;
+const CANDIDATES_MAX = COPIED_KEYS_MAX + 3;
 
 type Value = Bytes | 'absent' | 'unknown';
 
@@ -47,7 +49,7 @@ function compare(value: Value, latest: Value): KeyCopy {
   if (value === 'unknown') return { type: 'unknown' };
   if (value === 'absent') return { type: typeof latest === 'string' ? 'absent' : 'missing' };
   const isCurrent = typeof latest !== 'string' && equalBytes(value, latest);
-  return { type: isCurrent ? 'current' : 'stale', value: showLine(value, SHOWN_MAX) };
+  return { type: isCurrent ? 'current' : 'stale', value: showLine(value, VALUE_MAX) };
 }
 
 export async function readKeyCopies(run: ReadableRun, query: KeyCopiesQuery): Promise<KeyCopies> {
@@ -58,16 +60,15 @@ export async function readKeyCopies(run: ReadableRun, query: KeyCopiesQuery): Pr
   if (source === undefined) return { members, rows: [] };
   const recent = await run.ask(source.actor, { type: 'recent-keys', limit: CANDIDATES_MAX });
   const keys = [...(query.key === '' ? [] : [utf8(query.key)]), ...(recent?.keys ?? [])];
-  const rows: KeyCopies['rows'][number][] = [];
-  for (const key of new Map(keys.map((each) => [byteId(each), each])).values()) {
-    const values = await Promise.all(cluster.map((each) => valueOf(run, each, source, key)));
-    if (values.every((value) => typeof value === 'string')) continue;
-    const latest = values[cluster.indexOf(source)] ?? 'unknown';
-    rows.push({
-      key: showLine(key, SHOWN_MAX),
-      copies: values.map((each) => compare(each, latest)),
-    });
-    if (rows.length === COPIED_KEYS_MAX) break;
-  }
-  return { members, rows };
+  const distinct = [...new Map(keys.map((key) => [byteId(key), key])).values()];
+  // The simulation waits for this query, so all reads share one round trip to the members.
+  const rows = await Promise.all(
+    distinct.map(async (key) => {
+      const values = await Promise.all(cluster.map((each) => valueOf(run, each, source, key)));
+      if (values.every((value) => typeof value === 'string')) return [];
+      const latest = elementAt(values, cluster.indexOf(source));
+      return [{ key: showLine(key, KEY_MAX), copies: values.map((each) => compare(each, latest)) }];
+    }),
+  );
+  return { members, rows: rows.flat().slice(0, COPIED_KEYS_MAX) };
 }

@@ -1,7 +1,7 @@
 /** Determines whether a serializable read missed a write. */
 
 import { equalBytes } from '#base/bytes.ts';
-import { clusterOf, freshestOf } from '#runtime/data/cluster-members.ts';
+import { clusterOf, freshestOf } from '#runtime/client-panel/cluster-members.ts';
 import type { ExplainContext } from '#runtime/explain/context.ts';
 import type { EventMatch, TraceOf } from '#runtime/explain/event-index.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
