@@ -30,33 +30,31 @@ const step = (name: string, millis?: number): Promise<void> =>
   postReport({ type: 'step', name, millis });
 
 async function faults(): Promise<void> {
-  // Follow the hints, which appear only after any notice and the course invitation are dismissed.
   if (user.notices !== '') await user.press('Dismiss');
-  await user.press('Not now');
-  await user.press('Put a key');
+  await user.press('Send');
   await user.reads('[aria-label="Responses"]', /OK/);
   await step('put');
-  await user.press('Show the logs');
   const first = await user.leader();
   await user.press(`Kill ${first.name}`);
   const second = await user.leader(first.term);
   await step('another leader after a kill');
   await user.press(`Restart ${first.name}`);
   await user.member(first.name, /follower, term \d+, up/);
-  await user.press('Partition network');
+  await user.press('Partition the network');
+  await user.press('Draw a line or choose members');
   await user.choose(second.name);
   await user.press('Split here');
   await user.leader(second.term);
   await step('another leader after a cut');
-  await user.press('Heal');
+  await user.press('Repair everything');
   await user.member(second.name, /follower, term \d+, up/);
   await step('healed');
 }
 
 async function terminal(): Promise<void> {
   await user.press('Terminal');
-  await user.type('etcdctl get foo');
-  await user.reads('[aria-label="Terminal output"]', /^bar$/m);
+  await user.type('etcdctl get color');
+  await user.reads('[aria-label="Terminal output"]', /^blue$/m);
   await step('terminal');
 }
 
@@ -65,10 +63,10 @@ async function terminal(): Promise<void> {
  * differently.
  */
 async function layouts(): Promise<void> {
-  await user.press('Terminal');
+  await user.press('Client');
   await user.reads('.notice', BACK);
   await user.reads('.request-form', /Send/);
-  await user.reads('.log-card', /Log/);
+  await user.reads('.log-card', /Raft log/);
   for (const [width, height] of SIZES) await user.fits(width, height);
   await step('layouts');
 }
@@ -77,7 +75,7 @@ async function link(run: string): Promise<void> {
   await user.press('Share');
   const { value } = await user.field('Link');
   await user.open(value);
-  await user.reads('.run-summary', new RegExp(`^${run}$`));
+  await user.until('the same run', () => user.run === run);
   await step('link');
 }
 
@@ -104,7 +102,7 @@ async function stored(run: string): Promise<void> {
   await expectRestored();
   await user.reload();
   await expectRestored();
-  await user.reads('.run-summary', new RegExp(`^${run}$`));
+  await user.until('the same run', () => user.run === run);
   await step('reload');
 }
 
@@ -122,7 +120,7 @@ async function expectRunning(): Promise<void> {
 async function go(): Promise<void> {
   await step('begun');
   await step('first leader', await user.open());
-  const run = await user.reads('.run-summary', /.+/);
+  const run = await user.until('the summary of the run', () => user.run);
   await faults();
   await terminal();
   await link(run);

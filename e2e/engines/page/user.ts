@@ -87,6 +87,7 @@ export class User {
       [...this.#document.querySelectorAll('button')].find(
         (each) =>
           !each.disabled &&
+          each.closest('.introduction') === null &&
           (each.getAttribute('aria-label') ?? each.innerText).trim().startsWith(name),
       ),
     );
@@ -148,6 +149,11 @@ export class User {
         .join('\n');
       return text.exec(all)?.[0];
     });
+  }
+
+  /** The size, seed and etcd version of the run. */
+  get run(): string | undefined {
+    return this.#document.querySelector('.run-summary')?.textContent;
   }
 
   get notices(): string {

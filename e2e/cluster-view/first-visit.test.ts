@@ -1,0 +1,136 @@
+/** A newcomer's first visit, at the default speed and with only visible, labeled controls. */
+import type { Locator, Page } from '@playwright/test';
+import { expect, test, type Playground } from '../support/playground.ts';
+
+/** A way to operate controls. */
+interface Input {
+  press(control: Locator): Promise<void>;
+  fill(field: Locator, text: string): Promise<void>;
+  select(list: Locator, label: string): Promise<void>;
+  chooseInMenu(item: Locator): Promise<void>;
+}
+
+const pointer = (action: 'click' | 'tap'): Input => ({
+  press: (control) => control[action](),
+  fill: (field, text) => field.fill(text),
+  select: async (list, label) => void (await list.selectOption({ label })),
+  chooseInMenu: (item) => item[action](),
+});
+
+/** Reaches each control with Tab or the arrow keys, and never uses a shortcut. */
+function keyboard({ keyboard: keys }: Page): Input {
+  const moveTo = async (control: Locator, forward: string, back: string): Promise<void> => {
+    await expect(control).toBeEnabled();
+    for (let presses = 0; presses < 100; presses++) {
+      const position = await control.evaluate((element) =>
+        element.compareDocumentPosition(document.activeElement ?? document.body),
+      );
+      if (position === 0) return;
+      // 4 is Node.DOCUMENT_POSITION_FOLLOWING.
+      await keys.press((position & 4) === 0 ? forward : back);
+    }
+    throw new Error(`${control.toString()} cannot be reached with the keyboard`);
+  };
+  const tabTo = (control: Locator): Promise<void> => moveTo(control, 'Tab', 'Shift+Tab');
+  return {
+    press: async (control) => {
+      await tabTo(control);
+      await keys.press('Enter');
+    },
+    fill: async (field, text) => {
+      await tabTo(field);
+      await keys.press('ControlOrMeta+a');
+      await keys.type(text);
+    },
+    select: async (list, label) => {
+      await tabTo(list);
+      await keys.type(label);
+      await expect(list.locator('option:checked')).toHaveText(label);
+    },
+    chooseInMenu: async (item) => {
+      await moveTo(item, 'ArrowDown', 'ArrowUp');
+      await keys.press('Enter');
+    },
+  };
+}
+
+async function journey(playground: Playground, input: Input): Promise<void> {
+  const { page, requestForm: form, answers, watches } = playground;
+  const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
+  const copies = page.getByRole('table', { name: 'Each member’s copy of the keys' });
+  const values = copies.getByRole('row', { name: /^color/ }).getByRole('cell');
+  const log = page.getByRole('table', { name: 'Raft log' });
+  const put = async (value: string): Promise<void> => {
+    await input.press(button('Put'));
+    await input.fill(form.getByLabel('Value'), value);
+    await input.press(button('Send'));
+    await expect(answers).toContainText(`put color ${value} → OK`);
+  };
+
+  await page.goto('./');
+  await expect(page.getByText(/watch Raft keep the data consistent/)).toBeInViewport();
+  for (const name of ['Kill the leader', 'Kill etcd-1', 'Kill etcd-2', 'Kill etcd-3', 'Send'])
+    await expect(button(name)).toBeInViewport({ ratio: 0.99 });
+  await expect(log).toBeInViewport({ ratio: 0.99 });
+
+  // The form is prefilled, so the first click works.
+  await input.press(button('Send'));
+  await expect(answers).toContainText('put color blue → OK');
+  await expect(values).toHaveText(['blue', 'blue', 'blue']);
+  await input.press(button('Watch'));
+  await input.press(button('Send'));
+  await expect(watches).toContainText('Watching');
+
+  const first = await playground.waitForLeader();
+  await input.press(button('Kill the leader'));
+  const second = await playground.waitForLeader({ after: first.term, timeout: 60_000 });
+  await put('green');
+  await expect(watches).toContainText('green');
+
+  // Three members cannot survive a partition while one is down, so restart it first.
+  await input.press(button(`Restart ${first.leader}`));
+  await expect(values).toHaveText(['green', 'green', 'green']);
+  await input.press(button('Partition the network'));
+  await input.chooseInMenu(page.getByRole('menuitem', { name: 'Isolate the leader' }));
+  await playground.waitForLeader({ after: second.term, timeout: 60_000 });
+  await put('red');
+  await expect(values.filter({ hasText: 'stale' })).toHaveText([/green/]);
+
+  await input.press(button('Get'));
+  await input.select(form.getByRole('combobox', { name: 'Member' }), `to ${second.leader}`);
+  await input.select(form.getByLabel('Consistency'), 'Serializable');
+  await input.press(button('Send'));
+  await expect(answers).toContainText(/get color.*green.*This result is stale/);
+
+  await input.press(button('Repair everything'));
+  await expect(values).toHaveText(['red', 'red', 'red']);
+  await expect(watches).toContainText('red');
+  const entries = (name: string): Promise<readonly string[]> =>
+    log
+      .getByRole('row', { name })
+      .getByRole('cell', { name: /^index/ })
+      .evaluateAll((cells) =>
+        cells.map((cell) => cell.getAttribute('aria-label')?.replace(/, match$/, '') ?? ''),
+      );
+  await expect(async () => {
+    const logs = await Promise.all(['etcd-1', 'etcd-2', 'etcd-3'].map(entries));
+    expect(logs[0]).toContainEqual(expect.stringMatching(/color=red, committed, applied/));
+    expect(logs).toEqual([logs[0], logs[0], logs[0]]);
+  }).toPass({ timeout: 30_000 });
+}
+
+test.describe('on a laptop', () => {
+  test.use({ viewport: { width: 1280, height: 720 } });
+
+  test('a newcomer writes, watches, breaks and repairs with the mouse', ({ playground }) =>
+    journey(playground, pointer('click')));
+
+  test('the same journey works with the keyboard alone', ({ playground, page }) =>
+    journey(playground, keyboard(page)));
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('the same journey works by touch', ({ playground }) => journey(playground, pointer('tap')));
+});
