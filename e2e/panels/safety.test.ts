@@ -54,7 +54,7 @@ test("a shared link shows much earlier requests and states the panel's limits", 
 
   // A step back restores a checkpoint that is newer than the requests.
   await playground.stepUntilEarlier(() => playground.timeline.press('ArrowLeft'));
-  await page.getByRole('tab', { name: 'Why' }).click();
+  await page.getByRole('tab', { name: 'Events' }).click();
   await openSafety(playground);
   await expect(requests(page)).toHaveCount(3);
 });

@@ -110,6 +110,7 @@ test('imported etcd logs are analyzed without replacing the cluster and can be r
   await page.getByLabel('Open a file…').setInputFiles([one]);
   const report = page.getByRole('main');
   const killed = report
+    .getByRole('list', { name: 'Sequence of events' })
     .getByRole('listitem')
     .filter({ hasText: 'ends without logging a shutdown.' });
   await expect(killed).toContainText('probably b2’s process ends');

@@ -62,7 +62,7 @@ export function EventList({ chosen, onChoose, ...all }: EventListProps): JSX.Ele
   return (
     <section className="card tool-card incident-events">
       <h2>{all.messages.page.events}</h2>
-      <ol>
+      <ol aria-label={all.messages.page.events}>
         {all.incident.events.map((event, at) => (
           <Entry
             key={`${event.what} ${event.member} ${event.at}`}
