@@ -16,6 +16,7 @@ test("attributes an election to the leader's death and to timeouts randomized mu
   await playground.type('play kill leader');
   await playground.waitForLeader({ after: 2 });
   await playground.pause();
+  await page.getByRole('button', { name: /^Why is etcd-\d the leader\?$/ }).click();
   await page.getByRole('button', { name: 'Find the point of no return' }).click();
   const answer = page.getByRole('region', { name: 'Find the point of no return' });
   await expect(answer.getByRole('heading')).toHaveText(/^etcd-\d won the election in term 3$/);
@@ -79,6 +80,8 @@ test('a scenario offers the analysis and shows the result in its panel', async (
   await expect(
     panel.getByRole('listitem').filter({ hasText: 'by chance: etcd-2 voted for etcd-3' }),
   ).toBeVisible({ timeout: 120_000 });
-  await expect(panel).toContainText(/This outcome was settled at [\d.]+ s by chance/);
+  await expect(panel).toContainText(
+    'This outcome was settled at 0.715 s by chance and at 3.852 s by a command.',
+  );
   expect(await axeViolations(page)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * Finds a run's decision points ("When was it decided?"). The run is replayed from many steps with
- * different seeds, and the outcome was decided where its probability jumps.
+ * Finds a run's decision points. The run is replayed from many steps with different seeds, and
+ * the outcome was decided where its probability jumps.
  *
  * This is done twice. Replaying all later commands shows what randomness decided. Omitting later
  * faults and maintenance shows what they decided.

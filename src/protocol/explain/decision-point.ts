@@ -1,6 +1,6 @@
 /**
- * Types for decision point analysis ("When was it decided?"): the outcomes that can be queried, the
- * run to replay and the result. Plain data, with times in virtual µs.
+ * Types for "Find the point of no return": the outcomes that can be queried, the run to replay and
+ * the result. Plain data, with times in virtual µs.
  */
 
 import type { SafetyProperty } from '#protocol/safety.ts';

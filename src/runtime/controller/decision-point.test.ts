@@ -1,4 +1,4 @@
-/** Tests decision point analysis ("When was it decided?") through the controller. */
+/** Tests decision point analysis ("Find the point of no return") through the controller. */
 import { describe, expect, it } from 'vitest';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { Page } from '#runtime/testing/test-page.ts';

@@ -125,7 +125,8 @@ function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
 
 function Found({ answer }: { readonly answer: Decided }): JSX.Element {
   const messages = useDecisionPointMessages();
-  const { curves, steps, replays } = answer;
+  const { curves, replays } = answer;
+  const steps = answer.steps.toSorted((a, b) => a.at - b.at);
   const [first] = curves[0]?.points ?? [];
   const isOld = first !== undefined && first.yes / first.of >= NEARLY_ALL;
   const withoutSteps = isOld ? messages.beginning(first.at) : messages.gradually;
