@@ -67,6 +67,19 @@ describe('lesson actions', () => {
     expect(store.getState()).toMatchObject({ lesson: undefined, firstAnswers: {} });
   });
 
+  it.each([
+    ['shows a lesson once it has opened', undefined, 'playground'],
+    ['stays on a page that the user chose while a lesson was opening', 'docs', 'docs'],
+  ] as const)('%s', async (_, chosen, shown) => {
+    const { actions, store, controller } = testPlayground();
+    controller.openLesson = async () => ({ type: 'ok' });
+    actions.navigate({ page: 'course' });
+    actions.openLesson('02-two');
+    if (chosen !== undefined) actions.navigate({ page: chosen });
+    await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
+    expect(store.getState().route.page).toBe(shown);
+  });
+
   it('continues with the next lesson and resets first answers when a lesson restarts', async () => {
     const { actions, store, controller, sent } = testPlayground();
     controller.openLesson = async (name, _, beat) => {

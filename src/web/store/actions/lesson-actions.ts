@@ -20,17 +20,25 @@ export function lessonActions(tools: ActionContext) {
     opened.catch(() => store.setState({ lessonOpening: undefined }));
     send(opened);
   };
-  const open = async (title: string, name: string, text: string, beat: number): Promise<void> => {
+  const open = async (
+    title: string,
+    name: string,
+    text: string,
+    beat: number,
+    route = store.getState().route,
+  ): Promise<void> => {
     const answer = await controller.openLesson(name, text, beat);
     const reason = {
       type: 'script',
       message: answer.type === 'ok' ? '' : `${title}:${answer.line}: ${answer.message}`,
     } as const;
     const unopened = answer.type === 'ok' ? undefined : { name: title, reason };
+    // The user may have moved to another page while the lesson was being prepared.
+    const isAwaited = answer.type === 'ok' && store.getState().route === route;
     store.setState({
       unopened,
       lessonOpening: undefined,
-      ...(answer.type === 'ok' ? { ...SHOW_RUN, selected: undefined } : {}),
+      ...(isAwaited ? { ...SHOW_RUN, selected: undefined } : {}),
     });
   };
   const lessonSummaries = async (names: readonly string[]): Promise<readonly LessonSummary[]> => {
@@ -45,10 +53,10 @@ export function lessonActions(tools: ActionContext) {
   };
   const openLesson = (name = lessons.names[0] ?? '', beat?: number): void => {
     store.setState({ lessonOpening: name });
-    const { course } = store.getState();
+    const { course, route } = store.getState();
     const opened = lessons.text(name).then((text) => {
       if (text !== undefined)
-        return open(name, name, text, beat ?? course.lessons[name]?.beat ?? 0);
+        return open(name, name, text, beat ?? course.lessons[name]?.beat ?? 0, route);
       store.setState({
         lessonOpening: undefined,
         badParameter: { name: 'lesson', value: name, problem: 'lesson' },
