@@ -19,13 +19,17 @@ test('the default target keeps a put and a watch working across the loss of the 
   // While paused, the second put is certain to be sent before the election.
   await playground.pause();
   await page.getByRole('button', { name: 'Kill the leader' }).click();
-  await expect(page.getByRole('columnheader', { name: 'down' })).toBeVisible();
+  await expect(
+    page.locator('.key-table').getByRole('columnheader', { name: 'down' }),
+  ).toBeVisible();
   const put = await playground.request('put', 'color', { value: 'green' });
   await expect(put).toContainText('Waiting for a leader');
   await playground.resume();
   await expect(put).toContainText('OK · revision 4', { timeout: 30_000 });
   await expect(watch).toContainText('PUT green · revision 4');
-  await expect(page.getByRole('cell', { name: 'red stale' })).toBeInViewport();
+  await expect(
+    page.locator('.key-table').getByRole('cell', { name: 'red stale' }),
+  ).toBeInViewport();
   expect(await axeViolations(page, { part: '.client-panel' })).toEqual([]);
 
   await watch.getByRole('button', { name: 'Stop' }).click();
@@ -40,7 +44,7 @@ test('a member that is cut off serves a stale serializable read and times out a 
   const { leader } = await playground.waitForLeader();
   const follower = leader === 'etcd-1' ? 'etcd-2' : 'etcd-1';
   await playground.request('put', 'color', { value: 'blue' });
-  await expect(page.getByRole('cell', { name: 'blue' })).toHaveCount(3);
+  await expect(page.locator('.key-table').getByRole('cell', { name: 'blue' })).toHaveCount(3);
   await playground.type(`play isolate ${follower}`);
   await expect(await playground.request('put', 'color', { value: 'red' })).toContainText('OK');
 
