@@ -66,15 +66,16 @@ test.describe('network fault gestures', () => {
       { x: right.x + 60, y: y + 6 },
     ]);
     await expect(playground.lastLine).toHaveText('play partition etcd-1 / etcd-2,etcd-3');
-    await expect(playground.page.getByRole('button', { name: 'Heal' }).first()).toBeVisible();
+    await expect(playground.page.locator('.cut').getByText('partition')).toBeVisible();
   });
 
   test('circling a member isolates it', async ({ playground }) => {
     await playground.open();
     const { x, y } = await middleOf(playground, 'etcd-2');
+    // Start above the member, because its label is on the right.
     const ring = Array.from({ length: 13 }, (_, at) => ({
-      x: x + 85 * Math.cos((at / 12) * 6.28),
-      y: y + 85 * Math.sin((at / 12) * 6.28),
+      x: x + 85 * Math.sin((at / 12) * 6.28),
+      y: y - 85 * Math.cos((at / 12) * 6.28),
     }));
     await draw(playground, ring);
     await expect(playground.lastLine).toHaveText('play partition etcd-2 / etcd-1,etcd-3');
@@ -97,6 +98,21 @@ test.describe('network fault gestures', () => {
 });
 
 test.describe('menus and commands', () => {
+  test("a member's button kills and restarts it, and keeps the focus", async ({
+    playground,
+    page,
+  }) => {
+    await playground.open();
+    const member = playground.member('etcd-2');
+    await expect(member).toContainText('log 8 · commit 8');
+    await page.getByRole('button', { name: 'Kill etcd-2' }).press('Enter');
+    await expect(page.getByRole('button', { name: 'Restart etcd-2' })).toBeFocused();
+    await expect(member).toContainText(/^term\d+etcd-2downlog 8 · commit 8$/);
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('button', { name: 'Kill etcd-2' })).toBeFocused();
+    await expect(member).toHaveAccessibleName(/up$/);
+  });
+
   test("a member's menu works by keyboard, previews the command and restores focus on close", async ({
     playground,
     page,
@@ -139,9 +155,9 @@ test.describe('menus and commands', () => {
     await expect(playground.lastLine).toHaveText('play heal');
   });
 
-  test('the Actions menu applies a fault preset', async ({ playground, page }) => {
+  test('the More faults menu applies a fault preset', async ({ playground, page }) => {
     await playground.open();
-    await page.getByRole('button', { name: 'Actions' }).click();
+    await page.getByRole('button', { name: 'More faults' }).click();
     await page.getByRole('menuitem', { name: 'Fault presets…' }).click();
     await page.getByRole('menuitem', { name: 'Flaky network' }).click();
     await expect(playground.lastLine).toHaveText(

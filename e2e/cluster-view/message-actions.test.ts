@@ -22,7 +22,7 @@ const LINK = pausedLink(
 
 const inspector = (page: Page): Locator => page.getByRole('region', { name: 'Selected message' });
 const appends = (page: Page): Locator =>
-  page.locator('[data-hit="message"]').filter({ hasText: /^append from/ });
+  page.locator('[data-hit="message"]').filter({ hasText: /^AppendEntries from/ });
 
 async function step(playground: Playground): Promise<void> {
   const before = await playground.seconds();
@@ -69,11 +69,17 @@ async function fields(page: Page): Promise<Readonly<Record<string, string>>> {
 const press = async (page: Page, name: string): Promise<void> =>
   page.getByRole('group', { name: 'Message actions' }).getByRole('button', { name }).click();
 
-test('shows every message field with a descriptive label', async ({ playground, page }) => {
+test('labels a message with its Raft name and lists all of its fields', async ({
+  playground,
+  page,
+}) => {
   await chooseAppend(playground);
+  await expect(page.locator('.message-label').first()).toHaveText('AppendEntries · entry 9');
   const said = await fields(page);
   const [, sender, receiver] =
-    /^append from (\S+) to (etcd-\d)/.exec((await appends(page).first().textContent()) ?? '') ?? [];
+    /^AppendEntries from (\S+) to (etcd-\d)/.exec(
+      (await appends(page).first().textContent()) ?? '',
+    ) ?? [];
   expect(said).toEqual({
     'message type': 'MsgApp',
     sender,

@@ -54,6 +54,31 @@ test('a touch that moves does not open the menu', async ({ playground, page }) =
   await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 });
 
+test('a finger draws a partition while choosing sides, which ends that mode', async ({
+  playground,
+  page,
+}) => {
+  await playground.open();
+  const drawing = page.locator('.cluster-view-drawing');
+  await expect(drawing).toHaveCSS('touch-action', 'auto');
+  await page.getByRole('button', { name: /^Partition/ }).tap();
+  await page.getByRole('menuitem', { name: /^Draw a line/ }).tap();
+  const kill = page.getByRole('button', { name: 'Kill etcd-1' });
+  await expect(kill).toBeHidden();
+  const box = await playground.member('etcd-1').locator('.disc').boundingBox();
+  if (box === null) throw new Error('etcd-1 is not drawn');
+  const y = box.y + box.height + 35;
+  const finger = await page.context().newCDPSession(page);
+  for (const x of [50, 120, 190, 260, 330])
+    await finger.send('Input.dispatchTouchEvent', {
+      type: x === 50 ? 'touchStart' : 'touchMove',
+      touchPoints: [{ x, y }],
+    });
+  await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await expect(playground.lastLine).toHaveText('play partition etcd-1 / etcd-2,etcd-3');
+  await expect(kill).toBeVisible();
+});
+
 /**
  * Lists visible controls that are less than 44 px high or wide, counting their label as part of the
  * target.
@@ -84,7 +109,7 @@ test('all controls in the side panel tabs are large enough to tap', async ({
 }) => {
   await playground.open();
   await playground.openPanel('Details');
-  for (const tab of ['Why', 'Member', 'Data', 'Safety']) {
+  for (const tab of ['Events', 'Member', 'Data', 'Safety']) {
     await page.getByRole('tab', { name: tab, exact: true }).click();
     await expect(page.getByRole('tab', { name: tab, exact: true })).toHaveAttribute(
       'aria-selected',

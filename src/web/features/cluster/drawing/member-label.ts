@@ -170,6 +170,17 @@ function* candidates(
   for (const shift of shifts) yield beside(-outward, shift);
 }
 
+/** Returns the first candidate that overlaps nothing. With `force`, falls back to the best one. */
+function firstFree(all: Iterable<Candidate>, space: Space, force: boolean): Candidate | undefined {
+  let best: Candidate | undefined;
+  for (const each of all) {
+    if (isFree(each.box, space) && (each.button === undefined || isFree(each.button, space)))
+      return each;
+    best ??= each;
+  }
+  return force ? best : undefined;
+}
+
 /** Crown positions to try, in degrees from vertical. Positive is outward. */
 const CROWN_ANGLES = [0, 30, 45, -30, -45, 60, -60, 75, -75, 90, -90];
 
@@ -206,11 +217,11 @@ export function placeLabels(
   let rest = space;
   const labeled: (readonly [Disc, LabelLayout])[] = [];
   for (const disc of space.discs) {
-    const all = [...candidates(disc, outward(disc), below, style, metrics, space)];
-    const free = rest;
-    const found =
-      all.find(({ box, button }) => isFree(box, free) && isFree(button ?? box, free)) ??
-      (force ? all[0] : undefined);
+    const found = firstFree(
+      candidates(disc, outward(disc), below, style, metrics, space),
+      rest,
+      force,
+    );
     if (found === undefined) return undefined;
     const label = fillBox(found, style, metrics);
     labeled.push([disc, label]);
