@@ -142,13 +142,14 @@ test.describe('menus and commands', () => {
     page,
   }) => {
     await playground.open();
+    const { leader } = await playground.waitForLeader();
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox', { name: 'Commands' }).fill('isolate the leader');
     await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toContainText(
       'Isolate the leader',
     );
     await page.keyboard.press('Enter');
-    await expect(playground.lastLine).toHaveText('play isolate leader');
+    await expect(playground.lastLine).toHaveText(`play isolate ${leader}`);
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox', { name: 'Commands' }).fill('play heal');
     await page.keyboard.press('Enter');
@@ -158,7 +159,6 @@ test.describe('menus and commands', () => {
   test('the More faults menu applies a fault preset', async ({ playground, page }) => {
     await playground.open();
     await page.getByRole('button', { name: 'More faults' }).click();
-    await page.getByRole('menuitem', { name: 'Fault presets…' }).click();
     await page.getByRole('menuitem', { name: 'Flaky network' }).click();
     await expect(playground.lastLine).toHaveText(
       'play link all <> all --loss 10% --latency 5ms..60ms',

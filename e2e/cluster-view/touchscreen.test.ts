@@ -123,7 +123,10 @@ test('all controls in dialogs are large enough to tap', async ({ playground, pag
   await playground.open();
   for (const open of [
     async () => page.getByRole('button', { name: 'New cluster' }).click(),
-    async () => page.getByRole('button', { name: 'Share' }).click(),
+    async () => {
+      await page.getByRole('banner').getByRole('button', { name: 'Menu' }).click();
+      await page.getByRole('button', { name: 'Share' }).click();
+    },
     async () => page.keyboard.press('Shift+B'),
     async () => page.keyboard.press('?'),
     async () => page.keyboard.press('Control+k'),

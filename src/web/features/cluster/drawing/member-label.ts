@@ -48,6 +48,8 @@ const INDEXES_WIDTH = 10.9;
 const BUTTON_WIDTH = 60;
 /** Gap between the parts of a label, in pixels. */
 const GAP = 6;
+/** Minimum distance from a label to the side of the view, in pixels. */
+const EDGE = 3;
 /** Gap between a disc and its label, in pixels. */
 const DISC_GAP = RING_GAP + 2;
 
@@ -135,21 +137,24 @@ function* candidates(
     // The warnings are usually empty, so center the other lines on the member.
     const blank = style.lines[0] === 'warnings' ? -8 : 0;
     const top = clamp(place.y - whole / 2 + blank + shift, space.height - whole);
+    // A button beside the text comes first, so that the unused width is on the outside.
+    const indent = style.button === undefined || stacked ? 0 : BUTTON_WIDTH + GAP;
     const button = stacked
       ? aside(side, distance, top + height, BUTTON_WIDTH, buttonHeight)
-      : buttonAside(side, distance + width + GAP, top + height / 2);
+      : buttonAside(side, distance, top + height / 2);
     return {
-      box: aside(side, distance, top, width, height),
+      box: aside(side, distance + indent, top, width, height),
       anchor: side > 0 ? 'start' : 'end',
       button: style.button === undefined ? undefined : button,
     };
   };
 
   const stackedOn = (top: number, shift: number): Candidate => {
-    // A line with both name and role is left-aligned, so that the name stays in place.
-    const [anchor, share] =
-      style.inlineRole === true ? (['start', 0.37] as const) : (['middle', 0.5] as const);
-    const left = clamp(place.x - width * share + outward * shift, space.width - width);
+    // A line with both name and role is not centered, so that the name stays in place.
+    const inline = place.x + width / 2 > space.width ? 'end' : 'start';
+    const anchor = style.inlineRole === true ? inline : 'middle';
+    const wanted = place.x - width * { start: 0.37, middle: 0.5, end: 0.63 }[anchor];
+    const left = EDGE + clamp(wanted + outward * shift - EDGE, space.width - width - 2 * EDGE);
     return {
       box: boxAt(left, Math.round(top), width, height),
       anchor,

@@ -32,7 +32,7 @@ export type Playback = { readonly pausedAt: number } | { readonly rate: number }
 /** With more messages than this in flight, labels would be noise. */
 const LABELS_MAX = { playing: 6, paused: 24 } as const;
 /** A label that is shown for less real time than this (µs) would only flicker. */
-const READABLE_MICROS = 300_000;
+const READABLE_MICROS = 200_000;
 /** The font size and the outline around the text, in pixels. */
 const PILL = { font: 13, height: 20, padding: 7 } as const;
 /** Distance from a label to the path of its message, in pixels. */
