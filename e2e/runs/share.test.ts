@@ -165,11 +165,8 @@ test('a reload keeps a linked run with its bookmarks, and an opened scenario', a
   await expect(marks).toBeVisible({ timeout: 60_000 });
   await expect.poll(async () => playground.seconds()).toBeCloseTo(2, 2);
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('button', { name: 'Scenarios: short guided demos' }).click();
-  await page
-    .getByRole('listitem', { name: 'Leader failure' })
-    .getByRole('button', { name: 'Open' })
-    .click();
+  await page.getByRole('link', { name: 'Examples: scenarios and experiments' }).click();
+  await page.getByRole('link', { name: 'Leader failure' }).click();
   const panel = page.getByRole('region', { name: 'Lesson' });
   await expect(panel).toContainText('The leader is about to die.', { timeout: 60_000 });
   await page.reload();
