@@ -8,7 +8,8 @@ test('an unknown lesson is reported, with a way to the course', async ({ page })
   await page.goto('./?lesson=99-none');
   await expect(page.getByRole('alert')).toContainText('a lesson that does not exist: “99-none”');
   await page.getByRole('button', { name: 'Show all lessons' }).click();
-  await expect(page.getByRole('dialog')).toContainText('The first election');
+  await expect(page).toHaveURL(/[?&]page=course$/);
+  await expect(page.getByRole('main')).toContainText('The first election');
 });
 
 for (const [address, message] of [

@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { HARNESS_URL } from '../support/call-harness.ts';
 import { Playground } from '../support/playground.ts';
 
 /**
@@ -29,7 +30,7 @@ test.describe('the built site', () => {
 
   test('blocks inline scripts and cross-origin requests', async ({ page }) => {
     await page.goto('./');
-    const outcome = await page.evaluate(async () => {
+    const outcome = await page.evaluate(async (otherOrigin) => {
       const violations: string[] = [];
       document.addEventListener('securitypolicyviolation', (event) =>
         violations.push(event.effectiveDirective),
@@ -37,12 +38,12 @@ test.describe('the built site', () => {
       const script = document.createElement('script');
       script.textContent = 'globalThis.smuggled = true';
       document.body.append(script);
-      await fetch('https://example.com/').catch(() => undefined);
+      await fetch(otherOrigin).catch(() => undefined);
       // Violation events fire asynchronously.
       for (let waited = 0; violations.length < 2 && waited < 100; waited++)
         await new Promise((resolve) => setTimeout(resolve, 50));
       return { violations, smuggled: 'smuggled' in globalThis };
-    });
+    }, HARNESS_URL);
     expect(outcome.smuggled).toBe(false);
     expect(outcome.violations).toContain('script-src-elem');
     expect(outcome.violations).toContain('connect-src');
@@ -58,14 +59,14 @@ test.describe('the built site', () => {
     await new Playground(page).waitForLeader();
   });
 
-  test('loads a dialog and a lesson without a network during the first visit', async ({ page }) => {
+  test('loads a page and a lesson without a network during the first visit', async ({ page }) => {
     const playground = new Playground(page);
     await page.goto('./?lesson=none');
     await playground.pause();
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     await playground.goOffline();
     await page.getByRole('button', { name: 'Show all lessons' }).click();
-    await page.getByRole('dialog').getByRole('listitem').first().getByRole('button').click();
+    await page.getByRole('main').getByRole('listitem').first().getByRole('link').click();
     await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
   });
 
