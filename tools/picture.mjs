@@ -1,57 +1,89 @@
 /**
- * `npm run picture`: captures the README screenshot (docs/picture.png) and the link preview image
- * (public/social.png). Drives the built site through its terminal to show an election, a put and a
- * leader failure. Run the build first.
+ * `npm run picture`: records the README animation (docs/picture.gif) and captures the link preview
+ * image (public/social.png) by clicking through the built site. Run the build first.
  */
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { chromium } from '@playwright/test';
+import { chromium, expect as baseExpect } from '@playwright/test';
 import { CHROMIUM_FLAGS, DETERMINISTIC_RASTER_FLAGS } from '#node/bench/measure/chromium-flags.ts';
+import { ENGINE } from '../e2e/support/engine-exports.ts';
 import { ensureChromium } from './install/chromium.mjs';
+import { addPointer } from './picture/pointer.mjs';
+import { startRecording, writeAnimation } from './picture/recorder.mjs';
 import { serveSite } from './serve-site.mjs';
 import { ROOT } from './setup.mjs';
 
 const BASE = '/etcd-playground/';
+const SEED = 7;
+const ANIMATION = 'docs/picture.gif';
+const ANIMATION_BYTES_MAX = 1_500_000;
+const PREVIEW = 'public/social.png';
 
-/** Waits for the headline to match a pattern. */
-const headline = (page, pattern) =>
-  page.getByRole('banner').getByRole('status', { name: pattern }).waitFor({ timeout: 60_000 });
+const expect = baseExpect.configure({ timeout: 60_000 });
+const button = (scope, name) => scope.getByRole('button', { name, exact: true });
+const requestForm = (page) => page.getByRole('form', { name: 'Request' });
 
-/** Runs a command in the terminal and waits for it to finish. */
-async function type(page, line) {
-  await page.getByRole('textbox', { name: 'Command line' }).fill(line);
-  await page.keyboard.press('Enter');
-  await page.waitForTimeout(200); // wait for the page to show the command as running
-  await page
-    .getByRole('button', { name: 'Interrupt' })
-    .waitFor({ state: 'hidden', timeout: 60_000 });
+/** Waits for the headline to match a pattern, and returns the match. */
+async function headline(page, pattern) {
+  const status = page.getByRole('status', { name: pattern });
+  await expect(status).toBeVisible();
+  return pattern.exec(await status.getAttribute('aria-label'));
 }
 
-/**
- * Runs an election, a few writes and a leader failure, then pauses while a write to the new leader
- * is in flight.
- */
-async function play(page) {
-  await headline(page, /is leader in term/);
-  for (const panel of ['Log', 'Details', 'Terminal'])
-    await page.getByRole('button', { name: panel, exact: true }).click();
-  await type(page, 'play new --nodes 3 --seed 7');
-  await headline(page, /is leader in term 2/);
-  await type(page, 'etcdctl put a 1');
-  await type(page, 'etcdctl --endpoints=127.0.0.1:2479 put b 2');
-  await type(page, 'play kill leader');
-  await headline(page, /is leader in term 3/);
-  await type(page, 'play run 300ms');
-  await page.getByLabel('Speed').selectOption({ label: '1/200×' });
-  await page.getByRole('textbox', { name: 'Command line' }).fill('etcdctl put a 3');
-  await page.keyboard.press('Enter');
-  await page.getByText(/appended entry \d+ to its log: put a 3/).waitFor({ timeout: 60_000 });
-  await page.waitForTimeout(500);
-  await page
-    .getByRole('region', { name: 'Time' })
-    .getByRole('button', { name: 'Pause', exact: true })
-    .click();
+/** Waits until the log shows that a number of members have committed an entry. */
+const committed = (page, index, members) =>
+  expect(page.getByRole('cell', { name: new RegExp(`^index ${index},.*, committed`) })).toHaveCount(
+    members,
+  );
+
+/** Opens a seeded cluster and waits until it serves requests. Returns its commit index. */
+async function openCluster(page, site) {
+  const options = ENGINE.defaultRunOptions();
+  await page.goto(`${site}#${ENGINE.runToFragment(ENGINE.newRunSpec(SEED, options))}`);
+  // Each member is added and then published. The first term and the cluster version add two more.
+  const index = 2 * options.nodes + 2;
+  await headline(page, new RegExp(`Commit index: ${index}\\.`));
+  return index;
+}
+
+/** Puts a key, kills the leader, puts again, and restarts the member. Returns the frames. */
+async function record(page, site) {
+  const index = await openCluster(page, site);
+  const [, leader] = await headline(page, /^(\S+) is leader/);
+  const pointer = await addPointer(page, { x: 760, y: 200 });
+  const { scene, stop } = await startRecording(page);
+  const send = () => pointer.click(button(requestForm(page), 'Send'));
+
+  await scene(900, send);
+  await scene(2200, () => committed(page, index + 1, 3));
+  await scene(900, () => pointer.click(button(page, 'Kill the leader')));
+  // The new leader commits an empty entry.
+  await scene(3200, () => committed(page, index + 2, 2));
+  await scene(1600, async () => {
+    const value = requestForm(page).getByLabel('Value');
+    await pointer.click(value);
+    await value.selectText();
+    await value.pressSequentially('green', { delay: 80 });
+    await send();
+  });
+  await scene(2000, () => committed(page, index + 3, 2));
+  await scene(900, () => pointer.click(page.getByRole('button', { name: `Restart ${leader}` })));
+  // The member catches up and then publishes itself again.
+  await scene(1900, () => committed(page, index + 4, 3));
+  await scene(1400, () => page.waitForTimeout(1400));
+  return stop();
+}
+
+/** Shows a cluster that has stored a key and replaced its leader. */
+async function capturePreview(page, site) {
+  const index = await openCluster(page, site);
+  await button(page, 'Dismiss the introduction').click();
+  await button(requestForm(page), 'Send').click();
+  await committed(page, index + 1, 3);
+  await button(page, 'Kill the leader').click();
+  await committed(page, index + 2, 2);
   await page.mouse.move(0, 0);
+  await page.screenshot({ path: join(ROOT, PREVIEW) });
 }
 
 if (!existsSync(join(ROOT, 'dist', 'index.html'))) {
@@ -66,26 +98,26 @@ const browser = await chromium.launch({
   env: { ...process.env, FONTCONFIG_FILE: join(ROOT, 'e2e', 'fonts.conf') },
   args: [...CHROMIUM_FLAGS, ...DETERMINISTIC_RASTER_FLAGS],
 });
-try {
-  const page = await browser.newPage({
-    viewport: { width: 1440, height: 900 },
-    deviceScaleFactor: 1,
+const site = `http://127.0.0.1:${server.address().port}${BASE}`;
+const newPage = (width, height) =>
+  browser.newPage({
+    viewport: { width, height },
     locale: 'en-US',
     colorScheme: 'light',
+    serviceWorkers: 'block',
   });
-  await page.goto(`http://127.0.0.1:${server.address().port}${BASE}`);
-  await play(page);
-  mkdirSync(join(ROOT, 'docs'), { recursive: true });
-  await page.screenshot({ path: join(ROOT, 'docs', 'picture.png') });
-  console.log('docs/picture.png');
-  // Previews are displayed small, so show only the cluster view and timeline.
-  await page.setViewportSize({ width: 1200, height: 630 });
-  for (const panel of ['Details', 'Terminal', 'Log'])
-    await page.getByRole('button', { name: panel, exact: true }).click();
-  await page.mouse.move(0, 0);
-  await page.waitForTimeout(500); // wait for the cluster view to resize
-  await page.screenshot({ path: join(ROOT, 'public', 'social.png') });
-  console.log('public/social.png');
+try {
+  const page = await newPage(1280, 720);
+  const frames = await record(page, site);
+  await page.close();
+  const bytes = await writeAnimation(frames, join(ROOT, ANIMATION));
+  console.log(`${ANIMATION} (${Math.round(bytes / 1000)} kB)`);
+  if (bytes > ANIMATION_BYTES_MAX) {
+    console.error(`${ANIMATION} is larger than ${ANIMATION_BYTES_MAX / 1000} kB`);
+    process.exitCode = 1;
+  }
+  await capturePreview(await newPage(1200, 630), site);
+  console.log(PREVIEW);
 } finally {
   await browser.close();
   server.close();

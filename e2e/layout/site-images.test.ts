@@ -1,5 +1,7 @@
-/** Tests for the site's favicon, home screen icons and link preview image. */
+/** Tests for the site's favicon, home screen icons, link preview and README animation. */
+import { readFileSync } from 'node:fs';
 import { expect, test, type APIRequestContext, type Page } from '@playwright/test';
+import sharp from 'sharp';
 
 /** Returns the image's decoded size in px. */
 async function sizeOf(
@@ -75,6 +77,16 @@ test('the HTML describes the site to link previews, which run no scripts', async
   for (const name of ['description', 'og:title', 'og:description'])
     expect(html).toMatch(new RegExp(`="${name}" content="[^"]*etcd[^"]*Raft`));
   expect(html).toContain('name="twitter:card"');
+});
+
+test('the README animation loops, lasts 10 to 15 seconds and is under 1.5 MB', async () => {
+  const file = readFileSync('docs/picture.gif');
+  const { delay = [], loop } = await sharp(file).metadata();
+  const millis = delay.reduce((sum, each) => sum + each, 0);
+  expect(loop).toBe(0);
+  expect(millis).toBeGreaterThanOrEqual(10_000);
+  expect(millis).toBeLessThanOrEqual(15_000);
+  expect(file.length).toBeLessThan(1_500_000);
 });
 
 test('the social preview image loads and is 1200 × 630', async ({ page, request }) => {
