@@ -5,7 +5,7 @@ import { parseDuration } from '#terminal/text/duration.ts';
 const INHERITED = ['constructor', 'toString', '__proto__'];
 
 it.each(INHERITED)('rejects --%s as an unknown flag', (name) => {
-  const words = [{ text: `--${name}=1`, column: 11 }];
+  const words = [{ type: 'word', text: `--${name}=1`, column: 11, quoted: false }] as const;
   expect(splitFlags('kill', words, { term: 'switch' })).toMatchObject({
     type: 'error',
     message: expect.stringContaining(`--${name}`),
