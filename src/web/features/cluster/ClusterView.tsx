@@ -17,6 +17,7 @@ import { ClusterViewLinks } from '#web/features/cluster/ClusterViewLinks.tsx';
 import { ClusterViewMembers } from '#web/features/cluster/ClusterViewMembers.tsx';
 import { ClusterViewMessages, MessageLabels } from '#web/features/cluster/ClusterViewMessages.tsx';
 import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
+import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 
@@ -32,6 +33,7 @@ export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
   const { largeText } = useLayout();
   const touch = useMedia(`${NARROW}, (pointer: coarse)`);
   const cutLabel = useMessages().stage.cut;
+  const keep = useKeepUnchanged<ClusterViewScene>();
   return useMemo(() => {
     if (
       members === undefined ||
@@ -42,13 +44,15 @@ export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
     )
       return undefined;
     const present = clients.length === 0 ? [USER] : clients;
-    return clusterViewScene(
+    const scene = clusterViewScene(
       { members, clients: present, links, partition },
       size.width,
       size.height,
       { largeText, touch, cutLabel },
     );
-  }, [members, clients, links, partition, size, largeText, touch, cutLabel]);
+    // A heartbeat changes one member's timer. The other members and the links must not rerender.
+    return keep(scene);
+  }, [keep, members, clients, links, partition, size, largeText, touch, cutLabel]);
 }
 
 /** Draws the stroke in progress with a preview of its effect. */
