@@ -2,12 +2,13 @@
 
 import { useLayoutEffect, useRef, type RefObject } from 'react';
 
-/** Allowed glyph overflow from a tight line height, in px. An extra line overflows by more. */
-const OVERHANG = 8;
+/** Allowed glyph overflow from a tight line height, in em. An extra line overflows by more. */
+const OVERHANG = 0.2;
 
 function fit(element: HTMLElement, smaller: string): void {
   element.classList.toggle(smaller, false);
-  element.classList.toggle(smaller, element.scrollHeight > element.clientHeight + OVERHANG);
+  const overhang = OVERHANG * Number.parseFloat(getComputedStyle(element).fontSize);
+  element.classList.toggle(smaller, element.scrollHeight > element.clientHeight + overhang);
 }
 
 /**
