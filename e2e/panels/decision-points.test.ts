@@ -26,12 +26,12 @@ test("attributes an election to the leader's death and to timeouts randomized mu
   await page.requestGC();
   const death = answer.getByRole('listitem').filter({ hasText: 'play kill leader' });
   await expect(death).toContainText(
-    'Before this point, 0% of replays have this outcome. After it, 100% do.',
+    'Without this command or later faults, the chance of this outcome is 0%. With the command, it is 100%.',
     {
       timeout: 120_000,
     },
   );
-  await expect(answer.getByRole('table', { name: 'with all later commands' })).toBeAttached();
+  await expect(answer.getByRole('table', { name: 'if the same commands follow' })).toBeAttached();
   await expect(page.locator('.timeline-decided .decided-untouched')).toBeVisible();
   await death.getByRole('button', { name: 'Rewind to just before' }).click();
   await expect(page.getByText(/^In the past: /)).toBeVisible();
@@ -64,7 +64,7 @@ test('a violation can be analyzed from the Safety panel on a phone, and the anal
   await expect(answer).toBeHidden();
   await ask.click();
   await expect(answer.getByRole('listitem').first()).toContainText(
-    'by this command: etcdctl compact 3',
+    /^The command at [\d.]+\ss: etcdctl compact 3/,
     { timeout: 120_000 },
   );
   await expect(page.locator('.timeline-decided')).toBeVisible();
@@ -77,11 +77,14 @@ test('a scenario offers the analysis and shows the result in its panel', async (
   const panel = page.getByRole('region', { name: 'Lesson' });
   await panel.getByRole('button', { name: /^Next/ }).click({ timeout: 60_000 });
   await panel.getByRole('button', { name: 'Find the point of no return' }).click();
-  await expect(
-    panel.getByRole('listitem').filter({ hasText: 'by chance: etcd-2 voted for etcd-3' }),
-  ).toBeVisible({ timeout: 120_000 });
   await expect(panel).toContainText(
-    'This outcome was settled at 0.715 s by chance and at 3.852 s by a command.',
+    'This was decided by random timing at 0.715 s and a command at 3.852 s together.',
+    { timeout: 120_000 },
   );
+  await expect(panel.locator('.decided-mark')).toHaveText(['1', '2']);
+  await expect(panel.locator('.decided-chart')).toBeInViewport();
+  await expect(panel).toContainText('from 33% to 100%, if the same commands follow.');
+  await panel.getByText('Events at this moment').click();
+  await expect(panel.getByText('etcd-2 voted for etcd-3')).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
 });

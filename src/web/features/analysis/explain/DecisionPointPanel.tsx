@@ -1,7 +1,4 @@
-/**
- * The "Find the point of no return" button and its result. The probability curve is drawn over the
- * timeline.
- */
+/** The "Find the point of no return" button and its result. */
 
 import { useEffect, useRef, type JSX } from 'react';
 import type {
@@ -18,6 +15,8 @@ import {
   useMessages,
   useNamespace,
 } from '#web/shared/hooks/playground-context.ts';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+import { DecisionChart } from '#web/features/analysis/drawing/DecisionChart.tsx';
 import { notableEvents } from '#web/features/analysis/explain/notable-events.ts';
 import '#web/features/analysis/explain/decision-point.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -27,6 +26,7 @@ type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 
 /** Share of replays above which an outcome counts as nearly certain. */
 const NEARLY_ALL = 0.75;
+const CHART_WIDTH_MIN = 200;
 
 const useDecisionPointMessages = (): typeof englishDecisionPoint =>
   useNamespace('decisionPoint', englishDecisionPoint);
@@ -51,35 +51,45 @@ export function DecisionPointButton({
   );
 }
 
+interface StepProps {
+  readonly step: DecisionPointView;
+  readonly asked: QueriedOutcome;
+}
+
 /** Describes a decision point by its commands or, if there are none, by its feed events. */
-function Step({ step }: { readonly step: DecisionPointView }): JSX.Element {
+function Step({ step, asked }: StepProps): JSX.Element {
   const messages = useDecisionPointMessages();
   const all = useMessages();
   const { seek } = useActions();
   const feed = useAppState((state) => state.feed);
-  const { before, at, from, to, commands } = step;
-  const facts =
-    commands.length > 0
-      ? []
-      : notableEvents(feed.filter((item) => item.at > before && item.at <= at));
+  const { before, at, commands } = step;
+  const isChance = commands.length === 0;
+  const facts = isChance
+    ? notableEvents(feed.filter((item) => item.at > before && item.at <= at))
+    : [];
   return (
     <li>
       <p>
-        <strong>{commands.length > 0 ? messages.byCommand(at) : messages.byChance(at)}</strong>{' '}
+        <strong>{isChance ? messages.byChance(at) : messages.byCommand(at)}</strong>{' '}
         {commands.map((line) => (
           <code key={line}>
             <CommandLine line={line} />
           </code>
         ))}
-        {all.clauses(
-          facts.map((item) => {
-            const { actor, text } = all.fact(item);
-            return `${actor}${all.space(actor, text)}${text}`;
-          }),
-        )}
+        {isChance && (asked.type === 'leader' ? messages.randomTimeouts : messages.randomTiming)}
       </p>
-      <p>{messages.likely(from, to)}</p>
-      {commands.length === 0 && <p className="quiet">{messages.drawn}</p>}
+      <p>{messages.likely(step)}</p>
+      {facts.length > 0 && (
+        <details className="quiet">
+          <summary>{messages.events}</summary>
+          {all.clauses(
+            facts.map((item) => {
+              const { actor, text } = all.fact(item);
+              return `${actor}${all.space(actor, text)}${text}`;
+            }),
+          )}
+        </details>
+      )}
       <button type="button" className="button" onClick={() => seek(before)}>
         {messages.before} <span className="quiet">{formatTime(before)} s</span>
       </button>
@@ -87,10 +97,13 @@ function Step({ step }: { readonly step: DecisionPointView }): JSX.Element {
   );
 }
 
-function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
+function Curves({ curves, steps }: Pick<Decided, 'curves' | 'steps'>): JSX.Element {
   const messages = useDecisionPointMessages();
+  const [ref, { width }] = useSize<HTMLElement>();
   return (
-    <>
+    <figure ref={ref} className="decided-figure">
+      <figcaption>{messages.chart}</figcaption>
+      <DecisionChart curves={curves} steps={steps} width={Math.max(CHART_WIDTH_MIN, width)} />
       <ul className="decided-key">
         {curves.map(({ line }) => (
           <li key={line}>
@@ -119,11 +132,17 @@ function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
           </table>
         </div>
       ))}
-    </>
+    </figure>
   );
 }
 
-function Found({ answer }: { readonly answer: Decided }): JSX.Element {
+function Found({
+  answer,
+  asked,
+}: {
+  readonly answer: Decided;
+  readonly asked: QueriedOutcome;
+}): JSX.Element {
   const messages = useDecisionPointMessages();
   const { curves, replays } = answer;
   const steps = answer.steps.toSorted((a, b) => a.at - b.at);
@@ -133,13 +152,16 @@ function Found({ answer }: { readonly answer: Decided }): JSX.Element {
   return (
     <>
       <p className="decided-verdict">{steps.length > 0 ? messages.verdict(steps) : withoutSteps}</p>
+      <Curves curves={curves} steps={steps} />
       <ol className="decided-steps">
         {steps.map((step) => (
-          <Step key={step.at} step={step} />
+          <Step key={step.at} step={step} asked={asked} />
         ))}
       </ol>
-      <p className="quiet">{messages.replays(replays)}</p>
-      <Curves curves={curves} />
+      <details className="quiet">
+        <summary>{messages.method}</summary>
+        {messages.replays(replays)}
+      </details>
     </>
   );
 }
@@ -191,7 +213,7 @@ export function DecisionPointPanel({
       </header>
       <div role="status">
         {answer === undefined && <p>{messages.working}</p>}
-        {answer?.type === 'decided' && <Found answer={answer} />}
+        {answer?.type === 'decided' && <Found answer={answer} asked={asked} />}
         {answer?.type === 'absent' && <p>{messages.absent}</p>}
         {answer?.type === 'failed' && <p>{messages.failed(answer.detail)}</p>}
       </div>

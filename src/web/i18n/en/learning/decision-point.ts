@@ -9,8 +9,8 @@ import type { SafetyProperty } from '#protocol/safety.ts';
 import { formatTime, formatPercent } from '#web/i18n/measure.ts';
 
 const LINES: Readonly<Record<ReplayVariant, string>> = {
-  recorded: 'with all later commands',
-  untouched: 'without later faults and maintenance',
+  recorded: 'if the same commands follow',
+  untouched: 'if no more faults follow',
 };
 
 export const englishDecisionPoint = {
@@ -32,22 +32,25 @@ export const englishDecisionPoint = {
   working: 'Replaying the run from earlier and earlier moments…',
   cancel: 'Cancel',
   close: 'Close result',
-  verdict: (steps: readonly DecisionPointView[]): string =>
-    `This outcome was settled ${new Intl.ListFormat('en').format(
-      steps.map(
-        ({ at, commands }) =>
-          `at ${formatTime(at)} s by ${commands.length > 0 ? 'a command' : 'chance'}`,
-      ),
-    )}.`,
+  verdict: (steps: readonly DecisionPointView[]): string => {
+    const causes = steps.map(
+      ({ at, commands }) =>
+        `${commands.length > 0 ? 'a command' : 'random timing'} at ${formatTime(at)} s`,
+    );
+    return `This was decided by ${new Intl.ListFormat('en').format(causes)}${causes.length > 1 ? ' together' : ''}.`;
+  },
   /** Used when a command decided the outcome. */
-  byCommand: (at: number): string => `At ${formatTime(at)} s, by this command:`,
+  byCommand: (at: number): string => `The command at ${formatTime(at)} s:`,
   /** Used when different latencies or election timeouts would have changed the outcome. */
-  byChance: (at: number): string => `At ${formatTime(at)} s, by chance:`,
-  /** Explains the sources of randomness. */
-  drawn:
-    'Latencies, message loss and election timeouts are random. A member picks a new timeout when it becomes a follower.',
-  likely: (from: number, to: number): string =>
-    `Before this point, ${formatPercent(from)} of replays have this outcome. After it, ${formatPercent(to)} do.`,
+  byChance: (at: number): string => `Random timing at ${formatTime(at)} s.`,
+  randomTiming: 'Message delays, message loss and election timeouts are random.',
+  randomTimeouts:
+    'Members pick a random election timeout in each term, and the shortest one usually wins the next election.',
+  events: 'Events at this moment',
+  likely: ({ line, from, to, commands }: DecisionPointView): string =>
+    line === 'untouched' && commands.length > 0
+      ? `Without this command or later faults, the chance of this outcome is ${formatPercent(from)}. With the command, it is ${formatPercent(to)}.`
+      : `The chance of this outcome jumps here from ${formatPercent(from)} to ${formatPercent(to)}, ${LINES[line]}.`,
   before: 'Rewind to just before',
   beginning: (at: number): string =>
     `As early as ${formatTime(at)} s, nearly every replay had this outcome.`,
@@ -55,7 +58,9 @@ export const englishDecisionPoint = {
   absent: 'That part of the run is no longer in memory, so it cannot be analyzed.',
   failed: (detail: string): string => `The run could not be replayed: ${detail}`,
   lines: LINES,
+  chart: 'Chance of this outcome, as seen from each moment',
+  method: 'How this is measured',
   replays: (count: number): string =>
-    `The curves on the timeline summarize ${count} replays. Left to right is the moment a replay starts from. The height is the share of replays with this outcome, from 0% at the bottom to 100% at the top.`,
+    `The run was replayed ${count} times, from different moments and with different random timing. The chance is the share of replays with this outcome. Maintenance commands, such as compaction, count as faults. The timeline shows the same curves.`,
   columns: { at: 'Replayed from', share: 'Replays with this outcome' },
 };
