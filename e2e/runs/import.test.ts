@@ -58,7 +58,9 @@ test('a client history is checked without replacing the cluster', async ({ playg
   await open(operations);
   const report = page.getByRole('main');
   await expect(report.getByRole('heading', { name: 'Client history: register.edn' })).toBeVisible();
-  await expect(report.getByRole('status')).toContainText('Not linearizable: no order explains');
+  await expect(report.getByRole('status')).toContainText(
+    'Not linearizable: this response is impossible',
+  );
   await expect(report.getByRole('listitem').filter({ hasText: 'read → 2' })).toBeVisible();
   await report.getByRole('combobox', { name: 'Model' }).selectOption({ label: 'mutex' });
   await expect(report.getByRole('status')).toContainText(

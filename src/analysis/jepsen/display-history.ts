@@ -4,6 +4,7 @@ import { checkPart } from '#analysis/jepsen/check.ts';
 import type { Judged } from '#analysis/jepsen/check-history-file.ts';
 import type { JepsenOperation } from '#analysis/jepsen/operation.ts';
 import { placeOf, formatOperationSteps } from '#analysis/jepsen/format-operation.ts';
+import { findStaleRead } from '#analysis/jepsen/stale-read.ts';
 import { formatHistoryValue } from '#analysis/jepsen/value.ts';
 import type { HistoryCheckResult } from '#protocol/explain/client-history.ts';
 
@@ -48,6 +49,7 @@ export function toDisplayHistory(judged: Judged): HistoryCheckResult {
     model,
     count: operations.length,
     initial: rules.initial.map(formatHistoryValue),
+    staleRead: verdict.type === 'not linearizable' ? findStaleRead(shown, operations) : undefined,
     operations: shown.map((operation, call) => {
       const isOpen = operation.returnedAt === Infinity;
       return {

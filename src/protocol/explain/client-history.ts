@@ -30,6 +30,17 @@ export interface HistoryPosition {
   readonly end: string | undefined;
 }
 
+/** A read that started after an operation with a newer value had finished. */
+export interface StaleRead {
+  readonly client: string;
+  readonly value: string;
+  readonly newer: {
+    readonly client: string;
+    readonly type: 'read' | 'write';
+    readonly value: string;
+  };
+}
+
 export type HistoryCheckResult =
   | {
       readonly type: 'judged';
@@ -39,6 +50,7 @@ export type HistoryCheckResult =
       readonly count: number;
       /** Possible initial values, as text. */
       readonly initial: readonly string[];
+      readonly staleRead: StaleRead | undefined;
       /**
        * A minimal non-linearizable subset if the check failed, otherwise the first operations.
        * Times are the file's timestamps or positions in it.

@@ -15,14 +15,15 @@ export interface OperationsDrawingProps {
   readonly scene: OperationsScene;
   readonly clientOf: (client: string) => string;
   readonly titleOf: (operation: ClientOperation) => string;
-  /** Returns a short label, which is drawn in the bars that have room for it. */
-  readonly labelOf?: (operation: ClientOperation) => string;
+  /** Returns labels in order of preference. The first one that fits is drawn in the bar. */
+  readonly labelsOf?: (operation: ClientOperation) => readonly string[];
   /** Formats a timestamp, which for imported histories may not be in this cluster's time. */
   readonly timeOf?: (at: number) => string;
 }
 
-/** The narrowest bar that gets a label, in pixels. */
-const LABELED_WIDTH = 24;
+/** Estimates the pixels that a label needs. A Chinese character is as wide as two letters. */
+const widthOf = (label: string): number =>
+  [...label].reduce((sum, letter) => sum + (letter > '\u2e80' ? 13 : 6.2), 10);
 
 const barPath = (x: number, y: number, width: number, open: boolean): string => {
   const bottom = y + OPERATIONS.bar;
@@ -35,7 +36,7 @@ export function OperationsDrawing({
   scene,
   clientOf,
   titleOf,
-  labelOf,
+  labelsOf,
   timeOf = formatTime,
 }: OperationsDrawingProps): JSX.Element {
   const { width, height, lanes, bars, from, to } = scene;
@@ -70,9 +71,9 @@ export function OperationsDrawing({
           {point !== undefined && (
             <path className="operation-point" d={`M${point} ${y}V${y + OPERATIONS.row - 3}`} />
           )}
-          {labelOf !== undefined && wide >= LABELED_WIDTH && (
-            <text x={x + 4} y={y + 8 + OPERATIONS.bar / 2}>
-              {labelOf(operation)}
+          {labelsOf !== undefined && (
+            <text className="operation-label" x={x + 4} y={y + 8 + OPERATIONS.bar / 2}>
+              {labelsOf(operation).find((label) => widthOf(label) <= wide)}
             </text>
           )}
           <title>{titleOf(operation)}</title>

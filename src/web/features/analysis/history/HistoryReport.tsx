@@ -16,6 +16,23 @@ type CheckedHistory = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
 
 const noTime = (): string => '';
 
+/** Jepsen numbers its processes, and a bare number would not read as a name. */
+function useClientName(): (client: string) => string {
+  const { history } = useMessages();
+  return (client) => (/^\d+$/.test(client) ? history.process(client) : client);
+}
+
+function Verdict({ judged }: { readonly judged: CheckedHistory }): JSX.Element {
+  const { history } = useMessages();
+  const clientOf = useClientName();
+  const { staleRead } = judged;
+  return (
+    <strong>
+      {staleRead === undefined ? history.verdict(judged) : history.staleRead(staleRead, clientOf)}
+    </strong>
+  );
+}
+
 function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Element {
   const messages = useMessages();
   const [ref, size] = useSize<HTMLDivElement>();
@@ -26,19 +43,21 @@ function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Elemen
     );
     return operationsScene(operations, last + 1, Math.max(280, size.width));
   }, [operations, size.width]);
-  // Jepsen numbers its processes, and a bare number would not read as a name.
-  const clientOf = (client: string): string =>
-    /^\d+$/.test(client) ? messages.history.process(client) : client;
+  const clientOf = useClientName();
   return (
     <div ref={ref} className="history">
       {verdict !== 'not linearizable' && operations.length < count && (
         <p className="quiet">{messages.history.shown(operations.length, count)}</p>
       )}
-      {verdict === 'not linearizable' && <p>{messages.history.begins(initial)}</p>}
+      {verdict === 'not linearizable' && (
+        <p className="quiet">
+          {messages.history.conflict(operations.length, count)} {messages.history.begins(initial)}
+        </p>
+      )}
       <OperationsDrawing
         scene={scene}
         clientOf={clientOf}
-        labelOf={(shown) => `${operations.findIndex(({ call }) => call === shown.call) + 1}`}
+        labelsOf={({ call, text }) => [`${call + 1}. ${text}`, text, `${call + 1}`]}
         titleOf={({ text }) => text}
         timeOf={noTime}
       />
@@ -66,7 +85,7 @@ export function HistoryReport({ history }: { readonly history: HistoryState }): 
       <p role="status" className="tool-verdict">
         {answer === undefined && messages.history.working}
         {answer?.type === 'error' && messages.history.failed(answer.line, answer.message)}
-        {answer?.type === 'judged' && <strong>{messages.history.verdict(answer)}</strong>}
+        {answer?.type === 'judged' && <Verdict judged={answer} />}
       </p>
       {answer?.type === 'judged' && answer.operations.length > 0 && <Operations judged={answer} />}
       <div className="tool-options">

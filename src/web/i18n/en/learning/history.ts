@@ -4,6 +4,7 @@ import type {
   HistoryCheckResult,
   HistoryModel,
   HistoryPosition,
+  StaleRead,
 } from '#protocol/explain/client-history.ts';
 
 type Judged = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
@@ -20,23 +21,27 @@ const MODELS: Readonly<Record<HistoryModel, string>> = {
 export const englishHistory = {
   title: (name: string): string => `Client history: ${name}`,
   working: 'Searching for a valid linearization…',
-  verdict: ({ verdict, count, operations }: Judged): string => {
+  verdict: ({ verdict, operations }: Judged): string => {
     switch (verdict) {
       case 'linearizable':
         return 'Linearizable: there is an order of all operations that explains every response.';
       case 'not linearizable':
-        if (operations.length === 1)
-          return `Not linearizable: no order explains this operation (1 of ${count}), regardless of the others.`;
-        return `Not linearizable: no order explains these ${operations.length} of ${count} operations. Remove any one of them, along with any operations that observed its value, and an order exists.`;
+        return operations.length === 1
+          ? 'Not linearizable: this response is impossible, whatever the other operations did.'
+          : `Not linearizable: these ${operations.length} operations contradict each other.`;
       case 'undecided':
         return 'Undecided: the search stopped because there are too many possible orders.';
     }
   },
+  staleRead: ({ client, value, newer }: StaleRead, nameOf: (client: string) => string): string =>
+    `Not linearizable: ${nameOf(client)} read ${value} after ${newer.client === client ? 'it' : nameOf(newer.client)} had already ${newer.type === 'read' ? 'read' : 'written'} ${newer.value}.`,
+  conflict: (shown: number, count: number): string =>
+    `The conflict involves ${shown} of the ${count} operations in the file.`,
   explained: {
     linearizable:
       'Each bar lasts from a request to its response, and an open end means that the outcome is unknown. A tick marks when the operation could have taken effect.',
     'not linearizable':
-      'Each bar lasts from a request to its response. The ticks show the longest valid order found, and none of the red operations can come next.',
+      'Each bar lasts from a request to its response. A tick marks when the operation could have taken effect. No such moment is left for a red one.',
     undecided:
       'Each bar lasts from a request to its response, and an open end means that the outcome is unknown.',
   } satisfies Record<Judged['verdict'], string>,

@@ -5,22 +5,25 @@ import type { englishHistory } from '#web/i18n/en/learning/history.ts';
 export const chineseHistory: typeof englishHistory = {
   title: (name) => `客户端的请求与响应：${name}`,
   working: '正在寻找能解释所有响应的次序…',
-  verdict: ({ verdict, count, operations }) => {
+  verdict: ({ verdict, operations }) => {
     switch (verdict) {
       case 'linearizable':
         return '可线性化：存在一种次序，能解释所有操作的响应。';
       case 'not linearizable':
-        if (operations.length === 1)
-          return `不可线性化：无论其他操作如何进行，没有任何次序能解释 ${count} 个操作中的这一个。`;
-        return `不可线性化：没有任何次序能解释 ${count} 个操作中的这 ${operations.length} 个；去掉其中任何一个（连同读到其值的操作），就能找到这样的次序。`;
+        return operations.length === 1
+          ? '不可线性化：无论其他操作如何进行，这个响应都不可能出现。'
+          : `不可线性化：这 ${operations.length} 个操作互相矛盾。`;
       case 'undecided':
         return '无法判定：可能的次序太多，搜索已中止。';
     }
   },
+  staleRead: ({ client, value, newer }, nameOf) =>
+    `不可线性化：${nameOf(newer.client)} 已经${newer.type === 'read' ? '读到' : '写入'} ${newer.value}，之后 ${nameOf(client)} 却读到${value === 'nothing' ? '空值' : ` ${value}`}。`,
+  conflict: (shown, count) => `矛盾涉及文件中 ${count} 个操作里的 ${shown} 个。`,
   explained: {
     linearizable: '每个横条从请求延续到响应，右端开口表示结果未知。竖线标出操作可能生效的时刻。',
     'not linearizable':
-      '每个横条从请求延续到响应。竖线标出找到的最长合法次序，红色的操作都不能排在其后。',
+      '每个横条从请求延续到响应。竖线标出操作可能生效的时刻，红色的操作已找不到这样的时刻。',
     undecided: '每个横条从请求延续到响应，右端开口表示结果未知。',
   },
   begins: (initial) =>
