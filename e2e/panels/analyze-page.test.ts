@@ -11,6 +11,7 @@ test('the sample logs are explained, and the report survives a visit to the play
   await page.getByRole('button', { name: 'Try the sample logs' }).click();
   const cause = page.getByText('etcd-1’s disk was slow → its Raft loop blocked');
   await expect(cause).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('.incident-legend li')).toHaveText(['started', 'slow disk']);
   await expect(page).toHaveURL(/\?page=analyze\/logs$/);
   await expect(page).toHaveTitle(/^Analyze etcd logs · /);
   expect(await axeViolations(page)).toEqual([]);
@@ -29,7 +30,11 @@ test('an unknown tool lists the others, whose samples give results', async ({ pa
   expect(await axeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Try the sample history' }).click();
-  await expect(main.getByRole('status')).toContainText('Not linearizable', { timeout: 60_000 });
+  await expect(main.getByRole('status')).toHaveText(
+    'Not linearizable: Carol read "red" after Bob had already read "green".',
+    { timeout: 60_000 },
+  );
+  await expect(main.locator('.operation-impossible text')).toContainText('read color → "red"');
   await expect(main.getByRole('listitem').filter({ hasText: 'Carol' })).toContainText('red');
   expect(await axeViolations(page)).toEqual([]);
 

@@ -7,7 +7,10 @@ import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
 import { formatLogTime } from '#analysis/incident/log/time.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 import type { IncidentState } from '#web/store/state.ts';
-import { IncidentDrawing } from '#web/features/analysis/incident/drawing/IncidentDrawing.tsx';
+import {
+  IncidentDrawing,
+  IncidentLegend,
+} from '#web/features/analysis/incident/drawing/IncidentDrawing.tsx';
 import { INCIDENT, incidentScene } from '#web/features/analysis/incident/drawing/incident-scene.ts';
 import { EventList } from '#web/features/analysis/incident/EventList.tsx';
 import { Explanation } from '#web/features/analysis/incident/Explanation.tsx';
@@ -71,6 +74,7 @@ function Lanes({ incident, messages, chosen, onChoose }: LanesProps): JSX.Elemen
           />
         </div>
       </div>
+      <IncidentLegend scene={scene} messages={messages} />
       {size.width > 0 && scene.width > size.width + 1 && (
         <p className="quiet">{messages.page.scrolls}</p>
       )}

@@ -29,7 +29,7 @@ export const englishAnalyze = {
       title: 'Connect to a live cluster',
       summary:
         'See the leader, members and keys of a running etcd cluster. Access is read-only by default.',
-      sample: 'Try it with a local cluster',
+      sample: 'See the setup (needs an installation)',
     },
   },
   files: {

@@ -71,10 +71,10 @@ export const englishRemote = {
     explained:
       'The etcd-playground command contacts only these members. It keeps passwords and keys in memory. Your simulated cluster is paused until you return.',
     elsewhere:
-      'A separate page contacts the members from this browser. This page may only contact its own host.',
+      'You need the address of a running etcd cluster that this computer can reach. Enter it on the connection page, and your browser reads from the members directly.',
     open: 'Open connection page',
     sample: {
-      title: 'Try it with a local cluster',
+      title: 'No cluster at hand? Install etcd-playground and start one',
       start: 'Start a simulated cluster that serves clients on this machine:',
       inspect: 'In a second terminal, inspect it as you would a real one:',
       copy: (line: string): string => `Copy ${line}`,

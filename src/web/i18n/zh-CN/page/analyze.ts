@@ -28,7 +28,7 @@ export const chineseAnalyze: typeof englishAnalyze = {
     connect: {
       title: '连接真实集群',
       summary: '查看运行中的 etcd 集群的领导者、成员和键。默认只读。',
-      sample: '用本地集群试一试',
+      sample: '查看设置步骤（需要安装）',
     },
   },
   files: {

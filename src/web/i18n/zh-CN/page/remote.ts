@@ -40,10 +40,11 @@ export const chineseRemote: RemoteMessages = {
     title: '显示真实集群',
     explained:
       '由 etcd-playground 命令询问这些成员，不询问其他任何地址。密码和密钥只保存在它的内存中。这里的集群会等你回来。',
-    elsewhere: '由一个单独的页面从本浏览器询问各成员。当前页面只能访问自己的主机。',
-    open: '打开该页面',
+    elsewhere:
+      '你需要一个正在运行、且本机能访问的 etcd 集群的地址。在连接页面输入地址后，浏览器会直接从各成员读取。',
+    open: '打开连接页面',
     sample: {
-      title: '用本地集群试一试',
+      title: '手头没有集群？安装 etcd-playground 并启动一个',
       start: '启动一个在本机为客户端提供服务的模拟集群：',
       inspect: '在另一个终端中，像查看真实集群一样查看它：',
       copy: (line) => `复制 ${line}`,

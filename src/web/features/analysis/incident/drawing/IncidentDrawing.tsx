@@ -113,6 +113,31 @@ function Mark({ mark, title, onChoose }: MarkProps): JSX.Element {
   );
 }
 
+/** Names the kinds of markers that occur in the scene. */
+export function IncidentLegend({
+  scene,
+  messages,
+}: Pick<LaneProps, 'scene' | 'messages'>): JSX.Element {
+  const kinds = new Set(scene.lanes.flatMap(({ marks }) => marks.map(({ what }) => what)));
+  return (
+    <ul className="quiet incident-legend">
+      {[...kinds]
+        .filter((kind) => kind !== 'leader')
+        .map((kind) => (
+          <li key={kind}>
+            <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
+              <g className={BAD.includes(kind) ? 'incident-mark incident-bad' : 'incident-mark'}>
+                <circle r={8} />
+                <path d={SIGNS[kind]} />
+              </g>
+            </svg>
+            {messages.page.markers[kind]}
+          </li>
+        ))}
+    </ul>
+  );
+}
+
 interface LaneProps {
   readonly lane: IncidentLane;
   readonly scene: IncidentScene;
