@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { previewOf } from '#web/features/client/request-draft.ts';
 
@@ -11,7 +12,9 @@ export function RequestPreview(): JSX.Element {
   const { line, member, problem } = useAppState(useShallow(previewOf));
   return (
     <>
-      <code className="request-command">{line}</code>
+      <code className="request-command">
+        <CommandLine line={line} />
+      </code>
       {method === 'get' && (
         <p className="quiet">{client.readHelp[serializable ? 'serializable' : 'linearizable']}</p>
       )}

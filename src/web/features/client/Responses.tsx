@@ -1,6 +1,6 @@
 /** The latest request and any still in progress. Earlier ones are shown on demand. */
 
-import { useState, type JSX } from 'react';
+import { useEffect, useRef, useState, type JSX } from 'react';
 import type { RequestState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { PausedNote, Progress, Result } from '#web/features/client/RequestStatus.tsx';
@@ -37,9 +37,16 @@ export function Responses(): JSX.Element {
     .toReversed();
   const current = requests.filter(({ output }, at) => at === 0 || output.busy);
   const isBusy = current.some(({ output }) => output.busy);
+  const list = useRef<HTMLDivElement>(null);
+  const latest = requests[0]?.id;
+  const [latestAtMount] = useState(latest);
+  useEffect(() => {
+    // On a small screen, the response to a new request is below the fold.
+    if (latest !== latestAtMount) list.current?.scrollIntoView({ block: 'nearest' });
+  }, [latest, latestAtMount]);
   return (
     <>
-      <div className="client-responses client-item">
+      <div className="client-responses client-item" ref={list}>
         <ul aria-label={client.responses} aria-live="polite">
           {(showsAll ? requests : current).map((request) => (
             <Response key={request.id} request={request} />
