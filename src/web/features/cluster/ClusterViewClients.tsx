@@ -59,7 +59,7 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
         onPointerCancel={menu.onPointerCancel}
         {...pointing}
       >
-        <circle className="halo" cx={place.x} cy={place.y} r={20} />
+        <circle className="halo" cx={place.x} cy={place.y} r={16} />
         <path
           className="client-mark"
           transform={`translate(${place.x} ${place.y})`}

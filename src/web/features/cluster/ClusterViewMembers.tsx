@@ -80,7 +80,7 @@ const MemberButton = memo(function MemberButton({
       {...pointing}
     >
       <g transform={`translate(${place.x} ${place.y})`}>
-        <circle className="halo" r={radius + 12} />
+        <circle className="halo" r={radius + 9} />
         <LiveDisc shape={shape} termWord={ring.largeText ? undefined : messages.stage.term} />
         {/* The label has room only for the name. The member's card lists the faults. */}
         {warnings !== '' && label.role === undefined && (

@@ -1,6 +1,6 @@
 /** A card beside the selected member, with its status and actions. */
 
-import type { JSX } from 'react';
+import type { CSSProperties, JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
@@ -15,25 +15,21 @@ import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { formatMemberFaults, memberStatus } from '#web/features/member/member-status.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
-const CARD = { width: 256, height: 226, gap: 30 } as const;
+const CARD = { width: 256, gap: 30 } as const;
 
 /** Actions that have a button, in order. The rest are in the menu. */
 const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as const;
 
-function placeOf(
-  shape: MemberShape,
-  scene: ClusterViewScene,
-): { readonly left: number; readonly top: number } {
+function placeOf(shape: MemberShape, scene: ClusterViewScene): CSSProperties {
   const { place, radius } = shape;
   const right = place.x + radius + CARD.gap;
   const left =
     right + CARD.width + 8 <= scene.ring.width ? right : place.x - radius - CARD.gap - CARD.width;
   return {
     left: Math.max(8, left),
-    top: Math.min(
-      Math.max(8, place.y - CARD.height / 2),
-      Math.max(8, scene.ring.height - CARD.height - 8),
-    ),
+    top: 0,
+    // Centers the card on the member, within the view. Percentages refer to the card's height.
+    translate: `0 clamp(8px, ${place.y}px - 50%, ${scene.ring.height - 8}px - 100%)`,
   };
 }
 
@@ -126,16 +122,10 @@ export function MemberCard({
             {messages.controls.entries.takeOver}
           </button>
         )}
+        <button type="button" className="link-button" onClick={() => showTab('member')}>
+          {messages.actions.inspect} ›
+        </button>
       </div>
-      <button
-        type="button"
-        className="link-button"
-        onClick={() => {
-          showTab('member');
-        }}
-      >
-        {messages.actions.inspect} ›
-      </button>
     </section>
   );
 }

@@ -136,7 +136,9 @@ function* candidates(
     const whole = height + (stacked ? buttonHeight : 0);
     // The warnings are usually empty, so center the other lines on the member.
     const blank = style.lines[0] === 'warnings' ? -8 : 0;
-    const top = clamp(place.y - whole / 2 + blank + shift, space.height - whole);
+    // Tall letters rise above the box, so a name keeps its distance from the top of the view.
+    const least = style.lines[0] === 'name' ? EDGE : 0;
+    const top = Math.max(least, clamp(place.y - whole / 2 + blank + shift, space.height - whole));
     // A button beside the text comes first, so that the unused width is on the outside.
     const indent = style.button === undefined || stacked ? 0 : BUTTON_WIDTH + GAP;
     const button = stacked
