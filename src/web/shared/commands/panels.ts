@@ -1,6 +1,6 @@
 /** Opens and closes panels in response to a command. */
 
-import { isPanelOpen, layoutOptionsOf } from '#web/store/navigation/layout.ts';
+import { isPanelShown, layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import type { Panel } from '#web/store/navigation/panel.ts';
 import type { Playground } from '#web/store/playground.ts';
 
@@ -18,7 +18,7 @@ export function togglePanel({ store, actions }: Playground, panel: Panel): void 
   // The playground has no empty place to leave behind, so these two are only brought to the front.
   const staysOpen =
     layoutOptionsOf(state).fixedPanels && (panel === 'client' || panel === 'details');
-  const opens = staysOpen || !isPanelOpen(state, panel);
+  const opens = staysOpen || !isPanelShown(state, panel);
   actions.setPanelOpen(panel, opens);
   if (opens) requestAnimationFrame(() => reveal(panel));
 }

@@ -69,6 +69,13 @@ export function isPanelOpen(state: PlaygroundState, panel: Panel): boolean {
   return openPanels[panel] ?? (panel === 'log' && layoutOf(state) === 'lesson');
 }
 
+/** Returns whether a panel is open and not hidden behind one that was opened later. */
+export function isPanelShown(state: PlaygroundState, panel: Panel): boolean {
+  const layout = layoutOf(state);
+  const showsOne = panel !== 'log' && (layout === 'lesson' || layout === 'presentation');
+  return showsOne ? frontPanelOf(state) === panel : isPanelOpen(state, panel);
+}
+
 /** Returns the panel to show where only one fits: the one that was opened last. */
 export function frontPanelOf(state: PlaygroundState): SidePanel | undefined {
   const candidates = [state.lastOpenedPanel, 'client', 'terminal', 'details'] as const;

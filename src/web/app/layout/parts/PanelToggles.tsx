@@ -1,17 +1,17 @@
 import type { JSX } from 'react';
-import { isPanelOpen } from '#web/store/navigation/layout.ts';
+import { isPanelShown } from '#web/store/navigation/layout.ts';
 import type { Panel } from '#web/store/navigation/panel.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function PanelToggle({ panel }: { readonly panel: Panel }): JSX.Element {
   const messages = useMessages();
-  const isOpen = useAppState((state) => isPanelOpen(state, panel));
+  const isShown = useAppState((state) => isPanelShown(state, panel));
   return (
     <CommandButton
       id={panel === 'client' ? 'request' : panel}
       className="button"
-      aria-pressed={isOpen}
+      aria-pressed={isShown}
     >
       {messages.panels[panel]}
     </CommandButton>
