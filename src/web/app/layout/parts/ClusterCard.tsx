@@ -16,7 +16,7 @@ export function ViewSwitch(): JSX.Element {
   const { prefer } = useActions();
   const shown = useAppState(({ preferences }) => (preferences.table ? 'table' : preferences.stage));
   return (
-    <div className="segmented view-switch" role="group" aria-label={views.title}>
+    <div className="segmented" role="group" aria-label={views.title}>
       {VIEWS.map((view) => (
         <button
           key={view}

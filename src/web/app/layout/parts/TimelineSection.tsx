@@ -4,7 +4,7 @@ import { TimelineCard } from '#web/features/timeline/TimelineCard.tsx';
 
 export function TimelineSection(): JSX.Element {
   return (
-    <ErrorBoundary className="failed-timeline">
+    <ErrorBoundary>
       <TimelineCard />
     </ErrorBoundary>
   );
