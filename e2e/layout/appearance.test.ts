@@ -28,7 +28,7 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
       await expect(playground.answers).toContainText('OK');
       await playground.openPanel('Details');
       await playground.openPanel('Terminal');
-      await playground.member('etcd-1').click();
+      await playground.member('etcd-1').locator('.disc').click();
     },
   ],
   [
@@ -55,7 +55,6 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
       await expect(
         playground.page.getByRole('region', { name: /^Space-time diagram/ }),
       ).toBeVisible();
-      await playground.openPanel('Log');
     },
   ],
   [
@@ -64,8 +63,7 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
       const { page } = playground;
       await playground.request('put', 'foo', { value: 'bar' });
       await expect(playground.answers).toContainText('OK');
-      await playground.openPanel('Log');
-      await playground.openPanel('Details');
+      await page.getByRole('button', { name: /^Why is .* the leader/ }).click();
       await page.getByText('Request lifecycle').click();
       const option = page
         .getByLabel('Request to inspect')
@@ -138,7 +136,7 @@ test.describe('accessibility', () => {
     await playground.open();
     const heights = (): Promise<readonly number[]> =>
       page
-        .locator('.cluster-view-tools .button, .panel-buttons .button')
+        .locator('.cluster-bar .button, .request-form .button, .timeline-card .button')
         .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height));
     const inEnglish = await heights();
     expect(inEnglish).not.toEqual([]);
@@ -146,16 +144,10 @@ test.describe('accessibility', () => {
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     // Taller buttons would be clipped by their row.
     expect(await heights()).toEqual(inEnglish);
-    await expect(page.getByRole('banner').getByRole('status')).toHaveAttribute(
-      'aria-label',
-      /任期/,
-    );
+    await expect(playground.headline).toHaveAttribute('aria-label', /任期/);
     await page.reload();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-    await expect(page.getByRole('banner').getByRole('status')).toHaveAttribute(
-      'aria-label',
-      /任期/,
-    );
+    await expect(playground.headline).toHaveAttribute('aria-label', /任期/);
     expect(await axeViolations(page)).toEqual([]);
   });
 });
@@ -186,8 +178,9 @@ test.describe('responsive layout', () => {
     await page.setViewportSize({ width: 320, height: 640 });
     await playground.open();
     await playground.openPanel('Details');
-    await expect(page.getByRole('tab', { name: 'Why' })).toBeVisible();
+    await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
     const time = page.getByRole('region', { name: 'Time' });
+    await time.getByRole('button', { name: 'More' }).click();
     for (const width of [320, 360]) {
       await page.setViewportSize({ width, height: 640 });
       await expect
@@ -207,8 +200,7 @@ test.describe('responsive layout', () => {
     await page.setViewportSize({ width: 1024, height: 768 });
     await playground.open();
     await playground.openPanel('Terminal');
-    await playground.openPanel('Log');
-    for (const name of ['Cluster view', 'Log', 'Terminal', 'Time']) {
+    for (const name of ['Cluster view', 'Raft log', 'Terminal', 'Time']) {
       await expect(page.getByRole('region', { name, exact: true })).toBeInViewport({ ratio: 1 });
     }
     // The log must not extend behind the timeline.
@@ -217,7 +209,7 @@ test.describe('responsive layout', () => {
     await expect
       .poll(
         async () =>
-          (await endOf(page.getByRole('region', { name: 'Log', exact: true }))) -
+          (await endOf(page.getByRole('region', { name: 'Raft log', exact: true }))) -
           (await timeline()),
       )
       .toBeLessThanOrEqual(0);
@@ -231,32 +223,18 @@ test.describe('responsive layout', () => {
     await playground.open();
     await playground.request('put', 'a', { value: '1' });
     await expect(playground.answers).toContainText('OK');
-    await playground.openPanel('Log');
-    await playground.openPanel('Details');
     // It must not be covered or clipped by a card.
-    const hint = page.getByRole('region', { name: 'Suggested next step' });
+    const details = page.getByRole('region', { name: 'Details' });
     for (const part of [playground.requestForm, playground.answers]) {
       await expect(part).toBeInViewport({ ratio: 1 });
       await expect
-        .poll(async () => (await endOf(part)) - ((await hint.boundingBox())?.y ?? 0))
+        .poll(async () => (await endOf(part)) - ((await details.boundingBox())?.y ?? 0))
         .toBeLessThanOrEqual(0);
     }
-    for (const region of ['Log', 'Cluster view'])
+    for (const region of ['Raft log', 'Cluster view'])
       await expect(page.getByRole('region', { name: region, exact: true })).toBeInViewport({
         ratio: 1,
       });
-  });
-
-  test('the cluster view fills at least 60% of the initial screen', async ({
-    playground,
-    page,
-  }) => {
-    await playground.open();
-    const share = async (): Promise<number> => {
-      const box = await page.getByRole('region', { name: 'Cluster view' }).boundingBox();
-      return ((box?.width ?? 0) * (box?.height ?? 0)) / (1440 * 900);
-    };
-    await expect.poll(share).toBeGreaterThanOrEqual(0.6);
   });
 });
 

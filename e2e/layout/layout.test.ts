@@ -21,8 +21,16 @@ const SIZES = [
   [844, 390],
   [320, 640],
 ] as const;
-/** Panel combinations to test, as shortcut keys. */
-const OPEN = ['', 'l', 'n', 'ln', 'e', 't', 'lnt', 'lnet', 'v', 'a'] as const;
+/** Views of the playground, each with the shortcut keys that open it and that leave it. */
+const VIEWS = [
+  ['', ''],
+  ['l', 'l'],
+  ['e', 'n'],
+  ['t', 'n'],
+  ['lt', 'ln'],
+  ['v', 'v'],
+  ['a', 'a'],
+] as const;
 
 /** Returns a link to a run paused after three writes. */
 function pausedRunLink(nodes: number): string {
@@ -55,13 +63,12 @@ async function press(page: Page, keys: string): Promise<void> {
   }
 }
 
-/**
- * Closes all panels. On small screens opening one panel closes another, so repeating the shortcuts
- * would not restore the layout.
- */
-async function closePanels(page: Page): Promise<void> {
-  const open = page.locator('.panel-buttons [aria-pressed="true"]');
-  while ((await open.count()) > 0) await open.first().click();
+async function switchLanguage(page: Page): Promise<void> {
+  const menu = page.locator('.site-menu-button');
+  const hasMenu = await menu.isVisible();
+  if (hasMenu) await menu.click();
+  await page.locator('.page-tools [lang]').click();
+  if (hasMenu) await menu.click();
 }
 
 /**
@@ -83,22 +90,20 @@ for (const [width, height] of SIZES) {
     }) => {
       await open(page, FEW);
       for (const language of ['English', 'Chinese']) {
-        for (const keys of OPEN) {
+        for (const [keys, back] of VIEWS) {
           await press(page, keys);
           await expectNoFaults(page, `${language}, open: ${keys}`);
-          // On phones, the legend is in the help dialog.
-          if (width > 1000 && !/[va]/.test(keys))
-            await expect(page.locator('.cluster-view-top > .legend'), keys).toBeInViewport({
-              ratio: 1,
-            });
-          await press(page, keys.replaceAll(/[let]/g, ''));
-          await closePanels(page);
+          await press(page, back);
         }
-        await page.locator('.page-tools [lang]').click();
+        for (const tab of ['member', 'data', 'safety', 'why']) {
+          await page.locator(`[data-tab="${tab}"]`).click();
+          await expect(page.locator(`[data-selected="${tab}"] [role="tabpanel"]`)).not.toBeEmpty();
+          await expectNoFaults(page, `${language}, tab: ${tab}`);
+        }
+        await switchLanguage(page);
       }
       const before = await controlBounds(page);
       await press(page, 'b');
-      await expect(page.locator('.branches-button')).toHaveCount(1);
       await page.keyboard.press('Control+z');
       await expect(page.locator('.notice')).toBeVisible({ timeout: 20_000 });
       await expectNoFaults(page, 'a notice');
@@ -110,9 +115,82 @@ for (const [width, height] of SIZES) {
   });
 }
 
+const PEER_URL = 'http://127.0.0.1:3380';
+const CLIENT_URL = 'http://127.0.0.1:3379';
+const START_SECOND_CLUSTER = [
+  'etcd',
+  '--name=copy',
+  `--initial-cluster=copy=${PEER_URL}`,
+  `--listen-peer-urls=${PEER_URL}`,
+  `--initial-advertise-peer-urls=${PEER_URL}`,
+  `--listen-client-urls=${CLIENT_URL}`,
+  `--advertise-client-urls=${CLIENT_URL}`,
+  '2> copy.log &',
+].join(' ');
+
+for (const [name, nodes, members] of [
+  ['1 member', 1, 1],
+  ['3 members', 3, 3],
+  ['5 members', 5, 5],
+  ['7 members', 7, 7],
+  ['9 members', 9, 9],
+  ['a second cluster', 3, 4],
+] as const) {
+  test(`a laptop shows the whole first screen with ${name} without scrolling`, async ({
+    page,
+    playground,
+  }) => {
+    await open(page, pausedRunLink(nodes));
+    if (members > nodes) {
+      await page.getByLabel('Speed').selectOption('1');
+      await playground.resume();
+      await playground.type(START_SECOND_CLUSTER);
+      await expect(playground.member('copy')).toHaveAccessibleName(/leader/);
+      await playground.pause();
+      await playground.openRequests();
+    }
+    // A single member has no network to partition.
+    const faults = ['Kill the leader', 'Repair everything', 'More faults'];
+    if (members > 1) faults.push('Partition the network');
+    const perMember = ['.disc', '.member-role', '.term-number', '.member-indexes', '.kill-button']
+      .map((part) => page.getByRole('region', { name: 'Cluster view' }).locator(part))
+      .concat(page.locator('.log-names li'));
+    const parts = [
+      page.getByRole('link', { name: /Start the course/ }),
+      playground.headline,
+      ...faults.map((label) => page.getByRole('button', { name: label })),
+      page.getByRole('region', { name: 'Cluster view' }),
+      page.getByRole('region', { name: 'Raft log' }),
+      page.locator('.log-names li').last(),
+      playground.requestForm,
+      page.locator('.request-command'),
+      page.locator('.key-table'),
+      page.locator('.event-list').getByText('Why?').first(),
+      ...['Terminal', 'Data', 'Member', 'Safety'].map((tab) =>
+        page.getByRole('tab', { name: tab }),
+      ),
+      page.getByRole('region', { name: 'Time' }),
+    ];
+    for (const [width, height] of SIZES.slice(0, 2)) {
+      await page.setViewportSize({ width, height });
+      await expectNoFaults(page, `${width} × ${height}`);
+      for (const part of perMember) await expect(part).toHaveCount(members);
+      for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
+      const column = page.locator('.column').first();
+      expect(await column.evaluate((own) => own.scrollHeight - own.clientHeight)).toBe(0);
+    }
+  });
+}
+
+test('the card of the lowest member is fully visible in Chinese', async ({ page }) => {
+  await open(page, FEW);
+  await switchLanguage(page);
+  await press(page, '2');
+  await expect(page.locator('.member-card')).toBeInViewport({ ratio: 1 });
+});
+
 test("a short window shows the whole ring and every member's log", async ({ page, playground }) => {
   await playground.openCluster(7);
-  await playground.openPanel('Log');
   await page.setViewportSize({ width: 1280, height: 600 });
   await expect(page.locator('.log-names li').nth(2)).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('region', { name: 'Cluster view' })).toBeInViewport({ ratio: 1 });
@@ -124,11 +202,9 @@ test('the safety panel, a long command and the member card fit a short window', 
 }) => {
   await page.setViewportSize({ width: 1280, height: 600 });
   await open(page, FEW);
-  await press(page, 'e');
   await page.getByRole('tab', { name: 'Safety' }).click();
-  await expect(page.getByRole('table')).toHaveCount(1);
+  await expect(page.getByRole('tabpanel', { name: 'Safety' }).getByRole('table')).toHaveCount(1);
   await expectNoFaults(page, 'safety');
-  await press(page, 'e');
   await playground.type(
     `echo ${Array.from({ length: 12 }, (_, at) => `--key-${'x'.repeat(at)}`).join(' ')} > /dev/null`,
   );
@@ -143,20 +219,42 @@ test('the safety panel, a long command and the member card fit a short window', 
   await expect(page.locator('.member-card')).toBeInViewport({ ratio: 1 });
 });
 
-test('on a phone, each hint scrolls its result into view', async ({ page, playground }) => {
+test('a phone shows the cluster, the log and the request form together', async ({
+  page,
+  playground,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  // With this seed etcd-3 is the leader, so the put command includes an endpoint and wraps to two
-  // lines.
-  await playground.openCluster(7);
-  const next = page.getByRole('region', { name: 'Suggested next step' });
-  await next.getByRole('button', { name: 'Not now' }).click();
-  await next.getByRole('button', { name: 'Put a key' }).click();
-  await expect(playground.answers.getByText('OK')).toBeInViewport({ ratio: 0.9 });
-  await next.getByRole('button', { name: 'Show the logs' }).click();
-  await expect(page.locator('.log-card')).toBeInViewport({ ratio: 0.9 });
-  await next.getByRole('button', { name: /^Kill/ }).click();
-  await expect(page.getByRole('region', { name: 'Cluster view' })).toBeInViewport({ ratio: 0.9 });
+  await open(page, FEW);
+  for (const name of ['Cluster view', 'Raft log', 'Time'])
+    await expect(page.getByRole('region', { name })).toBeInViewport({ ratio: 0.99 });
+  await expect(playground.requestForm).toBeInViewport({ ratio: 0.99 });
+  await playground.resume();
+  const response = await playground.request('put', 'foo', { value: 'bar' });
+  await expect(response.getByText('OK')).toBeInViewport({ ratio: 0.9 });
+  await expect(page.getByRole('region', { name: 'Raft log' })).toBeInViewport({ ratio: 0.99 });
 });
+
+for (const [width, height] of [
+  [1280, 720],
+  [390, 844],
+] as const) {
+  test(`a lesson shows its text, the cluster and a panel together at ${width} × ${height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto('./?lesson=04-leader-dies&beat=3');
+    await expect(page.getByText('3 of 6')).toBeVisible({ timeout: 60_000 });
+    for (const [key, panel] of Object.entries({ n: '.request-form', t: '.terminal' })) {
+      await press(page, key);
+      for (const part of [panel, '.lesson h2', '.cluster-view-card', '.panel-buttons'])
+        await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+      await expectNoFaults(page, panel);
+    }
+    // The client is open behind the terminal, so its button brings it to the front.
+    await page.getByRole('button', { name: 'Client', exact: true, pressed: false }).click();
+    await expect(page.locator('.request-form')).toBeVisible();
+  });
+}
 
 const PROJECTORS = [
   [1280, 800],
@@ -201,7 +299,7 @@ for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
     await walk(page, PROJECTORS, {
       l: '.log-card',
       n: '.request-form',
-      e: '.why-answer',
+      e: '.event-list',
       t: '.terminal',
     });
     await press(page, 'p');

@@ -1,10 +1,11 @@
 /**
- * Layout tests for viewing the past on small screens. The timeline must not cover the row below the
- * cluster view, nothing may be clipped, touch targets must be large enough, and the button back to
- * the present must be visible. Entering the past must not shift the layout.
+ * Layout tests for viewing the past on small screens. The timeline must not cover any content,
+ * nothing may be clipped, touch targets must be large enough, and the button back to the present
+ * must be visible. Entering the past must not shift the layout.
  */
 import type { Locator, Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec, runToFragment } from '../support/engine.ts';
+import { findLayoutDefects } from '../support/geometry.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 
 interface Screen {
@@ -21,14 +22,14 @@ const VARIANTS = [
     language: 'English',
     locale: 'en-US',
     colorScheme: 'light',
-    buttons: ['Log', 'Details', 'Terminal'],
+    tabs: ['Terminal', 'Events', 'Client'],
     present: 'Return to present',
   },
   {
     language: 'Chinese',
     locale: 'zh-CN',
     colorScheme: 'dark',
-    buttons: ['日志', '详情', '终端'],
+    tabs: ['终端', '事件', '客户端'],
     present: '回到现在',
   },
 ] as const;
@@ -57,8 +58,8 @@ const CALM = runToFragment(newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }));
  */
 async function openPaused(page: Page): Promise<void> {
   await page.goto(`./#${CALM}`);
-  await page.locator('.speed select').selectOption('10');
-  const play = page.locator('.round-strong');
+  await page.locator('.transport select').selectOption('10');
+  const play = page.locator('.transport .button-strong');
   const timeline = page.locator('.timeline-slider');
   await expect
     .poll(async () => Number.parseFloat((await timeline.getAttribute('aria-valuetext')) ?? ''), {
@@ -81,24 +82,16 @@ async function lookBack(page: Page): Promise<void> {
   await expect(page.locator('.past-bar strong')).toBeVisible();
 }
 
-async function expectNothingCovered(page: Page, buttons: readonly string[]): Promise<void> {
+async function expectNothingCovered(page: Page): Promise<void> {
   // A newly opened panel may still be loading.
   await expect(async () => {
-    const timeline = await boxOf(page.locator('.timeline-card'));
-    for (const name of buttons) {
-      const button = await boxOf(page.getByRole('button', { name, exact: true }));
-      expect(button.height, name).toBeGreaterThan(0);
-      expect(button.y + button.height, `${name} and the timeline`).toBeLessThanOrEqual(
-        timeline.y + ROUNDING,
-      );
-    }
-    for (const part of ['.cluster-view-card', '.hint .button']) {
-      const box = await boxOf(page.locator(part));
-      expect(box.height, part).toBeGreaterThan(0);
-      expect(box.y + box.height, `${part} and the timeline`).toBeLessThanOrEqual(
-        timeline.y + ROUNDING,
-      );
-    }
+    const [timeline, work] = [
+      await boxOf(page.locator('.timeline-card')),
+      await boxOf(page.getByRole('main')),
+    ];
+    expect(work.height).toBeGreaterThan(0);
+    expect(work.y + work.height).toBeLessThanOrEqual(timeline.y + ROUNDING);
+    expect(await findLayoutDefects(page)).toEqual([]);
   }).toPass({ timeout: 10_000 });
 }
 
@@ -124,7 +117,7 @@ async function expectWayBack(page: Page, present: string): Promise<void> {
   await expect(page.locator('.past-bar strong')).toBeHidden();
 }
 
-for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
+for (const { language, locale, colorScheme, tabs, present } of VARIANTS) {
   for (const { name, width, height } of [PHONE, PHONE_LANDSCAPE]) {
     test.describe(`${name}, ${language}`, () => {
       test.use({
@@ -143,25 +136,23 @@ for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
           await boxOf(page.locator('.cluster-view-card')),
           await boxOf(page.locator('.timeline-card')),
         ];
-        await expectNothingCovered(page, buttons);
+        await expectNothingCovered(page);
         await lookBack(page);
-        await expectNothingCovered(page, buttons);
+        await expectNothingCovered(page);
         expect(await boxOf(page.locator('.cluster-view-card'))).toEqual(stage);
         expect(await boxOf(page.locator('.timeline-card'))).toEqual(timeline);
         await expectNoSideways(page);
-        // One panel is open at a time, between the panel buttons and the timeline.
-        for (const button of buttons) {
-          await page.getByRole('button', { name: button, exact: true, pressed: false }).click();
-          const panel = page.locator(button === buttons[0] ? '.log-card' : '.side > .card');
+        // One panel is open at a time.
+        for (const tab of tabs) {
+          await page.getByRole('tab', { name: tab, exact: true }).click();
+          const panel = page.locator('.side > .card');
           await expect(panel).toHaveCount(1);
           await expect(panel).toBeInViewport();
           await expectNoSideways(page);
           // The bottom of the page can be scrolled clear of the timeline.
           await expect
             .poll(async () => {
-              await page.evaluate(() => {
-                window.scrollTo(0, document.documentElement.scrollHeight);
-              });
+              await page.getByRole('main').evaluate((main) => main.scrollTo(0, main.scrollHeight));
               const [timeline, box] = [
                 await boxOf(page.locator('.timeline-card')),
                 await boxOf(panel),
@@ -169,7 +160,7 @@ for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
               return box.y + box.height - timeline.y;
             })
             .toBeLessThanOrEqual(ROUNDING);
-          await page.getByRole('button', { name: button, exact: true, pressed: true }).click();
+          await expectNothingCovered(page);
         }
         await expectWayBack(page, present);
       });
@@ -188,9 +179,8 @@ for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
     test('shows the past with all panels open', async ({ page }) => {
       await openPaused(page);
       await lookBack(page);
-      for (const button of buttons)
-        await page.getByRole('button', { name: button, exact: true, pressed: false }).click();
-      await expectNothingCovered(page, buttons);
+      await page.getByRole('tab', { name: tabs[0], exact: true }).click();
+      await expectNothingCovered(page);
       await expect(page.locator('.side > .card')).toHaveCount(2);
       await expect(async () => {
         const timeline = await boxOf(page.locator('.timeline-card'));
@@ -208,7 +198,7 @@ for (const { language, locale, colorScheme, buttons, present } of VARIANTS) {
   });
 }
 
-test('the panel buttons stay visible on a phone when the run has branches', async ({
+test('the tabs stay visible on a phone when the run has branches', async ({
   page,
   playground,
 }: {
@@ -219,7 +209,9 @@ test('the panel buttons stay visible on a phone when the run has branches', asyn
   await openPaused(page);
   await lookBack(page);
   await playground.clickMemberAction('etcd-2', 'Freeze');
-  await expect(page.locator('.branches-button')).toBeVisible();
-  await page.getByRole('button', { name: 'Dismiss' }).click();
-  await expectNothingCovered(page, ['Log', 'Details', 'Terminal']);
+  await page.locator('.notice').getByRole('button', { name: 'Dismiss' }).click();
+  await expect(page.getByRole('tablist')).toBeInViewport({ ratio: 1 });
+  await expectNothingCovered(page);
+  await page.getByRole('region', { name: 'Time' }).getByRole('button', { name: 'More' }).click();
+  await expect(page.getByRole('button', { name: /^2 branches/ })).toBeInViewport({ ratio: 1 });
 });

@@ -29,13 +29,11 @@ async function menuAt(page: Page, { x, y }: Spot): Promise<Locator> {
   return menu;
 }
 
-/** Returns an empty point in the cluster view, to the right of the top member. */
-async function emptySpot(playground: Playground): Promise<Spot> {
-  const [top, right] = [
-    await middleOf(discOf(playground, 'etcd-1')),
-    await middleOf(discOf(playground, 'etcd-2')),
-  ];
-  return { x: right.x, y: top.y };
+/** Returns an empty point in the top right corner of the drawing. */
+async function emptySpot({ page }: Playground): Promise<Spot> {
+  const box = await page.locator('.cluster-view-drawing').boundingBox();
+  if (box === null) throw new Error('the drawing is not on the page');
+  return { x: box.x + box.width - 8, y: box.y + 8 };
 }
 
 /** Draws a line between the top member and the other two. */
@@ -128,7 +126,7 @@ for (const { name, viewport, address, present, phone } of SIZES) {
 
       const menu = await menuAt(page, await middleOf(discOf(playground, 'etcd-2')));
       await menu.getByRole('menuitem', { name: /^Why/ }).first().click();
-      await expect(page.getByRole('tab', { name: 'Why', selected: true })).toBeInViewport({
+      await expect(page.getByRole('tab', { name: 'Events', selected: true })).toBeInViewport({
         ratio: 0.9,
       });
       await expect(page.getByRole('heading', { name: /^Why .*etcd-2/ })).toBeInViewport({
@@ -145,7 +143,7 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       await (
         await menuAt(page, await emptySpot(playground))
       )
-        .getByRole('menuitem', { name: 'Heal the network' })
+        .getByRole('menuitem', { name: 'Repair everything' })
         .click();
       await expect(playground.headline).not.toHaveAccessibleName(/partitioned/);
       const { leader, term } = await playground.waitForLeader();

@@ -43,6 +43,16 @@ export function collectLayoutDefects(
     const { overflowX, overflowY, clipPath } = getComputedStyle(element);
     return overflowX !== 'visible' || overflowY !== 'visible' || clipPath !== 'none';
   };
+  /** Returns the ancestors that clip an element. Static ones do not clip an absolute descendant. */
+  const clippersOf = (element: Element): readonly Element[] => {
+    let escapes = getComputedStyle(element).position === 'absolute';
+    return parentsOf(element).filter((parent) => {
+      const { position } = getComputedStyle(parent);
+      if (escapes && position === 'static') return false;
+      escapes = position === 'absolute';
+      return clips(parent);
+    });
+  };
   const scrolls = (element: Element): boolean =>
     /auto|scroll/.test(getComputedStyle(element).overflow);
   const isOutside = (a: Box, b: Box): boolean =>
@@ -73,15 +83,14 @@ export function collectLayoutDefects(
   /** Whether the element was moved entirely out of view for lack of space. */
   const isPutAway = (element: Element): boolean => {
     const own = element.getBoundingClientRect();
-    return parentsOf(element).some(
-      (parent) =>
-        clips(parent) && !scrolls(parent) && isOutside(own, parent.getBoundingClientRect()),
+    return clippersOf(element).some(
+      (parent) => !scrolls(parent) && isOutside(own, parent.getBoundingClientRect()),
     );
   };
 
   /** Returns why a control cannot be clicked even after scrolling to it, if there is a reason. */
   const faultOf = (control: Element): string | undefined => {
-    const parents = parentsOf(control).filter(clips);
+    const parents = clippersOf(control);
     const places = parents.map((parent) => [parent, parent.scrollLeft, parent.scrollTop] as const);
     for (const parent of parents.filter(scrolls)) {
       const [own, around] = [control.getBoundingClientRect(), parent.getBoundingClientRect()];
@@ -95,7 +104,8 @@ export function collectLayoutDefects(
     }
     const own = control.getBoundingClientRect();
     const cutBy = parents.find((parent) => !isInside(own, parent.getBoundingClientRect()));
-    const [x, y] = middleOf(own);
+    // A member is clicked on its disc. Its Kill button may be between the disc and the label.
+    const [x, y] = middleOf((control.querySelector('.disc') ?? control).getBoundingClientRect());
     const hit = document.elementFromPoint(x, y);
     const label = control.closest('label');
     const isDrawn = control instanceof SVGElement;
@@ -136,7 +146,7 @@ export function collectLayoutDefects(
         !isSeen(node)
       )
         continue;
-      const outer = [node, ...parentsOf(node)].filter(clips);
+      const outer = [...(clips(node) ? [node] : []), ...clippersOf(node)];
       const around = outer.map((parent) => parent.getBoundingClientRect());
       // Text scrolled out of view is still reachable, but text clipped inside the scroller is not.
       const scroller = outer.findIndex(scrolls);
