@@ -9,7 +9,8 @@ import type { Bytes } from '#base/bytes.ts';
 import { Reader } from '#base/codec.ts';
 import { activityOf, Labels } from '#runtime/frame/labels.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
-import { externalRequestLabel } from '#sim/external-clients/labels.ts';
+import { callLabel, externalRequestLabel } from '#sim/external-clients/labels.ts';
+import { LOAD_CLIENT } from '#terminal/load-settings.ts';
 import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-feed-events.ts';
 import { newRaftMemory, raftFeedEvent, type RaftMemory } from '#runtime/feed/raft-feed-events.ts';
@@ -222,7 +223,7 @@ export class FeedBuilder {
     const label = this.#labels.note(
       event.id,
       event.cause,
-      ownLabel(event) ?? this.#labelOfRequest(event),
+      ownLabel(event, this.#actorNames) ?? this.#labelOfRequest(event),
     );
     this.#noteRequest(event, label);
     this.#listener?.add(event, label);
@@ -314,10 +315,13 @@ export class FeedBuilder {
 }
 
 /**
- * Returns the label that an event introduces: a program's command line or an external client's
- * request.
+ * Returns the label that an event introduces: a program's command line, or a request from an
+ * external client or from `play traffic`.
  */
-function ownLabel(event: TraceEvent): string | undefined {
+function ownLabel(event: TraceEvent, actorNames: ActorNames): string | undefined {
+  // Generated values are padded to their size with dots and spaces.
+  if (event.type === 'call-opened' && actorNames.actorName(eventActor(event.id)) === LOAD_CLIENT)
+    return callLabel(event.method, event.body)?.replace(/(?<![ .])[ .]+$/, '');
   // Encoded by the simulator.
   if (event.type === 'command') return externalRequestLabel(decodeAs<SimCommand>(event.command));
   if (event.type !== 'process-started') return undefined;

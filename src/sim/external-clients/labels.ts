@@ -8,7 +8,7 @@ import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { KVService, methodByPath } from '#etcd/api/rpc.ts';
 import { WireError } from '#etcd/api/wire.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
-import { fromUtf8 } from '#base/bytes.ts';
+import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { readExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 
@@ -49,20 +49,23 @@ export function externalRequestLabel(command: SimCommand): string | undefined {
 }
 
 function labelOf(request: Extract<ExternalInput, { do: 'call' | 'http' }>): string | undefined {
-  const fallback =
-    request.do === 'http'
-      ? `${request.method} ${request.target}`
-      : request.method.split('/').at(-1);
-  const method =
-    request.do === 'http' ? gatewayMethod(request.target) : methodByPath(request.method);
+  if (request.do === 'call') return callLabel(request.method, request.body);
+  const fallback = `${request.method} ${request.target}`;
+  const method = gatewayMethod(request.target);
   const verb = VERBS.get(method?.path ?? '');
   if (method === undefined || verb === undefined) return fallback;
-  if (request.do === 'http') {
-    const read = messageFromJson(method.requestType, fromUtf8(request.body));
-    return read.type === 'ok' ? withKeyAndValue(verb, read.message) : fallback;
-  }
+  const read = messageFromJson(method.requestType, fromUtf8(request.body));
+  return read.type === 'ok' ? withKeyAndValue(verb, read.message) : fallback;
+}
+
+/** Returns a gRPC call's etcdctl-style label, or else its method name. */
+export function callLabel(path: string, body: Bytes): string | undefined {
+  const fallback = path.split('/').at(-1);
+  const method = methodByPath(path);
+  const verb = VERBS.get(path);
+  if (method === undefined || verb === undefined) return fallback;
   try {
-    return withKeyAndValue(verb, method.request.decode(request.body));
+    return withKeyAndValue(verb, method.request.decode(body));
   } catch (error) {
     if (error instanceof WireError) return fallback;
     throw error;
