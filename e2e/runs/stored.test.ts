@@ -33,6 +33,27 @@ test.describe('the stored cluster', () => {
     await expect(answer).toContainText('kept');
   });
 
+  test('lists a watch again after a reload, so that it can be stopped', async ({
+    playground,
+    page,
+  }) => {
+    await playground.open();
+    const watch = await playground.request('watch', 'foo');
+    await playground.request('put', 'foo', { value: 'before' });
+    await expect(watch).toContainText('PUT before');
+
+    await page.reload();
+    await expect(watch).toContainText('Watching foo');
+    await playground.setSpeed('1×');
+    await playground.request('put', 'foo', { value: 'after' });
+    await expect(watch).toContainText('PUT after');
+    await watch.getByRole('button', { name: 'Stop' }).click();
+    await expect(playground.watches).toBeHidden();
+    await page.getByRole('tab', { name: 'Data' }).click();
+    await page.getByRole('button', { name: 'Watchers', exact: true }).click();
+    await expect(page.getByText('No watchers.')).toBeVisible();
+  });
+
   test('keeps every acknowledged write when reloaded mid-loop at maximum speed', async ({
     playground,
     page,
@@ -71,12 +92,10 @@ test.describe('the stored cluster', () => {
     await expect(second.getByText('Another tab is using the saved cluster.')).toBeVisible({
       timeout: 30_000,
     });
-    await expect(second.getByRole('banner').getByRole('status')).toHaveAttribute(
-      'aria-label',
-      /is leader in term/,
-      { timeout: 15_000 },
-    );
     const other = new Playground(second);
+    await expect(other.headline).toHaveAttribute('aria-label', /is leader in term/, {
+      timeout: 15_000,
+    });
     await other.setSpeed('1×');
     const missing = await other.request('get', 'mine');
     await expect(missing).toContainText('No such key');

@@ -33,6 +33,14 @@ export interface NewRunOptions {
   readonly broken?: readonly BrokenRule[];
 }
 
+/** A watch from the Client panel that is running in a restored run. */
+export interface RestoredWatch {
+  readonly key: string;
+  readonly prefix: boolean;
+  /** The members at its endpoints. */
+  readonly members: readonly string[];
+}
+
 /** Output of a command run from a terminal or form. */
 export type TerminalEvent =
   | {
@@ -47,6 +55,8 @@ export type TerminalEvent =
   | { readonly type: 'more'; readonly terminal: string }
   /** Sets the prompt for subsequent lines. */
   | { readonly type: 'prompt'; readonly terminal: string; readonly text: string }
+  /** The terminal took over a watch after a reload or a change of branch. */
+  | { readonly type: 'watch-restored'; readonly terminal: string; readonly watch: RestoredWatch }
   /** The command cannot proceed while the simulation is paused, so the page offers to resume. */
   | { readonly type: 'needs-time'; readonly terminal: string };
 

@@ -79,6 +79,45 @@ describe('the copies of the keys', () => {
   });
 });
 
+describe('after a reload', () => {
+  const restored = (page: Page) => page.terminal.filter(({ type }) => type === 'watch-restored');
+
+  it.each([
+    ['etcdctl watch a -w json', { key: 'a', prefix: false, members: ['etcd-1'] }],
+    [
+      "etcdctl --endpoints=127.0.0.1:2479,127.0.0.1:2579 watch '' --prefix -w json",
+      { key: '', prefix: true, members: ['etcd-2', 'etcd-3'] },
+    ],
+    [
+      `ETCDCTL_WATCH_KEY=-a ${AT_2} watch -w json`,
+      { key: '-a', prefix: false, members: ['etcd-2'] },
+    ],
+  ])('"%s" is reported, delivers events and can be interrupted', async (line, watch) => {
+    const before = await after();
+    await before.controller.execute('request-1', line);
+    await before.run('sleep 1');
+    const page = await before.reload();
+    await page.run(`etcdctl put -- ${watch.key || 'b'} 1; sleep 1`, 60 * SECOND);
+    expect(restored(page)).toEqual([{ type: 'watch-restored', terminal: 'request-1', watch }]);
+    expect(page.output('request-1')).toContain('"mod_revision":2');
+    await page.controller.interrupt('request-1');
+    await page.run('sleep 1', 60 * SECOND);
+    expect(page.exits('request-1')).toEqual([130]);
+  });
+
+  it('a pending put is not taken for a watch, and does not delay the next request', async () => {
+    const before = await after('play isolate etcd-1');
+    await before.controller.execute('request-1', 'etcdctl put watch 1');
+    await before.run('sleep 0.1');
+    const page = await before.reload();
+    await page.run('true');
+    await page.controller.execute('request-1', 'echo next');
+    await page.run('true');
+    expect(restored(page)).toEqual([]);
+    expect(page.output('request-1')).toBe('next\n');
+  });
+});
+
 describe('the progress of a request', () => {
   async function progressOf(page: Page, line: string, staleKey?: string) {
     const since = page.frame.now;

@@ -207,7 +207,7 @@ export class LiveRun {
     }
     if (resumed.now > this.sim.now) this.sim.advanceTo(simTime(resumed.now));
     for (const client of this.sim.core.clients.values())
-      for (const process of client.processes.keys()) this.terminals.adopt(process);
+      for (const process of client.processes.values()) this.terminals.adopt(process);
   }
 
   /** Whether the run survives a reload. */

@@ -8,6 +8,8 @@ import { terminalOf } from '#runtime/frame/actor-names.ts';
 import { HOME } from '#terminal/file-request.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { resolveWait, type WaitSources } from '#runtime/terminal/resolve-wait.ts';
+import { restoredWatch } from '#runtime/client-panel/restored-watch.ts';
+import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { loadScenario } from '#sim/scenario/load.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
@@ -246,13 +248,19 @@ export class Terminals {
    * Reattaches a running process to its terminal after a reload. Child processes stay with their
    * parents.
    */
-  adopt(process: string): void {
-    // The Client panel starts empty after a reload. If its terminals stayed busy with earlier
-    // watches, new requests would be queued behind them forever.
-    if (!/\/\d+$/.test(process) || process.startsWith('request-')) return;
-    const terminal = this.#terminal(terminalOf(process));
+  adopt(process: Process): void {
+    if (!/\/\d+$/.test(process.name)) return;
+    const name = terminalOf(process.name);
+    const isRequest = name.startsWith('request-');
+    const watch = isRequest
+      ? restoredWatch(process, this.#setup.sim(), DEFAULT_ENDPOINT)
+      : undefined;
+    // The Client panel's other requests end on their own, and must not delay new ones.
+    if (isRequest && watch === undefined) return;
+    const terminal = this.#terminal(name);
     if (terminal === undefined || terminal.foreground !== undefined) return;
-    terminal.foreground = { run: undefined, adopted: process };
+    terminal.foreground = { run: undefined, adopted: process.name };
+    if (watch !== undefined) this.#events.push({ type: 'watch-restored', terminal: name, watch });
   }
 
   /** Lines typed after the command that requested a new run. */

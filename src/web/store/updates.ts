@@ -19,6 +19,7 @@ import {
   type PlaygroundState,
   type RequestState,
 } from '#web/store/state.ts';
+import { withRestoredWatch } from '#web/store/requests/restored-watch.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { withTakeoverUpdate } from '#web/store/takeover-game.ts';
 import { withOutput, type TerminalState } from '#web/store/terminal/terminal-history.ts';
@@ -38,6 +39,7 @@ function withEvent(terminal: TerminalState, event: TerminalEvent): TerminalState
     case 'prompt':
       return { ...terminal, prompt: event.text };
     case 'needs-time':
+    case 'watch-restored':
       return terminal;
   }
 }
@@ -52,6 +54,7 @@ function withClickEvent(state: PlaygroundState, event: TerminalEvent): Playgroun
 }
 
 function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): PlaygroundState {
+  if (event.type === 'watch-restored') return withRestoredWatch(state, event.terminal, event.watch);
   // Any non-output event sets or clears `needsTime`. Terminal tabs show their own notice instead.
   const isSeen = state.terminals.tabs.some(({ name }) => name === event.terminal);
   const asked =

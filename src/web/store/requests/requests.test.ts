@@ -89,3 +89,16 @@ it('saves the outcome of a request when it finishes', async () => {
   actions.receive(update({ terminal: [{ type: 'exit', terminal: 'request-1', code: 0 }] }));
   await vi.waitFor(() => expect(store.getState().requests[0]?.outcome).toEqual(outcome));
 });
+
+it('lists a restored watch, keeps its terminal free of new requests, and stops it', () => {
+  const { actions, store, sent, executed } = opened();
+  const watch = { key: 'a', prefix: false, members: ['etcd-2'] };
+  actions.receive(update({ terminal: [{ type: 'watch-restored', terminal: 'request-1', watch }] }));
+  actions.request(PUT, undefined);
+  expect(executed()).toEqual(['execute request-2 etcdctl put a 1']);
+  const [restored, put] = store.getState().requests;
+  expect(restored).toMatchObject({ input: WATCH, endpoint: 'etcd-2', output: { busy: true } });
+  expect(restored?.id).not.toBe(put?.id);
+  actions.stopRequest(restored?.id ?? 0);
+  expect(sent.at(-1)).toBe('interrupt request-1');
+});
