@@ -56,7 +56,7 @@ const isReady = async (page: Page, site: string): Promise<boolean> =>
   page.url().split(/[?#]/)[0] === site &&
   page.evaluate(
     () =>
-      document.querySelector('.run-release') !== null &&
+      document.querySelector('.run-summary') !== null &&
       document.querySelector('.notice-grave') === null,
   );
 
