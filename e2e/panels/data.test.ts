@@ -199,7 +199,7 @@ test('a lease counts down only on the leader and deletes its key on expiry', asy
   await playground.setSpeed('as fast as possible');
   await expect(page.getByText('No leases. Grant one')).toBeVisible({ timeout: 30_000 });
   await openView(playground, 'Keys');
-  await expect(page.getByText('No keys yet.')).toBeVisible();
+  await expect(page.getByText('No keys yet. Put the first one.')).toBeVisible();
 });
 
 test('a transaction highlights the branch that was taken', async ({ playground, page }) => {

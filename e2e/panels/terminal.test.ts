@@ -34,6 +34,7 @@ test.describe('the terminal', () => {
   test('watches until Ctrl-C', async ({ playground, page }) => {
     await playground.type('etcdctl watch foo');
     await playground.request('put', 'foo', { value: 'beside' });
+    await playground.openPanel('Terminal');
     await expect(playground.output).toContainText(/PUT\s*foo\s*beside/);
     await page.getByRole('textbox', { name: 'Command line' }).press('Control+c');
     await playground.type('etcdctl version');
