@@ -146,4 +146,5 @@ test('a link shared during a pending decision opens at the same question', async
   await friend.goto(address);
   await expect(panelOf(friend)).toContainText(`You are ${leader}`, { timeout: 60_000 });
   await expect(panelOf(friend)).toContainText(question);
+  await expect(friend.getByRole('region', { name: 'Terminal' })).toBeVisible();
 });

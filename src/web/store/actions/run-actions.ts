@@ -12,10 +12,13 @@ function restoreSharedView(
   tools: ActionContext,
   { at, playing, takes, preferences, panels }: SharedViewState,
 ): void {
-  const { exclusively, prefer, send } = tools;
+  const { exclusively, prefer, send, store } = tools;
   prefer(preferences);
   for (const panel of panels) navigationActions(tools).setPanelOpen(panel, true);
   if (at === undefined) return;
+  // A takeover switches to a layout that ignores the playground's tabs.
+  if (takes !== undefined)
+    store.setState({ openPanels: Object.fromEntries(panels.map((panel) => [panel, true])) });
   // Run these in sequence, because starting playback cancels a pending seek.
   const arrive = async (controller: SimController): Promise<void> => {
     await controller.seek(at);
