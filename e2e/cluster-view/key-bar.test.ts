@@ -53,7 +53,7 @@ async function expectClearOfTimeline(page: Page, what: Locator): Promise<void> {
     .toBeLessThanOrEqual(0.5);
 }
 
-test('the last command appears above the timeline without hiding the panel buttons or the key bar', async ({
+test('the last command appears above the timeline without hiding the panel tabs or the key bar', async ({
   playground,
   page,
 }) => {
@@ -66,15 +66,17 @@ test('the last command appears above the timeline without hiding the panel butto
     await playground.timeline.boundingBox(),
   ];
   expect((line?.y ?? Infinity) + (line?.height ?? 0)).toBeLessThanOrEqual((timeline?.y ?? 0) + 0.5);
-  for (const name of ['Log', 'Details', 'Terminal'])
-    await expectClearOfTimeline(page, page.getByRole('button', { name, exact: true }));
+  for (const name of ['Client', 'Terminal', 'Events'])
+    await expectClearOfTimeline(page, page.getByRole('tab', { name, exact: true }));
   const bar = page.getByRole('toolbar', { name: 'Terminal keys' });
   await playground.openPanel('Terminal');
   await expectClearOfTimeline(page, bar);
-  // An extra branch makes the timeline taller.
-  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+  // An extra branch must not make the timeline cover the key bar.
+  await playground.openPanel('Client');
   await page.keyboard.press('Control+z');
+  await page.getByRole('button', { name: 'More time controls' }).click();
   await expect(page.getByRole('button', { name: /^2 branches/ })).toBeVisible();
+  await page.keyboard.press('Escape');
   await playground.openPanel('Terminal');
   await expectClearOfTimeline(page, bar);
 });

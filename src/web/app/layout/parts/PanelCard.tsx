@@ -1,6 +1,6 @@
 /** Cards that hold the side panels as tabs. */
 
-import { useId, type JSX, type KeyboardEvent } from 'react';
+import { useId, useRef, type JSX, type KeyboardEvent } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { frontPanelOf, isPanelOpen } from '#web/store/navigation/layout.ts';
 import type { PanelTab, SidePanel } from '#web/store/navigation/panel.ts';
@@ -24,16 +24,24 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
   const tabs = panels.flatMap<PanelTab>((panel) => (panel === 'details' ? SIDE_PANEL_TABS : panel));
   const tab = useAppState((state) => selectedTab(state, panels));
   const label = messages.names(panels.map((panel) => messages.panels[panel]));
+  const card = useRef<HTMLDivElement>(null);
+  const select = (next: PanelTab): void => {
+    showTab(next);
+    // On a phone, the terminal's prompt and key bar would otherwise be below the screen.
+    if (next === 'terminal')
+      requestAnimationFrame(() => card.current?.scrollIntoView({ block: 'nearest' }));
+  };
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const step = ARROWS[event.key];
     if (step === undefined) return;
     const next = elementAt(tabs, (tabs.indexOf(tab) + step + tabs.length) % tabs.length);
     event.preventDefault();
     event.currentTarget.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
-    showTab(next);
+    select(next);
   };
   return (
     <div
+      ref={card}
       className="card side-panel"
       data-panel={panels.join(' ')}
       data-selected={tab}
@@ -50,7 +58,7 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
             aria-selected={tab === each}
             aria-controls={id}
             tabIndex={tab === each ? 0 : -1}
-            onClick={() => showTab(each)}
+            onClick={() => select(each)}
           >
             {messages.panels[each]}
           </button>
