@@ -114,7 +114,6 @@ test('writes from an external client appear in the page, and vice versa', async 
     );
   }).toPass({ timeout: 60_000 });
 
-  await page.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('tab', { name: 'Data' }).click();
   await expect(page.getByRole('treeitem', { name: /outside/ })).toContainText('hello');
   // The client appears by name in the cluster view.
@@ -186,6 +185,7 @@ for (const { title, program, isMissing } of ETCDCTL_RELEASES)
     await playground.openPanel('Details');
     expect(await etcdctl('put', 'hello', 'world')).toBe('OK\n');
 
+    await page.getByRole('button', { name: /^Why is etcd-\d the leader\?$/ }).click();
     await page.getByText('Request lifecycle').click();
     const choice = page.getByLabel('Request to inspect');
     await choice.selectOption(

@@ -24,9 +24,38 @@ test(
     await expect(message).toContainText('could not be loaded');
     await expect(await playground.request('put', 'a', { value: '1' })).toContainText('OK');
 
+    await playground.openPanel('Terminal');
     await page.unroute(missing);
     await message.getByRole('button', { name: 'Reload' }).click();
     await expect(playground.terminal).toBeVisible();
+  },
+);
+
+test(
+  'each page that fails to load leaves the header and the cluster working, and a reload recovers',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    const missing = /\/assets\/(?:Course|Examples|Analyze|Docs)Page-[^/]*\.js$/;
+    await page.route(missing, (route) => route.fulfill({ status: 404 }));
+    const playground = new Playground(page);
+    await playground.open();
+    await expect(await playground.request('put', 'a', { value: 'kept' })).toContainText('OK');
+
+    const message = page.getByRole('main').getByRole('alert');
+    for (const name of ['Course', 'Examples', 'Analyze', 'Docs'] as const) {
+      await playground.goTo(name);
+      await expect(message, name).toContainText('could not be loaded');
+      await expect(page.getByRole('banner').locator('[aria-current=page]')).toHaveText(name);
+      await playground.goTo('Playground');
+      await expect(playground.member('etcd-1')).toBeVisible();
+      await expect(page.getByRole('alert')).toHaveCount(0);
+    }
+    await expect(await playground.request('get', 'a')).toContainText('kept');
+
+    await playground.goTo('Course');
+    await page.unroute(missing);
+    await message.getByRole('button', { name: 'Reload' }).click();
+    await expect(page.getByRole('link', { name: /The first election/ })).toBeVisible();
   },
 );
 
@@ -69,7 +98,7 @@ test(
     await playground.openPanel('Details');
     await playground.openPanel('Terminal');
     await expect(page.getByRole('alert')).toContainText('could not be displayed');
-    await expect(page.getByRole('tabpanel')).toBeVisible();
+    await expect(page.getByRole('tabpanel', { name: 'Events' })).toContainText('leader');
     await page.evaluate(() => (document.body.dataset['fixed'] = 'yes'));
     await page.getByRole('button', { name: 'Try again' }).click();
     await expect(page.getByText('It works again.')).toBeVisible();

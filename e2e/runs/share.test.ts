@@ -103,7 +103,6 @@ test.describe('sharing', () => {
     baseURL,
   }) => {
     await page.getByRole('button', { name: 'Close' }).click();
-    await page.getByRole('button', { name: /^Details/ }).click();
     await page.getByRole('tab', { name: 'Safety' }).click();
     const instant = await new Playground(page).seconds();
     await page.getByRole('button', { name: 'Share' }).click();

@@ -245,7 +245,7 @@ test.describe('a shared link', () => {
       await expect(playground.answers).toContainText('OK');
       await playground.pause();
       const instant = await playground.seconds();
-      await page.getByRole('button', { name: 'Share' }).click();
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
       await page.getByRole('button', { name: 'Copy link' }).click();
       await expect(page.getByText('Copied.')).toBeVisible();
       const link = await page.evaluate(() => (globalThis as { copied?: string }).copied);
