@@ -31,7 +31,7 @@ test('a link to a known issue opens it at the relevant step', async ({ page }) =
   await page.setViewportSize({ width: 1280, height: 600 });
   await page.goto('?lesson=issue-9563&beat=1');
   const panel = page.getByRole('region', { name: 'Lesson' });
-  await expect(panel).toContainText('the healthy cluster lost its leader', { timeout: 60_000 });
+  await expect(panel).toContainText('a healthy cluster lost its leader', { timeout: 60_000 });
   await expect(panel.getByRole('button', { name: /^Next/ })).toBeEnabled({ timeout: 60_000 });
   // An explanation taller than the panel is scrolled to its top.
   await panel.getByRole('button', { name: /^Next/ }).click();

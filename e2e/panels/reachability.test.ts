@@ -103,7 +103,7 @@ test('a scenario opens a sketch that is unreachable only because of a commit mar
 }) => {
   await page.goto('./?lesson=two-pasts&beat=2');
   const panel = page.getByRole('region', { name: 'Lesson' });
-  await expect(panel).toContainText('Two logs disagree, and nothing is wrong.', {
+  await expect(panel).toContainText('The logs of etcd-1 and etcd-3 conflict.', {
     timeout: 60_000,
   });
   await panel.getByRole('button', { name: 'Can this happen?' }).click();

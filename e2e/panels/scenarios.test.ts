@@ -22,19 +22,19 @@ test('a scenario is found by name, opens just before its event, and explains it'
   // The picture is part of the link.
   await scenario.click({ position: { x: 100, y: 60 } });
   const panel = page.getByRole('region', { name: 'Lesson' });
-  await expect(panel).toContainText('Watch the arcs of the other two', { timeout: 30_000 });
+  await expect(panel).toContainText('The arcs around etcd-2 and etcd-3', { timeout: 30_000 });
   await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/, { timeout: 30_000 });
   // The client's subsequent request and its response.
   await expect(panel.getByText('etcdctl get a')).toBeVisible({ timeout: 60_000 });
   await panel.getByRole('button', { name: /^Next/ }).click();
-  await expect(panel).toContainText('Another member leads the next term');
+  await expect(panel).toContainText('etcd-3 is the leader of term 3');
   await expect(panel.getByRole('button', { name: 'Next: Two leaders' })).toBeEnabled({
     timeout: 30_000,
   });
   await page.goBack();
   await expect(link).toBeVisible();
   await page.goForward();
-  await expect(panel).toContainText('Another member leads the next term');
+  await expect(panel).toContainText('etcd-3 is the leader of term 3');
 });
 
 test(

@@ -167,9 +167,9 @@ test('a reload keeps a linked run with its bookmarks, and an opened scenario', a
   await page.getByRole('link', { name: 'Examples: scenarios and experiments' }).click();
   await page.getByRole('link', { name: 'Leader failure' }).click();
   const panel = page.getByRole('region', { name: 'Lesson' });
-  await expect(panel).toContainText('The leader is about to die.', { timeout: 60_000 });
+  await expect(panel).toContainText('The leader, etcd-1, fails.', { timeout: 60_000 });
   await page.reload();
-  await expect(panel).toContainText('The leader is about to die.', { timeout: 60_000 });
+  await expect(panel).toContainText('The leader, etcd-1, fails.', { timeout: 60_000 });
 });
 
 for (const [line, warnings] of [

@@ -30,7 +30,7 @@ describe('known issues', () => {
     const text = readFileSync(new URL(knownIssueFile(id), FOLDER), 'utf8');
     expect(text).toMatch(/^see: Reported: /m);
     expect(text, 'whether it is fixed').toMatch(
-      /^because: .*(?:still (?:works )?so|no(?:t a)? defect|(?:mended in|since) 3\.\d)/im,
+      /^because: .*(?:still works this way|not a bug|(?:fixed in|since) 3\.\d)/im,
     );
     const read = readLesson(text);
     if (read.type === 'error') throw new Error(`${id}:${read.line}: ${read.message}`);
