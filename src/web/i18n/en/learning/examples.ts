@@ -72,8 +72,7 @@ const SUMMARIES: Readonly<Record<ExampleId, string>> = {
 };
 
 export const englishExamples = {
-  about:
-    'Each example starts just before something goes wrong, then explains what happened. The times include reading.',
+  about: 'Each example starts just before something goes wrong, then explains what happened.',
   contents: 'Sections',
   sections: {
     scenarios: { title: 'Scenarios', about: 'See how a healthy cluster handles failures.' },

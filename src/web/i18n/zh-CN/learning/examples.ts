@@ -4,7 +4,7 @@ import type { englishExamples } from '#web/i18n/en/learning/examples.ts';
 import { chinesePropertyName } from '#web/i18n/zh-CN/cluster/properties.ts';
 
 export const chineseExamples: typeof englishExamples = {
-  about: '每个示例都从出问题的前一刻开始，然后解释发生了什么。所标时间包括阅读。',
+  about: '每个示例都从出问题的前一刻开始，然后解释发生了什么。',
   contents: '分类',
   sections: {
     scenarios: { title: '场景', about: '看正常的集群如何应对故障。' },
