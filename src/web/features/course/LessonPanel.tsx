@@ -25,6 +25,7 @@ import {
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/lesson.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { formatTime } from '#web/i18n/measure.ts';
 import { DEFAULT_LOCALE } from '#web/i18n/registry/language.ts';
 
 const Turn = lazy(async () => ({
@@ -139,7 +140,7 @@ function Explanation({ lesson }: { readonly lesson: LessonView }): JSX.Element |
           <p className="lesson-source">
             {moment !== undefined && (
               <button type="button" className="link-button" onClick={() => seek(moment)}>
-                {messages.moment}
+                {messages.moment(formatTime(moment))}
               </button>
             )}
             {source !== undefined && <Source text={source} />}

@@ -44,7 +44,7 @@ export const englishLesson = {
   entry: (index: string): string => `entry ${index}`,
   hint: 'Show hint',
   showWay: 'Show solution',
-  moment: 'Go to the event',
+  moment: (seconds: string): string => `Go to the key event at ${seconds} s`,
   isAnew: 'Your cluster took a different path, so the lesson continues with a fresh cluster.',
   next: 'Next',
   end: 'Finish lesson',

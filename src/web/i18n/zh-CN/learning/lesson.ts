@@ -40,7 +40,7 @@ export const chineseLesson: typeof englishLesson = {
   entry: (index) => `条目 ${index}`,
   hint: '提示',
   showWay: '演示一遍',
-  moment: '查看那一刻',
+  moment: (seconds) => `跳到 ${seconds} 秒处的关键事件`,
   isAnew: '你的集群走上了另一条路。这一课在自己的集群里继续。',
   next: '下一步',
   end: '结束这一课',
