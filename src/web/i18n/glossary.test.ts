@@ -30,6 +30,10 @@ describe('glossary', () => {
     ]);
   });
 
+  it.each([english, chinese])('recognizes PreVote ($languageName)', ({ glossary }) => {
+    expect(found('PreVote', glossary.of)).toEqual(['pre-candidate: PreVote']);
+  });
+
   it('does not match unrelated words', () => {
     expect(found('Determine the next terminal; watch the catalogue.', english.glossary.of)).toEqual(
       [],

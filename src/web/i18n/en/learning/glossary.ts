@@ -21,8 +21,8 @@ export const englishGlossary: Glossary = {
   'pre-candidate': {
     name: 'pre-candidate',
     means:
-      'A member that checks whether it could win before starting an election, so it does not disrupt a healthy leader.',
-    found: String.raw`\bpre-(?:candidates?|votes?)\b`,
+      'A member that holds a trial vote (PreVote) before starting an election, so it does not disrupt a healthy leader.',
+    found: String.raw`\bpre-?(?:candidates?|votes?)\b`,
   },
   quorum: {
     name: 'quorum',
@@ -63,7 +63,7 @@ export const englishGlossary: Glossary = {
   },
   bootstrap: {
     name: 'bootstrap',
-    means: 'The first entries of every log, which define the cluster’s initial membership.',
+    means: 'The entries that a new cluster writes to set itself up, such as its list of members.',
     found: String.raw`\bbootstrap\b`,
   },
   publish: {

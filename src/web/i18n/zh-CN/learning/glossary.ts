@@ -16,8 +16,8 @@ export const chineseGlossary: Glossary = {
   candidate: { name: '候选者 candidate', means: '正在请求其他成员投票的成员。', found: '候选者' },
   'pre-candidate': {
     name: '预候选者 pre-candidate',
-    means: '先询问能否当选的成员，以免打扰其他成员仍能联系上的领导者。',
-    found: '预候选者|预投票',
+    means: '先通过预投票（PreVote）询问能否当选的成员，以免打扰其他成员仍能联系上的领导者。',
+    found: '预候选者|预投票|PreVote',
   },
   quorum: {
     name: '多数派 quorum',
