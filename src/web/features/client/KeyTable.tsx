@@ -1,8 +1,8 @@
 /** A table of each member's copy of the most recent keys, in which outdated values stand out. */
 
 import { useMemo, type JSX } from 'react';
-import { COPIED_KEYS_MAX, type KeyCopy } from '#protocol/data/key-copies.ts';
-import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { COPIED_KEYS_MAX, type KeyCopies, type KeyCopy } from '#protocol/data/key-copies.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { keyCopiesQuery, keyCopiesVersion } from '#web/features/client/key-table-query.ts';
 import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
 
@@ -11,16 +11,45 @@ const isOutdated = ({ type }: KeyCopy): boolean => type === 'stale' || type === 
 /** Shortens a key to its end, because long keys usually share a prefix. */
 const keyEnd = (key: string): string => key.replace(/^.{2,}(.{9})$/su, '…$1');
 
-function Cell({ copy }: { readonly copy: KeyCopy }): JSX.Element {
+interface CellProps {
+  readonly copy: KeyCopy;
+  readonly keyName: string;
+  readonly member: KeyCopies['members'][number] | undefined;
+}
+
+/** A key that was shortened or escaped for display cannot be used in a request. */
+const canRead = ({ copy, keyName, member }: CellProps): boolean =>
+  isOutdated(copy) && member?.isDown === false && !/[…\\]/u.test(keyName);
+
+function Cell(props: CellProps): JSX.Element {
+  const { copy, keyName, member } = props;
+  const { editRequest, setEndpoint, request } = useActions();
   const { copies, emptyValue } = useMessages().client;
-  if (!('value' in copy))
-    return <td className={isOutdated(copy) ? 'key-outdated' : 'quiet'}>{copies[copy.type]}</td>;
-  return (
-    <td className={isOutdated(copy) ? 'key-outdated' : undefined} title={copy.value}>
-      <div>
-        {copy.value === '' ? emptyValue : <code>{copy.value}</code>}
+  const content =
+    'value' in copy ? (
+      <>
+        {copy.value === '' ? emptyValue : <code title={copy.value}>{copy.value}</code>}
         {copy.type === 'stale' && <span> {copies.stale}</span>}
-      </div>
+      </>
+    ) : (
+      copies[copy.type]
+    );
+  // Also fills in the form, which shows how to send such a read.
+  const read = (name: string): void => {
+    const input = { method: 'get', key: keyName, prefix: false, serializable: true } as const;
+    editRequest(input);
+    setEndpoint(name);
+    request(input, name);
+  };
+  return (
+    <td className={isOutdated(copy) ? 'key-outdated' : 'value' in copy ? undefined : 'quiet'}>
+      {member !== undefined && canRead(props) ? (
+        <button type="button" title={copies.read(member.name)} onClick={() => read(member.name)}>
+          {content}
+        </button>
+      ) : (
+        <div>{content}</div>
+      )}
     </td>
   );
 }
@@ -40,12 +69,22 @@ export function KeyTable(): JSX.Element | undefined {
       [keyCopies],
     ),
   );
+  const isPutting = useAppState(({ requests }) =>
+    requests.some(({ input, output }) => input.method === 'put' && output.busy),
+  );
   const { members = [], rows = [] } = table ?? {};
   if (rows.length === 0) {
     const isAllDown = members.length > 0 && members.every(({ isDown }) => isDown);
-    return <p className="key-table quiet">{client.copies[isAllDown ? 'allDown' : 'empty']}</p>;
+    return (
+      <p className="key-table quiet">
+        {client.copies[isAllDown ? 'allDown' : isPutting ? 'pending' : 'empty']}
+      </p>
+    );
   }
   const hasOutdated = rows.some(({ copies }) => copies.some(isOutdated));
+  const hasReadable = rows.some(({ key, copies }) =>
+    copies.some((copy, at) => canRead({ copy, keyName: key, member: members[at] })),
+  );
   return (
     <div className="key-table">
       <div className="key-table-scroll" role="group" aria-label={client.copies.title} tabIndex={0}>
@@ -68,7 +107,7 @@ export function KeyTable(): JSX.Element | undefined {
                   <code>{keyEnd(key)}</code>
                 </th>
                 {copies.map((copy, column) => (
-                  <Cell key={column} copy={copy} />
+                  <Cell key={column} copy={copy} keyName={key} member={members[column]} />
                 ))}
               </tr>
             ))}
@@ -76,7 +115,9 @@ export function KeyTable(): JSX.Element | undefined {
         </table>
       </div>
       <div className="client-item">
-        <p className="quiet">{client.copies[hasOutdated ? 'legend' : 'caption']}</p>
+        <p className="quiet">
+          {client.copies[hasReadable ? 'readHint' : hasOutdated ? 'legend' : 'caption']}
+        </p>
         {rows.length === COPIED_KEYS_MAX && (
           <button type="button" className="link-button" onClick={() => showData('keys')}>
             {client.copies.more}

@@ -3,24 +3,38 @@
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { JargonText } from '#web/shared/glossary/JargonText.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { quorumAdvice } from '#web/features/client/quorum-advice.ts';
 import { previewOf } from '#web/features/client/request-draft.ts';
 
 export function RequestPreview(): JSX.Element {
-  const { client } = useMessages();
+  const messages = useMessages();
+  const { client } = messages;
   const { method, serializable } = useAppState((state) => state.requestDraft);
   const { line, member, problem } = useAppState(useShallow(previewOf));
+  // A lesson gives its own instructions.
+  const advice = useAppState(({ frame, lesson }) =>
+    frame === undefined || lesson !== undefined
+      ? undefined
+      : quorumAdvice(frame.headline, messages),
+  );
+  const warning = advice ?? (member && problem && client.warnings[problem](member));
   return (
-    <>
+    <div className="request-preview">
       <code className="request-command">
         <CommandLine line={line} />
       </code>
       {method === 'get' && (
-        <p className="quiet">{client.readHelp[serializable ? 'serializable' : 'linearizable']}</p>
+        <p className="quiet">
+          <JargonText text={client.readHelp[serializable ? 'serializable' : 'linearizable']} />
+        </p>
       )}
-      {member !== undefined && problem !== undefined && (
-        <p className="client-warning">{client.warnings[problem](member)}</p>
+      {warning !== undefined && (
+        <p className="client-warning">
+          <JargonText text={warning} />
+        </p>
       )}
-    </>
+    </div>
   );
 }

@@ -2,6 +2,7 @@
 
 import { useMemo, type JSX } from 'react';
 import type { RequestState } from '#web/store/state.ts';
+import { JargonText } from '#web/shared/glossary/JargonText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
 import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
@@ -29,7 +30,11 @@ export function Progress({ request }: Props): JSX.Element {
     ),
   );
   if (request.sent === undefined) return <span>{client.awaitsLeader}</span>;
-  return <span>{progress ? client.step(progress.step, progress.member) : client.sending}</span>;
+  return (
+    <span>
+      <JargonText text={progress ? client.step(progress.step, progress.member) : client.sending} />
+    </span>
+  );
 }
 
 export function Result({ request }: Props): JSX.Element {
@@ -41,7 +46,11 @@ export function Result({ request }: Props): JSX.Element {
     return (
       <>
         <code className="client-warning">{result.text}</code>
-        {result.advice !== undefined && <p>{client.advice[result.advice]}</p>}
+        {result.advice !== undefined && (
+          <p>
+            <JargonText text={client.advice[result.advice]} />
+          </p>
+        )}
       </>
     );
   const outdated = outcome?.outdated;
@@ -56,7 +65,7 @@ export function Result({ request }: Props): JSX.Element {
       {outcome !== undefined && (
         <span className="quiet">
           {input.method === 'get' && ` · ${client.from(outcome.member)}`}
-          {` · ${client.revision(outcome.revision)}`}
+          <JargonText text={` · ${client.revision(outcome.revision)}`} />
         </span>
       )}
       {result.type === 'keys' && <pre>{result.text}</pre>}

@@ -1,10 +1,12 @@
 /** The latest request and any still in progress. Earlier ones are shown on demand. */
 
-import { useEffect, useRef, useState, type JSX } from 'react';
+import { useState, type JSX } from 'react';
 import type { RequestState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { PausedNote, Progress, Result } from '#web/features/client/RequestStatus.tsx';
 import { shortened } from '#web/features/client/request-result.ts';
+import { useReveal } from '#web/features/client/use-reveal.ts';
 
 const LABEL_MAX = 40;
 
@@ -37,17 +39,16 @@ export function Responses(): JSX.Element {
     .toReversed();
   const current = requests.filter(({ output }, at) => at === 0 || output.busy);
   const isBusy = current.some(({ output }) => output.busy);
-  const list = useRef<HTMLDivElement>(null);
-  const latest = requests[0]?.id;
-  const [latestAtMount] = useState(latest);
-  useEffect(() => {
-    // On a small screen, the response to a new request is below the fold.
-    if (latest !== latestAtMount) list.current?.scrollIntoView({ block: 'nearest' });
-  }, [latest, latestAtMount]);
+  const finished = requests.find(({ output }) => !output.busy);
+  // On a phone, the first line is directly below the form, so only a long result needs scrolling.
+  const sent = useMedia(NARROW) ? undefined : requests[0]?.id;
+  const list = useReveal<HTMLUListElement>(
+    [sent, finished?.id, finished?.outcome?.revision].join(),
+  );
   return (
     <>
-      <div className="client-responses client-item" ref={list}>
-        <ul aria-label={client.responses} aria-live="polite">
+      <div className="client-responses client-item">
+        <ul ref={list} aria-label={client.responses} aria-live="polite">
           {(showsAll ? requests : current).map((request) => (
             <Response key={request.id} request={request} />
           ))}

@@ -3,9 +3,9 @@
 import { useMemo, useState, type JSX } from 'react';
 import type { RequestState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { Result } from '#web/features/client/RequestStatus.tsx';
 import { resultOf, shortened } from '#web/features/client/request-result.ts';
 import { latestEvents } from '#web/features/client/watch-events.ts';
+import { useReveal } from '#web/features/client/use-reveal.ts';
 
 const EVENTS_MAX = 10;
 const KEY_MAX = 40;
@@ -61,20 +61,27 @@ function Watch({ watch }: Props): JSX.Element {
   const { client } = useMessages();
   const { request, stopRequest } = useActions();
   const { id, input, endpoint, output } = watch;
+  const result = output.busy ? undefined : resultOf(watch);
   const restart = (): void => {
     stopRequest(id);
     request(input, endpoint);
   };
   return (
-    <li>
+    <li className={output.busy ? undefined : 'watch-ended'}>
       <div className="client-item">
-        <div>
+        <div title={result?.type === 'error' ? result.text : undefined}>
           <strong>{output.busy ? client.watching : client.watchEnded}</strong>{' '}
           <code>
             {shortened(input.key, KEY_MAX)}
             {isPrefix(watch) && '*'}
           </code>
-          {endpoint !== undefined && <span className="quiet"> · {endpoint}</span>}
+          {result?.type === 'error' && (
+            <span className="quiet">
+              {' '}
+              · {result.advice === 'no-leader' ? client.watchNoLeader : result.text}
+            </span>
+          )}
+          {output.busy && endpoint !== undefined && <span className="quiet"> · {endpoint}</span>}
         </div>
         {!output.busy && (
           <button type="button" className="link-button" onClick={restart}>
@@ -85,7 +92,8 @@ function Watch({ watch }: Props): JSX.Element {
           {output.busy ? client.stop : client.dismiss}
         </button>
       </div>
-      {output.busy ? <Events watch={watch} /> : <Result request={watch} />}
+      {output.busy && <Events watch={watch} />}
+      {result?.type === 'error' && result.advice === 'auth' && <p>{client.advice.auth}</p>}
     </li>
   );
 }
@@ -96,9 +104,10 @@ export function Watches(): JSX.Element | false {
     (each) =>
       each.input.method === 'watch' && (each.output.busy || resultOf(each).type === 'error'),
   );
+  const list = useReveal<HTMLUListElement>(watches.at(-1)?.id);
   return (
     watches.length > 0 && (
-      <ul className="client-watches" aria-label={client.watches}>
+      <ul ref={list} className="client-watches" aria-label={client.watches}>
         {watches.map((watch) => (
           <Watch key={watch.id} watch={watch} />
         ))}

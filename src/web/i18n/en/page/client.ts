@@ -1,6 +1,7 @@
 /** Text of the Client panel. */
 
 import type { RequestStep } from '#protocol/explain/request-progress.ts';
+import { englishList } from '#web/i18n/en/cluster/facts.ts';
 
 function step(current: RequestStep, member: string): string {
   switch (current.type) {
@@ -19,7 +20,7 @@ function step(current: RequestStep, member: string): string {
     case 'replicating':
       return current.written < current.quorum
         ? `Waiting for a quorum: ${current.written} of ${current.quorum} copies written.`
-        : 'Written by a quorum. Waiting for acknowledgments.';
+        : 'Not committed yet. The leader is waiting for acknowledgments.';
     case 'committed':
       return `Committed. Waiting for ${member} to apply it.`;
     case 'confirming':
@@ -56,6 +57,12 @@ export const englishClient = {
     'cut-off': (member: string) =>
       `${member} is cut off from the majority. Repair the network or choose another member.`,
   },
+  noQuorum: {
+    restart: (members: readonly string[]) =>
+      `No quorum. Restart ${englishList(members)} or click Repair everything.`,
+    repair: 'No quorum. Click Repair everything to restore it.',
+    lost: 'No quorum, and restarting members cannot restore it.',
+  },
   tooMany: 'Too many requests are in progress. Stop one to send another.',
 
   responses: 'Responses',
@@ -91,7 +98,8 @@ export const englishClient = {
 
   watches: 'Watches',
   watching: 'Watching',
-  watchEnded: 'No longer watching',
+  watchEnded: 'Watch ended',
+  watchNoLeader: 'no leader',
   watchEvents: 'Events',
   noEvents: 'No events yet. Put a new value to see one.',
   watchOffline: 'Disconnected. The watch resumes when its member is back.',
@@ -101,6 +109,7 @@ export const englishClient = {
   copies: {
     title: 'Each member’s copy of the keys',
     empty: 'No keys yet. Send a put to see each member’s copy here.',
+    pending: 'Each member’s copy appears here once the put is applied.',
     allDown: 'Every member is down. Restart one to see its keys.',
     down: 'down',
     missing: 'missing',
@@ -109,6 +118,8 @@ export const englishClient = {
     absent: 'no key',
     caption: 'Each member keeps its own copy of the keys.',
     legend: 'Stale or missing: the latest write is not applied there.',
+    readHint: 'Click a red cell to read that member’s outdated copy.',
+    read: (member: string) => `Send a serializable Get to ${member}`,
     more: 'All keys',
   },
 };

@@ -20,7 +20,7 @@ function step(current: RequestStep, member: string): string {
     case 'replicating':
       return current.written < current.quorum
         ? `等待多数派：需要 ${current.quorum} 份副本，已写入 ${current.written} 份。`
-        : '多数派已写入，等待确认。';
+        : '尚未提交，领导者正在等待确认。';
     case 'committed':
       return `已提交，等待 ${member} 应用。`;
     case 'confirming':
@@ -56,6 +56,11 @@ export const chineseClient: typeof englishClient = {
     frozen: (member) => `${member} 已冻结。请解冻它，或选择其他成员。`,
     'cut-off': (member) => `${member} 与多数派断开。请修复网络，或选择其他成员。`,
   },
+  noQuorum: {
+    restart: (members) => `没有多数派。请重启 ${members.join('、')}，或点击“全部修复”。`,
+    repair: '没有多数派。点击“全部修复”即可恢复。',
+    lost: '没有多数派，重启成员也无法恢复。',
+  },
   tooMany: '进行中的请求太多。请先停止一个。',
 
   responses: '响应',
@@ -89,6 +94,7 @@ export const chineseClient: typeof englishClient = {
   watches: '监听列表',
   watching: '正在监听',
   watchEnded: '监听已结束',
+  watchNoLeader: '没有领导者',
   watchEvents: '事件',
   noEvents: '还没有事件。写入一个新值试试。',
   watchOffline: '连接已断开。成员恢复后监听会继续。',
@@ -98,6 +104,7 @@ export const chineseClient: typeof englishClient = {
   copies: {
     title: '各成员的键副本',
     empty: '还没有键。发送一次写入，这里就会显示各成员的副本。',
+    pending: '写入应用后，这里就会显示各成员的副本。',
     allDown: '所有成员都已停止。重启一个即可查看它的键。',
     down: '已停止',
     missing: '缺失',
@@ -106,6 +113,8 @@ export const chineseClient: typeof englishClient = {
     absent: '无此键',
     caption: '每个成员各自保存一份键的副本。',
     legend: '过时或缺失：该成员还没有应用最新的写入。',
+    readHint: '点击红色单元格，读取该成员过时的副本。',
+    read: (member) => `向 ${member} 发送可串行化读`,
     more: '全部键',
   },
 };
