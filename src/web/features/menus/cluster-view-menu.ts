@@ -11,15 +11,7 @@ import {
   type MenuEntry,
   type MenuGroups,
 } from '#web/shared/menu/menu-entry.ts';
-
-/** Formats the partition sizes of a `play partition` command, such as `2 | 3`. */
-function sidesOf(line: string): string {
-  return line
-    .replace('play partition ', '')
-    .split(' / ')
-    .map((side) => side.split(',').length)
-    .join(' | ');
-}
+import { keepsQuorum, sidesOf } from '#web/features/menus/partition-sides.ts';
 
 export function presetEntries(
   presets: readonly Preset[],
@@ -30,10 +22,14 @@ export function presetEntries(
     const lines = presetLines(preset, frame.members);
     const [first] = lines;
     if (first === undefined) return [];
-    const text =
+    const { controls } = messages;
+    const isPartition = PARTITION_PRESETS.some((each) => each === preset);
+    const sides = isPartition ? sidesOf(first, frame.members) : [];
+    const name =
       preset === 'split'
-        ? messages.controls.splitInto(sidesOf(first))
-        : messages.controls.presets[preset];
+        ? controls.splitInto(sides.map(({ length }) => length))
+        : controls.presets[preset];
+    const text = isPartition && !keepsQuorum(sides) ? controls.leavesNoQuorum(name) : name;
     return [shellMenuItem(preset, text, lines.join('; '))];
   });
 }

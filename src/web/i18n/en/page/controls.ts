@@ -84,7 +84,8 @@ export const englishControls = {
     'kill-majority': 'Kill a majority',
     calm: 'Repair everything',
   },
-  splitInto: (sides: string): string => `Minority and majority (${sides})`,
+  splitInto: (sizes: readonly number[]): string => `Split into groups of ${sizes.join(' and ')}`,
+  leavesNoQuorum: (action: string): string => `${action} (leaves no quorum)`,
   stroke: {
     cut: (left: readonly string[], right: readonly string[]): string =>
       `${left.join(', ')} | ${right.join(', ')}`,

@@ -80,7 +80,8 @@ export const chineseControls: ControlMessages = {
     'kill-majority': '杀死多数派',
     calm: '全部修复',
   },
-  splitInto: (sides) => `少数派和多数派（${sides}）`,
+  splitInto: (sizes) => `分成 ${sizes.join(' 个和 ')} 个成员两组`,
+  leavesNoQuorum: (action) => `${action}（将没有多数派）`,
   stroke: {
     cut: (left, right) => `${left.join('、')} | ${right.join('、')}`,
     latency: (micros) => `单程 ${formatShortDuration(micros)}`,
