@@ -134,6 +134,7 @@ test('a dropped message is never delivered', async ({ playground, page }) => {
   // A dropped message has no actions.
   await expect(page.getByRole('group', { name: 'Message actions' })).toBeHidden();
   // The buttons also disappear when a message is delivered, so check that it was lost.
+  await page.getByRole('button', { name: 'Back to events' }).click();
   await expect(page.getByRole('list', { name: 'Events' })).toContainText(
     /lost an AppendEntries request from etcd-\d to etcd-\d: you dropped it/,
   );

@@ -81,6 +81,7 @@ test.describe('the Events tab', () => {
     );
     await expect(why(playground)).toContainText('voted for it; quorum is 2.');
     await expect(why(playground)).toContainText('Raft §5.2');
+    await expect(feed(playground)).toBeHidden();
     await expect(page.getByRole('button', { name: 'Back to events' })).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(why(playground)).toBeHidden();

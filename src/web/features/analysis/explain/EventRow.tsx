@@ -4,8 +4,8 @@ import { memo, type JSX } from 'react';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
 import { formatTime } from '#web/i18n/measure.ts';
-import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { JargonText } from '#web/shared/glossary/JargonText.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
@@ -33,7 +33,7 @@ function Sentence({ item, detailed }: SentenceProps): JSX.Element {
   const brief = detailed ? undefined : messages.events.brief(item);
   return (
     <>
-      <NonBreakingNames
+      <JargonText
         text={brief ?? messages.events.sentence(`${name}${messages.space(name, text)}${text}`)}
       />
       {detailed && rule !== undefined && <small>{rule}</small>}

@@ -1,6 +1,7 @@
-/** The Events tab: the event feed and, above it, an explanation once the user asks for one. */
+/** The Events tab: the event feed or, in its place, an explanation once the user asks for one. */
 
 import { lazy, useEffect, useRef, useState, type JSX } from 'react';
+import { flushSync } from 'react-dom';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { EventFeed } from '#web/features/analysis/explain/EventFeed.tsx';
@@ -28,13 +29,16 @@ export function WhyTab(): JSX.Element {
   const back = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     tab.current?.scrollTo({ top: 0 });
-    // The event that was clicked is now out of view, so the keyboard continues at the explanation.
+    // The event that was clicked is now hidden, so the keyboard continues at the explanation.
     if (document.activeElement?.closest('.events')) back.current?.focus({ preventScroll: true });
   }, [selected, asksLeader]);
   const close = (): void => {
-    setAsksLeader(false);
-    select(undefined);
-    if (hasDecisionPoint) leaveDecided();
+    // The list can only take the focus once it is displayed again.
+    flushSync(() => {
+      setAsksLeader(false);
+      select(undefined);
+      if (hasDecisionPoint) leaveDecided();
+    });
     tab.current?.querySelector<HTMLElement>('.event-list')?.focus({ preventScroll: true });
   };
   return (
