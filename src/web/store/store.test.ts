@@ -154,6 +154,19 @@ describe('clicks', () => {
     expect(store.getState().lastCommand).toBeUndefined();
   });
 
+  it.each([
+    ['play heal --all', undefined],
+    ['play new --nodes 5', 'play new --nodes 5'],
+  ])('stay as the last command of a new cluster only if they created it (%s)', (line, kept) => {
+    const { store, actions } = testPlayground();
+    const first = update();
+    actions.receive(first);
+    actions.say(line);
+    const run = { ...first.frame.run, generation: first.frame.run.generation + 1 };
+    actions.receive({ ...first, frame: { ...first.frame, run } });
+    expect(store.getState().lastCommand?.line).toBe(kept);
+  });
+
   it('in the request form go to the chosen member, each with its own output', () => {
     const { store, actions, sent } = testPlayground();
     actions.receive(update());

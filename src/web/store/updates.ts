@@ -207,6 +207,14 @@ const isOtherBranch = ({ branches: known }: PlaygroundState, { branches }: Updat
   return before !== undefined && before !== now;
 };
 
+/** Returns false if the last command was undone, or belongs to a cluster that was replaced. */
+function keepsLastCommand(state: PlaygroundState, update: Update, fresh: boolean): boolean {
+  if (update.notices.some(({ type }) => type === 'undone')) return false;
+  if (!fresh) return true;
+  const isOpened = update.opened !== undefined || typeof update.lesson === 'object';
+  return !isOpened && state.lastCommand?.line.startsWith('play new') === true;
+}
+
 /** Applies an update to the state. A new run (a different generation) starts with an empty feed. */
 export function withUpdate(state: PlaygroundState, update: Update): PlaygroundState {
   const fresh =
@@ -239,10 +247,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     preferences:
       seen === state.preferences.seen ? state.preferences : { ...state.preferences, seen },
     needsTime: state.needsTime && !frame.playing,
-    // Clear the last command when it is undone.
-    lastCommand: update.notices.some(({ type }) => type === 'undone')
-      ? undefined
-      : state.lastCommand,
+    lastCommand: keepsLastCommand(state, update, fresh) ? state.lastCommand : undefined,
     selected: fresh || !isThere(state.selected, frame) ? undefined : state.selected,
     choosing: fresh ? undefined : state.choosing,
     decided: fresh || isOtherBranch(state, update) ? undefined : state.decided,

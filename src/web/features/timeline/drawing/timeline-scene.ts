@@ -135,6 +135,24 @@ const isMinor = ({ kind, at }: Mark, terms: readonly Term[]): boolean =>
 /** The bands already show elections, so their markers need no label. */
 const needsLabel = ({ kind }: Mark): boolean => kind !== 'election' && kind !== 'leader';
 
+/** Returns the time labels. If other labels hide most of them, finer ones fill the gaps. */
+function ticksOf(
+  scale: TimelineScene['scale'],
+  width: number,
+  isFree: (left: number, right: number) => boolean,
+): TimelineScene['ticks'] {
+  const freeTicks = (spacing: number): TimelineScene['ticks'] =>
+    scale
+      .ticks(Math.max(2, Math.floor(width / spacing)))
+      .map((at) => ({ x: round(scale(at)), label: `${at / SECOND} s` }))
+      .filter(({ x }) => isFree(x - TICK_ROOM, x + TICK_ROOM));
+  const ticks = [...freeTicks(130)];
+  if (ticks.length >= 3) return ticks;
+  for (const tick of freeTicks(2 * TICK_ROOM))
+    if (ticks.every(({ x }) => Math.abs(x - tick.x) >= 4 * TICK_ROOM)) ticks.push(tick);
+  return ticks.sort((a, b) => a.x - b.x);
+}
+
 /**
  * Lays out the timeline, `width` px wide.
  * @param now displayed time (µs)
@@ -173,16 +191,12 @@ export function timelineScene(
     if (labeled) labels.push([x, x + LABEL_ROOM]);
     marks.push({ mark, x, labeled, minor });
   }
-  const ticks = scale
-    .ticks(Math.max(2, Math.floor(width / 130)))
-    .map((at) => ({ x: round(scale(at)), label: `${at / SECOND} s` }))
-    .filter(({ x }) => isFree(x - TICK_ROOM, x + TICK_ROOM));
   return {
     width,
     bands: bandsOf(terms, head, (at) => Math.min(width, scale(at))),
     marks,
     commands,
-    ticks,
+    ticks: ticksOf(scale, width, isFree),
     scale,
     since: since > 0 && scale(since) > 0 ? round(scale(since)) : undefined,
   };
