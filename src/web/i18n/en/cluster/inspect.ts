@@ -186,7 +186,8 @@ export const englishInspect = {
     goTo: (at: number): string => `Go to ${formatTime(at)} s`,
     shows: 'Evidence',
     history: 'Client operation history',
-    explained: '| linearization point, in revision order · open-ended: outcome unknown',
+    explained:
+      'Each bar runs from a request to its response. The tick marks when it took effect (its linearization point). A bar with an open end has an unknown outcome.',
     historyLimit: (count: number, seconds: number): string =>
       `Shows up to ${count} requests from the last ${seconds} s.`,
     recordedSince: (since: number): string =>

@@ -151,7 +151,7 @@ export const chineseInspect: InspectMessages = {
     goTo: (at) => `转到 ${formatTime(at)} s`,
     shows: '依据',
     history: '客户端的请求与生效时刻',
-    explained: '| 生效时刻，按修订版本排序 · 右端开口：是否生效未知',
+    explained: '每个横条从请求发出延伸到收到响应，竖线标出它的生效时刻。右端开口表示是否生效未知。',
     historyLimit: (count, seconds) => `最多显示最近 ${seconds} s 内的 ${count} 个请求。`,
     recordedSince: (since) =>
       `这次运行由较早的版本保存。${formatTime(since)} s 之前的请求不会显示，之后的结果也不会与它们比较。`,
