@@ -76,6 +76,7 @@ async function journey(playground: Playground, input: Input): Promise<void> {
   // The form is prefilled, so the first click works.
   await input.press(button('Send'));
   await expect(answers).toContainText('put color blue → OK');
+  await expect(answers).toBeInViewport({ ratio: 0.9 });
   await expect(values).toHaveText(['blue', 'blue', 'blue']);
   await input.press(button('Watch'));
   await input.press(button('Send'));
@@ -105,6 +106,7 @@ async function journey(playground: Playground, input: Input): Promise<void> {
   await input.press(button('Repair everything'));
   await expect(values).toHaveText(['red', 'red', 'red']);
   await expect(watches).toContainText('red');
+  await expect(page.getByText('All 3 logs match')).toBeVisible();
   const entries = (name: string): Promise<readonly string[]> =>
     log
       .getByRole('row', { name })

@@ -54,13 +54,33 @@ test('a member that is cut off serves a stale serializable read and times out a 
   await playground.setSpeed('as fast as possible');
   await expect(read).toContainText('context deadline exceeded', { timeout: 30_000 });
   await playground.setSpeed('1×');
-  await panel.getByLabel('Consistency').selectOption('Serializable');
-  await panel.getByRole('button', { name: 'Send' }).click();
+  await expect(page.locator('.log-card')).toContainText(`${follower} is behind`);
+  await panel.getByRole('button', { name: 'blue stale' }).click();
   await expect(read).toContainText(`blue · from ${follower} · revision 2`);
   await expect(read).toContainText('This result is stale');
 
   await playground.type((await panel.locator('.request-command').textContent()) ?? '');
   await expect(playground.output).toContainText(/--consistency=s\s*color\s*blue/);
+});
+
+test('a lost quorum names the way out and leaves the table in view', async ({
+  playground,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await playground.openCluster(1);
+  await expect(await playground.request('put', 'color', { value: 'blue' })).toContainText('OK');
+  const watch = await playground.request('watch', 'color');
+  await page.getByRole('button', { name: 'Kill etcd-1' }).click();
+  await page.getByRole('button', { name: 'Partition the network' }).click();
+  await page.getByRole('menuitem', { name: 'Isolate a follower (leaves no quorum)' }).click();
+  await playground.setSpeed('as fast as possible');
+  const panel = page.getByRole('region', { name: 'Client', exact: true });
+  await expect(panel).toContainText('No quorum. Restart etcd-1', { timeout: 30_000 });
+  const put = await playground.request('put', 'color', { value: 'red' });
+  await expect(put).toContainText('Error', { timeout: 30_000 });
+  await expect(watch).toContainText('Watch ended');
+  await expect(panel.getByRole('table')).toBeInViewport({ ratio: 0.99 });
 });
 
 test('n focuses the form, whose draft survives a change of tab', async ({ playground, page }) => {

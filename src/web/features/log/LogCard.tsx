@@ -9,6 +9,7 @@ import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-pau
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { useThrottledState } from '#web/shared/hooks/use-throttled-state.ts';
 import { LOG, logRowHeight } from '#web/features/log/drawing/log-scene.ts';
+import { membersBehind } from '#web/features/log/log-agreement.ts';
 import { LogMatrix } from '#web/features/log/LogMatrix.tsx';
 import '#web/features/log/log.css';
 
@@ -22,20 +23,27 @@ const isSameLog = (a: readonly MemberView[], b: readonly MemberView[]): boolean 
   a.length === b.length &&
   a.every((member, at) => DRAWN.every((field) => member[field] === b[at]?.[field]));
 
+/** Startup is fast, so a delayed log would contradict the members' labels. */
+const isStarting = (members: readonly MemberView[]): boolean =>
+  members.every(({ lastIndex, log }) => lastIndex <= log.bootstrapTo);
+
 interface HeaderProps {
   readonly leader: string | undefined;
   /** The term of the newest entry, which serves as the example in the key. */
   readonly term: number;
   readonly detailed: boolean;
+  /** A summary of whether the logs match. */
+  readonly status: string | undefined;
 }
 
-const Header = memo(function Header({ leader, term, detailed }: HeaderProps): JSX.Element {
+const Header = memo(function Header({ leader, term, detailed, status }: HeaderProps): JSX.Element {
   const { log } = useMessages();
   const { setPanelOpen } = useActions();
   const details = [log.appliedKey, ...(leader === undefined ? [] : [log.leaderKnows(leader)])];
   return (
     <header className="log-title">
       <h2>{log.title}</h2>
+      <span className="log-status quiet">{status}</span>
       <p className="one-row quiet">
         {[...log.key, ...(detailed ? details : [log.termKey(term)])].map((text) => (
           <span key={text}>
@@ -58,7 +66,7 @@ const Header = memo(function Header({ leader, term, detailed }: HeaderProps): JS
 
 export function LogCard(): JSX.Element {
   const messages = useMessages();
-  const members = useDeferredWhilePaused(useThrottledState(membersOf, isSameLog));
+  const members = useDeferredWhilePaused(useThrottledState(membersOf, isSameLog, isStarting));
   const leader = useAppState((state) =>
     state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined,
   );
@@ -66,13 +74,17 @@ export function LogCard(): JSX.Element {
   const height = useAppState((state) => state.preferences.sizes.log);
   const row = logRowHeight(members.length, useMedia(NARROW));
   const term = Math.max(1, ...members.map(({ lastTerm }) => lastTerm));
+  const behind = membersBehind(members);
+  const status =
+    behind &&
+    (behind.length > 0 ? messages.log.behind(behind) : messages.log.allMatch(members.length));
   return (
     <section
       className="card log-card"
       aria-label={messages.log.title}
       style={height > 0 ? { height, maxHeight: 'none' } : {}}
     >
-      <Header leader={leader} term={term} detailed={detailed} />
+      <Header leader={leader} term={term} detailed={detailed} status={status} />
       <div className="log-body">
         <div className="log-names" aria-hidden>
           <p style={{ lineHeight: `${LOG.header - 2}px`, height: LOG.header }}>

@@ -291,6 +291,10 @@ export const english = {
     close: 'Hide the Raft log',
     key: ['filled = committed', 'dashed = not yet'],
     termKey: (term: number): string => `t${term} = written in term ${term}`,
+    allMatch: (count: number): string =>
+      count === 2 ? 'Both logs match' : `All ${count} logs match`,
+    behind: (names: readonly string[]): string =>
+      names.length === 1 ? `${names.join()} is behind` : `${names.length} logs are behind`,
     appliedKey: '✓ applied',
     leaderKnows: (leader: string): string => `● match ▸ next, as tracked by ${leader}`,
     bootstrap: 'bootstrap',
@@ -458,7 +462,7 @@ export const english = {
         case 'replaced':
           return notice.back
             ? 'The previous cluster was restored. Time is paused.'
-            : 'This cluster replaced your previous one. Undo restores it.';
+            : 'This cluster replaced your previous one, which you can still restore.';
         case 'clients-wait':
           return 'External clients are waiting for a response. Return to the present and run the simulation.';
         case 'engine-failed':

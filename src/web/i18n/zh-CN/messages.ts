@@ -238,6 +238,8 @@ export const chinese: LocaleMessages = {
     close: '隐藏 Raft 日志',
     key: ['填色 = 已提交', '虚线 = 尚未提交'],
     termKey: (term) => `t${term} = 写于任期 ${term}`,
+    allMatch: (count) => `${count} 份日志一致`,
+    behind: (names) => (names.length === 1 ? `${names.join()} 落后` : `${names.length} 份日志落后`),
     appliedKey: '✓ 已应用',
     leaderKnows: (leader) => `● match ▸ next，${leader} 所知`,
     bootstrap: '启动条目',
@@ -393,7 +395,7 @@ export const chinese: LocaleMessages = {
         case 'replaced':
           return notice.back
             ? '先前的集群已恢复到你离开时的样子；时间静止。'
-            : '这个集群取代了你原来的集群。用“撤销”也可以恢复它。';
+            : '这个集群取代了你原来的集群，先前的集群仍可恢复。';
         case 'clients-wait':
           return '本机上的程序正在等待这个集群的响应。请回到现在，让时间继续。';
         case 'engine-failed':

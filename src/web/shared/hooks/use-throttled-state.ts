@@ -7,11 +7,13 @@ import type { PlaygroundState } from '#web/store/state.ts';
 
 /**
  * Returns a selected value. Changes render promptly while the simulation is paused or slow, and
- * otherwise a few times per second. Both functions must keep their identity between renders.
+ * otherwise a few times per second. The functions must keep their identity between renders.
+ * @param isUrgent whether a value must render at once
  */
 export function useThrottledState<T>(
   select: (state: PlaygroundState) => T,
   isSame: (a: T, b: T) => boolean = Object.is,
+  isUrgent?: (value: T) => boolean,
 ): T {
   const { playground, ticker } = usePage();
   const { store } = playground;
@@ -25,14 +27,15 @@ export function useThrottledState<T>(
     const throttle = createThrottle(() => ticker.stagger(show));
     show();
     const unsubscribe = store.subscribe((state) => {
-      if (isSame(shown, select(state))) return;
-      if (state.frame?.playing === true) throttle.request();
+      const next = select(state);
+      if (isSame(shown, next)) return;
+      if (state.frame?.playing === true && isUrgent?.(next) !== true) throttle.request();
       else show();
     });
     return () => {
       unsubscribe();
       throttle.cancel();
     };
-  }, [store, ticker, select, isSame]);
+  }, [store, ticker, select, isSame, isUrgent]);
   return value;
 }

@@ -51,7 +51,7 @@ function cellText(shape: Omit<LogCellShape, 'x'>, messages: LocaleMessages): str
 
 /** Returns the glossary term for an internal entry that no client requested. */
 const wordOf = ({ kind, label }: LogCellShape['cell']): 'empty' | 'publish' | undefined =>
-  kind === 'empty' ? 'empty' : label.startsWith('publish') ? 'publish' : undefined;
+  kind === 'empty' ? 'empty' : label.startsWith('publish ') ? 'publish' : undefined;
 
 /** Identifies an entry in a member's log. */
 export interface LogEntryRef {
@@ -74,6 +74,7 @@ interface CellProps extends LogCellShape {
 const Cell = memo(function Cell(props: CellProps): JSX.Element {
   const { cell, x, match, conflict, width, height, member, messages, selected, lit } = props;
   const text = cellText(props, messages);
+  const word = wordOf(cell);
   const isChecked = props.detailed && cell.applied;
   const room = labelRoom(width, cell.term) - (isChecked ? 2 : 0);
   return (
@@ -81,7 +82,7 @@ const Cell = memo(function Cell(props: CellProps): JSX.Element {
       role="cell"
       aria-label={text}
       data-entry={`${member} ${cell.index} ${cell.term}`}
-      data-word={wordOf(cell)}
+      data-word={word}
       className={`cell ${termClass(cell.term)} ${cell.committed ? 'cell-committed' : 'cell-open'}${cell.stable ? '' : ' cell-unstable'}${selected ? ' cell-selected' : lit === undefined ? '' : ` cell-${lit}`}`}
       transform={`translate(${x} 0)`}
     >
@@ -89,7 +90,17 @@ const Cell = memo(function Cell(props: CellProps): JSX.Element {
       <rect x={0.75} y={0.75} width={width - 1.5} height={height - 1.5} rx={4} />
       <text className="cell-label" x={7} y={baseline(height)}>
         <tspan className="cell-term">{`t${cell.term} `}</tspan>
-        {cell.kind === 'empty' ? messages.log.emptyEntry : shortLabel(cell.label, room)}
+        {word === undefined ? (
+          shortLabel(cell.label, room)
+        ) : (
+          <tspan className="cell-word">
+            {word === 'empty'
+              ? messages.log.emptyEntry
+              : cell.label.length > room
+                ? word
+                : cell.label}
+          </tspan>
+        )}
       </text>
       {isChecked && <path className="cell-applied" d={`M${width - 18} ${height / 2}l3 3l5 -6`} />}
       {lit !== undefined && !selected && (
@@ -135,7 +146,9 @@ function Row({ row, scene, messages, selected, lit, left }: RowProps): JSX.Eleme
       {block !== undefined && (
         <g
           role="cell"
-          className="block"
+          className={
+            block.kind === 'bootstrap' && member.commit < block.to ? 'block block-open' : 'block'
+          }
           data-word={block.kind === 'bootstrap' ? 'bootstrap' : 'snapshot'}
           aria-label={messages.log.block(
             block.kind === 'bootstrap' ? messages.log.bootstrap : messages.log.compacted,
@@ -146,7 +159,7 @@ function Row({ row, scene, messages, selected, lit, left }: RowProps): JSX.Eleme
           <rect x={0.75} y={0.75} width={block.width - 1.5} height={height - 1.5} rx={4} />
           <text x={block.width > 2 * LOG.block ? blockX : block.width / 2} y={baseline(height)}>
             {block.kind === 'bootstrap' ? messages.log.bootstrap : messages.log.compacted}
-            {block.width > 2 * LOG.block || block.kind === 'compacted' ? ` ≤ ${block.to}` : ''}
+            {block.to !== scene.blockTo || block.kind === 'compacted' ? ` ≤ ${block.to}` : ''}
           </text>
         </g>
       )}

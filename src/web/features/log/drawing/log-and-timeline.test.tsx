@@ -10,8 +10,10 @@ import { LogDrawing, shortLabel } from '#web/features/log/drawing/LogDrawing.tsx
 import {
   LOG,
   LOG_COLUMNS_MAX,
+  labelRoom,
   logRange,
   logScene,
+  logWidth,
   logWindow,
   logX,
 } from '#web/features/log/drawing/log-scene.ts';
@@ -90,6 +92,23 @@ describe('log matrix', () => {
     expect(nextOf({})).toBeUndefined();
     expect(nextOf({ state: 'probe' })).toBe(6);
     expect(nextOf({ state: 'probe', active: false })).toBeUndefined();
+  });
+
+  it('keeps bootstrap entries in one block while they are replicated, dashed until committed', () => {
+    const starting = [8, 4].map((bootstrapTo, at) =>
+      member(`etcd-${at + 1}`, [], { commit: 4, log: { compactedTo: 0, bootstrapTo, cells: [] } }),
+    );
+    const scene = logScene(starting, 'etcd-1');
+    expect(scene.columns).toEqual([]);
+    expect(scene.rows.map(({ block }) => [block?.to, block?.width])).toEqual([
+      [8, LOG.block],
+      [4, LOG.block],
+    ]);
+    const svg = renderToStaticMarkup(
+      <LogDrawing scene={scene} messages={english} fallen={[]} onFallen={() => undefined} />,
+    );
+    expect(svg.match(/block-open/g)).toHaveLength(1);
+    expect(svg).toContain('bootstrap ≤ 4');
   });
 
   it('makes rows denser so that nine members fit in 180 px', () => {
@@ -232,6 +251,16 @@ describe('timeline', () => {
       }
   });
 
+  it('keeps time labels when fault labels cover the usual ones', () => {
+    const faults = [17, 37, 57].map((second): TimelineItem => ({
+      type: 'mark',
+      at: second * 1_000_000,
+      kind: 'cut',
+      label: '',
+    }));
+    expect(timelineScene(faults, 64_000_000, 600).ticks.length).toBeGreaterThanOrEqual(3);
+  });
+
   it('merges markers that would overlap', () => {
     const flood = Array.from({ length: 4000 }, (_, at): TimelineItem => ({
       type: 'mark',
@@ -285,10 +314,19 @@ describe('long log', () => {
   it('uses narrow cells, while a short log widens them for long labels if they fit', () => {
     const short = member('etcd-1', [cell(5, { label: '/registry/pods=1' })]);
     expect(logRange([member('etcd-1', [cell(5)])], 4000).cell).toBe(LOG.cell);
-    expect(logRange([short], 200).cell).toBe(LOG.cell);
+    expect(logRange([short], 132).cell).toBe(LOG.cell);
     expect(logRange([short], 4000).cell).toBeGreaterThan(LOG.cell);
-    expect(logRange([long('etcd-1')], 4000).cell).toBe(LOG.cell);
   });
+
+  it.each([298, 750, 4000])(
+    'starts with a whole column when scrolled to the end of %i px',
+    (room) => {
+      const whole = logRange([long('etcd-1')], room);
+      const shown = Math.floor(room / (whole.cell + LOG.gap));
+      expect(logWidth(whole) - room).toBeCloseTo(logX(whole.last + 1 - shown, whole));
+      expect(shortLabel('color=green', labelRoom(whole.cell, 4))).toBe('color=green');
+    },
+  );
 
   it("has the full width but only the window's columns", () => {
     const whole = logRange([long('etcd-1')]);

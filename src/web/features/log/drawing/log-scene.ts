@@ -17,7 +17,7 @@ export const logRowHeight = (members: number, isSmall = false): number =>
 
 /** Returns how many characters of an entry's label fit beside its term. */
 export const labelRoom = (width: number, term: number): number =>
-  Math.floor((width - 12) / LOG.letter) - `t${term} `.length;
+  Math.floor((width - 11) / LOG.letter) - `t${term} `.length;
 
 /** Number of newest columns shown when no window is given. */
 export const LOG_COLUMNS_MAX = 40;
@@ -89,13 +89,24 @@ const lastOf = (member: MemberView): number =>
 /** Space after the last column for the next-index marker, in pixels. */
 const END = 16;
 
+/** Returns the cell width at which whole columns fill the view, so that none is cut off. */
+function fillingCell(room: number): number {
+  const columns = Math.floor((room - END) / (LOG.cell + LOG.gap));
+  return columns < 1 ? LOG.cell : (room - END) / columns - LOG.gap;
+}
+
 /**
  * Returns the indexes that have a column, which are those not collapsed on every member.
  * @param room Visible width in pixels.
  */
 export function logRange(members: readonly MemberView[], room = 0): LogColumns {
   const known = members.filter((member) => member.log.cells.length > 0 || foldedTo(member) > 0);
-  const least = known.length === 0 ? 0 : Math.min(...known.map(foldedTo));
+  // A member that is still receiving the bootstrap entries needs no columns for them.
+  const bootstrapTo = Math.max(0, ...known.map(({ log }) => log.bootstrapTo));
+  const ends = known.map((member) =>
+    lastOf(member) > foldedTo(member) ? foldedTo(member) : Math.max(foldedTo(member), bootstrapTo),
+  );
+  const least = known.length === 0 ? 0 : Math.min(...ends);
   const range = { first: least + 1, last: Math.max(0, ...members.map(lastOf)) };
   const fitting = CELLS.filter((cell) => logWidth({ ...range, cell }) <= room);
   const showsLabels = (width: number): boolean =>
@@ -104,7 +115,7 @@ export function logRange(members: readonly MemberView[], room = 0): LogColumns {
         ({ index, label, term }) => index < range.first || label.length <= labelRoom(width, term),
       ),
     );
-  return { ...range, cell: fitting.findLast(showsLabels) ?? fitting[0] ?? LOG.cell };
+  return { ...range, cell: fitting.findLast(showsLabels) ?? fitting[0] ?? fillingCell(room) };
 }
 
 /** Returns the width of the whole matrix in pixels. */
@@ -153,7 +164,7 @@ function blockOf(member: MemberView, whole: LogColumns, first: number): LogBlock
   const { bootstrapTo, compactedTo } = member.log;
   const folded = foldedTo(member);
   // Without a window, the columns before the newest ones are also collapsed.
-  const to = first > whole.first || folded > 0 ? Math.max(folded, whole.first - 1) : 0;
+  const to = first > whole.first ? Math.max(folded, whole.first - 1) : folded;
   if (to <= 0) return undefined;
   const kind =
     (compactedTo >= bootstrapTo && compactedTo > 0) || to > bootstrapTo ? 'compacted' : 'bootstrap';
