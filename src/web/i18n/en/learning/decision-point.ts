@@ -58,7 +58,7 @@ export const englishDecisionPoint = {
   absent: 'That part of the run is no longer in memory, so it cannot be analyzed.',
   failed: (detail: string): string => `The run could not be replayed: ${detail}`,
   lines: LINES,
-  chart: 'Chance of this outcome, as seen from each moment',
+  chart: 'Chance of this outcome over time',
   method: 'How this is measured',
   replays: (count: number): string =>
     `The run was replayed ${count} times, from different moments and with different random timing. The chance is the share of replays with this outcome. Maintenance commands, such as compaction, count as faults. The timeline shows the same curves.`,

@@ -45,7 +45,7 @@ export const chineseDecisionPoint: typeof englishDecisionPoint = {
   absent: '无法查明：那一段运行已不在内存中。',
   failed: (detail) => `无法重放这次运行：${detail}`,
   lines: LINES,
-  chart: '从各个时刻看，这个结局的概率',
+  chart: '这个结局的概率随时间的变化',
   method: '如何测得',
   replays: (count) =>
     `这次运行从不同的时刻、用不同的随机时序重放了 ${count} 次。概率是得到这个结局的重放所占的比例。压缩等维护命令也算作故障。时间线上画的是同样的曲线。`,
