@@ -3,6 +3,7 @@
 import { logIndex } from '#base/brand.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
+import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { digestOf } from '#etcd/server/member/checkpoint.ts';
 import { describeEntry } from '#etcd/server/member/entry-label.ts';
@@ -165,7 +166,9 @@ function entriesOf(server: ServerState, from: number, to: number): readonly Entr
  */
 function bootstrapEnd(server: ServerState): number {
   const members = server.config.initialCluster.length;
-  return Math.min(2 * members + 2, coreOf(server).log.lastIndex());
+  // Without the empty entry, the cluster version is not certain to come before other entries.
+  const byLeader = isRuleDisabled(server.config, 'no-empty-entry') ? 0 : 2;
+  return Math.min(2 * members + byLeader, coreOf(server).log.lastIndex());
 }
 
 function inspectKeys(
