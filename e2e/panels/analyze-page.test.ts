@@ -49,12 +49,14 @@ test('the picture of Figure 8 shows the members after the chosen step', async ({
   const steps = page.getByRole('list', { name: 'Steps' });
   const current = steps.locator('[aria-current=step]');
   await expect(current).toContainText('S1 wins the election for term 1', { timeout: 60_000 });
+  await expect(page.getByText(/^Entry 2 \(term 2\) is on three of five/)).toBeInViewport();
+  await expect(page.getByText('Yes. These steps lead to this state:')).toBeInViewport();
   const logOf = (name: string) =>
     page.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('img');
   await expect(logOf('S1')).toHaveText(['1']);
   await expect(logOf('S3')).toHaveCount(0);
   await page.getByRole('button', { name: 'Next' }).click();
-  await expect(current).toContainText('S1 replicates entry 1 to S2 and S3.');
+  await expect(current).toContainText('S1 replicates entry 1 (term 1) to S2 and S3.');
   await expect(logOf('S3')).toHaveText(['1']);
 
   await steps.getByRole('button', { name: /overwrites conflicting entries on S3/ }).click();

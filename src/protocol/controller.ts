@@ -290,7 +290,7 @@ export interface RunControls {
    * current run.
    * @param name file name for messages
    * @param terminal terminal for a scenario's output
-   * @param toEnd allows viewing the end before playback reaches it
+   * @param toEnd whether to run a scenario to its end and pause there
    */
   openFile(
     name: string,

@@ -58,8 +58,7 @@ export type OpenFileError =
   | { readonly type: 'script'; readonly message: string };
 
 export type OpenFileResult =
-  /** `end` is the scenario's end time in virtual µs, if requested. */
-  | { readonly type: 'ok'; readonly end?: number }
+  | { readonly type: 'ok' }
   /** The file is a lesson and should be opened as one. */
   | { readonly type: 'lesson'; readonly text: string }
   | { readonly type: 'error'; readonly reason: OpenFileError };

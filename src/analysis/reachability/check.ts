@@ -21,6 +21,8 @@ export type ReachabilityResult =
       readonly type: 'possible';
       readonly drawing: StateSketch;
       readonly run: readonly LeaderTermPlan[];
+      /** Whether leaders start with an empty entry, as in etcd. */
+      readonly emptyEntry: boolean;
     } & SketchScenario)
   /** `part` is a minimal part that is impossible on its own, and `breach` refers to it. */
   | { readonly type: 'impossible'; readonly part: StateSketch; readonly breach: RuleViolation }
@@ -48,7 +50,13 @@ export function checkReachability(drawn: StateSketch, stepsMax = STEPS_MAX): Rea
       if (way.type === 'undecided') return { type: 'not-found', steps: way.steps };
       if (way.type === 'none') continue;
       const run = runOf(way.elections, prefixes, drawing.length);
-      return { type: 'possible', drawing, run, ...scenarioOf(drawing, run, emptyEntry) };
+      return {
+        type: 'possible',
+        drawing,
+        run,
+        emptyEntry,
+        ...scenarioOf(drawing, run, emptyEntry),
+      };
     }
   }
   const part = smallestPart(drawing, (smaller) => breachOf(smaller, PART_STEPS_MAX)?.rule);

@@ -1,6 +1,7 @@
 /** Example sketches for users to start from. */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
+import { memberLine } from '#analysis/reachability/format.ts';
 import { parseSketch } from '#analysis/reachability/read-sketch.ts';
 
 /** The figures are from the Raft paper. */
@@ -34,4 +35,10 @@ export function sketchFromText(text: string): StateSketch {
   const read = parseSketch(text);
   if (read.type === 'error') throw new TypeError(`line ${read.line}: ${read.message}`);
   return read.drawing;
+}
+
+/** Returns the example that a sketch shows, or undefined once it has been edited. */
+export function exampleOf(sketch: StateSketch): ExampleName | undefined {
+  const text = sketch.map(memberLine).join('\n');
+  return EXAMPLE_NAMES.find((name) => EXAMPLES[name] === text);
 }

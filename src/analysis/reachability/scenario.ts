@@ -20,6 +20,12 @@ const TERMS_BEFORE = 2;
  */
 const FILLING = "filling=$(head -c 1048576 /dev/zero | tr '\\0' x)";
 
+/**
+ * The total of the pauses that keep the steps apart on the playground's timeline. The run must end
+ * before 5 s, when a leader checks the cluster version and may append an entry.
+ */
+const PAUSES_MILLIS = 2000;
+
 const nameOf = (member: number): string => `etcd-${member + 1}`;
 const listOf = (members: readonly number[]): string => members.map(nameOf).join(',');
 
@@ -30,13 +36,24 @@ class Writer {
   readonly #run: readonly LeaderTermPlan[];
   /** Whether leaders start with an empty entry, as in etcd. */
   readonly #emptyEntry: boolean;
+  readonly #isForPlayground: boolean;
+  readonly #pauseMillis: number;
   readonly #offset: number;
   /** Entries, as `TERM INDEX`, that must not be sent together with their predecessor. */
   readonly #alone: ReadonlySet<string>;
   readonly #terms: number[];
   readonly #leading = new Set<number>();
 
-  constructor(drawing: StateSketch, run: readonly LeaderTermPlan[], emptyEntry: boolean) {
+  constructor(
+    drawing: StateSketch,
+    run: readonly LeaderTermPlan[],
+    emptyEntry: boolean,
+    isForPlayground: boolean,
+  ) {
+    this.#isForPlayground = isForPlayground;
+    // A term has an election, its replication steps, and at most one append around each.
+    const stepsMax = run.reduce((sum, { reaches }) => sum + 2 * reaches.length + 2, 1);
+    this.#pauseMillis = Math.ceil(PAUSES_MILLIS / stepsMax);
     this.#drawing = drawing;
     this.#run = run;
     this.#emptyEntry = emptyEntry;
@@ -58,9 +75,13 @@ class Writer {
     return { lines: this.#lines, steps: this.#steps, bootstrap };
   }
 
-  /** Records that the lines so far complete a step. */
-  #complete(step: RunStep): void {
+  /**
+   * Records that the lines so far complete a step.
+   * @param mayPause false if a message is in flight that would change a log
+   */
+  #complete(step: RunStep, mayPause = true): void {
     const last = this.#steps.at(-1)?.step;
+    if (this.#isForPlayground && mayPause) this.#lines.push(`play run ${this.#pauseMillis}ms`);
     const lineCount = this.#lines.length;
     if (step.type === 'append' && last?.type === 'elect')
       this.#steps.splice(-1, 1, { step: { ...last, to: step.to }, lineCount });
@@ -107,13 +128,17 @@ class Writer {
     for (const reach of reaches) {
       this.#write(leader, log, length, reach.length);
       length = Math.max(length, reach.length);
-      if (reach.length === length) this.#reach(leader, reach, log);
+      const isWholeLog = reach.length === length;
+      if (isWholeLog) this.#reach(leader, reach, log);
       else
         for (const member of reach.members)
           this.#reachSlowly(leader, member, log.slice(0, reach.length));
       const followers = reach.members.toSorted((a, b) => a - b);
       if (followers.length > 0)
-        this.#complete({ type: 'replicate', member: leader, followers, to: reach.length });
+        this.#complete(
+          { type: 'replicate', member: leader, followers, to: reach.length },
+          isWholeLog,
+        );
     }
     this.#write(leader, log, length, log.length);
   }
@@ -151,8 +176,10 @@ class Writer {
     for (let entry = from + 1; entry <= to; entry++) {
       const term = log[entry - 1] ?? 0;
       const value = this.#alone.has(`${term} ${entry}`) ? '$filling' : term;
+      const put = `at ${nameOf(leader)}: etcdctl put entry-${entry} ${value}`;
+      // An isolated leader never responds. Each background command would add a client to the view.
       this.#lines.push(
-        `&t${term}e${entry} at ${nameOf(leader)}: etcdctl put entry-${entry} ${value}`,
+        this.#isForPlayground ? `${put} --command-timeout=40ms` : `&t${term}e${entry} ${put}`,
       );
     }
     this.#lines.push(`play until "last = ${to + this.#offset} on ${nameOf(leader)}" --within 1s`);
@@ -228,7 +255,12 @@ class Writer {
       if (conditions.length > 0)
         this.#lines.push(`play until "${conditions.join(' and ')}" --within 1ms`);
     }
-    if (dead.length === 0) return;
+    if (dead.length > 0) this.#stop(dead);
+    // No time passes after this, so the state holds until the user resumes the run.
+    if (this.#isForPlayground) this.#lines.push('play heal');
+  }
+
+  #stop(dead: readonly number[]): void {
     this.#lines.push(
       `play kill ${listOf(dead)}`,
       `play until "${dead.map((member) => `dead ${nameOf(member)}`).join(' and ')}" --within 1ms`,
@@ -237,13 +269,17 @@ class Writer {
   }
 }
 
-/** Returns a scenario that ends in the sketched state. */
+/**
+ * Returns a scenario that ends in the sketched state.
+ * @param isForPlayground whether to pause between the steps, use one client and heal the network
+ */
 export function scenarioOf(
   drawing: StateSketch,
   run: readonly LeaderTermPlan[],
   emptyEntry: boolean,
+  isForPlayground = false,
 ): SketchScenario {
-  const writer = new Writer(drawing, run, emptyEntry);
+  const writer = new Writer(drawing, run, emptyEntry, isForPlayground);
   writer.begin();
   for (const led of run) writer.term(led);
   writer.end();

@@ -49,6 +49,8 @@ export interface ReplayedMember {
 
 export interface ReplayedStep {
   readonly step: RunStep;
+  /** The virtual time at which the step is complete, in µs. */
+  readonly at: number;
   readonly before: readonly ReplayedMember[];
   readonly after: readonly ReplayedMember[];
 }

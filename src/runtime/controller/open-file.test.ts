@@ -44,16 +44,14 @@ describe('opening a file', () => {
     expect(page.output()).toContain('$ echo hello\nhello\n');
   });
 
-  it('allows seeking to the end of a scenario before playback reaches it', async () => {
+  it('pauses in the present at the end of a scenario if requested', async () => {
     const page = await new Page(new FakeStorage()).boot();
     const script = utf8(
       'play new --nodes 1 --seed 5\nplay until "leader" --within 10s\netcdctl put a 1\nplay run 1s\n',
     );
-    const answer = await page.controller.openFile('mine', script, 'main', true);
-    const end = answer.type === 'ok' ? (answer.end ?? 0) : 0;
-    expect(end).toBeGreaterThan(SECOND);
-    await page.controller.seek(end);
-    expect(page.frame.now).toBe(end);
+    await page.controller.openFile('mine', script, 'main', true);
+    expect(page.frame.now).toBeGreaterThan(SECOND);
+    expect(page.frame).toMatchObject({ looking: false, head: page.frame.now });
     expect(page.frame.members[0]).toMatchObject({ role: 'leader', revision: 2 });
     expect(page.frame.playing).toBe(false);
   });

@@ -1,5 +1,6 @@
 /** Controller methods for creating, saving, sharing and restoring runs. */
 
+import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import { stateToText } from '#runtime/share/shared-state.ts';
 import { readImportedFile } from '#runtime/controller/open-file.ts';
@@ -12,6 +13,13 @@ import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunControls } from '#protocol/controller.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 
+/** Runs all steps up to a virtual time (µs), as fast as possible. */
+async function runTo(session: Session, run: LiveRun, end: number): Promise<void> {
+  while ((run.sim.nextStepAt() ?? Infinity) <= end && (await run.runNextStep()))
+    await session.stops(run);
+  run.savePosition();
+}
+
 async function openCopy(session: Session, text: string): Promise<OpenFileError | undefined> {
   const loaded = loadScenario('copy.play', text, session.environment.programs);
   if (loaded.type === 'error') return { type: 'script', message: loaded.message };
@@ -19,11 +27,7 @@ async function openCopy(session: Session, text: string): Promise<OpenFileError |
   // keys.
   await Promise.all([
     session.replace(() => session.keeper.startSpec(loaded.spec)),
-    session.withRun(async (run) => {
-      while ((run.sim.nextStepAt() ?? Infinity) <= loaded.end && (await run.runNextStep()))
-        await session.stops(run);
-      run.savePosition();
-    }),
+    session.withRun((run) => runTo(session, run, loaded.end)),
   ]);
   return undefined;
 }
@@ -72,16 +76,23 @@ export function runControls(session: Session): RunControls {
     openFile: async (name, file, terminal, toEnd = false) => {
       const read = readImportedFile(name, file, environment.programs);
       if (read.type === 'error' || read.type === 'lesson') return read;
-      await session.replace(() => {
+      const opened = session.replace(() => {
         if (read.type === 'run') return keeper.openShared(read.run);
         session.updates.queueTerminalEvents([
           { type: 'output', terminal, stderr: false, text: read.printed },
         ]);
-        const run = keeper.startSpec(read.spec);
-        if (toEnd) session.travel.whole.reaches(read.end);
-        return run;
+        return keeper.startSpec(read.spec);
       });
-      return read.type === 'script' && toEnd ? { type: 'ok', end: read.end } : { type: 'ok' };
+      // Queue this right away, so that no command comes between the scenario's own.
+      const ended =
+        read.type === 'script' && toEnd
+          ? session.withRun((run) => {
+              session.halt(run);
+              return runTo(session, run, read.end);
+            })
+          : undefined;
+      await Promise.all([opened, ended]);
+      return { type: 'ok' };
     },
     openCopy: (text) => openCopy(session, text),
     openRun: async (text) => {

@@ -51,6 +51,16 @@ describe('the replay of a sketch', () => {
     expect(last.slice(0, logs.length).map(({ log }) => log)).toEqual(logs);
   });
 
+  it.each(['figure-7', 'figure-8', 'two-leaders'] as const)(
+    'needs no background clients and ends with a healed network for %s',
+    (name) => {
+      const result = checkAndReplay(sketchFromText(EXAMPLES[name]));
+      if (result.type !== 'possible') throw new Error(result.type);
+      expect(result.lines.filter((line) => line.startsWith('&'))).toEqual([]);
+      expect(result.lines.at(-1)).toBe('play heal');
+    },
+  );
+
   it('has no steps if a new cluster is already in the sketched state', () => {
     expect(stepsOf('a:\nb:\nc:')).toEqual([]);
   });

@@ -2,6 +2,7 @@
 
 import { assertDefined, elementAt } from '#base/assert.ts';
 import { checkReachability, type ReplayedResult } from '#analysis/reachability/check.ts';
+import { scenarioOf } from '#analysis/reachability/scenario.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { Replay, ReplayedMember, SketchScenario } from '#analysis/reachability/steps.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -42,25 +43,26 @@ function replay({ lines, steps, bootstrap }: SketchScenario): Replay {
   const scenario = playScenario({ text, programs: PROGRAMS, print: ignore, output: ignore });
   // The first empty line ends the bootstrap.
   const start = lines.indexOf('');
-  const byLineCount = new Map<number, Members>();
+  const byLineCount = new Map<number, { readonly members: Members; readonly now: number }>();
   let members: Members = [];
   let next = scenario.next();
   for (; next.done !== true; next = scenario.next(handleDriverRequest(next.value, host))) {
     const request = next.value;
     if (request.type !== 'line' || request.sim === undefined || request.line <= start) continue;
     members = readMembers(request.sim, host, bootstrap, members);
-    byLineCount.set(request.line - 1, members);
+    byLineCount.set(request.line - 1, { members, now: request.sim.now });
   }
   const { failure } = next.value;
   if (failure !== undefined) return { type: 'error', message: failure.message };
-  const membersAfter = (lineCount: number): Members =>
+  const stateAfter = (lineCount: number) =>
     assertDefined(byLineCount.get(lineCount), () => `members after line ${lineCount}`);
   return {
     type: 'ok',
     steps: steps.map(({ step, lineCount }, at) => ({
       step,
-      before: membersAfter(steps[at - 1]?.lineCount ?? start),
-      after: membersAfter(lineCount),
+      at: stateAfter(lineCount).now,
+      before: stateAfter(steps[at - 1]?.lineCount ?? start).members,
+      after: stateAfter(lineCount).members,
     })),
   };
 }
@@ -68,5 +70,11 @@ function replay({ lines, steps, bootstrap }: SketchScenario): Replay {
 /** Checks whether a sketched state is reachable, and replays the run that reaches it. */
 export function checkAndReplay(sketch: StateSketch): ReplayedResult {
   const result = checkReachability(sketch);
-  return result.type === 'possible' ? { ...result, replay: replay(result) } : result;
+  if (result.type !== 'possible') return result;
+  const scenario = scenarioOf(result.drawing, result.run, result.emptyEntry, true);
+  const replayed = replay(scenario);
+  // The pauses can give a message in flight or a periodic task the time to change a log.
+  return replayed.type === 'ok'
+    ? { ...result, ...scenario, replay: replayed }
+    : { ...result, replay: replay(result) };
 }

@@ -4,6 +4,7 @@
  */
 
 import type { IncidentReportResult } from '#analysis/incident/imported-logs.ts';
+import type { BookmarkView } from '#protocol/controller.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
@@ -17,7 +18,7 @@ function unopened({ problem }: Failed): OpenFileError {
   return problem.kind === undefined ? { type: 'no-log' } : { type: 'other', kind: problem.kind };
 }
 
-export function incidentActions({ env, store, exclusively }: ActionContext) {
+export function incidentActions({ env, store }: ActionContext) {
   let end: (() => void) | undefined;
   const clearLogs = (): void => {
     end?.();
@@ -71,7 +72,7 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
     playFirst: async (
       name: string,
       scenarios: Iterable<string>,
-      toEnd = false,
+      atEnd?: { readonly bookmarks: readonly Pick<BookmarkView, 'at' | 'name'>[] },
     ): Promise<string | undefined> => {
       let failure: string | undefined;
       for (const text of scenarios) {
@@ -80,12 +81,12 @@ export function incidentActions({ env, store, exclusively }: ActionContext) {
           name,
           new TextEncoder().encode(text),
           active,
-          toEnd,
+          atEnd !== undefined,
         );
         if (answer.type === 'ok') {
           store.setState(SHOW_RUN);
-          const { end: at } = answer;
-          if (at !== undefined) await exclusively((controller) => controller.seek(at));
+          const marks = atEnd?.bookmarks ?? [];
+          await Promise.all(marks.map(({ at, name: label }) => env.controller.bookmark(at, label)));
           return undefined;
         }
         failure =

@@ -162,7 +162,7 @@ export function pageActions(tools: ActionContext) {
     /**
      * Opens the first scenario that runs successfully. If none does, keeps the current run and
      * returns the last error.
-     * @param toEnd whether to pause at the end of the scenario
+     * @param atEnd if given, pauses at the end of the scenario and adds these bookmarks
      */
     playFirst,
     setLoadFailed: (loadFailed: boolean) => {

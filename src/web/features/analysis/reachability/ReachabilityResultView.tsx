@@ -25,14 +25,18 @@ function ReachableResult({
   const { playFirst, prefer } = useActions();
   const [said, setSaid] = useState('');
   const names = answer.drawing.map(({ name }) => name);
+  const { replay } = answer;
   const play = async (): Promise<void> => {
     setSaid(messages.playing);
-    const failure = await playFirst('possible.play', [answer.lines.join('\n')], true);
+    const bookmarks = (replay.type === 'ok' ? replay.steps : []).map(({ step, at }, index) => ({
+      at,
+      name: messages.bookmark(index + 1, step),
+    }));
+    const failure = await playFirst('possible.play', [answer.lines.join('\n')], { bookmarks });
     // The sketch describes logs, so open the log panel.
     if (failure === undefined) prefer({ log: true });
     setSaid(failure === undefined ? '' : `${messages.notPlayed} ${failure}`);
   };
-  const { replay } = answer;
   if (replay.type === 'error')
     return <p role="status">{`${messages.notPlayed} ${replay.message}`}</p>;
   return (
@@ -112,8 +116,8 @@ export function ReachabilityResultView({
 }): JSX.Element {
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {
-    // The result is usually below the fold.
-    ref.current?.scrollIntoView({ block: 'nearest' });
+    // Reveal only the verdict, so that the sketch stays in view.
+    ref.current?.querySelector('[role=status]')?.scrollIntoView({ block: 'nearest' });
   }, [answer]);
   return (
     <section ref={ref} className="card tool-card state-answer">

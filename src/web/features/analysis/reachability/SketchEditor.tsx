@@ -5,7 +5,12 @@
 
 import { useState, type JSX } from 'react';
 import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { sketchFromText, EXAMPLE_NAMES, EXAMPLES } from '#analysis/reachability/examples.ts';
+import {
+  exampleOf,
+  sketchFromText,
+  EXAMPLE_NAMES,
+  EXAMPLES,
+} from '#analysis/reachability/examples.ts';
 import { englishReachability } from '#web/i18n/en/learning/reachability.ts';
 import { useActions, useAppState, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import {
@@ -14,6 +19,7 @@ import {
   withTerm,
   type Cell,
 } from '#web/features/analysis/reachability/edit-sketch.ts';
+import { EntryLegend } from '#web/features/analysis/reachability/EntryLegend.tsx';
 import { ReachabilityResultView } from '#web/features/analysis/reachability/ReachabilityResultView.tsx';
 import { StateGrid } from '#web/features/analysis/reachability/StateGrid.tsx';
 import '#web/shared/styles/share.css';
@@ -74,6 +80,7 @@ export function SketchEditor(): JSX.Element {
   const { drawing, about, answer } = useAppState((state) => state.possible);
   const { draw, drawPresent, checkSketchReachability } = useActions();
   const [chosen, setChosen] = useState<Cell>();
+  const example = exampleOf(drawing);
   const refusal = typeof answer === 'object' && answer.type === 'impossible' ? answer : undefined;
   const places = refusal === undefined ? [] : [refusal.breach, refusal.breach.other];
   const broken = places.flatMap((place) =>
@@ -100,7 +107,7 @@ export function SketchEditor(): JSX.Element {
           </button>
           <select
             aria-label={messages.example}
-            value=""
+            value={example ?? ''}
             onChange={({ target }) => {
               const name = EXAMPLE_NAMES.find((one) => one === target.value);
               if (name !== undefined) draw(sketchFromText(EXAMPLES[name]));
@@ -114,6 +121,7 @@ export function SketchEditor(): JSX.Element {
             ))}
           </select>
         </div>
+        {example !== undefined && <p>{messages.questions[example]}</p>}
         {taken !== '' && <p className="quiet">{taken}</p>}
         <StateGrid
           drawing={drawing}
@@ -123,6 +131,7 @@ export function SketchEditor(): JSX.Element {
           onChoose={setChosen}
           onChange={draw}
         />
+        <EntryLegend messages={messages} />
         <EntryTools drawing={drawing} chosen={chosen} messages={messages} />
         {chosen !== undefined && <p className="quiet state-keys">{messages.keys}</p>}
         <div className="share-row">

@@ -6,6 +6,7 @@ import type { ReplayedStep } from '#analysis/reachability/steps.ts';
 import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { describeStep, keptEntries } from '#web/features/analysis/reachability/describe-step.ts';
+import { EntryLegend } from '#web/features/analysis/reachability/EntryLegend.tsx';
 
 interface ReplayProps {
   readonly steps: readonly ReplayedStep[];
@@ -86,22 +87,6 @@ function Picture({
   );
 }
 
-function Legend({ messages: { legend } }: Pick<ReplayProps, 'messages'>): JSX.Element {
-  return (
-    <ul className="quiet replay-legend">
-      <li>
-        <i className="state-cell state-committed" /> {legend.committed}
-      </li>
-      <li>
-        <i className="state-cell" /> {legend.uncommitted}
-      </li>
-      <li>
-        <i className="state-cell replay-new" /> {legend.changed}
-      </li>
-    </ul>
-  );
-}
-
 export function StepReplay({ steps, names, messages }: ReplayProps): JSX.Element {
   const [at, setAt] = useState(0);
   const texts = steps.map((step) => messages.sentences(describeStep(step, names, messages)));
@@ -128,7 +113,7 @@ export function StepReplay({ steps, names, messages }: ReplayProps): JSX.Element
           {texts[at]}
         </p>
         <Picture steps={steps} names={names} messages={messages} at={at} />
-        <Legend messages={messages} />
+        <EntryLegend messages={messages} showsChanges />
       </div>
       <ol className="replay-steps" aria-label={messages.steps}>
         {texts.map((text, step) => (

@@ -3,7 +3,7 @@
 import { formatRuleViolation } from '#analysis/reachability/format.ts';
 import type { ExampleName } from '#analysis/reachability/examples.ts';
 import type { Rule } from '#analysis/reachability/rules.ts';
-import type { SketchScenario } from '#analysis/reachability/steps.ts';
+import type { RunStep, SketchScenario } from '#analysis/reachability/steps.ts';
 
 const EXAMPLES: Readonly<Record<ExampleName, string>> = {
   'figure-7': 'Logs when a new leader is elected (figure 7 of the paper)',
@@ -11,6 +11,26 @@ const EXAMPLES: Readonly<Record<ExampleName, string>> = {
   'terms-fall': 'A log whose terms decrease',
   'two-leaders': 'Two leaders at once',
   'lost-commit': 'A committed entry that the new leader lacks',
+};
+
+/** Why each example is interesting. */
+const QUESTIONS: Readonly<Record<ExampleName, string>> = {
+  'figure-7':
+    'The followers lack entries, have extra ones, or both: can crashes alone leave logs this different?',
+  'figure-8':
+    'Entry 2 (term 2) is on three of five members but is not committed, because S5, whose log ends in the higher term 3, could still be elected and overwrite it.',
+  'terms-fall':
+    'An entry from term 2 follows one from term 3: can an old leader append after a newer one?',
+  'two-leaders': 'S1 and S2 both act as leader, in different terms: does Raft allow that?',
+  'lost-commit':
+    'S1 has committed entry 2 (term 1), but the leader S2 has a different entry there: can a committed write be lost?',
+};
+
+const STEP_ACTIONS = {
+  elect: 'is elected',
+  append: 'appends',
+  replicate: 'replicates',
+  campaign: 'starts an election',
 };
 
 /** General statement of each rule, independent of where it is violated. */
@@ -28,9 +48,6 @@ const RULES: Readonly<Record<Rule, string>> = {
     'A leader needs votes from a quorum whose logs are no more up to date than its own.',
 };
 
-const entries = (from: number, to: number): string =>
-  from === to ? `entry ${from}` : `entries ${from}–${to}`;
-
 const list = (names: readonly string[]): string => new Intl.ListFormat('en').format(names);
 
 export const englishReachability = {
@@ -41,6 +58,7 @@ export const englishReachability = {
   present: 'Load current cluster',
   example: 'Load an example…',
   examples: EXAMPLES,
+  questions: QUESTIONS,
   addMember: 'Add a member',
   removeMember: (name: string): string => `Remove ${name}`,
   addEntry: (name: string): string => `Add an entry to ${name}`,
@@ -102,11 +120,14 @@ export const englishReachability = {
   sentences: (parts: readonly string[]): string => parts.join(' '),
   elected: (leader: string, term: number, voters: readonly string[]): string =>
     `${leader} wins the election for term ${term}${voters.length === 0 ? '' : ` with ${voters.length === 1 ? 'a vote' : 'votes'} from ${list(voters)}`}.`,
-  thenAppends: (from: number, to: number): string => `It appends ${entries(from, to)}.`,
-  appends: (leader: string, from: number, to: number): string =>
-    `${leader} appends ${entries(from, to)}.`,
-  replicates: (leader: string, from: number, to: number, followers: readonly string[]): string =>
-    `${leader} replicates ${entries(from, to)} to ${list(followers)}.`,
+  entries: (from: number, to: number, terms: readonly number[]): string =>
+    `${from === to ? `entry ${from}` : `entries ${from}–${to}`} (${terms.length === 1 ? 'term' : 'terms'} ${list(terms.map(String))})`,
+  thenAppends: (entries: string): string => `It appends ${entries}.`,
+  appends: (leader: string, entries: string): string => `${leader} appends ${entries}.`,
+  replicates: (leader: string, entries: string, followers: readonly string[]): string =>
+    `${leader} replicates ${entries} to ${list(followers)}.`,
+  staysUncommitted: (index: number, copies: number, members: number): string =>
+    `Entry ${index} is on ${copies} of ${members} members but is not committed: a leader commits an older entry only together with one from its own term.`,
   overwrites: (names: readonly string[]): string =>
     `This overwrites conflicting entries on ${list(names)}.`,
   commits: (index: number): string => `Entry ${index} is now committed.`,
@@ -114,6 +135,8 @@ export const englishReachability = {
     `${name} starts an election for term ${term}, but its vote requests are lost.`,
   stop: (names: readonly string[]): string =>
     `${list(names)} ${names.length === 1 ? 'goes down' : 'go down'}.`,
+  bookmark: (number: number, step: RunStep): string =>
+    `Step ${number}: ${step.type === 'stop' ? 'members go down' : `etcd-${step.member + 1} ${STEP_ACTIONS[step.type]}`}`,
   renumbered: (first: string, { entries: count, terms }: SketchScenario['bootstrap']): string =>
-    `There, ${first === 'etcd-1' ? '' : `${first} is named etcd-1, `}indexes are ${count} higher and terms are ${terms} higher, because a new cluster first writes its own entries.`,
+    `Each step becomes a bookmark on the timeline. In the playground, ${first === 'etcd-1' ? '' : `${first} is named etcd-1, `}indexes are ${count} higher and terms are ${terms} higher, because a new cluster first writes its own entries.`,
 };

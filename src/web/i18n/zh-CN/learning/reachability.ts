@@ -50,8 +50,12 @@ function breach(drawing: StateSketch, found: RuleViolation): string {
   }
 }
 
-const entries = (from: number, to: number): string =>
-  from === to ? `条目 ${from}` : `条目 ${from}–${to}`;
+const STEP_ACTIONS = {
+  elect: '当选',
+  append: '追加条目',
+  replicate: '复制条目',
+  campaign: '发起选举',
+};
 
 export const chineseReachability: typeof englishReachability = {
   title: '集群状态',
@@ -66,6 +70,15 @@ export const chineseReachability: typeof englishReachability = {
     'terms-fall': '任期变小的日志',
     'two-leaders': '同时有两个领导者',
     'lost-commit': '新领导者缺少已提交的条目',
+  },
+  questions: {
+    'figure-7': '跟随者有的缺少条目，有的多出条目，有的两者兼有：仅靠崩溃能让日志相差这么多吗？',
+    'figure-8':
+      '条目 2（任期 2）已在五个成员中的三个上，却尚未提交，因为 S5 的日志以更高的任期 3 结尾，它仍可能当选并覆盖该条目。',
+    'terms-fall': '任期 2 的条目排在任期 3 的条目之后：旧领导者能在新领导者之后追加条目吗？',
+    'two-leaders': 'S1 和 S2 在不同的任期里同时担任领导者：Raft 允许这样吗？',
+    'lost-commit':
+      'S1 已提交条目 2（任期 1），领导者 S2 在该位置却是另一个条目：已提交的写入会丢失吗？',
   },
   addMember: '添加成员',
   removeMember: (name) => `移除 ${name}`,
@@ -132,14 +145,20 @@ export const chineseReachability: typeof englishReachability = {
   sentences: (parts) => parts.join(''),
   elected: (leader, term, voters) =>
     `${leader} ${voters.length === 0 ? '' : `获得 ${voters.join('、')} 的选票，`}赢得任期 ${term} 的选举。`,
-  thenAppends: (from, to) => `它追加${entries(from, to)}。`,
-  appends: (leader, from, to) => `${leader} 追加${entries(from, to)}。`,
-  replicates: (leader, from, to, followers) =>
-    `${leader} 把${entries(from, to)} 复制给 ${followers.join('、')}。`,
+  entries: (from, to, terms) =>
+    `条目 ${from === to ? from : `${from}–${to}`}（任期 ${terms.join('、')}）`,
+  thenAppends: (entries) => `它追加${entries}。`,
+  appends: (leader, entries) => `${leader} 追加${entries}。`,
+  replicates: (leader, entries, followers) =>
+    `${leader} 把${entries}复制给 ${followers.join('、')}。`,
+  staysUncommitted: (index, copies, members) =>
+    `条目 ${index} 已在 ${members} 个成员中的 ${copies} 个上，但尚未提交：旧任期的条目只能随领导者自己任期的条目一起提交。`,
   overwrites: (names) => `${names.join('、')} 上冲突的条目被覆盖。`,
   commits: (index) => `条目 ${index} 由此提交。`,
   campaigns: (name, term) => `${name} 发起任期 ${term} 的选举，但它的投票请求丢失了。`,
   stop: (names) => `${names.join('、')} 停止。`,
+  bookmark: (number, step) =>
+    `第 ${number} 步：${step.type === 'stop' ? '成员停止' : `etcd-${step.member + 1} ${STEP_ACTIONS[step.type]}`}`,
   renumbered: (first, { entries: count, terms }) =>
-    `在那里，${first === 'etcd-1' ? '' : `${first} 名为 etcd-1，`}索引大 ${count}，任期大 ${terms}，因为新集群会先写入自己的条目。`,
+    `每一步都会成为时间线上的书签。在模拟集群中，${first === 'etcd-1' ? '' : `${first} 名为 etcd-1，`}索引大 ${count}，任期大 ${terms}，因为新集群会先写入自己的条目。`,
 };
