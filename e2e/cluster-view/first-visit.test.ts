@@ -105,7 +105,11 @@ async function journey(playground: Playground, input: Input): Promise<void> {
 
   await input.press(button('Repair everything'));
   await expect(values).toHaveText(['red', 'red', 'red']);
-  await expect(watches).toContainText('red');
+  // The seed decides whether the watch was on the isolated member, which then canceled it.
+  await expect(watches).toContainText(/PUT red|Watch ended color · no leader/);
+  if (await button('Watch again').isVisible()) await input.press(button('Watch again'));
+  await put('gold');
+  await expect(watches).toContainText('PUT gold');
   await expect(page.getByText('All 3 logs match')).toBeVisible();
   const entries = (name: string): Promise<readonly string[]> =>
     log
