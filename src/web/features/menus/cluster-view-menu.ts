@@ -66,8 +66,8 @@ export function clusterViewGroups(frame: Frame, messages: LocaleMessages): MenuG
       ...menus.map((type) => submenuItem(type, messages.faults[type].text, { type })),
       ...presetEntries(['calm'], frame, messages),
     ],
-    (['undo', 'bookmark', 'breakpoints', 'table', 'newCluster', 'share'] as const).map((id) =>
-      commandMenuItem(id, messages),
+    (['undo', 'bookmark', 'breakpoints', 'view', 'table', 'newCluster', 'share'] as const).map(
+      (id) => commandMenuItem(id, messages),
     ),
   ];
 }

@@ -8,6 +8,7 @@ import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { FaultToolbar } from '#web/features/faults/FaultToolbar.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';
+import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 const VIEWS = ['ring', 'time', 'table'] as const;
 
@@ -54,6 +55,25 @@ function RunButton(): JSX.Element | undefined {
   );
 }
 
+/** Opens the cluster's menu. On narrow cards, it replaces the view switch and the run button. */
+function ClusterMenuButton(): JSX.Element {
+  const { openMenu } = useActions();
+  return (
+    <button
+      type="button"
+      className="icon-button cluster-menu-button"
+      aria-label={useMessages().navigation.clusterMenu}
+      aria-haspopup="menu"
+      onClick={({ currentTarget }) => {
+        const box = boxInWindow(currentTarget);
+        openMenu({ type: 'stage' }, box.left, box.bottom);
+      }}
+    >
+      …
+    </button>
+  );
+}
+
 /** The card without any content, for layouts that arrange it differently. */
 export function ClusterFrame({ children }: { readonly children: ReactNode }): JSX.Element {
   return (
@@ -68,6 +88,7 @@ export function ClusterCard(): JSX.Element {
     <ClusterFrame>
       <header className="cluster-header">
         <Headline />
+        <ClusterMenuButton />
         <div className="cluster-bar">
           <FaultToolbar />
           <ViewSwitch />

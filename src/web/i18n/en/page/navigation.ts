@@ -18,6 +18,7 @@ export const englishNavigation = {
   startCourse: 'New to Raft? Start the course',
   dismissIntroduction: 'Dismiss the introduction',
   views: { title: 'View', ring: 'Cluster', time: 'Space-time', table: 'Table' },
+  clusterMenu: 'Views and cluster options',
   showLog: 'Show the Raft log',
   panels: 'Panels',
 };

@@ -13,6 +13,7 @@ export const chineseNavigation: typeof englishNavigation = {
   startCourse: '初学 Raft？从课程开始',
   dismissIntroduction: '关闭简介',
   views: { title: '视图', ring: '集群', time: '时空图', table: '表格' },
+  clusterMenu: '视图和集群选项',
   showLog: '显示 Raft 日志',
   panels: '面板',
 };
