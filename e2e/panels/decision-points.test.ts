@@ -63,7 +63,7 @@ test('a violation can be analyzed from the Safety panel on a phone, and the anal
   await answer.getByRole('button', { name: 'Cancel' }).click();
   await expect(answer).toBeHidden();
   await ask.click();
-  await expect(answer.getByRole('listitem').first()).toContainText(
+  await expect(answer.locator('.decided-steps > li').first()).toContainText(
     /^The command at [\d.]+\ss: etcdctl compact 3/,
     { timeout: 120_000 },
   );
