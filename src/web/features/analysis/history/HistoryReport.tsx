@@ -2,6 +2,7 @@
 
 import { useMemo, type JSX } from 'react';
 import { HISTORY_MODELS, type HistoryCheckResult } from '#protocol/explain/client-history.ts';
+import type { ClientOperation } from '#protocol/explain/operations.ts';
 import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
@@ -15,6 +16,12 @@ import '#web/features/analysis/history/history.css';
 type CheckedHistory = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
 
 const noTime = (): string => '';
+
+/** Returns a bar's labels from longest to shortest. The list below the bars has the full text. */
+function labelsOf({ call, text, key }: ClientOperation): readonly string[] {
+  const withoutKey = key === '' ? text : text.replace(` ${key}`, '');
+  return [`${call + 1}. ${text}`, `${call + 1}. ${withoutKey}`, `${call + 1}`];
+}
 
 /** Jepsen numbers its processes, and a bare number would not read as a name. */
 function useClientName(): (client: string) => string {
@@ -57,7 +64,7 @@ function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Elemen
       <OperationsDrawing
         scene={scene}
         clientOf={clientOf}
-        labelsOf={({ call, text }) => [`${call + 1}. ${text}`, text, `${call + 1}`]}
+        labelsOf={labelsOf}
         titleOf={({ text }) => text}
         timeOf={noTime}
       />
