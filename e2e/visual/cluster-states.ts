@@ -143,7 +143,7 @@ export const VISUAL_VARIANTS = [
     dark: false,
     locale: 'en-US',
     view: { stage: 'ring', panels: 'why.log' },
-    parts: [LOG, '.why-answer[aria-busy="false"]', '.event-item'],
+    parts: [LOG, '.event'],
     components: ['cluster', 'log', 'timeline', 'why'],
   },
   {

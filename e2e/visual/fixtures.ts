@@ -14,15 +14,16 @@ import { adoptPlatform, chooseComparison, currentPlatform, type Comparison } fro
 
 const BASELINES = fileURLToPath(new URL('baselines', import.meta.url));
 
+const DETAILS = '[data-panel~="details"]';
 const COMPONENTS = {
   cluster: '.cluster-view-card',
   'space-time': '.cluster-view-card',
   log: '.log-card',
   timeline: '.timeline-card',
-  why: '.side-panel',
-  member: '.side-panel',
-  data: '.side-panel',
-  safety: '.side-panel',
+  why: DETAILS,
+  member: DETAILS,
+  data: DETAILS,
+  safety: DETAILS,
   terminal: '.terminal',
   request: '.client-panel',
 } as const;

@@ -17,6 +17,10 @@ for (const look of VISUAL_VARIANTS) {
         await openState(page, state, look.view);
         for (const part of look.parts) await expect(page.locator(part).first()).toBeVisible();
         await expectVisuals(`${state.name}-${look.suffix}`, look.components);
+        if (look.suffix !== 'wide') return;
+        await page.getByRole('button', { name: /^Why is .*leader\?$/ }).click();
+        await expect(page.locator('.why-answer[aria-busy="false"]')).toBeVisible();
+        await expectVisuals(`${state.name}-explained`, ['why']);
       });
     }
   });
