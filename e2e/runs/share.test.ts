@@ -88,11 +88,10 @@ test.describe('sharing', () => {
     await expect(page.getByRole('alert')).toContainText('The current cluster is unchanged.');
     await open(trace.name, trace.bytes);
     await expect(page.getByRole('dialog')).toBeHidden();
-    // The previous run was at the same time, so the past indicator confirms that the trace has
-    // loaded.
-    await expect(
-      page.getByText(`In the past: ${instant.toFixed(3)} s of ${instant.toFixed(3)} s.`),
-    ).toBeVisible();
+    // The previous run was at the same time, so this line confirms that the trace has loaded.
+    await expect(page.getByText('End of the recording. Run to continue.')).toBeVisible();
+    expect(await playground.seconds()).toBe(instant);
+    await expect(page.getByRole('button', { name: 'Return to present' })).toBeHidden();
     await playground.resume();
     await expect(await playground.request('get', 'foo')).toContainText('bar');
   });

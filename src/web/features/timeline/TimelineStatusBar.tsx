@@ -4,7 +4,7 @@ import type { JSX, ReactNode } from 'react';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { LastCommand } from '#web/features/timeline/LastCommand.tsx';
-import { isPast } from '#web/features/timeline/is-past.ts';
+import { isAtRecordedEnd, isPast } from '#web/features/timeline/is-past.ts';
 
 export function PresentButton(): JSX.Element {
   return (
@@ -32,11 +32,12 @@ export function TimelineStatusBar({ children }: { readonly children: ReactNode }
   const stopped = useAppState((state) => state.stopped);
   const past = useAppState((state) => isPast(state.frame));
   const acted = useAppState((state) => state.lastCommand !== undefined);
+  const { recordedEnd, scrubHint } = messages.transport;
+  const hint = useAppState(({ frame }) => (isAtRecordedEnd(frame) ? recordedEnd : scrubHint));
   return (
     <div className="past-bar">
       {past && <PastNotice />}
-      {!past &&
-        (acted ? <LastCommand /> : <p className="past-hint">{messages.transport.scrubHint}</p>)}
+      {!past && (acted ? <LastCommand /> : <p className="past-hint">{hint}</p>)}
       {stopped !== undefined && (
         <p className="stopped" role="status">
           {messages.views.stoppedAt(stopped.condition, messages.transport.now(stopped.at))}

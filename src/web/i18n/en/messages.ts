@@ -240,6 +240,7 @@ export const english = {
     forgotten: 'history starts here',
     forgottenExplained:
       'Only the recent part of a long run is kept in memory. Saved runs and links include the full history.',
+    recordedEnd: 'End of the recording. Run to continue.',
     scrubHint: 'Drag the timeline to rewind',
     past: (now: number, head: number): string =>
       `In the past: ${formatTime(now)} s of ${formatTime(head)} s.`,

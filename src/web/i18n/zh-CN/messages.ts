@@ -198,6 +198,7 @@ export const chinese: LocaleMessages = {
     scrub: '前往本次运行的某一时刻',
     forgotten: '历史从这里开始',
     forgottenExplained: '运行很长时，内存中只保留最近的一段。保存的运行或链接仍包含全部内容。',
+    recordedEnd: '记录到此结束。点“运行”继续。',
     scrubHint: '拖动时间线可回到过去',
     past: (now, head) => `过去：${formatTime(now)} s / ${formatTime(head)} s。`,
     pastHint: '点“运行”可重演；做任何改动都会新建分支。',
