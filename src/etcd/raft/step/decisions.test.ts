@@ -1,4 +1,4 @@
-/** Tests the events emitted for each decision, which feed the Why panel and the log. */
+/** Tests the events emitted for each decision, which feed the Events tab and the log. */
 
 import { describe, expect, it } from 'vitest';
 import { NO_NODE } from '#base/brand.ts';
