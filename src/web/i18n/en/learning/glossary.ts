@@ -37,7 +37,8 @@ export const englishGlossary: Glossary = {
   },
   committed: {
     name: 'committed',
-    means: 'The leader has replicated the entry to a quorum, so every later leader will have it.',
+    means:
+      'The entry is final. A leader commits an entry of its own term once a quorum has stored it, along with all earlier entries.',
     found: String.raw`\bcommit(?:ted| index)\b`,
   },
   applied: {

@@ -32,7 +32,7 @@ export const chineseGlossary: Glossary = {
   },
   committed: {
     name: '已提交 committed',
-    means: '多数派已把条目落盘，以后的领导者都不会丢失它。',
+    means: '条目已成定局。多数派保存了领导者本任期的条目后，它和之前的所有条目都被提交。',
     found: '已提交',
   },
   applied: {
