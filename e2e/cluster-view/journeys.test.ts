@@ -78,7 +78,7 @@ test.describe('a new user', () => {
     const { leader, term } = await playground.waitForLeader();
     await page.getByRole('button', { name: 'Partition the network' }).click();
     await page.getByRole('menuitem', { name: /choose members/ }).click();
-    await playground.member(leader).click();
+    await playground.member(leader).locator('.disc').click();
     // The clicked member has focus. Enter must confirm the partition rather than deselect the
     // member.
     await page.keyboard.press('Enter');

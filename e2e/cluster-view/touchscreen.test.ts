@@ -122,7 +122,10 @@ test('all controls in the side panel tabs are large enough to tap', async ({
 test('all controls in dialogs are large enough to tap', async ({ playground, page }) => {
   await playground.open();
   for (const open of [
-    async () => page.getByRole('button', { name: 'New cluster' }).click(),
+    async () => {
+      await page.getByRole('button', { name: 'Views and cluster options' }).click();
+      await page.getByRole('menuitem', { name: 'New cluster' }).click();
+    },
     async () => {
       await page.getByRole('banner').getByRole('button', { name: 'Menu' }).click();
       await page.getByRole('button', { name: 'Share' }).click();

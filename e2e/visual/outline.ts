@@ -27,6 +27,9 @@ export function outlines(selectors: Readonly<Record<string, string>>): Record<st
         .reduce((text, channel) => text + Number(channel).toString(16).padStart(2, '0'), '#'),
     );
 
+  /** React generates the IDs of patterns, and they depend on what it rendered before. */
+  const withoutId = (fill: string): string => fill.replace(/^url\("#_r_\w+"\)$/, 'pattern');
+
   function isShown(element: Element): boolean {
     if (element.matches('.visually-hidden, defs, title')) return false;
     const { display, visibility } = getComputedStyle(element);
@@ -39,7 +42,7 @@ export function outlines(selectors: Readonly<Record<string, string>>): Record<st
     const paints = (color: string): boolean =>
       !['none', 'rgba(0, 0, 0, 0)', 'rgb(0, 0, 0)'].includes(color);
     return words(
-      paints(fill) && `fill ${hex(fill)}`,
+      paints(fill) && `fill ${hex(withoutId(fill))}`,
       paints(stroke) && words(`stroke ${hex(stroke)}`, strokeDasharray !== 'none' && 'dashed'),
     );
   }
