@@ -78,7 +78,7 @@ test('a scenario offers the analysis and shows the result in its panel', async (
   await panel.getByRole('button', { name: /^Next/ }).click({ timeout: 60_000 });
   await panel.getByRole('button', { name: 'Find the point of no return' }).click();
   await expect(panel).toContainText(
-    'This was decided by random timing at 0.715 s and a command at 3.852 s together.',
+    'This was decided by random timing at 0.715 s and “play kill leader” at 3.852 s together.',
     { timeout: 120_000 },
   );
   await expect(panel.locator('.decided-mark')).toHaveText(['1', '2']);

@@ -72,6 +72,9 @@ export function KeyTable(): JSX.Element | undefined {
   const isPutting = useAppState(({ requests }) =>
     requests.some(({ input, output }) => input.method === 'put' && output.busy),
   );
+  const isPartitioned = useAppState(
+    ({ frame }) => frame?.headline.type === 'leader' && frame.partition.length > 1,
+  );
   const { members = [], rows = [] } = table ?? {};
   if (rows.length === 0) {
     const isAllDown = members.length > 0 && members.every(({ isDown }) => isDown);
@@ -85,6 +88,7 @@ export function KeyTable(): JSX.Element | undefined {
   const hasReadable = rows.some(({ key, copies }) =>
     copies.some((copy, at) => canRead({ copy, keyName: key, member: members[at] })),
   );
+  const caption = isPartitioned ? 'putHint' : 'caption';
   return (
     <div className="key-table">
       <div className="key-table-scroll" role="group" aria-label={client.copies.title} tabIndex={0}>
@@ -116,7 +120,7 @@ export function KeyTable(): JSX.Element | undefined {
       </div>
       <div className="client-item">
         <p className="quiet">
-          {client.copies[hasReadable ? 'readHint' : hasOutdated ? 'legend' : 'caption']}
+          {client.copies[hasReadable ? 'readHint' : hasOutdated ? 'legend' : caption]}
         </p>
         {rows.length === COPIED_KEYS_MAX && (
           <button type="button" className="link-button" onClick={() => showData('keys')}>

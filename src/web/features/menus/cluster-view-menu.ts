@@ -12,6 +12,8 @@ import {
   type MenuGroups,
 } from '#web/shared/menu/menu-entry.ts';
 import { keepsQuorum, sidesOf } from '#web/features/menus/partition-sides.ts';
+import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
+import { memberLine } from '#web/store/command-lines.ts';
 
 export function presetEntries(
   presets: readonly Preset[],
@@ -34,13 +36,26 @@ export function presetEntries(
   });
 }
 
-export const partitionGroups = (frame: Frame, messages: LocaleMessages): MenuGroups => [
-  presetEntries(PARTITION_PRESETS, frame, messages),
+/** Offers to restart the members that are down, if a partition would otherwise stop the cluster. */
+function restartEntries({ members }: Frame, messages: LocaleMessages): readonly MenuEntry[] {
+  const lines = PARTITION_PRESETS.flatMap((preset) => presetLines(preset, members));
+  if (lines.some((line) => keepsQuorum(sidesOf(line, members)))) return [];
+  return members
+    .filter((member) => member.incarnation > 0 && MEMBER_VERBS.restart.can(member, false))
+    .map(({ name }) =>
+      shellMenuItem(name, messages.faults.restartFirst(name), memberLine('restart', name)),
+    );
+}
+
+export const partitionGroups = (frame: Frame, messages: LocaleMessages): MenuGroups =>
   [
-    commandMenuItem('sides', messages),
-    shellMenuItem('heal', messages.controls.commands.heal, 'play heal', COMMANDS.heal.key),
-  ],
-];
+    restartEntries(frame, messages),
+    presetEntries(PARTITION_PRESETS, frame, messages),
+    [
+      commandMenuItem('sides', messages),
+      shellMenuItem('heal', messages.controls.commands.heal, 'play heal', COMMANDS.heal.key),
+    ],
+  ].filter((group) => group.length > 0);
 
 export function faultGroups(frame: Frame, messages: LocaleMessages): MenuGroups {
   const { entries } = messages.controls;

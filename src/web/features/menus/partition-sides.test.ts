@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
-import type { MemberView } from '#protocol/frame.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
 import { PARTITION_PRESETS, presetLines } from '#web/store/presets.ts';
 import { keepsQuorum, sidesOf } from '#web/features/menus/partition-sides.ts';
+import { partitionGroups } from '#web/features/menus/cluster-view-menu.ts';
+import { english } from '#web/i18n/en/messages.ts';
 
 const cluster = (...changes: readonly Partial<MemberView>[]): readonly MemberView[] =>
   changes.map((change, at) => ({ ...DEFAULT_MEMBER_VIEW, name: `etcd-${at + 1}`, ...change }));
@@ -33,4 +35,15 @@ describe('partition presets', () => {
   it('do not count learners', () => {
     expect(survives(cluster({ role: 'leader' }, { learner: true }))).toEqual([true, true]);
   });
+});
+
+it('the partition menu offers a restart only if every split would stop the cluster', () => {
+  const firstItem = (members: readonly MemberView[]) =>
+    partitionGroups({ members } as Frame, english)[0]?.[0];
+  const down = { life: 'dead', incarnation: 1 } as const;
+  expect(firstItem(cluster(down, { role: 'leader' }, {}))).toMatchObject({
+    text: 'Restart etcd-1 first, to keep a majority',
+    line: 'play restart etcd-1',
+  });
+  expect(firstItem(cluster(down, { role: 'leader' }, {}, {}, {}))?.id).toBe('isolate-leader');
 });

@@ -35,7 +35,7 @@ export const englishDecisionPoint = {
   verdict: (steps: readonly DecisionPointView[]): string => {
     const causes = steps.map(
       ({ at, commands }) =>
-        `${commands.length > 0 ? 'a command' : 'random timing'} at ${formatTime(at)} s`,
+        `${commands.length > 0 ? `“${commands.join('; ')}”` : 'random timing'} at ${formatTime(at)} s`,
     );
     return `This was decided by ${new Intl.ListFormat('en').format(causes)}${causes.length > 1 ? ' together' : ''}.`;
   },

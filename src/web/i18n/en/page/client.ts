@@ -117,6 +117,7 @@ export const englishClient = {
     unknown: 'unknown',
     absent: 'no key',
     caption: 'Each member keeps its own copy of the keys.',
+    putHint: 'Put a new value to see a copy become stale.',
     legend: 'Stale or missing: the latest write is not applied there.',
     readHint: 'Click a red cell to read that member’s outdated copy.',
     read: (member: string) => `Send a serializable Get to ${member}`,

@@ -64,10 +64,7 @@ function clusterStatus(situation: ClusterSummary): RichText {
     case 'no-leader': {
       if (!headline.quorumPossible)
         return joinRichText(
-          [
-            richText`No leader can be elected: too few members can reach each other.`,
-            ...troubles(situation),
-          ],
+          [richText`No leader: too few members can reach each other.`, ...troubles(situation)],
           ' ',
         );
       const { claims } = situation;

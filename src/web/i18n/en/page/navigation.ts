@@ -34,5 +34,6 @@ export const englishFaultToolbar = {
     explained: 'Heals the network, clears all faults and restarts the members that are down.',
   },
   faults: { text: 'More faults', short: 'More' },
+  restartFirst: (name: string): string => `Restart ${name} first, to keep a majority`,
   onMember: (name: string): string => `Faults on ${name}`,
 };

@@ -27,7 +27,7 @@ export const chineseDecisionPoint: typeof englishDecisionPoint = {
     `这个结局由 ${steps
       .map(
         ({ at, commands }) =>
-          `${formatTime(at)} s 时的${commands.length > 0 ? '命令' : '随机时序'}`,
+          `${formatTime(at)} s 时的${commands.length > 0 ? `命令“${commands.join('; ')}”` : '随机时序'}`,
       )
       .join('和 ')}${steps.length > 1 ? '共同' : ''}决定。`,
   byCommand: (at) => `${formatTime(at)} s 时的命令：`,

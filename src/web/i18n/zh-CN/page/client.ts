@@ -112,6 +112,7 @@ export const chineseClient: typeof englishClient = {
     unknown: '未知',
     absent: '无此键',
     caption: '每个成员各自保存一份键的副本。',
+    putHint: '写入一个新值，看看哪份副本会过时。',
     legend: '过时或缺失：该成员还没有应用最新的写入。',
     readHint: '点击红色单元格，读取该成员过时的副本。',
     read: (member) => `向 ${member} 发送可串行化读`,

@@ -29,5 +29,6 @@ export const chineseFaultToolbar: typeof englishFaultToolbar = {
     explained: '恢复网络，清除所有故障，并重启已停止的成员。',
   },
   faults: { text: '更多故障', short: '更多' },
+  restartFirst: (name) => `先重启 ${name}，以保留多数派`,
   onMember: (name) => `${name} 的故障`,
 };
