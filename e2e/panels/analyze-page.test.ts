@@ -2,6 +2,10 @@
 
 import { axeViolations } from '../support/accessibility.ts';
 import { expect, test } from '../support/playground.ts';
+import { LOADS_PAGE } from '../support/shared-tab.ts';
+
+// A reused page has a `scope` parameter, which would appear in the addresses checked here.
+test.use(LOADS_PAGE);
 
 test('the sample logs are explained, and the report survives a visit to the playground', async ({
   playground,

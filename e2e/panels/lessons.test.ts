@@ -9,6 +9,7 @@ import type { Locator, Page } from '@playwright/test';
 import { axeViolations } from '../support/accessibility.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
+import { LOADS_PAGE } from '../support/shared-tab.ts';
 
 const PHONE = { width: 390, height: 844 };
 
@@ -49,29 +50,34 @@ class LessonPanel {
   }
 }
 
-test('the Course page opens a lesson, and saves and loads the progress', async ({ page }) => {
-  const lesson = new LessonPanel(page);
-  await page.goto('?page=course');
-  await expect(page.getByRole('link', { name: /^Start: One machine/ })).toBeVisible();
-  const chapter = page.getByRole('region', { name: 'One leader' });
-  const row = chapter.getByRole('link', { name: /^The leader dies/ });
-  await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies');
-  await row.click();
-  await lesson.isSeen();
-  await lesson.next.click();
-  await lesson.isAt(2);
-  await page.goBack();
-  await expect(row).toContainText('step 2 of');
-  expect(await axeViolations(page)).toEqual([]);
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save progress' }).click();
-  const file = await (await download).path();
+test.describe('the Course page', () => {
+  // A reused page has a `scope` parameter, which would appear in the addresses checked here.
+  test.use(LOADS_PAGE);
 
-  await page.evaluate(() => localStorage.clear());
-  await page.reload();
-  await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies');
-  await page.locator('input[type=file]').setInputFiles(file);
-  await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies&beat=2');
+  test('opens a lesson, and saves and loads the progress', async ({ page }) => {
+    const lesson = new LessonPanel(page);
+    await page.goto('?page=course');
+    await expect(page.getByRole('link', { name: /^Start: One machine/ })).toBeVisible();
+    const chapter = page.getByRole('region', { name: 'One leader' });
+    const row = chapter.getByRole('link', { name: /^The leader dies/ });
+    await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies');
+    await row.click();
+    await lesson.isSeen();
+    await lesson.next.click();
+    await lesson.isAt(2);
+    await page.goBack();
+    await expect(row).toContainText('step 2 of');
+    expect(await axeViolations(page)).toEqual([]);
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save progress' }).click();
+    const file = await (await download).path();
+
+    await page.evaluate(() => localStorage.clear());
+    await page.reload();
+    await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies');
+    await page.locator('input[type=file]').setInputFiles(file);
+    await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies&beat=2');
+  });
 });
 
 test.describe('a lesson', () => {

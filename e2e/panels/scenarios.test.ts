@@ -1,7 +1,10 @@
 /** Tests for the Examples page, whose cards open just before the event that they show. */
 import { axeViolations } from '../support/accessibility.ts';
 import { expect, Playground, test } from '../support/playground.ts';
-import { FRESH_BROWSER } from '../support/shared-tab.ts';
+import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';
+
+// A reused page has a `scope` parameter, which would appear in the addresses checked here.
+test.use(LOADS_PAGE);
 
 test('a scenario is found by name, opens just before its event, and explains it', async ({
   playground,
