@@ -44,8 +44,12 @@ function keyboard({ keyboard: keys }: Page): Input {
     },
     select: async (list, label) => {
       await tabTo(list);
-      await keys.type(label);
-      await expect(list.locator('option:checked')).toHaveText(label);
+      // The initial cycles through the matching options. Typing the whole label would depend on
+      // machine speed, because the browser forgets the typed prefix after a second.
+      const selected = list.locator('option:checked');
+      for (let presses = 0; presses < 10 && (await selected.textContent()) !== label; presses++)
+        await keys.press(label.charAt(0));
+      await expect(selected).toHaveText(label);
     },
     chooseInMenu: async (item) => {
       await moveTo(item, 'ArrowDown', 'ArrowUp');
@@ -55,6 +59,8 @@ function keyboard({ keyboard: keys }: Page): Input {
 }
 
 async function journey(playground: Playground, input: Input): Promise<void> {
+  // Three elections at the default speed take over a minute on a busy machine.
+  test.slow();
   const { page, requestForm: form, answers, watches } = playground;
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
   const copies = page.getByRole('table', { name: 'Each member’s copy of the keys' });

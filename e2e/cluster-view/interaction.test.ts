@@ -102,7 +102,7 @@ test.describe('menus and commands', () => {
     playground,
     page,
   }) => {
-    await playground.open();
+    await playground.openCluster(7);
     const member = playground.member('etcd-2');
     await expect(member).toContainText('log 8 · commit 8');
     await page.getByRole('button', { name: 'Kill etcd-2' }).press('Enter');

@@ -76,6 +76,8 @@ test.describe('a new user', () => {
   }) => {
     await playground.open();
     const { leader, term } = await playground.waitForLeader();
+    // While paused, the put is certain to be sent before the isolated leader steps down.
+    await playground.pause();
     await page.getByRole('button', { name: 'Partition the network' }).click();
     await page.getByRole('menuitem', { name: /choose members/ }).click();
     await playground.member(leader).locator('.disc').click();
@@ -87,13 +89,17 @@ test.describe('a new user', () => {
     const minorityAnswer = playground.answers
       .getByRole('listitem')
       .filter({ hasText: 'put foo lost' });
+    // At this speed, the request lasts for minutes before it times out.
+    await playground.setSpeed('1/50×');
+    await playground.resume();
     await expect(minority).toContainText('Waiting for a quorum: 1 of 2 copies written.');
+    await playground.setSpeed('1×');
     const second = await playground.waitForLeader({ after: term });
     await playground.request('put', 'foo', { value: 'kept', through: second.leader });
     await expect(
       playground.answers.getByRole('listitem').filter({ hasText: 'put foo kept' }),
     ).toContainText('OK', { timeout: 15_000 });
-    await page.getByRole('button', { name: '1 earlier' }).click({ timeout: 30_000 });
+    await page.getByRole('button', { name: '1 earlier' }).click();
     await expect(minorityAnswer).toContainText('context deadline exceeded');
     await expect(minorityAnswer).toContainText('it may still be applied');
 

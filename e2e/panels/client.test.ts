@@ -1,11 +1,13 @@
 import { axeViolations } from '../support/accessibility.ts';
+import { defaultRunOptions, newRunSpec, runToFragment } from '../support/engine.ts';
 import { expect, test } from '../support/playground.ts';
 
 test('the default target keeps a put and a watch working across the loss of the leader', async ({
   playground,
   page,
 }) => {
-  await page.goto('./');
+  // The seed is fixed because split votes can take so long that the member cancels the watch.
+  await page.goto(`./#${runToFragment(newRunSpec(7, defaultRunOptions()))}`);
   const send = playground.requestForm.getByRole('button', { name: 'Send' });
   await send.click();
   await expect(playground.answers).toContainText('put color blue → OK · revision 2', {
@@ -27,6 +29,8 @@ test('the default target keeps a put and a watch working across the loss of the 
   await playground.resume();
   await expect(put).toContainText('OK · revision 4', { timeout: 30_000 });
   await expect(watch).toContainText('PUT green · revision 4');
+  // The follower's copy is also stale until it has applied the put.
+  await expect(page.locator('.key-table').getByRole('cell', { name: 'green' })).toHaveCount(2);
   await expect(
     page.locator('.key-table').getByRole('cell', { name: 'red stale' }),
   ).toBeInViewport();

@@ -72,7 +72,7 @@ test('a sketch can include dead members and the terms of non-leaders', async ({
     'S2 and S3 go down.',
   ]);
   await tool.getByRole('button', { name: 'Open in the playground' }).click();
-  await expect(playground.member('etcd-1')).toBeVisible();
+  await expect(playground.member('etcd-3')).toHaveAccessibleName(/down/);
   // The run ends in the sketched state, so sketching the running cluster reproduces it.
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: /command/i }).fill('Can this happen');

@@ -53,6 +53,7 @@ test(
     await expect(await playground.request('get', 'a')).toContainText('kept');
 
     await playground.goTo('Course');
+    await expect(message).toContainText('could not be loaded');
     await page.unroute(missing);
     await message.getByRole('button', { name: 'Reload' }).click();
     await expect(page.getByRole('link', { name: /The first election/ })).toBeVisible();
