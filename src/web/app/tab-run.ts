@@ -39,12 +39,16 @@ export function persistRunInTab({ store, actions }: Playground, ended: AbortSign
   let isWriting = false;
   /** Ends the delay between saves early. */
   let wake = (): void => undefined;
+  const save = (run: string | undefined): void => {
+    // Exporting takes time. If a link was followed meanwhile, its entry has no owner yet.
+    if (!ended.aborted && fieldsOf(history.state)['owner'] !== undefined) write(run);
+  };
   const keep = async (): Promise<void> => {
     const { given, frame } = store.getState();
-    if (!given) return write(undefined);
+    if (!given) return save(undefined);
     // A run that cannot be exported cannot be saved here either.
     await actions.sharedRun(frame?.playing ?? false).then(
-      ({ file }) => write(file),
+      ({ file }) => save(file),
       () => undefined,
     );
   };
