@@ -1,7 +1,7 @@
 /**
  * Typed events for every decision of the Raft core, with their reasons. They are rendered as etcd's
- * log lines (log-text.ts) and feed the Events tab. IDs and fields are stable: append only, and never
- * renumber or reorder.
+ * log lines (log-text.ts) and feed the Events tab. IDs and fields are stable: append only, and
+ * never renumber or reorder.
  *
  * Field types:
  * - `id`, `ids`: a node ID, or a list of them
