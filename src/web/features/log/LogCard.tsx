@@ -9,7 +9,7 @@ import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-pau
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { useThrottledState } from '#web/shared/hooks/use-throttled-state.ts';
 import { LOG, logRowHeight } from '#web/features/log/drawing/log-scene.ts';
-import { membersBehind } from '#web/features/log/log-agreement.ts';
+import { canCompareLogs, membersBehind } from '#web/features/log/log-agreement.ts';
 import { LogMatrix } from '#web/features/log/LogMatrix.tsx';
 import '#web/features/log/log.css';
 
@@ -74,7 +74,8 @@ export function LogCard(): JSX.Element {
   const height = useAppState((state) => state.preferences.sizes.log);
   const row = logRowHeight(members.length, useMedia(NARROW));
   const term = Math.max(1, ...members.map(({ lastTerm }) => lastTerm));
-  const behind = membersBehind(members);
+  const canCompare = useAppState(({ frame }) => canCompareLogs(frame?.safety ?? []));
+  const behind = canCompare ? membersBehind(members) : undefined;
   const status =
     behind &&
     (behind.length > 0 ? messages.log.behind(behind) : messages.log.allMatch(members.length));

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import { membersBehind } from '#web/features/log/log-agreement.ts';
+import type { SafetyView } from '#protocol/safety.ts';
+import { canCompareLogs, membersBehind } from '#web/features/log/log-agreement.ts';
 
 const logs = (...ends: readonly (readonly [term: number, index: number])[]): MemberView[] =>
   ends.map(([lastTerm, lastIndex], at) => ({
@@ -26,4 +27,12 @@ describe('membersBehind', () => {
     const separate = logs([2, 9], [2, 9]).map((each) => ({ ...each, role: 'leader' as const }));
     expect(membersBehind(separate)).toBeUndefined();
   });
+});
+
+it('does not compare logs after a guarantee of Raft is violated', () => {
+  const check = (group: SafetyView['group'], state: SafetyView['state']): boolean =>
+    canCompareLogs([{ group, state } as SafetyView]);
+  expect(check('raft', 'violated')).toBe(false);
+  expect(check('raft', 'holds')).toBe(true);
+  expect(check('clients', 'violated')).toBe(true);
 });

@@ -1,6 +1,7 @@
 /** Compares the members' logs by their last entries (Raft §5.3 and §5.4.1). */
 
 import type { MemberView } from '#protocol/frame.ts';
+import type { SafetyView } from '#protocol/safety.ts';
 
 /** Returns whether some leader does not replicate to every other member. */
 const hasOutsiders = (members: readonly MemberView[]): boolean =>
@@ -22,3 +23,7 @@ export function membersBehind(members: readonly MemberView[]): readonly string[]
     .filter((each) => each.lastTerm !== newest.lastTerm || each.lastIndex !== newest.lastIndex)
     .map(({ name }) => name);
 }
+
+/** Returns false once Raft is violated, because equal last entries no longer imply equal logs. */
+export const canCompareLogs = (safety: readonly SafetyView[]): boolean =>
+  !safety.some(({ group, state }) => group === 'raft' && state === 'violated');
