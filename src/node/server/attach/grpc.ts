@@ -5,7 +5,7 @@
 
 import { Client, connectivityState, Metadata } from '@grpc/grpc-js';
 
-import { Code } from '#etcd/api/errors.ts';
+import { Code, ERRORS } from '#etcd/api/errors.ts';
 import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { messageToJson } from '#etcd/api/json/encode.ts';
 import { streamResultLine } from '#etcd/api/json/gateway.ts';
@@ -124,8 +124,7 @@ function call(
     // After a failure, 'error' is emitted before 'end'.
     stream.on('end', () => resolve(responses.answer(200)));
     stream.on('error', (status: CallStatus) => {
-      const endsStream =
-        status.code === Code.DeadlineExceeded && until !== undefined && responses.text !== '';
+      const endsStream = isTimeout(status) && until !== undefined && responses.text !== '';
       resolve(
         endsStream
           ? responses.answer(200)
@@ -137,13 +136,21 @@ function call(
   });
 }
 
+/**
+ * The client and etcd both watch the deadline, and either may notice it first. etcd 3.4 then sends
+ * Go's error text with the code Unknown.
+ */
+const isTimeout = ({ code, details }: CallStatus): boolean =>
+  code === Code.DeadlineExceeded || details === ERRORS.DeadlineExceeded.message;
+
 function troubleOf(
-  { code, details: detail }: CallStatus,
+  status: CallStatus,
   speaksGrpc: boolean,
   millis: number,
 ): GatewayResult | undefined {
+  const { code, details: detail } = status;
   if (detail.startsWith('etcdserver:')) return { type: 'trouble', kind: 'said', detail, code };
-  if (code === Code.DeadlineExceeded) return timedOut(millis);
+  if (isTimeout(status)) return timedOut(millis);
   // grpc-js has no separate code for its own size limit.
   if (code === Code.ResourceExhausted && detail.startsWith('Received message larger'))
     return TOO_LARGE;

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { fromUtf8, toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
@@ -220,6 +220,19 @@ for (const release of ETCD_RELEASES)
         limit: 9,
       } as const;
       expect(await readData(reader, query)).toMatchObject({ error: undefined, changes: [] });
+    });
+
+    it('reports no changes for a quiet range if etcd notices the deadline first', async () => {
+      await putKeys(url, ['a']);
+      const { member, ask } = await attach(url);
+      // The client's own deadline timer never fires, so the status comes from etcd.
+      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+      ends.push(() => vi.useRealTimers());
+      const quiet = { key: utf8('x'), rangeEnd: utf8('y') };
+      expect(await ask({ type: 'changes', member, ...quiet, before: 0, limit: 9 })).toMatchObject({
+        error: undefined,
+        changes: [],
+      });
     });
 
     it('narrows the list when a permission is revoked', async () => {
