@@ -366,6 +366,12 @@ export interface LessonControls {
   answerLesson(choice: string): Promise<void>;
   /** Advances to the next step, or finishes the lesson after the last one. */
   nextStep(): Promise<void>;
+  /** Goes to the start of a step, by index. Going to the current step replays it. */
+  goToStep(step: number): Promise<void>;
+  /** Jumps to the end of the current step, and reveals its answer or solution. */
+  skipStep(): Promise<void>;
+  /** Runs an action or a typed command in a guided task. @param lines in scenario syntax */
+  attemptTask(lines: readonly string[]): Promise<void>;
   /** Demonstrates a solution to the current goal. */
   showWay(): Promise<void>;
   /** Leaves the lesson, keeping the cluster and resuming playback. */

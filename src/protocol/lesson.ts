@@ -3,6 +3,8 @@
  * answers are determined by running the simulation.
  */
 
+import type { GuidedView } from '#protocol/lesson-picture.ts';
+
 /** Translations of a text by language tag (`en`, `zh-CN`). The file's own language comes first. */
 export type LessonText = Readonly<Record<string, string>>;
 
@@ -21,10 +23,11 @@ export type LessonPanel = (typeof LESSON_PANELS)[number];
  * Phase of a lesson step:
  * - `playing`: the simulation runs to the end of the step.
  * - `asking`: it is paused for an answer.
- * - `doing`: it runs until the goal is reached.
+ * - `doing`: it waits for the learner to reach the goal.
+ * - `mistake`: the learner made a wrong move, and can try the step again.
  * - `standing`: the step is complete, and Next advances.
  */
-export type LessonPhase = 'playing' | 'asking' | 'doing' | 'standing';
+export type LessonPhase = 'playing' | 'asking' | 'doing' | 'mistake' | 'standing';
 
 /** An answer choice. `isTrue` is set once the run has revealed it. */
 export interface AnswerView {
@@ -100,6 +103,8 @@ export interface LessonView {
   readonly ways: { readonly own: readonly string[]; readonly known: readonly string[] } | undefined;
   /** The quiz's questions, once it is finished. */
   readonly asked: readonly QuizQuestion[];
+  /** Set if the lesson has a `picture:`, and so decides what the page shows. */
+  readonly guided?: GuidedView;
 }
 
 /** A lesson's entry in the course list. */

@@ -40,6 +40,9 @@ export function lessonControls(session: Session): LessonControls {
         session.endLesson();
         if (session.run !== undefined) session.resume(session.run);
       }),
+    goToStep: (step) => withGuide((open) => open.begin(step)),
+    skipStep: () => withGuide((open) => open.skip()),
+    attemptTask: (lines) => withGuide((open) => open.attempt(lines)),
     showWay: () => withGuide((open) => open.showWay()),
     leaveLesson: () =>
       withGuide(async () => {

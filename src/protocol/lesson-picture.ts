@@ -1,0 +1,118 @@
+/** What a step of a guided lesson draws and points at. See docs/reference/lesson-format.md. */
+
+import type { LessonText } from '#protocol/lesson.ts';
+
+/** Details of the cluster that stay hidden until a lesson asks for them. */
+export const PICTURE_DETAILS = [
+  'roles',
+  'terms',
+  'timers',
+  'votes',
+  'messages',
+  'heartbeats',
+  'quorum',
+] as const;
+export type PictureDetail = (typeof PICTURE_DETAILS)[number];
+
+/** Panels below the cluster. A picture has at most one, so that it fits on a phone. */
+export const PICTURE_PANELS = ['log', 'keys', 'history', 'sizes', 'disks', 'safety'] as const;
+export type PicturePanel = (typeof PICTURE_PANELS)[number];
+
+export interface LessonPicture {
+  readonly hasCluster: boolean;
+  readonly details: readonly PictureDetail[];
+  /** The key whose value is drawn inside each member. */
+  readonly valueKey: string | undefined;
+  readonly panel: PicturePanel | undefined;
+  /** Limits the `keys` and `history` panels. Empty for all keys. */
+  readonly prefix: string;
+}
+
+export interface LessonHighlight {
+  readonly kind:
+    | 'member'
+    | 'term'
+    | 'timer'
+    | 'value'
+    | 'row'
+    | 'entry'
+    | 'client'
+    | 'key'
+    | 'revision'
+    | 'messages'
+    | 'partition'
+    | 'quorum'
+    | 'panel'
+    | 'output';
+  /** A member, client or key. Without it, a member's part is highlighted on every member. */
+  readonly name?: string;
+  /** A log index or a revision. */
+  readonly index?: number;
+}
+
+/** Returns the name that an element carries in `data-highlight` while it shows this highlight. */
+export const highlightId = ({ kind, name, index }: LessonHighlight): string =>
+  [kind, index, name].filter((part) => part !== undefined).join(':');
+
+/** Returns the name under which a client is shown. `anna_1` and `anna_2` are both `anna`. */
+export const shownClientName = (name: string): string => name.replace(/_\d+$/, '');
+
+/** Output of a command. Times are in virtual µs. */
+export interface TranscriptOutput {
+  readonly at: number;
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+/** A command and everything that it prints. The page shows only what has happened by now. */
+export interface TranscriptEntry {
+  readonly at: number;
+  /** As returned by {@link shownClientName}. */
+  readonly client: string;
+  /** The member that the command was sent to, if the lesson chose one. */
+  readonly member: string | undefined;
+  readonly line: string;
+  /** Standard input, such as the text of a transaction. */
+  readonly input: string;
+  readonly output: readonly TranscriptOutput[];
+  /** Whether it starts or prints in the current step. */
+  readonly isCurrent: boolean;
+}
+
+/** A button in a task. */
+export interface TaskActionView {
+  readonly label: LessonText;
+  /** The lines that it runs, in scenario syntax. Pass them to `attemptTask`. */
+  readonly lines: readonly string[];
+  /** Whether the learner has used it and the solution does not need it again. */
+  readonly isUsed: boolean;
+}
+
+/** The response to the learner's latest action, while the task is not complete. */
+export type TaskFeedback =
+  /** The action is part of the solution, and more is needed. */
+  | { readonly type: 'progress' }
+  /** The action has played, but the goal is not met. */
+  | { readonly type: 'unmet' }
+  /** The phase is `mistake`. A wrong decision in a takeover has no text. */
+  | { readonly type: 'mistake'; readonly text: LessonText | undefined }
+  /** The command was not run. */
+  | { readonly type: 'refused'; readonly message: string }
+  | { readonly type: 'endless' };
+
+/** The parts of a lesson's view that only guided lessons have. */
+export interface GuidedView {
+  readonly picture: LessonPicture;
+  readonly caption: LessonText | undefined;
+  readonly highlights: readonly LessonHighlight[];
+  /** The commands in the current cluster, oldest first. */
+  readonly transcript: readonly TranscriptEntry[];
+  /** Preformatted text that is not simulated, such as an illustration or a checklist. */
+  readonly snippet: { readonly title: LessonText | undefined; readonly text: string } | undefined;
+  /** Paragraphs of the "In real etcd" note. */
+  readonly notes: readonly LessonText[];
+  /** If set, the step asks for an explanation in the learner's own words. */
+  readonly sampleAnswer: LessonText | undefined;
+  readonly actions: readonly TaskActionView[];
+  readonly feedback: TaskFeedback | undefined;
+}
