@@ -114,6 +114,9 @@ export function lessonActions(tools: ActionContext) {
       if (next === undefined) send(controller.nextStep());
       else openLesson(next, 0);
     },
+    goToStep: (step: number) => send(controller.goToStep(step)),
+    skipStep: () => send(controller.skipStep()),
+    attemptTask: (lines: readonly string[]) => send(controller.attemptTask(lines)),
     showWay: () => send(controller.showWay()),
     leaveLesson: () => send(controller.leaveLesson()),
     /** Permanently dismisses the introduction. */
