@@ -7,6 +7,7 @@ import type { ExplainMessages } from '#web/i18n/en/cluster/why.ts';
 import type { englishCourse } from '#web/i18n/en/learning/course.ts';
 import type { englishDecisionPoint } from '#web/i18n/en/learning/decision-point.ts';
 import type { englishExamples } from '#web/i18n/en/learning/examples.ts';
+import type { englishPlayer } from '#web/i18n/en/learning/player.ts';
 import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
 import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
@@ -26,6 +27,7 @@ export interface Namespaces {
   readonly examples: typeof englishExamples;
   readonly incident: typeof englishIncident;
   readonly inspect: InspectMessages;
+  readonly player: typeof englishPlayer;
   readonly reachability: typeof englishReachability;
   readonly remote: RemoteMessages;
   readonly snapshot: SnapshotMessages;

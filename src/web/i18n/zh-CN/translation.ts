@@ -8,6 +8,7 @@ import { chineseWhy } from '#web/i18n/zh-CN/cluster/why.ts';
 import { chineseCourse } from '#web/i18n/zh-CN/learning/course.ts';
 import { chineseDecisionPoint } from '#web/i18n/zh-CN/learning/decision-point.ts';
 import { chineseExamples } from '#web/i18n/zh-CN/learning/examples.ts';
+import { chinesePlayer } from '#web/i18n/zh-CN/learning/player.ts';
 import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
@@ -27,6 +28,7 @@ export const translation: Namespaces = {
   examples: chineseExamples,
   incident: chineseIncident,
   inspect: chineseInspect,
+  player: chinesePlayer,
   reachability: chineseReachability,
   remote: chineseRemote,
   snapshot: chineseSnapshot,

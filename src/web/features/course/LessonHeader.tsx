@@ -1,0 +1,50 @@
+/** A lesson's title and progress, with a link back to the page that lists it. */
+
+import type { JSX } from 'react';
+import type { LessonView } from '#protocol/lesson.ts';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { listRouteOf } from '#web/features/course/lesson-list.ts';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+import '#web/features/course/lesson-header.css';
+
+interface LessonHeaderProps {
+  readonly lesson: LessonView;
+  /** Fits the header on one line, for the top of a phone's screen. */
+  readonly isCompact?: boolean;
+}
+
+export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): JSX.Element {
+  const messages = usePlayerMessages();
+  const { name, title, chapter, beat, beats } = lesson;
+  const list = listRouteOf(name);
+  const listName = list.page === 'course' ? messages.allLessons : messages.allExamples;
+  const heading = (
+    <h2>
+      <Sentence text={title} />
+    </h2>
+  );
+  if (isCompact)
+    return (
+      <header className="lesson-header-compact">
+        <PageLink to={list} aria-label={listName}>
+          ←
+        </PageLink>
+        {heading}
+        <span className="lesson-position">{messages.shortPosition(beat + 1, beats)}</span>
+      </header>
+    );
+  return (
+    <div className="lesson-header">
+      <PageLink to={list} title={listName}>
+        <span aria-hidden>← </span>
+        {chapter === undefined ? listName : <Sentence text={chapter} />}
+      </PageLink>
+      <span className="lesson-position">{messages.position(beat + 1, beats)}</span>
+      <div className="lesson-progress" aria-hidden>
+        <i style={{ width: `${(100 * (beat + 1)) / beats}%` }} />
+      </div>
+      {heading}
+    </div>
+  );
+}
