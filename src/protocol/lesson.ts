@@ -43,12 +43,6 @@ export interface LessonClientResponse {
   readonly isError: boolean;
 }
 
-/**
- * Returns whether a lesson is part of the course. Course lessons have a numeric prefix, and
- * scenarios do not.
- */
-export const isCourseLesson = (name: string): boolean => /^\d/.test(name);
-
 /** A quiz question, for the summary page. */
 export interface QuizQuestion {
   /** Index of its lesson step. */

@@ -10,14 +10,12 @@ import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 
 import {
-  COURSE_CATALOG,
   EXAMPLE_CATALOG,
   EXAMPLE_IDS,
   exampleText,
   parseExample,
   playbackSeconds,
   playExample,
-  summarizeCourse,
   summarizeExample,
 } from './catalogs.ts';
 import { captureExample } from './example-picture.ts';
@@ -29,10 +27,6 @@ const FIRST_ACTION_SECONDS_MAX = 2;
 const MOMENT_SECONDS_MAX = 8;
 
 describe('the generated lists (to update them, run npm run docs)', () => {
-  it('have every lesson of the course', () => {
-    expect(JSON.parse(readFileSync(COURSE_CATALOG, 'utf8'))).toEqual(summarizeCourse());
-  });
-
   it('have every example', () => {
     expect(Object.keys(examples)).toEqual(EXAMPLE_IDS);
     const files = (ids: readonly string[]) => ids.map((id) => `${id}.play`).sort();

@@ -3,7 +3,7 @@
  * open without loading or running any lesson.
  */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 
 import {
   exampleSectionOf,
@@ -12,17 +12,15 @@ import {
   type ExampleSummary,
 } from '#protocol/examples.ts';
 import { knownIssueFile } from '#protocol/known-issues.ts';
-import type { LessonSummary } from '#protocol/lesson.ts';
-import { summarizeLessons } from '#runtime/course/open-lesson.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
+import { updateCourseCatalog } from './course-catalog.ts';
 import { captureExample } from './example-picture.ts';
 import { updateGeneratedFile } from './generated-file.ts';
 
-export const COURSE_CATALOG = 'src/web/features/course/page/catalog.json';
 export const EXAMPLE_CATALOG = 'src/web/features/examples/catalog.json';
 
 const CONTENT = new URL('../../content/', import.meta.url);
@@ -98,18 +96,11 @@ export function summarizeExample(lesson: Lesson, step: PlayedStep): ExampleSumma
   };
 }
 
-export const summarizeCourse = (): readonly LessonSummary[] =>
-  summarizeLessons(
-    readdirSync(new URL('lessons', CONTENT))
-      .sort()
-      .map((file) => [file.replace(/\.play$/, ''), readContent(`lessons/${file}`)]),
-  );
-
 export async function updateCatalogs(): Promise<void> {
   const examples = EXAMPLE_IDS.map((id) => {
     const lesson = parseExample(exampleText(id));
     return [id, summarizeExample(lesson, playExample(lesson))] as const;
   });
   await updateGeneratedFile(EXAMPLE_CATALOG, JSON.stringify(Object.fromEntries(examples)));
-  await updateGeneratedFile(COURSE_CATALOG, JSON.stringify(summarizeCourse()));
+  await updateCourseCatalog();
 }

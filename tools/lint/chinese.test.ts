@@ -10,10 +10,11 @@ const under = (folder: string, name: RegExp): readonly string[] =>
 
 const CATALOGS = [...under('src/web/i18n/zh-CN', /\.ts$/), 'src/analysis/incident/messages/zh.ts'];
 const LESSONS = under('content', /\.play$/);
-const LINES = [...CATALOGS, ...LESSONS, 'docs/README.zh-CN.md'].flatMap((path) =>
-  readFileSync(new URL(path, ROOT), 'utf8')
-    .split('\n')
-    .map((text, at) => ({ place: `${path}:${at + 1}`, text })),
+const LINES = [...CATALOGS, ...LESSONS, 'content/course.json', 'docs/README.zh-CN.md'].flatMap(
+  (path) =>
+    readFileSync(new URL(path, ROOT), 'utf8')
+      .split('\n')
+      .map((text, at) => ({ place: `${path}:${at + 1}`, text })),
 );
 
 const linesWith = (pattern: RegExp): readonly string[] =>

@@ -8,7 +8,6 @@ import { lintLesson } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { isQuiz } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
-import { isCourseLesson } from '#protocol/lesson.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
@@ -20,7 +19,7 @@ const FILES = nonEmpty(readdirSync(FOLDER), 'lessons');
 describe('course lessons', () => {
   it.each([...FILES, ...SCENARIO_IDS.map((id) => `${id}.play`)])('%s', (file) => {
     const read = readLesson(
-      readFileSync(new URL(file, isCourseLesson(file) ? FOLDER : SCENARIOS), 'utf8'),
+      readFileSync(new URL(file, FILES.includes(file) ? FOLDER : SCENARIOS), 'utf8'),
     );
     if (read.type === 'error') throw new Error(`${file}:${read.line}: ${read.message}`);
     const { lesson } = read;

@@ -1,7 +1,7 @@
-/** The course's lessons and their short variants, each loaded on demand. */
+/** The course's lessons and the examples, each loaded on demand. */
 
 import type { LessonFiles } from '#web/store/actions/action-context.ts';
-import { isCourseLesson } from '#protocol/lesson.ts';
+import { currentLessonName } from '#protocol/course/outline.ts';
 
 const LOADERS = import.meta.glob<string>('../../../content/**/*.play', {
   query: '?raw',
@@ -11,6 +11,5 @@ const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1, -
 const BY_NAME = new Map(Object.entries(LOADERS).map(([path, load]) => [nameOf(path), load]));
 
 export const lessonFiles: LessonFiles = {
-  names: [...BY_NAME.keys()].filter(isCourseLesson).sort(),
-  text: async (name) => BY_NAME.get(name)?.(),
+  text: async (name) => BY_NAME.get(currentLessonName(name))?.(),
 };

@@ -84,7 +84,7 @@ export function openRemotePage(element: HTMLElement): RemotePageHandle {
     judgeHistory: () => nothing,
     readSnapshot: () => nothing,
     readIncident: () => nothing,
-    lessons: { names: [], text: async () => undefined },
+    lessons: { text: async () => undefined },
     wall: () => performance.now(),
     copy: async () => false,
     addressWith: (fragment) => `#${fragment}`,

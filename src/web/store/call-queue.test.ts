@@ -51,9 +51,9 @@ describe('a lesson that cannot be opened', () => {
   it('offers a reload if its file fails to load, and leaves the cluster and other lessons usable', async () => {
     const text = (): Promise<string> =>
       Promise.reject(new TypeError('Failed to fetch dynamically imported module: x.js'));
-    const { actions, store } = testPlayground({ lessons: { names: ['01-one'], text } });
+    const { actions, store } = testPlayground({ lessons: { text } });
     actions.receive(update());
-    actions.openLesson('01-one');
+    actions.openLesson('quorum');
     await settled();
     expect(store.getState()).toMatchObject({
       phase: 'ready',

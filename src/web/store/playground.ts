@@ -45,7 +45,7 @@ function createTools(given: PageEnvironment): ActionContext {
     loaded.catch(noteLoadFailure);
     return loaded;
   };
-  const env = { ...given, controller, lessons: { ...given.lessons, text } };
+  const env = { ...given, controller, lessons: { text } };
   const preferences = readPreferences(env.storage);
   const language = preferences.language ?? languageFor(env.languages);
   const theme = preferences.theme ?? (env.prefersDark ? 'dark' : 'light');

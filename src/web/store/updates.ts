@@ -2,7 +2,8 @@
 
 import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
-import { isCourseLesson, type LessonView } from '#protocol/lesson.ts';
+import { isCourseLesson } from '#protocol/course/outline.ts';
+import type { LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import {

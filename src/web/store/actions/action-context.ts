@@ -84,8 +84,6 @@ export type MemberVerb = 'kill' | 'restart' | 'freeze' | 'thaw' | 'isolate' | 't
 
 /** Lazily loaded lesson files. */
 export interface LessonFiles {
-  /** Lesson names in course order. */
-  readonly names: readonly string[];
   /** Resolves to undefined for an unknown name. */
   readonly text: (name: string) => Promise<string | undefined>;
 }

@@ -7,7 +7,7 @@ import { testPlayground, update, PATIENCE } from '#web/store/testing/test-playgr
 
 describe('lesson actions', () => {
   const lesson: LessonView = {
-    name: '02-two',
+    name: 'final-quiz',
     title: { en: 'Two' },
     chapter: undefined,
     beat: 0,
@@ -45,11 +45,11 @@ describe('lesson actions', () => {
     actions.receive(update({ lesson: { ...lesson, beat: 1 } }));
     const again = testPlayground({ stored });
     expect(again.store.getState().course).toMatchObject({
-      last: '02-two',
-      lessons: { '02-two': { beat: 1, done: false, answers: { 0: false } } },
+      last: 'final-quiz',
+      lessons: { 'final-quiz': { beat: 1, done: false, answers: { 0: false } } },
     });
-    actions.openLesson('02-two');
-    await vi.waitFor(() => expect(sent).toEqual(['open 02-two lesson: Two 1']), PATIENCE);
+    actions.openLesson('final-quiz');
+    await vi.waitFor(() => expect(sent).toEqual(['open final-quiz lesson: Two 1']), PATIENCE);
     await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
     actions.receive(
       update({
@@ -58,7 +58,7 @@ describe('lesson actions', () => {
     );
     expect(store.getState().course).toMatchObject({
       last: undefined,
-      lessons: { '02-two': { beat: 0, done: true, answers: { 0: false, 1: true } } },
+      lessons: { 'final-quiz': { beat: 0, done: true, answers: { 0: false, 1: true } } },
     });
     // This is the last lesson, so no other lesson follows.
     actions.nextStep();
@@ -74,7 +74,7 @@ describe('lesson actions', () => {
     const { actions, store, controller } = testPlayground();
     controller.openLesson = async () => ({ type: 'ok' });
     actions.navigate({ page: 'course' });
-    actions.openLesson('02-two');
+    actions.openLesson('final-quiz');
     if (chosen !== undefined) actions.navigate({ page: chosen });
     await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
     expect(store.getState().route.page).toBe(shown);
@@ -86,10 +86,10 @@ describe('lesson actions', () => {
       sent.push(`open ${name} ${beat}`);
       return { type: 'ok' };
     };
-    const end: LessonView = { ...lesson, name: '01-one', beat: 1, phase: 'standing' };
+    const end: LessonView = { ...lesson, name: 'revision-bump', beat: 1, phase: 'standing' };
     actions.receive(update({ lesson: end }));
     actions.nextStep();
-    await vi.waitFor(() => expect(sent).toEqual(['open 02-two 0']), PATIENCE);
+    await vi.waitFor(() => expect(sent).toEqual(['open final-quiz 0']), PATIENCE);
     const answered = { ...lesson, phase: 'standing', right: 'etcd-1' } as const;
     for (const chosen of ['etcd-2', 'etcd-1'])
       actions.receive(update({ lesson: { ...answered, chosen } }));
@@ -145,15 +145,18 @@ describe('lesson actions', () => {
     const open = (text: string): void => actions.openFile(new File([text], 'course.json'));
     open(
       progressToFile({
-        lessons: { '02-two': { beat: 0, done: true }, '01-one': { beat: 3, done: false } },
-        last: '01-one',
+        lessons: {
+          'final-quiz': { beat: 0, done: true },
+          'revision-bump': { beat: 3, done: false },
+        },
+        last: 'revision-bump',
         declined: false,
       }),
     );
     await vi.waitFor(() => expect(store.getState().route.page).toBe('course'), PATIENCE);
     expect(store.getState().course).toMatchObject({
-      last: '02-two',
-      lessons: { '02-two': { beat: 1, done: true }, '01-one': { beat: 3, done: false } },
+      last: 'final-quiz',
+      lessons: { 'final-quiz': { beat: 1, done: true }, 'revision-bump': { beat: 3, done: false } },
     });
     const { course } = store.getState();
     const refused = async (text: string): Promise<unknown> => {
@@ -195,7 +198,9 @@ describe('lesson actions', () => {
     expect(store.getState().hands).toEqual([0, 14, 3]);
     actions.receive(update({ lesson: { ...asked, beat: 1 } }));
     expect(store.getState().hands).toEqual([]);
-    expect(actions.lessonLink('02-two', 1)).toBe('https://example.org/?lesson=02-two&beat=2');
+    expect(actions.lessonLink('final-quiz', 1)).toBe(
+      'https://example.org/?lesson=final-quiz&beat=2',
+    );
   });
 
   it('ignores stored progress in an unknown format', () => {

@@ -6,6 +6,12 @@
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
+import {
+  COURSE_LESSONS,
+  currentLessonName,
+  lessonAfterOnPath,
+  RENAMED_LESSONS,
+} from '#protocol/course/outline.ts';
 import { exampleSectionOf } from '#protocol/examples.ts';
 
 /** Returns the kind of item that the current question expects the user to click, if any. */
@@ -48,10 +54,13 @@ export function lessonActions(tools: ActionContext) {
     return controller.lessonSummaries(files);
   };
   const nameAfter = (name: string): string | undefined => {
-    const names: readonly string[] = exampleSectionOf(name)?.examples ?? lessons.names;
-    return names.includes(name) ? names[names.indexOf(name) + 1] : undefined;
+    const names: readonly string[] = exampleSectionOf(name)?.examples ?? [];
+    return names.includes(name) ? names[names.indexOf(name) + 1] : lessonAfterOnPath(name, 'full');
   };
-  const openLesson = (name = lessons.names[0] ?? '', beat?: number): void => {
+  const openLesson = (given = COURSE_LESSONS[0] ?? '', step?: number): void => {
+    const name = currentLessonName(given);
+    // The steps of a replaced lesson do not correspond to those of its successor.
+    const beat = RENAMED_LESSONS.has(given) ? 0 : step;
     store.setState({ lessonOpening: name });
     const { course, route } = store.getState();
     const opened = lessons.text(name).then((text) => {

@@ -130,8 +130,7 @@ export function testPlayground({
     findDecision: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     readIncident: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     lessons: {
-      names: ['01-one', '02-two'],
-      text: async (name) => (name === '02-two' ? 'lesson: Two' : undefined),
+      text: async (name) => (name === 'final-quiz' ? 'lesson: Two' : undefined),
     },
     wall: () => 0,
     copy: async () => true,

@@ -1,7 +1,7 @@
 /** The header of every page: the navigation and the site-wide controls. */
 
 import { useState, type JSX } from 'react';
-import { isCourseLesson } from '#protocol/lesson.ts';
+import { isCourseLesson } from '#protocol/course/outline.ts';
 import { PAGES, type PageId } from '#web/store/navigation/route.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';

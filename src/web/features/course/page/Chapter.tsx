@@ -1,7 +1,7 @@
 /** A chapter's lessons, with the user's progress. */
 
 import { useId, type JSX } from 'react';
-import type { LessonSummary } from '#protocol/lesson.ts';
+import type { CourseLesson } from '#protocol/course/catalog.ts';
 import { lessonNumber } from '#web/features/course/lesson-number.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { savedStepOf } from '#web/features/course/page/next-lesson.ts';
@@ -15,7 +15,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 
 interface LessonRowProps {
-  readonly lesson: LessonSummary;
+  readonly lesson: CourseLesson;
   readonly isNext: boolean;
 }
 
@@ -49,7 +49,7 @@ function LessonRow({ lesson, isNext }: LessonRowProps): JSX.Element {
 
 interface ChapterProps {
   readonly title: string;
-  readonly lessons: readonly LessonSummary[];
+  readonly lessons: readonly CourseLesson[];
   /** The name of the suggested lesson. */
   readonly next: string | undefined;
 }

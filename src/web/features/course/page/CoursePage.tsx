@@ -1,7 +1,7 @@
 /** Lists the lessons by chapter. `npm run docs` generates the list from the lesson files. */
 
 import { useRef, type JSX } from 'react';
-import type { LessonSummary } from '#protocol/lesson.ts';
+import type { CourseLesson } from '#protocol/course/catalog.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import catalog from '#web/features/course/page/catalog.json' with { type: 'json' };
 import { Chapter } from '#web/features/course/page/Chapter.tsx';
@@ -15,7 +15,7 @@ import { saveFile } from '#web/shared/save-file.ts';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import '#web/features/course/page/course.css';
 
-const COURSE: readonly LessonSummary[] = catalog;
+const COURSE: readonly CourseLesson[] = catalog.lessons;
 
 /** Exports and imports course progress. */
 function ProgressFile(): JSX.Element {
@@ -45,8 +45,6 @@ export function CoursePage(): JSX.Element {
   const localize = useLocalizeLessonText();
   const progress = useAppState((state) => state.course);
   const next = nextLessonOf(COURSE, progress);
-  const chapterOf = ({ chapter }: LessonSummary): string =>
-    chapter === undefined ? '' : localize(chapter)[1];
   return (
     <div className="course">
       <div className="course-heading">
@@ -62,11 +60,11 @@ export function CoursePage(): JSX.Element {
         )}
       </div>
       <div className="course-chapters">
-        {[...new Set(COURSE.map(chapterOf))].map((title) => (
+        {catalog.chapters.map(({ title, lessons }) => (
           <Chapter
-            key={title}
-            title={title}
-            lessons={COURSE.filter((lesson) => chapterOf(lesson) === title)}
+            key={title.en}
+            title={localize(title)[1]}
+            lessons={COURSE.filter(({ name }) => lessons.includes(name))}
             next={next?.lesson.name}
           />
         ))}

@@ -1,13 +1,13 @@
-import type { LessonSummary } from '#protocol/lesson.ts';
+import type { CourseLesson } from '#protocol/course/catalog.ts';
 import type { CourseProgress } from '#web/store/saved/course-progress.ts';
 
 export interface NextLesson {
-  readonly lesson: LessonSummary;
+  readonly lesson: CourseLesson;
   readonly action: 'start' | 'resume' | 'review';
 }
 
 /** Returns the saved step of a lesson. The lesson may have become shorter since. */
-export const savedStepOf = ({ name, beats }: LessonSummary, progress: CourseProgress): number =>
+export const savedStepOf = ({ name, beats }: CourseLesson, progress: CourseProgress): number =>
   Math.min(progress.lessons[name]?.beat ?? 0, beats - 1);
 
 /**
@@ -15,10 +15,10 @@ export const savedStepOf = ({ name, beats }: LessonSummary, progress: CourseProg
  * first one that was skipped.
  */
 export function nextLessonOf(
-  course: readonly LessonSummary[],
+  course: readonly CourseLesson[],
   { lessons, last }: CourseProgress,
 ): NextLesson | undefined {
-  const isDone = ({ name }: LessonSummary): boolean => lessons[name]?.done === true;
+  const isDone = ({ name }: CourseLesson): boolean => lessons[name]?.done === true;
   const unfinished =
     course.find(({ name }) => name === last) ??
     course[course.findLastIndex(isDone) + 1] ??

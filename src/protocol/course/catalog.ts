@@ -1,0 +1,46 @@
+/** The format of content/course.json, and the list that `npm run docs` derives from it. */
+
+import type { LessonText } from '#protocol/lesson.ts';
+
+/** A chapter, a path, or the extra lessons that a path suggests. */
+export interface LessonGroup {
+  readonly title: LessonText;
+  /** One line that says what the lessons teach. */
+  readonly summary: LessonText;
+  /** Lesson IDs, in order. */
+  readonly lessons: readonly string[];
+}
+
+export interface CoursePath extends LessonGroup {
+  readonly id: string;
+  /** Suggestions for a learner who has reached the end. */
+  readonly end: {
+    readonly summary: LessonText;
+    readonly extra?: LessonGroup;
+    /** The ID of the path to take next. */
+    readonly path?: string;
+    /** The page to visit next, as in `?page=`. */
+    readonly page?: string;
+  };
+}
+
+export interface CourseOutline {
+  readonly chapters: readonly LessonGroup[];
+  readonly paths: readonly CoursePath[];
+  /** Maps the ID of each lesson that a release had to the lesson that replaces it. */
+  readonly renamed: Readonly<Record<string, string>>;
+}
+
+export interface CourseLesson {
+  readonly name: string;
+  readonly title: LessonText;
+  readonly beats: number;
+  /** Estimated time to finish the lesson. */
+  readonly minutes: number;
+  readonly isQuiz: boolean;
+}
+
+export interface CourseCatalog extends Omit<CourseOutline, 'renamed'> {
+  /** In course order. */
+  readonly lessons: readonly CourseLesson[];
+}

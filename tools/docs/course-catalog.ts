@@ -1,0 +1,82 @@
+/** Derives the course page's list and the page's lesson IDs from content/course.json. */
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+
+import type { CourseCatalog, CourseLesson, CourseOutline } from '#protocol/course/catalog.ts';
+import type { LessonText } from '#protocol/lesson.ts';
+import { isQuiz, type Lesson, type LessonStep } from '#runtime/lessons/lesson.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+
+import { updateGeneratedFile } from './generated-file.ts';
+
+export const COURSE_CATALOG = 'src/web/features/course/page/catalog.json';
+export const COURSE_IDS = 'src/protocol/course/ids.json';
+
+const LESSONS = new URL('../../content/lessons/', import.meta.url);
+
+// The assertion is checked by course-catalog.test.ts.
+export const OUTLINE = JSON.parse(
+  readFileSync(new URL('../course.json', LESSONS), 'utf8'),
+) as CourseOutline;
+
+const WORDS_PER_MINUTE = 200;
+/** Time to watch a step, and to decide or act if it asks for that. */
+const STEP_SECONDS: Readonly<Record<LessonStep['type'], number>> = {
+  see: 3,
+  understand: 3,
+  predict: 8,
+  do: 6,
+};
+
+/** Returns the text that every learner reads, without notes and explanations of wrong answers. */
+const textOf = (step: LessonStep): readonly (LessonText | undefined)[] => [
+  step.text,
+  step.because,
+  ...(step.type === 'predict' ? step.answers.map(({ text }) => text) : []),
+];
+
+export function estimateMinutes({ beats }: Lesson): number {
+  const words = beats.flatMap(textOf).flatMap((text) => text?.['en']?.match(/\S+/g) ?? []);
+  const seconds = beats.reduce((sum, { type }) => sum + STEP_SECONDS[type], 0);
+  return Math.max(1, Math.round(words.length / WORDS_PER_MINUTE + seconds / 60));
+}
+
+/** Returns a lesson with its translations, or undefined if it has no file. */
+export function readCourseLesson(name: string): Lesson | undefined {
+  const file = new URL(`${name}.play`, LESSONS);
+  if (!existsSync(file)) return undefined;
+  const read = readLesson(readFileSync(file, 'utf8'));
+  if (read.type === 'error') throw new Error(`${name}.play:${read.line}: ${read.message}`);
+  return read.lesson;
+}
+
+/** Returns the IDs of the lesson files. */
+export const lessonFileNames = (): readonly string[] =>
+  readdirSync(LESSONS).flatMap((file) => /^(.+)\.play$/.exec(file)?.[1] ?? []);
+
+function summarizeLesson(name: string): readonly CourseLesson[] {
+  const lesson = readCourseLesson(name);
+  if (lesson === undefined) return [];
+  const { title, beats } = lesson;
+  return [
+    { name, title, beats: beats.length, minutes: estimateMinutes(lesson), isQuiz: isQuiz(lesson) },
+  ];
+}
+
+export const summarizeCourse = (): CourseCatalog => ({
+  chapters: OUTLINE.chapters,
+  paths: OUTLINE.paths,
+  lessons: OUTLINE.chapters.flatMap(({ lessons }) => lessons.flatMap(summarizeLesson)),
+});
+
+export const courseIds = (): object => ({
+  paths: Object.fromEntries(
+    OUTLINE.paths.map(({ id, lessons, end }) => [id, { lessons, extra: end.extra?.lessons ?? [] }]),
+  ),
+  renamed: OUTLINE.renamed,
+});
+
+export async function updateCourseCatalog(): Promise<void> {
+  await updateGeneratedFile(COURSE_IDS, JSON.stringify(courseIds()));
+  await updateGeneratedFile(COURSE_CATALOG, JSON.stringify(summarizeCourse()));
+}
