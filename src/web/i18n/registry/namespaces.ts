@@ -8,6 +8,7 @@ import type { englishCourse } from '#web/i18n/en/learning/course.ts';
 import type { englishDecisionPoint } from '#web/i18n/en/learning/decision-point.ts';
 import type { englishExamples } from '#web/i18n/en/learning/examples.ts';
 import type { englishPlayer } from '#web/i18n/en/learning/player.ts';
+import type { englishLessonPanels } from '#web/i18n/en/learning/lesson-panels.ts';
 import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
 import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
@@ -28,6 +29,7 @@ export interface Namespaces {
   readonly incident: typeof englishIncident;
   readonly inspect: InspectMessages;
   readonly player: typeof englishPlayer;
+  readonly lessonPanels: typeof englishLessonPanels;
   readonly reachability: typeof englishReachability;
   readonly remote: RemoteMessages;
   readonly snapshot: SnapshotMessages;

@@ -9,6 +9,7 @@ import { chineseCourse } from '#web/i18n/zh-CN/learning/course.ts';
 import { chineseDecisionPoint } from '#web/i18n/zh-CN/learning/decision-point.ts';
 import { chineseExamples } from '#web/i18n/zh-CN/learning/examples.ts';
 import { chinesePlayer } from '#web/i18n/zh-CN/learning/player.ts';
+import { chineseLessonPanels } from '#web/i18n/zh-CN/learning/lesson-panels.ts';
 import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
@@ -29,6 +30,7 @@ export const translation: Namespaces = {
   incident: chineseIncident,
   inspect: chineseInspect,
   player: chinesePlayer,
+  lessonPanels: chineseLessonPanels,
   reachability: chineseReachability,
   remote: chineseRemote,
   snapshot: chineseSnapshot,

@@ -1,0 +1,139 @@
+/** The commands of a guided lesson and their output, as in a terminal. */
+
+import { useLayoutEffect, useRef, useState, type JSX } from 'react';
+import {
+  shownClientName,
+  type GuidedView,
+  type TranscriptEntry,
+} from '#protocol/lesson-picture.ts';
+import { highlightProps } from '#web/features/course/highlight.ts';
+import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
+import {
+  featuredEntries,
+  isAboutOutput,
+  lastChange,
+  transcriptAt,
+  txnParts,
+} from '#web/features/course/panels/transcript-view.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/course/panels/panels.css';
+import '#web/features/course/panels/transcript.css';
+
+function Input({ entry }: { readonly entry: TranscriptEntry }): JSX.Element | undefined {
+  const messages = usePanelMessages().transcript;
+  const parts = txnParts(entry);
+  if (parts === undefined)
+    return entry.input === '' ? undefined : (
+      <pre className="transcript-input">{entry.input.trimEnd()}</pre>
+    );
+  return (
+    <dl className="transcript-input">
+      {parts.map(({ name, lines }) => (
+        <div key={name}>
+          <dt>{messages.txn[name]}</dt>
+          <dd>{lines.join('\n')}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+interface CommandProps {
+  readonly entry: TranscriptEntry;
+  /** Whether it is the latest command of its client. */
+  readonly isLatest: boolean;
+}
+
+function Command({ entry, isLatest }: CommandProps): JSX.Element {
+  const messages = usePanelMessages().transcript;
+  const isActive = useAppState(({ frame }) =>
+    frame?.clients.some(
+      ({ name, activity }) => activity !== undefined && shownClientName(name) === entry.client,
+    ),
+  );
+  return (
+    <li>
+      <p className="transcript-line">
+        <span className="transcript-client">
+          {entry.client}
+          {entry.member !== undefined && ` → ${entry.member}`} ${' '}
+        </span>
+        {entry.line}
+      </p>
+      <Input entry={entry} />
+      {entry.output.map(({ text, isError }, at) => (
+        <pre
+          key={at}
+          data-error={isError || undefined}
+          data-table={/^\+--/m.test(text) || undefined}
+        >
+          {isError && <span className="visually-hidden">{messages.error} </span>}
+          {text.trimEnd()}
+        </pre>
+      ))}
+      {entry.output.length === 0 && isLatest && isActive === true && (
+        <p className="transcript-waiting">{messages.waiting}</p>
+      )}
+    </li>
+  );
+}
+
+export function Transcript({ guided }: { readonly guided: GuidedView }): JSX.Element | undefined {
+  const messages = usePanelMessages().transcript;
+  const changedAt = useAppState(({ frame }) => lastChange(guided.transcript, frame?.now ?? 0));
+  const step = useAppState(({ lesson }) => `${lesson?.name} ${lesson?.beat}`);
+  const [expandedStep, setExpandedStep] = useState<string>();
+  const isExpanded = expandedStep === step;
+  const started = transcriptAt(guided.transcript, changedAt);
+  const featured = featuredEntries(started, guided);
+  const shown = isExpanded ? started : featured;
+  const earlier = started.length - featured.length;
+  const scroller = useRef<HTMLDivElement>(null);
+  const newest = shown.findLastIndex((entry) => lastChange([entry], changedAt) === changedAt);
+  useLayoutEffect(() => {
+    const element = scroller.current;
+    if (element === null) return undefined;
+    const reveal = (): void => {
+      const command = element.querySelectorAll('li')[newest];
+      element.scrollTop =
+        command === undefined
+          ? element.scrollHeight
+          : command.offsetTop + command.offsetHeight - element.clientHeight;
+    };
+    const observer = new ResizeObserver(reveal);
+    observer.observe(element);
+    reveal();
+    return () => observer.disconnect();
+  }, [changedAt, newest, step, shown.length]);
+  // A step that will run a command keeps its place, so that the layout does not jump.
+  const isExpected = isAboutOutput(guided) || guided.transcript.some(({ isCurrent }) => isCurrent);
+  if (!isExpected || guided.transcript.length === 0) return undefined;
+  return (
+    <section
+      className="card transcript"
+      {...highlightProps(guided.highlights, ({ kind }) => kind === 'output')}
+    >
+      {earlier > 0 && (
+        <button
+          type="button"
+          className="link-button"
+          aria-expanded={isExpanded}
+          onClick={() => setExpandedStep(isExpanded ? undefined : step)}
+        >
+          {isExpanded ? messages.hideEarlier : messages.showEarlier(earlier)}
+        </button>
+      )}
+      <div ref={scroller} role="region" aria-label={messages.title} tabIndex={0}>
+        <ol>
+          {shown.map((entry) => (
+            <Command
+              key={started.indexOf(entry)}
+              entry={entry}
+              isLatest={started.findLast(({ client }) => client === entry.client) === entry}
+            />
+          ))}
+        </ol>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,85 @@
+import type { JSX } from 'react';
+import type { LogCell, MemberView } from '#protocol/frame.ts';
+import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { highlightProps } from '#web/features/course/highlight.ts';
+import type { LogLayout } from '#web/features/course/panels/log/log-layout.ts';
+import type { RowPart } from '#web/features/course/panels/log/log-rows.ts';
+import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
+import { termClass } from '#web/shared/drawing/term-color.ts';
+
+interface EntryProps {
+  readonly cell: LogCell;
+  readonly text: string;
+  readonly hasTerms: boolean;
+}
+
+function Entry({ cell, text, hasTerms }: EntryProps): JSX.Element {
+  const messages = usePanelMessages().log;
+  const state = cell.applied ? 'applied' : cell.committed ? 'committed' : 'uncommitted';
+  return (
+    <span
+      className={`panel-entry ${termClass(cell.term)}`}
+      data-state={state}
+      data-kind={cell.kind}
+      title={cell.kind === 'empty' ? messages.noOp : cell.label}
+    >
+      {hasTerms && <b>t{cell.term} </b>}
+      <span>{text}</span>
+      <span className="visually-hidden"> {messages[state]}</span>
+    </span>
+  );
+}
+
+function Block({ part, member }: Pick<PartProps, 'part' | 'member'>): JSX.Element {
+  const messages = usePanelMessages().log;
+  const end = messages.upTo(member.lastIndex);
+  const text =
+    part.type === 'snapshot'
+      ? `${messages.snapshot} ${messages.upTo(member.log.compactedTo)}`
+      : member.lastIndex < part.to
+        ? end
+        : part.type === 'startup'
+          ? messages.startup
+          : '…';
+  return (
+    <span className="panel-block" data-type={part.type}>
+      {text}
+    </span>
+  );
+}
+
+interface PartProps {
+  readonly part: RowPart;
+  readonly member: MemberView;
+  readonly guided: GuidedView;
+  readonly textOf: LogLayout['textOf'];
+  /** The entry that was in this place until a moment ago. */
+  readonly overwritten: LogCell | undefined;
+}
+
+/** One table cell of the log: an entry, a block of entries, or an empty place. */
+export function LogRowPart({ part, member, guided, textOf, overwritten }: PartProps): JSX.Element {
+  const hasTerms = guided.picture.details.includes('terms');
+  return (
+    <td
+      colSpan={part.span}
+      style={{ gridColumn: `span ${part.span}` }}
+      {...highlightProps(
+        guided.highlights,
+        ({ kind, name, index = 0 }) =>
+          kind === 'entry' && name === member.name && index >= part.from && index <= part.to,
+      )}
+    >
+      {part.type === 'entry' ? (
+        <Entry cell={part.cell} text={textOf(part.cell)} hasTerms={hasTerms} />
+      ) : (
+        part.type !== 'missing' && <Block part={part} member={member} />
+      )}
+      {overwritten !== undefined && (
+        <del key={overwritten.term} aria-hidden>
+          <Entry cell={overwritten} text={textOf(overwritten)} hasTerms={hasTerms} />
+        </del>
+      )}
+    </td>
+  );
+}

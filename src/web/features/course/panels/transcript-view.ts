@@ -1,0 +1,54 @@
+/** Selects and formats the commands that a guided lesson shows. */
+
+import type { GuidedView, TranscriptEntry } from '#protocol/lesson-picture.ts';
+
+/** The number of earlier commands shown by a step that is about output but runs nothing. */
+const RECALLED = 2;
+
+/** Returns the commands that have started by `now`, with the output printed by then. */
+export const transcriptAt = (
+  transcript: readonly TranscriptEntry[],
+  now: number,
+): readonly TranscriptEntry[] =>
+  transcript
+    .filter(({ at }) => at <= now)
+    .map((entry) => ({ ...entry, output: entry.output.filter(({ at }) => at <= now) }));
+
+/** Returns the latest time up to `now` at which a command started or printed, or -1. */
+export const lastChange = (transcript: readonly TranscriptEntry[], now: number): number =>
+  transcript
+    .flatMap((entry) => [entry, ...entry.output])
+    .reduce((last, { at }) => (at <= now ? Math.max(last, at) : last), -1);
+
+/** Returns whether a step needs the transcript even if it runs no commands. */
+export const isAboutOutput = ({ picture, highlights }: GuidedView): boolean =>
+  !picture.hasCluster || highlights.some(({ kind }) => kind === 'output');
+
+/** Returns the commands among `started` that the step shows without being asked. */
+export function featuredEntries(
+  started: readonly TranscriptEntry[],
+  guided: GuidedView,
+): readonly TranscriptEntry[] {
+  const current = started.filter(({ isCurrent }) => isCurrent);
+  return current.length === 0 && isAboutOutput(guided) ? started.slice(-RECALLED) : current;
+}
+
+const TXN_PARTS = ['compares', 'success', 'failure'] as const;
+
+export interface TxnPart {
+  readonly name: (typeof TXN_PARTS)[number];
+  readonly lines: readonly string[];
+}
+
+/** Splits the input of `etcdctl txn` at its empty lines. Returns undefined for other commands. */
+export function txnParts({ line, input }: TranscriptEntry): readonly TxnPart[] | undefined {
+  if (!/\betcdctl\b.*\stxn(?:\s|$)/.test(line) || input.trim() === '') return undefined;
+  const groups: string[][] = [[]];
+  for (const text of input.split('\n')) {
+    if (text.trim() === '') groups.push([]);
+    else groups.at(-1)?.push(text);
+  }
+  return TXN_PARTS.map((name, at) => ({ name, lines: groups[at] ?? [] })).filter(
+    ({ lines }) => lines.length > 0,
+  );
+}
