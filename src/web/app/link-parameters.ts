@@ -3,6 +3,7 @@
  * something else.
  */
 
+import { RENAMED_LESSONS } from '#protocol/course/outline.ts';
 import type { BadParameter } from '#web/store/state.ts';
 import { parseRoute } from '#web/store/navigation/route.ts';
 
@@ -45,6 +46,8 @@ export function findBadParameter({
   hash,
 }: Pick<Location, 'search' | 'hash'>): BadParameter | undefined {
   const parameters = new URLSearchParams(search);
+  // A replaced lesson always opens at the first step of its successor.
+  if (RENAMED_LESSONS.has(parameters.get('lesson') ?? '')) parameters.delete('beat');
   for (const [name, value] of parameters) {
     if (!KNOWN.has(name) && !TRACKING.test(name)) return { name, value, problem: 'unknown' };
     if (

@@ -1,10 +1,11 @@
 /**
  * Keeps the page and the lesson step in the address (`?page=course`,
- * `?lesson=03-first-election&beat=2`), so that they survive a reload, can be shared, and work with
+ * `?lesson=quorum&beat=2`), so that they survive a reload, can be shared, and work with
  * the Back button.
  */
 
 import { fieldsOf } from '#base/serializable.ts';
+import { RENAMED_LESSONS } from '#protocol/course/outline.ts';
 import { formatRoute, parseRoute, PLAYGROUND_ROUTE } from '#web/store/navigation/route.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -31,10 +32,19 @@ function openLinkedLesson({ store, actions }: Playground, name: string): void {
   });
 }
 
+/** Replaces a link to a lesson of an earlier release with one to the start of its successor. */
+function correctRenamedLesson(): void {
+  const name = RENAMED_LESSONS.get(currentParameters().get('lesson') ?? '');
+  if (name === undefined) return;
+  const query = formatRoute(location.search, PLAYGROUND_ROUTE, { name, beat: 0 });
+  history.replaceState(history.state, '', `${query}${location.hash}`);
+}
+
 /** Shows what the address selects. */
 function followAddress(playground: Playground): void {
   const { store, actions } = playground;
   const route = parseRoute(currentParameters()) ?? PLAYGROUND_ROUTE;
+  if (route.page === 'playground') correctRenamedLesson();
   const linked = currentParameters().get('lesson') ?? '';
   const open = store.getState().lesson?.name ?? '';
   actions.navigate(route);

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { currentLessonName } from '#protocol/course/outline.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { englishData } from '#web/i18n/en/cluster/data.ts';
 import { english } from '#web/i18n/en/messages.ts';
@@ -98,7 +99,9 @@ describe('lesson translations', () => {
   }
 
   function textsOfLesson(name: string): readonly unknown[] {
-    const path = paths.find((each) => basename(each) === `${name}.play`);
+    if (name === 'course')
+      return englishTexts(JSON.parse(readFileSync('content/course.json', 'utf8')));
+    const path = paths.find((each) => basename(each) === `${currentLessonName(name)}.play`);
     if (path === undefined) return [];
     return englishTexts(readLesson(readFileSync(`content/${path}`, 'utf8')));
   }
@@ -112,10 +115,14 @@ describe('lesson translations', () => {
     });
 
   it('are stale if their text or lesson no longer exists', () => {
-    const title = String(textsOfLesson('03-first-election')[0]);
+    const title = String(textsOfLesson('terms-and-elections')[0]);
     expect(
       staleEntries({ '03-first-election': { [title]: 'a', Old: 'b' }, removed: { Yes: 'c' } }),
     ).toEqual(['03-first-election: Old', 'removed: Yes']);
+  });
+
+  it('can translate the chapters and paths', () => {
+    expect(staleEntries({ course: { Introduction: 'a', Old: 'b' } })).toEqual(['course: Old']);
   });
 
   it('have no stale entries in any language', async () => {

@@ -6,7 +6,7 @@ const parse = (query: string): Route | undefined => parseRoute(new URLSearchPara
 describe('parseRoute', () => {
   it.each<[string, Route]>([
     ['', { page: 'playground' }],
-    ['?lesson=03-first-election&embed', { page: 'playground' }],
+    ['?lesson=quorum&embed', { page: 'playground' }],
     ['?page=course', { page: 'course' }],
     ['?page=docs/', { page: 'docs' }],
     ['?page=docs//guide/terminal/', { page: 'docs', path: 'guide/terminal' }],
