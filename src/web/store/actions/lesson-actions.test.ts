@@ -1,6 +1,5 @@
 /** Tests for the course actions and for opening files. */
 import { describe, expect, it, vi } from 'vitest';
-import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { testPlayground, update, PATIENCE } from '#web/store/testing/test-playground.ts';
@@ -150,6 +149,7 @@ describe('lesson actions', () => {
           'revision-bump': { beat: 3, done: false },
         },
         last: 'revision-bump',
+        path: 'full',
         declined: false,
       }),
     );
@@ -167,7 +167,7 @@ describe('lesson actions', () => {
       return unopened?.reason;
     };
     expect(await refused('{"etcd-playground course": 7}')).toMatchObject({
-      message: 'this page reads form 1, not 7',
+      message: 'this page reads versions 1 and 2, not 7',
     });
     expect(await refused('{"etcd-playground course": 1, "lessons": {"a"')).toMatchObject({
       message: expect.stringContaining('cut short') as string,
@@ -201,23 +201,5 @@ describe('lesson actions', () => {
     expect(actions.lessonLink('final-quiz', 1)).toBe(
       'https://example.org/?lesson=final-quiz&beat=2',
     );
-  });
-
-  it('ignores stored progress in an unknown format', () => {
-    const stored = new Map([
-      ['etcd-playground.course', '{"version":2,"lessons":{"a":{"beat":3}}}'],
-    ]);
-    expect(testPlayground({ stored }).store.getState().course).toEqual(NO_PROGRESS);
-    expect(
-      testPlayground({
-        stored: new Map([
-          ['etcd-playground.course', '{"version":1,"lessons":{"a":{"beat":-3}},"last":7}'],
-        ]),
-      }).store.getState().course,
-    ).toEqual({
-      lessons: { a: { beat: 0, done: false } },
-      last: undefined,
-      declined: false,
-    });
   });
 });

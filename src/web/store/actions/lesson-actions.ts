@@ -10,6 +10,7 @@ import {
   COURSE_LESSONS,
   currentLessonName,
   lessonAfterOnPath,
+  type PathId,
   RENAMED_LESSONS,
 } from '#protocol/course/outline.ts';
 import { exampleSectionOf } from '#protocol/examples.ts';
@@ -55,7 +56,9 @@ export function lessonActions(tools: ActionContext) {
   };
   const nameAfter = (name: string): string | undefined => {
     const names: readonly string[] = exampleSectionOf(name)?.examples ?? [];
-    return names.includes(name) ? names[names.indexOf(name) + 1] : lessonAfterOnPath(name, 'full');
+    return names.includes(name)
+      ? names[names.indexOf(name) + 1]
+      : lessonAfterOnPath(name, store.getState().course.path);
   };
   const openLesson = (given = COURSE_LESSONS[0] ?? '', step?: number): void => {
     const name = currentLessonName(given);
@@ -128,6 +131,10 @@ export function lessonActions(tools: ActionContext) {
     attemptTask: (lines: readonly string[]) => send(controller.attemptTask(lines)),
     showWay: () => send(controller.showWay()),
     leaveLesson: () => send(controller.leaveLesson()),
+    /** Sets the path that Next follows. */
+    choosePath: (path: PathId) => {
+      store.setState(({ course }) => ({ course: { ...course, path } }));
+    },
     /** Permanently dismisses the introduction. */
     declineCourse: () => {
       store.setState(({ course }) => ({ course: { ...course, declined: true } }));

@@ -4,8 +4,8 @@ import { SHOW_RUN, type MenuTarget, type PlaygroundState } from '#web/store/stat
 import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';
-import { isProgressFile, joinProgress, readProgressFile } from '#web/store/saved/progress-file.ts';
+import { joinProgress, NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';
+import { isProgressFile, readProgressFile } from '#web/store/saved/progress-file.ts';
 import { incidentActions } from '#web/store/actions/incident-actions.ts';
 import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
@@ -32,7 +32,7 @@ export function pageActions(tools: ActionContext) {
     const read = readProgressFile(text);
     if (read.type === 'error') return refuse(name, { ...read, type: 'run' });
     store.setState(({ course, route }) => ({
-      course: joinProgress(course, read),
+      course: joinProgress(course, read.progress),
       unopened: undefined,
       dialog: undefined,
       route: route.page === 'course' ? route : { page: 'course' },

@@ -4,6 +4,13 @@
  */
 
 import { fieldsOf } from '#base/serializable.ts';
+import {
+  currentLessonName,
+  DEFAULT_PATH,
+  isPathId,
+  type PathId,
+  RENAMED_LESSONS,
+} from '#protocol/course/outline.ts';
 import { mergeChanges } from '#web/store/saved/merge-changes.ts';
 import type { PreferenceStorage } from '#web/store/saved/preferences.ts';
 
@@ -19,20 +26,35 @@ export interface LessonProgress {
 
 export type FirstAnswers = Readonly<Record<string, boolean>>;
 
-export interface CourseProgress {
+export interface LessonRecords {
   /** Keyed by lesson name. */
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** The most recent unfinished lesson, for resuming. */
   readonly last: string | undefined;
-  /** Whether the user dismissed the course invitation. */
-  readonly declined: boolean;
 }
 
-export const NO_PROGRESS: CourseProgress = { lessons: {}, last: undefined, declined: false };
+export interface CourseProgress extends LessonRecords {
+  /** The path that Next follows. */
+  readonly path: PathId;
+  /** Whether the user dismissed the course invitation. */
+  readonly declined: boolean;
+  /** The records of format version 1, whose lessons have been replaced. */
+  readonly version1?: LessonRecords;
+}
 
-const NAME = 'etcd-playground.course';
-/** Storage format version. */
-const VERSION = 1;
+export const NO_PROGRESS: CourseProgress = {
+  lessons: {},
+  last: undefined,
+  path: DEFAULT_PATH,
+  declined: false,
+};
+
+/**
+ * The storage name of each format version. A tab that still runs an older release overwrites data
+ * that it cannot read, so the versions cannot share a name.
+ */
+const NAMES = { 1: 'etcd-playground.course', 2: 'etcd-playground.course.2' } as const;
+const VERSION = 2;
 /** Upper bound that exceeds the size of any real course. */
 export const LESSONS_MAX = 500;
 const ANSWERS_MAX = 50;
@@ -40,7 +62,7 @@ const ANSWERS_MAX = 50;
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Parses one lesson's progress. Invalid fields are treated as not started. */
-export function lessonFrom(value: unknown): LessonProgress {
+function lessonFrom(value: unknown): LessonProgress {
   const { beat, done, answers } = fieldsOf(value);
   const first = Object.entries(fieldsOf(answers)).filter(
     (each): each is [string, boolean] => /^\d{1,3}$/.test(each[0]) && typeof each[1] === 'boolean',
@@ -52,16 +74,7 @@ export function lessonFrom(value: unknown): LessonProgress {
   };
 }
 
-/** Reads the stored progress. Unreadable data counts as no progress. */
-export function readProgress(storage: PreferenceStorage | undefined): CourseProgress {
-  let stored: Fields = {};
-  try {
-    stored = fieldsOf(JSON.parse(storage?.getItem(NAME) ?? '{}'));
-  } catch {
-    // Storage is blocked or the JSON is invalid, so start the course over.
-  }
-  if (stored['version'] !== VERSION) return NO_PROGRESS;
-  const { lessons, last, declined } = stored;
+function recordsFrom({ lessons, last }: Fields): LessonRecords {
   return {
     lessons: Object.fromEntries(
       Object.entries(fieldsOf(lessons))
@@ -69,8 +82,90 @@ export function readProgress(storage: PreferenceStorage | undefined): CourseProg
         .map(([name, value]) => [name, lessonFrom(value)]),
     ),
     last: typeof last === 'string' ? last : undefined,
-    declined: declined === true,
   };
+}
+
+function joinLesson(own: LessonProgress | undefined, other: LessonProgress): LessonProgress {
+  if (own === undefined) return other;
+  const answers = { ...other.answers, ...own.answers };
+  return {
+    beat: Math.max(own.beat, other.beat),
+    done: own.done || other.done,
+    ...(Object.keys(answers).length === 0 ? {} : { answers }),
+  };
+}
+
+function joinRecords(own: LessonRecords | undefined, other: LessonRecords): LessonRecords {
+  if (own === undefined) return other;
+  const known = new Map(Object.entries(own.lessons));
+  for (const [name, lesson] of Object.entries(other.lessons))
+    known.set(name, joinLesson(known.get(name), lesson));
+  return { lessons: Object.fromEntries(known), last: own.last ?? other.last };
+}
+
+/**
+ * Adds records of version 1. A lesson is done if all the lessons that it replaces were done, and
+ * started if any of them was started. Their steps and answers do not apply to it.
+ */
+function withVersion1(progress: CourseProgress, added: LessonRecords | undefined): CourseProgress {
+  if (added === undefined || Object.keys(added.lessons).length === 0) return progress;
+  const version1 = joinRecords(progress.version1, added);
+  const renamed = [...RENAMED_LESSONS];
+  const lessons = { ...progress.lessons };
+  for (const [old, name] of renamed) {
+    if (version1.lessons[old] === undefined) continue;
+    const done = renamed.every(([each, to]) => to !== name || version1.lessons[each]?.done);
+    lessons[name] = joinLesson(lessons[name], { beat: 0, done });
+  }
+  return { ...progress, lessons, version1 };
+}
+
+/** Parses stored or exported progress, and migrates it to the current format. */
+export function progressFrom(version: keyof typeof NAMES, fields: Fields): CourseProgress {
+  const records = recordsFrom(fields);
+  const declined = fields['declined'] === true;
+  if (version === VERSION) {
+    const path = isPathId(fields['path']) ? fields['path'] : DEFAULT_PATH;
+    return withVersion1({ ...records, path, declined }, recordsFrom(fieldsOf(fields['version1'])));
+  }
+  const migrated = withVersion1({ ...NO_PROGRESS, declined }, records);
+  const last = currentLessonName(records.last ?? '');
+  return {
+    ...migrated,
+    last: migrated.lessons[last]?.done === false ? last : undefined,
+    // Version 1 had no paths, so these learners were taking the full course.
+    path: migrated.version1 === undefined ? DEFAULT_PATH : 'full',
+  };
+}
+
+/** Merges imported progress into the existing progress without losing any. */
+export function joinProgress(own: CourseProgress, other: CourseProgress): CourseProgress {
+  const { path } = Object.keys(own.lessons).length === 0 ? other : own;
+  return withVersion1({ ...own, ...joinRecords(own, other), path }, other.version1);
+}
+
+function readVersion(
+  storage: PreferenceStorage | undefined,
+  version: keyof typeof NAMES,
+): CourseProgress | undefined {
+  try {
+    const stored = fieldsOf(JSON.parse(storage?.getItem(NAMES[version]) ?? '{}'));
+    return stored['version'] === version ? progressFrom(version, stored) : undefined;
+  } catch {
+    // Storage is blocked or the JSON is invalid.
+    return undefined;
+  }
+}
+
+/**
+ * Reads the stored progress. Unreadable data counts as no progress. Version 1 is read every time,
+ * because a tab that runs an older release may still be adding to it.
+ */
+export function readProgress(storage: PreferenceStorage | undefined): CourseProgress {
+  const old = readVersion(storage, 1);
+  const current = readVersion(storage, VERSION);
+  if (current === undefined) return old ?? NO_PROGRESS;
+  return withVersion1(current, old?.version1);
 }
 
 /** Saves the progress, ignoring storage errors. */
@@ -79,8 +174,9 @@ export function writeProgress(
   progress: CourseProgress,
 ): void {
   try {
-    if (progress === NO_PROGRESS) storage?.removeItem(NAME);
-    else storage?.setItem(NAME, JSON.stringify({ version: VERSION, ...progress }));
+    if (progress === NO_PROGRESS)
+      for (const name of Object.values(NAMES)) storage?.removeItem(name);
+    else storage?.setItem(NAMES[VERSION], JSON.stringify({ version: VERSION, ...progress }));
   } catch {
     // Storage is full or blocked. Progress still works until the page is closed.
   }
