@@ -376,6 +376,11 @@ export interface LessonControls {
   showWay(): Promise<void>;
   /** Leaves the lesson, keeping the cluster and resuming playback. */
   leaveLesson(): Promise<void>;
+  /**
+   * Leaves the lesson and stores its cluster in place of the tab's stored one. If the previous
+   * cluster had any work in it, a `replaced` notice offers to restore it.
+   */
+  keepLessonCluster(): Promise<void>;
 }
 
 /** Controls for operating a member manually. Prompts arrive in updates. */

@@ -33,6 +33,8 @@ export type LessonPhase = 'playing' | 'asking' | 'doing' | 'mistake' | 'standing
 export interface AnswerView {
   readonly text: LessonText;
   readonly isTrue: boolean | undefined;
+  /** The misconception behind a wrong answer. Undefined until revealed. */
+  readonly idea?: LessonText | undefined;
 }
 
 /** A client request and its response during a lesson step, as shown in a terminal. */

@@ -41,6 +41,9 @@ const FIRST: RunEntry = { id: 0, given: [], instead: undefined };
 const isSame = (a: TimedCommand | undefined, b: TimedCommand | undefined): boolean =>
   a !== undefined && b !== undefined && equalBytes(encodePlain(a), encodePlain(b));
 
+const hasWork = ({ spec, branches }: StoredRun): boolean =>
+  spec.commands.length > 0 || (branches?.branches.length ?? 0) > 1;
+
 /** Mutable; owned by the session. */
 export class EarlierRuns {
   #left: readonly Earlier[] = [];
@@ -60,6 +63,23 @@ export class EarlierRuns {
    */
   began(given: readonly TimedCommand[], instead: number | undefined): void {
     this.#place = { id: this.#next++, given, instead };
+  }
+
+  /**
+   * Records that a lesson's run is kept. Returns the ID of the previous run if it has any work in
+   * it: the one that is displaced from storage, or else the one that the lesson replaced.
+   */
+  beginKept(given: readonly TimedCommand[], displaced: StoredRun | undefined): number | undefined {
+    if (displaced !== undefined && hasWork(displaced)) {
+      this.began([], undefined);
+      const present = { ...displaced.present, paused: true };
+      const id = this.leave({ stored: { ...displaced, present }, guarded: false });
+      this.began(given, id);
+      return id;
+    }
+    const before = this.#left.find(({ place }) => place.id === this.#place.instead);
+    this.began(given, before?.place.id);
+    return before !== undefined && hasWork(before.run.stored) ? before.place.id : undefined;
   }
 
   /** Removes and returns a run so that it can be restored. Returns undefined if it was dropped. */

@@ -11,7 +11,7 @@ import { toStoredRun, type ReplacedRun } from '#runtime/controller/earlier-runs.
 import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controller/open-run.ts';
 import { sharedToStoredRun } from '#runtime/share/shared-state.ts';
 import { RunStore } from '#runtime/run/store.ts';
-import type { StoredRun } from '#runtime/run/stored-run.ts';
+import type { StoredResult, StoredRun } from '#runtime/run/stored-run.ts';
 import type { RunExport } from '#runtime/share/export-run.ts';
 import type { SharedRunResult } from '#runtime/share/parse-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
@@ -36,6 +36,10 @@ async function readLink(fragment: string): Promise<SharedRunResult | undefined> 
   const { decodeLink, parseSharedRun } = await import('#runtime/share/parse-run.ts');
   return fragment.startsWith('{') ? parseSharedRun(fragment) : decodeLink(fragment);
 }
+
+/** Returns a stored run as this engine version continues it. */
+const withHandover = (stored: StoredRun, takeOver: StoredRun['takeOver']): StoredRun =>
+  takeOver === undefined ? stored : { ...stored, checkpoint: takeOver.from, takeOver };
 
 /** Mutable; owned by the session and called from its queue. */
 export class RunManager {
@@ -146,20 +150,21 @@ export class RunManager {
     this.#store = storage.type === 'owned' ? new RunStore(storage.records, onRefused) : undefined;
   }
 
-  async #openStored(): Promise<LiveRun> {
+  /** Reads the run in the tab's storage, without opening it. */
+  async readStored(): Promise<StoredResult> {
     const unreadable = (error: unknown) => ({ type: 'broken', detail: String(error) }) as const;
-    const stored = (await this.#store?.load().catch(unreadable)) ?? { type: 'none' };
+    return (await this.#store?.load().catch(unreadable)) ?? { type: 'none' };
+  }
+
+  async #openStored(): Promise<LiveRun> {
+    const stored = await this.readStored();
     if (this.#store === undefined || stored.type === 'none') return this.begin({});
     if (stored.type === 'run') {
       await this.#environment.loadCommands();
       const reopened = await reopenRun(this.#setup(), stored.run, this.#store);
       if (reopened.type === 'open') {
         const { run, takeOver } = reopened;
-        this.#restoreEarlierRun(
-          takeOver === undefined
-            ? stored.run
-            : { ...stored.run, checkpoint: takeOver.from, takeOver },
-        );
+        this.#restoreEarlierRun(withHandover(stored.run, takeOver));
         const older = takeOver && {
           older: takeOver.from === undefined ? ('played-again' as const) : ('goes-on' as const),
         };
@@ -209,7 +214,7 @@ export class RunManager {
     store?.put(stored);
     const reopened = await reopenRun(this.#setup(), stored, store);
     if (reopened.type !== 'open') throw new Error(reopened.detail);
-    this.#restoreEarlierRun(stored);
+    this.#restoreEarlierRun(withHandover(stored, reopened.takeOver));
     reopened.run.savePosition();
     return reopened.run;
   }

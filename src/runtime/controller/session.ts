@@ -234,6 +234,27 @@ export class Session {
     if (left !== undefined) this.updates.tell({ type: 'replaced', left: left.id, back: true });
   }
 
+  /** Ends the lesson and makes its run the stored one. Must be called from the queue. */
+  async keepLessonRun(): Promise<void> {
+    this.endLesson();
+    const current = this.leavePast();
+    if (current === undefined || this.#failed) return;
+    const { stored } = await this.keeper.leave(current);
+    const displaced = await this.keeper.readStored();
+    const left = this.earlier.beginKept(
+      stored.spec.commands,
+      displaced.type === 'run' ? displaced.run : undefined,
+    );
+    await this.#close();
+    // Unreadable data may be from a newer version, so only `startOver` overwrites it.
+    const run = await this.keeper.bringBack({ stored, guarded: displaced.type === 'broken' });
+    await this.#install(run);
+    this.resume(run);
+    // The page saves a run that it was given in the tab's history entry instead.
+    if (!run.isKept) this.updates.opened({});
+    if (left !== undefined) this.updates.tell({ type: 'replaced', left, back: false });
+  }
+
   /**
    * Saves the current run for undo. Returns undefined if there is none or it has failed. `touched`
    * is true if the user issued commands in it.

@@ -44,6 +44,7 @@ export function lessonControls(session: Session): LessonControls {
     skipStep: () => withGuide((open) => open.skip()),
     attemptTask: (lines) => withGuide((open) => open.attempt(lines)),
     showWay: () => withGuide((open) => open.showWay()),
+    keepLessonCluster: () => withGuide(() => session.keepLessonRun()),
     leaveLesson: () =>
       withGuide(async () => {
         session.endLesson();

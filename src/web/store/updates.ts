@@ -131,17 +131,12 @@ function withNotices(
   return [...kept, ...noticed];
 }
 
-/** Updates a lesson's first answers. Opening a lesson at its first step resets them. */
+/** Updates a lesson's first answers. Going back or replaying a step does not change them. */
 function firstAnswers(
   { lesson, firstAnswers: known, course }: PlaygroundState,
   told: LessonView,
 ): FirstAnswers {
-  const isAgain =
-    lesson !== undefined &&
-    told.beat === lesson.beat &&
-    lesson.phase === 'standing' &&
-    told.phase !== 'standing';
-  const isOpened = lesson?.name !== told.name || told.beat < lesson.beat || isAgain;
+  const isOpened = lesson?.name !== told.name;
   const before = !isOpened
     ? known
     : told.beat === 0
@@ -153,8 +148,8 @@ function firstAnswers(
 }
 
 /**
- * Updates the course progress. Saves each step when it is reached, and completion once the last
- * step has finished.
+ * Updates the course progress. Saves the furthest step that was reached, and completion once the
+ * last step has finished.
  */
 function withLessonProgress(
   { lesson, course }: PlaygroundState,
@@ -163,11 +158,11 @@ function withLessonProgress(
 ): CourseProgress {
   if (!isCourseLesson(told.name)) return course;
   const isEnd = told.beat + 1 === told.beats && told.phase === 'standing';
-  const isThere =
+  const furthest = Math.max(lesson?.beat ?? 0, course.lessons[told.name]?.beat ?? 0);
+  const isKnown =
     lesson?.name === told.name &&
-    lesson.beat === told.beat &&
-    (!isEnd || lesson.phase === 'standing');
-  const placed = isThere ? course : withStep(course, told.name, told.beat, isEnd);
+    (isEnd ? lesson.beat === told.beat && lesson.phase === 'standing' : told.beat <= furthest);
+  const placed = isKnown ? course : withStep(course, told.name, told.beat, isEnd);
   return Object.keys(answers).length === 0 && course.lessons[told.name]?.answers === undefined
     ? placed
     : withAnswers(placed, told.name, answers);

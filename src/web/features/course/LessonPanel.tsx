@@ -1,32 +1,28 @@
-/**
- * The lesson panel: progress, the current statement or question, the choices, and the explanation
- * once the run has shown the outcome.
- */
+/** The step card: a lesson step's text, its question or task, and the result once it has played. */
 
-import { lazy, useEffect, useRef, useState, type JSX } from 'react';
-import type { LessonText, LessonView } from '#protocol/lesson.ts';
-import { exampleSectionOf } from '#protocol/examples.ts';
-import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { lazy, useRef, type JSX } from 'react';
+import type { LessonView } from '#protocol/lesson.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
-import { Answers } from '#web/features/course/Answers.tsx';
-import { DrillSolutions, DrillLoss } from '#web/features/course/DrillSolutions.tsx';
-import { Poll } from '#web/features/course/Poll.tsx';
-import { QuizResult } from '#web/features/course/QuizResult.tsx';
-import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
-import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
-import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
-import { LessonDecisionPoint } from '#web/features/course/LessonDecisionPoint.tsx';
-import {
-  useLayout,
-  useActions,
-  useAppState,
-  useMessages,
-} from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useLayout } from '#web/shared/hooks/playground-context.ts';
+import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { Answers } from '#web/features/course/card/Answers.tsx';
+import { CardFooter } from '#web/features/course/card/CardFooter.tsx';
+import { ClientResponses } from '#web/features/course/card/ClientResponses.tsx';
+import { DrillLoss } from '#web/features/course/card/DrillSolutions.tsx';
+import { LessonEnd } from '#web/features/course/card/LessonEnd.tsx';
+import { MoreBelow } from '#web/features/course/card/MoreBelow.tsx';
+import { Poll } from '#web/features/course/card/Poll.tsx';
+import { Prose } from '#web/features/course/card/Prose.tsx';
+import { QuizResult } from '#web/features/course/card/QuizResult.tsx';
+import { Notes, SampleAnswer, Snippet } from '#web/features/course/card/StepExtras.tsx';
+import { Cue, OtherAnswers, StepResult } from '#web/features/course/card/StepResult.tsx';
+import { TaskActions, TaskHelp } from '#web/features/course/card/Task.tsx';
+import { useStepFocus } from '#web/features/course/card/use-step-focus.ts';
+import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
+import { Transcript } from '#web/features/course/panels/Transcript.tsx';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import '#web/shared/styles/prompt-panel.css';
-import '#web/features/course/lesson.css';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
-import { formatTime } from '#web/i18n/measure.ts';
-import { DEFAULT_LOCALE } from '#web/i18n/registry/language.ts';
+import '#web/features/course/card/lesson.css';
 
 const Turn = lazy(async () => ({
   default: (await import('#web/features/takeover/Turn.tsx')).Turn,
@@ -44,235 +40,72 @@ function Takeover(): JSX.Element | undefined {
   );
 }
 
-/** Shows one bar per lesson step. */
-function LessonSteps({ beat, beats }: Pick<LessonView, 'beat' | 'beats'>): JSX.Element {
+function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+  const messages = usePlayerMessages();
+  const { hasAudience } = useLayout();
+  const isNarrow = useMedia(NARROW);
+  const { beat, beats, type, text, guided } = lesson;
   return (
-    <div className="lesson-steps" aria-hidden>
-      {Array.from({ length: beats }, (_, i) => (
-        <i key={i} data-at={i < beat ? 'seen' : i === beat ? 'here' : 'ahead'} />
-      ))}
-    </div>
-  );
-}
-
-/** Shows a short prompt for what to do next. */
-function Cue({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const messages = useMessages().lesson;
-  const { phase, type, click } = lesson;
-  const isTaken = useAppState((state) => state.takeover !== undefined);
-  // The takeover controls have their own prompt.
-  if (isTaken && phase === 'doing') return undefined;
-  const text =
-    phase === 'playing'
-      ? messages.watch
-      : phase === 'doing'
-        ? messages.doing
-        : phase === 'standing' && type === 'do'
-          ? messages.reached
-          : phase === 'asking' && click !== undefined
-            ? click === 'member'
-              ? messages.clickMember
-              : messages.clickEntry
-            : undefined;
-  return text === undefined ? undefined : (
-    <p className={phase === 'standing' ? 'lesson-cue lesson-reached' : 'lesson-cue'}>{text}</p>
-  );
-}
-
-function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const messages = useMessages().lesson;
-  const { showWay } = useActions();
-  const [open, setOpen] = useState(false);
-  return (
-    <div className="lesson-help">
-      {open && lesson.hint !== undefined && (
-        <p>
-          <Sentence text={lesson.hint} />
-        </p>
-      )}
-      <div className="choice">
-        {!open && lesson.hint !== undefined && (
-          <button type="button" className="button" onClick={() => setOpen(true)}>
-            {messages.hint}
-          </button>
-        )}
-        <button type="button" className="button" onClick={showWay}>
-          {messages.showWay}
-        </button>
+    <>
+      <div className="lesson-text" tabIndex={-1}>
+        <span className="visually-hidden">{messages.spokenPosition(beat + 1, beats)}</span>
+        {type === 'understand' && <p className="lesson-label">{messages.kinds.understand}</p>}
+        <Prose text={text} isQuestion={type === 'predict' || guided?.sampleAnswer !== undefined} />
       </div>
-    </div>
-  );
-}
-
-/** Renders a source reference, as a link if it is an etcd issue URL. */
-function Source({ text }: { readonly text: LessonText }): JSX.Element {
-  const { issue } = useMessages().lesson;
-  const url = text[DEFAULT_LOCALE.tag] ?? '';
-  const [, number] = /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(url) ?? [];
-  if (number === undefined) return <Sentence text={text} />;
-  return (
-    <a href={url} target="_blank" rel="noreferrer">
-      {issue(number)}
-    </a>
-  );
-}
-
-/** Explains the outcome. */
-function Explanation({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const messages = useMessages().lesson;
-  const ask = useMessages().controls.commands.possible;
-  const { seek, drawText } = useActions();
-  const { because, moment, source, idea, draw, decided } = lesson;
-  return (
-    <div className="lesson-new">
-      {idea !== undefined && (
-        <p className="lesson-idea">
-          <Sentence text={idea} />
-        </p>
-      )}
-      {(because !== undefined || moment !== undefined) && (
-        <div className="lesson-because">
-          {because !== undefined && (
-            <p>
-              <Sentence text={because} />
-            </p>
-          )}
-          <p className="lesson-source">
-            {moment !== undefined && (
-              <button type="button" className="link-button" onClick={() => seek(moment)}>
-                {messages.moment(formatTime(moment))}
-              </button>
-            )}
-            {source !== undefined && <Source text={source} />}
-          </p>
-        </div>
-      )}
-      {draw !== undefined && (
-        <button type="button" className="button" onClick={() => drawText(draw)}>
-          {ask}
-        </button>
-      )}
-      {decided !== undefined && <LessonDecisionPoint about={decided} />}
-    </div>
-  );
-}
-
-/** Shows the responses that clients received in this lesson step. */
-function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined {
-  const messages = useMessages().lesson;
-  if (heard.length === 0) return undefined;
-  return (
-    <dl className="lesson-heard" aria-label={messages.heard}>
-      {heard.map(({ client, line, answer, isError }, i) => (
-        <div key={i}>
-          <dt>
-            {client}{' '}
-            <code>
-              <CommandLine line={line} />
-            </code>
-          </dt>
-          <dd data-error={isError}>{answer.trim()}</dd>
-        </div>
-      ))}
-    </dl>
-  );
-}
-
-/** Buttons to continue or leave the lesson. */
-function LessonFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const messages = useMessages().lesson;
-  const { leaveLesson, nextStep, revealAnswer } = useActions();
-  const waits = useLayout().hasAudience && lesson.phase === 'asking';
-  const opening = useAppState((state) => state.lessonOpening !== undefined);
-  const localize = useLocalizeLessonText();
-  const { beat, beats, phase, name } = lesson;
-  const isLast = beat + 1 === beats;
-  const section = exampleSectionOf(name)?.id;
-  const next = useNextLesson(name, isLast);
-  const on = !isLast
-    ? messages.next
-    : next === undefined
-      ? messages.end
-      : messages.nextLesson(localize(next.title)[1]);
-  return (
-    <footer>
-      {isLast && (
-        <PageLink
-          className="text-button"
-          to={section === undefined ? { page: 'course' } : { page: 'examples', section }}
-        >
-          {section === undefined ? messages.all : messages.allExamples}
-        </PageLink>
-      )}
-      <button type="button" className="text-button" onClick={leaveLesson}>
-        {isLast ? messages.keep : messages.leave}
-      </button>
-      {waits ? (
-        <button type="button" className="button button-strong lesson-next" onClick={revealAnswer}>
-          <span>{messages.reveal}</span>
-        </button>
+      {guided?.snippet && <Snippet snippet={guided.snippet} />}
+      {hasAudience && lesson.answers.length > 0 ? (
+        <Poll lesson={lesson} />
       ) : (
-        <button
-          type="button"
-          className="button button-strong lesson-next"
-          disabled={phase !== 'standing' || opening}
-          onClick={nextStep}
-        >
-          <span>{opening ? messages.opening : on}</span>
-        </button>
+        <Answers lesson={lesson} />
       )}
-    </footer>
+      <TaskActions lesson={lesson} />
+      <Takeover />
+      <Cue lesson={lesson} />
+      <DrillLoss lesson={lesson} />
+      <StepResult lesson={lesson} />
+      <OtherAnswers lesson={lesson} />
+      {type === 'do' && <TaskHelp lesson={lesson} />}
+      {guided === undefined && <ClientResponses heard={lesson.heard} />}
+      {isNarrow && guided?.picture.hasCluster === true && <Transcript guided={guided} />}
+      {guided?.sampleAnswer && <SampleAnswer text={guided.sampleAnswer} />}
+      {guided && <Notes notes={guided.notes} />}
+      {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
+      {lesson.isAnew && <p className="quiet">{messages.isAnew}</p>}
+    </>
   );
 }
 
 export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const messages = useMessages().lesson;
-  const opening = useAppState((state) => state.lessonOpening !== undefined);
-  const isPresenting = useLayout().hasAudience;
+  const messages = usePlayerMessages();
+  const { continueInPlayground } = useActions();
+  const isOpening = useAppState((state) => state.lessonOpening !== undefined);
+  const isNarrow = useMedia(NARROW);
+  const card = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
-  const { beat, beats, type, phase, chapter, title, text } = lesson;
-  useEffect(() => {
-    body.current?.scrollTo({ top: 0 });
-  }, [beat]);
-  useEffect(() => {
-    // In an explanation-only step the heading is also new, so stay at the top.
-    if (phase === 'standing' && type !== 'understand')
-      scrollToNew(body.current, body.current?.querySelector('.lesson-new') ?? null);
-  }, [beat, type, phase]);
+  const { name, beat, beats, phase, guided } = lesson;
+  useStepFocus(lesson, card, body);
   return (
-    <section className="card lesson sheet" aria-label={messages.region} data-phase={phase}>
-      <header>
-        <p>
-          {chapter !== undefined && (
-            <>
-              <Sentence text={chapter} /> ·{' '}
-            </>
-          )}
-          <Sentence text={title} />
-        </p>
-        <span>{messages.place(beat + 1, beats)}</span>
-      </header>
-      <LessonSteps beat={beat} beats={beats} />
-      <div className="lesson-body" ref={body} aria-live="polite" aria-busy={opening}>
-        <h2>
-          <Sentence text={text} />
-        </h2>
-        {isPresenting && lesson.answers.length > 0 ? (
-          <Poll lesson={lesson} />
+    <section
+      ref={card}
+      className="card lesson step-card sheet"
+      aria-label={messages.region}
+      data-phase={phase}
+      tabIndex={-1}
+    >
+      {/* On a phone, the layout of a guided lesson has the header at the top of the page. */}
+      {!(isNarrow && guided) && <LessonHeader lesson={lesson} isCompact={isNarrow} />}
+      <div className="lesson-body" ref={body} aria-busy={isOpening}>
+        <Step key={`${name} ${beat}`} lesson={lesson} />
+        {beat + 1 === beats && phase === 'standing' ? (
+          <LessonEnd name={name} />
         ) : (
-          <Answers lesson={lesson} />
+          <button type="button" className="text-button lesson-leave" onClick={continueInPlayground}>
+            {messages.continueInPlayground}
+          </button>
         )}
-        <Takeover />
-        <Cue lesson={lesson} />
-        {phase === 'doing' && <Help key={beat} lesson={lesson} />}
-        <DrillLoss lesson={lesson} />
-        <DrillSolutions ways={lesson.ways} />
-        <Explanation lesson={lesson} />
-        <ClientResponses heard={lesson.heard} />
-        {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
-        {lesson.isAnew && <p className="quiet">{messages.isAnew}</p>}
       </div>
-      <LessonFooter lesson={lesson} />
+      <MoreBelow scroller={body} />
+      <CardFooter lesson={lesson} />
     </section>
   );
 }

@@ -1,9 +1,11 @@
 /** Renders lesson text in the page's language if available, and otherwise in the lesson's own. */
 
-import type { JSX } from 'react';
+import { createContext, use, type JSX } from 'react';
 import type { LessonText } from '#protocol/lesson.ts';
 import { useAppState, useTranslation } from '#web/shared/hooks/playground-context.ts';
 import { localizeLessonText, type LocalizedText } from '#web/i18n/registry/lesson-text.ts';
+import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
+import { parseMarkup, type TextSpan } from '#web/features/course/markup.ts';
 
 /** Returns a function that finds the best available translation of a lesson's text. */
 export function useLocalizeLessonText(): (text: LessonText) => LocalizedText {
@@ -12,22 +14,32 @@ export function useLocalizeLessonText(): (text: LessonText) => LocalizedText {
   return (text) => localizeLessonText(text, language, lessons);
 }
 
-/** Matches member names, which must not wrap at the hyphen. */
-const NAME = /(etcd-\d+)/u;
+/** Whether the texts below have markup. By default, they do if the open lesson is guided. */
+export const HasMarkup = createContext<boolean | undefined>(undefined);
 
+export function Span({ span: { type, text } }: { readonly span: TextSpan }): JSX.Element {
+  if (type === 'code') return <code className="lesson-code">{text}</code>;
+  if (type === 'plain') return <NonBreakingNames text={text} />;
+  return (
+    <strong>
+      {parseMarkup(text).map((inner, at) => (
+        <Span key={at} span={inner} />
+      ))}
+    </strong>
+  );
+}
+
+/** Has no interactive parts, so it can label a button. `card/Prose.tsx` adds glossary tooltips. */
 export function Sentence({ text }: { readonly text: LessonText }): JSX.Element {
-  const localize = useLocalizeLessonText();
-  const [tag, said] = localize(text);
+  const [tag, said] = useLocalizeLessonText()(text);
+  const isGuided = useAppState((state) => state.lesson?.guided !== undefined);
+  const hasMarkup = use(HasMarkup) ?? isGuided;
   return (
     <span lang={tag}>
-      {said.split(NAME).map((part, at) =>
-        at % 2 === 0 ? (
-          part
-        ) : (
-          <span key={at} className="whole-name">
-            {part}
-          </span>
-        ),
+      {hasMarkup ? (
+        parseMarkup(said).map((span, at) => <Span key={at} span={span} />)
+      ) : (
+        <NonBreakingNames text={said} />
       )}
     </span>
   );

@@ -7,6 +7,7 @@ import { useEffect, useState, type JSX } from 'react';
 import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { lessonNumber } from '#web/features/course/lesson-number.ts';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
@@ -17,7 +18,7 @@ const minutesOf = (beats: readonly SheetStep[]): number =>
   Math.max(1, Math.round(beats.reduce((sum, { seconds }) => sum + seconds, 0) / 60));
 
 function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
-  const messages = useMessages().lesson;
+  const messages = usePlayerMessages();
   return (
     <li>
       <p>
@@ -58,7 +59,8 @@ function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
 }
 
 function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
-  const messages = useMessages().lesson;
+  const messages = usePlayerMessages();
+  const { linkQr } = useMessages().lesson;
   const { lessonLink } = useActions();
   const { name, title, belief, source, beats } = sheet;
   const link = lessonLink(name, 0);
@@ -82,7 +84,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
           )}
           <p className="mono">{link}</p>
         </div>
-        <QrCodeSvg text={link} label={messages.linkQr} />
+        <QrCodeSvg text={link} label={linkQr} />
       </header>
       <ol className="sheet-steps">
         {beats.map((beat, i) => (
@@ -94,7 +96,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
 }
 
 export function SheetDialog(): JSX.Element {
-  const messages = useMessages().lesson;
+  const messages = usePlayerMessages();
   const { lessonSheet } = useActions();
   const names = useAppState((state) => state.printed);
   const [sheets, setSheets] = useState<readonly LessonSheet[]>([]);

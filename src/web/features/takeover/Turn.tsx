@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useRef, type JSX } from 'react';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
@@ -91,14 +92,14 @@ function ViolatedGuarantees(): JSX.Element | undefined {
 
 /** Offers a retry, because a lesson cannot be completed once a required guarantee is violated. */
 function RetryButton(): JSX.Element | undefined {
-  const { again } = useMessages().lesson;
-  const { openLesson } = useActions();
+  const { tryAgain } = usePlayerMessages();
+  const { goToStep } = useActions();
   const lesson = useAppState((state) => state.lesson);
   const isSafe = useAppState((state) => state.frame?.safe !== false);
-  if (isSafe || lesson?.phase !== 'doing' || lesson.name === '') return undefined;
+  if (isSafe || lesson?.phase !== 'doing') return undefined;
   return (
-    <button type="button" className="button" onClick={() => openLesson(lesson.name, lesson.beat)}>
-      {again}
+    <button type="button" className="button" onClick={() => goToStep(lesson.beat)}>
+      {tryAgain}
     </button>
   );
 }
@@ -121,7 +122,9 @@ function Waiting({ member }: { readonly member: string }): JSX.Element | undefin
   );
   const isPlaying = useAppState((state) => state.frame?.playing === true);
   const isPast = useAppState((state) => state.frame?.looking === true);
-  const isOver = useAppState((state) => state.lesson?.phase === 'standing');
+  const isOver = useAppState(
+    ({ lesson }) => lesson?.phase === 'standing' || lesson?.phase === 'mistake',
+  );
   const isDown = life === 'dead' || life === 'crashed';
   if (isOver) return undefined;
   return (
@@ -140,8 +143,10 @@ function Waiting({ member }: { readonly member: string }): JSX.Element | undefin
 export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Element {
   const { member, answers, last } = takeover;
   const { isTold, grade } = useAppState((state) => state.game);
-  const asked = useAppState(pendingPrompt);
-  const waits = takeover.asked !== undefined;
+  // After a mistake in a lesson, the only way forward is to try the step again.
+  const isMistake = useAppState((state) => state.lesson?.phase === 'mistake');
+  const asked = useAppState((state) => (isMistake ? undefined : pendingPrompt(state)));
+  const waits = takeover.asked !== undefined && !isMistake;
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     scrollToNew(ref.current?.closest<HTMLElement>('.lesson-body') ?? null, ref.current);

@@ -189,9 +189,27 @@ export function commandOfKey(key: string): PageCommand | undefined {
   return PAGE_COMMANDS.find((id) => COMMANDS[id].key === (PRINTED[key] ?? key));
 }
 
+/** The commands that leave a guided lesson's cluster, time and picture alone. */
+const IN_GUIDED_LESSON: ReadonlySet<PageCommand> = new Set<PageCommand>([
+  'share',
+  'course',
+  'scenarios',
+  'defects',
+  'possible',
+  'attach',
+  'docs',
+  'room',
+  'theme',
+  'language',
+  'help',
+]);
+
+const isLocked = (id: PageCommand, { lesson, route }: PlaygroundState): boolean =>
+  lesson?.guided !== undefined && route.page === 'playground' && !IN_GUIDED_LESSON.has(id);
+
 /** Returns true if the command can be run from a menu, list or shortcut now. */
 export const isCommandAvailable = (id: PageCommand, state: PlaygroundState): boolean =>
-  COMMANDS[id].run !== undefined && (COMMANDS[id].can?.(state) ?? true);
+  COMMANDS[id].run !== undefined && !isLocked(id, state) && (COMMANDS[id].can?.(state) ?? true);
 
 /**
  * Runs a command.

@@ -9,6 +9,7 @@ import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
+import { lessonKeyHandler } from '#web/shared/commands/lesson-keys.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
 
@@ -19,10 +20,11 @@ function isTyping(target: EventTarget | null): boolean {
   );
 }
 
+/** Returns true for a control that reacts to Space and Enter. A chosen answer no longer does. */
 function isButton(target: EventTarget | null): boolean {
-  return (
-    target instanceof Element && target.closest('button, [role="button"], a, summary') !== null
-  );
+  const control =
+    ':is(button, [role="button"], a, summary):not(.lesson-answers [aria-disabled="true"])';
+  return target instanceof Element && target.closest(control) !== null;
 }
 
 /** Returns true for elements that handle navigation keys themselves. */
@@ -45,18 +47,19 @@ const CLICKER: Readonly<Record<string, PageCommand>> = {
   ArrowUp: 'stepBack',
 };
 
-function act(key: string, playground: Playground): boolean {
+function act({ key, repeat: isRepeat }: KeyboardEvent, playground: Playground): boolean {
   const { store, actions } = playground;
   const state = store.getState();
   const number = /^[1-9]$/.test(key) ? Number(key) : 0;
   const { lesson } = state;
   const { hasAudience } = layoutOptionsOf(state);
-  if (state.takeover !== undefined && state.game.isTold && lesson?.phase !== 'standing') {
+  const isOver = lesson?.phase === 'standing' || lesson?.phase === 'mistake';
+  if (state.takeover !== undefined && state.game.isTold && !isOver) {
     if (key === 'Enter') actions.goOn();
     if (key === 'Enter' || (number > 0 && state.takeover.asked !== undefined)) return true;
   }
   const asked = pendingPrompt(state);
-  if (number > 0 && asked !== undefined) {
+  if (number > 0 && asked !== undefined && lesson?.phase !== 'mistake') {
     const choice = asked.choices[number - 1];
     // If there is an index field, let the keystroke go into it.
     const field = document.querySelector<HTMLInputElement>('.takeover-index input');
@@ -64,13 +67,14 @@ function act(key: string, playground: Playground): boolean {
     if (field === null && choice !== undefined) actions.decide(choice);
     return field === null;
   }
-  if (number > 0 && lesson?.phase === 'asking' && lesson.answers.length > 0) {
-    // In presentation mode, focus the show-of-hands count instead of answering.
-    if (hasAudience)
-      document.querySelectorAll<HTMLInputElement>('.lesson-hands input')[number - 1]?.select();
-    else actions.answerLesson(`${number}`);
+  const inLesson = lessonKeyHandler(key, playground);
+  if (inLesson !== undefined) {
+    // Holding a key down must not rush through the steps.
+    if (!isRepeat) inLesson();
     return true;
   }
+  if (number > 0 && lesson?.guided !== undefined && expectedClickTarget(state) !== 'member')
+    return false;
   if (number > 0) {
     const member = state.frame?.members[number - 1];
     if (member === undefined) return false;
@@ -83,11 +87,7 @@ function act(key: string, playground: Playground): boolean {
     return true;
   }
   if (key === 'Enter') {
-    if (state.choosing === undefined) {
-      if (lesson?.phase === 'standing') actions.nextStep();
-      if (lesson?.phase === 'asking' && hasAudience) actions.revealAnswer();
-      return lesson !== undefined;
-    }
+    if (state.choosing === undefined) return false;
     actions.cut();
     return true;
   }
@@ -133,7 +133,7 @@ export function useKeyboard(): void {
       if ((event.key === ' ' || event.key === 'Enter') && isButton(event.target)) return;
       if ((event.key === 'Home' || event.key === 'End') && handlesNavigationKeys(event.target))
         return;
-      if (act(event.key, playground)) event.preventDefault();
+      if (act(event, playground)) event.preventDefault();
     };
     window.addEventListener('keydown', onKeyDown);
     return () => {

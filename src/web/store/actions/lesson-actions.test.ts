@@ -93,9 +93,30 @@ describe('lesson actions', () => {
     for (const chosen of ['etcd-2', 'etcd-1'])
       actions.receive(update({ lesson: { ...answered, chosen } }));
     expect(store.getState().firstAnswers).toEqual({ 0: false });
+    actions.openLesson(lesson.name, 0);
+    await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
     actions.receive(update({ lesson }));
     actions.receive(update({ lesson: { ...answered, chosen: 'etcd-1' } }));
     expect(store.getState().firstAnswers).toEqual({ 0: true });
+  });
+
+  it('keeps first answers and the furthest step when the learner goes back or replays', () => {
+    const { actions, store } = testPlayground();
+    const show = (view: Partial<LessonView>): void =>
+      actions.receive(update({ lesson: { ...lesson, beats: 4, ...view } }));
+    const answer = (chosen: string): void => show({ phase: 'standing', right: 'etcd-1', chosen });
+    answer('etcd-2');
+    show({});
+    answer('etcd-1');
+    for (const beat of [1, 2, 1, 0]) show({ beat });
+    answer('etcd-1');
+    show({ beat: 1 });
+    expect(store.getState().firstAnswers).toEqual({ 0: false });
+    const saved = (): unknown => store.getState().course.lessons[lesson.name];
+    expect(saved()).toMatchObject({ beat: 2, done: false, answers: { 0: false } });
+    show({ beat: 3, phase: 'standing' });
+    show({ beat: 2 });
+    expect(saved()).toMatchObject({ beat: 0, done: true, answers: { 0: false } });
   });
 
   it('treats a click on a member as the answer when the question expects one', () => {

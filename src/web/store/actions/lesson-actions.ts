@@ -4,6 +4,7 @@
  */
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { withAnswers } from '#web/store/saved/course-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
 import {
@@ -18,6 +19,12 @@ import { exampleSectionOf } from '#protocol/examples.ts';
 /** Returns the kind of item that the current question expects the user to click, if any. */
 export const expectedClickTarget = ({ lesson }: PlaygroundState): 'member' | 'entry' | undefined =>
   lesson?.phase === 'asking' ? lesson.click : undefined;
+
+/** Clears a lesson's first answers. Unlike going back to the first step, opening it starts over. */
+const restarted = ({ course }: PlaygroundState, name: string): Partial<PlaygroundState> => ({
+  firstAnswers: {},
+  course: course.lessons[name]?.answers === undefined ? course : withAnswers(course, name, {}),
+});
 
 export function lessonActions(tools: ActionContext) {
   const { env, store, send } = tools;
@@ -40,6 +47,7 @@ export function lessonActions(tools: ActionContext) {
       message: answer.type === 'ok' ? '' : `${title}:${answer.line}: ${answer.message}`,
     } as const;
     const unopened = answer.type === 'ok' ? undefined : { name: title, reason };
+    if (answer.type === 'ok' && beat === 0) store.setState((state) => restarted(state, name));
     // The user may have moved to another page while the lesson was being prepared.
     const isAwaited = answer.type === 'ok' && store.getState().route === route;
     store.setState({
@@ -122,14 +130,19 @@ export function lessonActions(tools: ActionContext) {
     nextStep: () => {
       const { lesson, lessonOpening } = store.getState();
       if (lesson?.phase !== 'standing' || lessonOpening !== undefined) return;
-      const next = lesson.beat + 1 === lesson.beats ? nameAfter(lesson.name) : undefined;
-      if (next === undefined) send(controller.nextStep());
-      else openLesson(next, 0);
+      const isLast = lesson.beat + 1 === lesson.beats;
+      const next = isLast ? nameAfter(lesson.name) : undefined;
+      if (next !== undefined) openLesson(next, 0);
+      else if (isLast && lesson.guided !== undefined && lesson.name !== '')
+        store.setState({ route: { page: 'course' } });
+      else send(controller.nextStep());
     },
     goToStep: (step: number) => send(controller.goToStep(step)),
     skipStep: () => send(controller.skipStep()),
     attemptTask: (lines: readonly string[]) => send(controller.attemptTask(lines)),
     showWay: () => send(controller.showWay()),
+    /** Leaves the lesson, and saves its cluster in place of the user's previous one. */
+    continueInPlayground: () => send(controller.keepLessonCluster()),
     leaveLesson: () => send(controller.leaveLesson()),
     /** Sets the path that Next follows. */
     choosePath: (path: PathId) => {

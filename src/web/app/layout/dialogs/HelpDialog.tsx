@@ -10,6 +10,7 @@ import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts'
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { LessonKeys } from '#web/features/course/LessonKeys.tsx';
 import { Legend } from '#web/features/cluster/Legend.tsx';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import { GlossaryList } from '#web/shared/glossary/GlossaryList.tsx';
@@ -123,6 +124,7 @@ export function HelpDialog(): JSX.Element {
           );
         })}
       </dl>
+      <LessonKeys />
       <p>
         <a
           className="help-notices"

@@ -1,61 +1,11 @@
-/** Chinese messages for the course UI. */
+/** Chinese messages about lessons that are needed outside of the player. */
 
-import { chineseSentence } from '#web/i18n/zh-CN/sentence.ts';
 import type { englishLesson } from '#web/i18n/en/learning/lesson.ts';
 
 export const chineseLesson: typeof englishLesson = {
-  region: '课',
-  place: (beat, beats) => `第 ${beat} 步，共 ${beats} 步`,
   opening: '正在准备这一课。',
-  watch: '请看集群。',
-  clickMember: '点击集群图上的成员，或按它的数字键。',
-  clickEntry: '点击日志中的条目。',
-  doing: '轮到你了，用什么方法都行。',
-  reached: '完成。',
-  answers: '答案',
-  reveal: '看看会发生什么',
-  hands: (answer) => `答案 ${answer} 的举手人数`,
   link: '这一课，从这一步开始',
   linkExplained: '打开链接的人从你现在的位置开始。',
   linkQr: '这一课的链接二维码',
-  lost: (keys) => `集群已达到目标状态，但一个已确认的值不见了：${keys}。请重新开始这一步。`,
-  again: '重新开始',
-  ownWay: (commands) => `你的做法：${commands} 条命令`,
-  knownWay: (commands) => `已知最短的做法：${commands} 条命令`,
   paper: '打印教案',
-  sheet: '给老师',
-  print: '打印',
-  sheetWorking: (done, all) => `集群正在找出答案：${all} 课中已完成 ${done} 课。`,
-  sheetAbout:
-    '打开这一课，按 w 进入演示模式。问题会一直等到你展示结果：先数举手人数。时间包括阅读和讨论。',
-  minutes: (minutes) => `约 ${minutes} 分钟`,
-  beliefOf: '它要纠正的想法：',
-  kinds: { see: '看', predict: '问', do: '做', understand: '总结' },
-  clickOn: (what) => `点击：${what}`,
-  way: '一种做法：',
-  right: '实际发生的就是这个。',
-  wrong: '这没有发生。',
-  chosen: (what) => `${chineseSentence('你选的是', what)}。`,
-  was: (what) => `${chineseSentence('实际是', what)}。`,
-  entry: (index) => `条目 ${index}`,
-  hint: '提示',
-  showWay: '演示一遍',
-  moment: (seconds) => `跳到 ${seconds} 秒处的关键事件`,
-  isAnew: '你的集群走上了另一条路。这一课在自己的集群里继续。',
-  next: '下一步',
-  end: '结束这一课',
-  nextLesson: (title) => `下一课：${title}`,
-  all: '全部课程',
-  allExamples: '全部示例',
-  issue: (number) => `etcd issue ${number}`,
-  heard: '客户端得到的响应',
-  score: (right, questions) =>
-    right === questions
-      ? `${questions} 题全部一次答对。`
-      : `${questions} 题中一次答对 ${right} 题。`,
-  known: '一次答对',
-  lookAgain: '值得再看一看',
-  unasked: '还没有回答',
-  leave: '离开课程，保留集群',
-  keep: '保留这个集群',
 };

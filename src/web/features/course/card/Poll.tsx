@@ -5,8 +5,9 @@
 
 import type { CSSProperties, JSX, KeyboardEvent } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 const HANDS_MAX = 999;
 
@@ -22,7 +23,7 @@ function focusNextOnEnter(event: KeyboardEvent<HTMLInputElement>): void {
 }
 
 export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const messages = useMessages().lesson;
+  const messages = usePlayerMessages();
   const { countHands } = useActions();
   const hands = useAppState((state) => state.hands);
   const { answers, phase } = lesson;
@@ -38,7 +39,7 @@ export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
             <kbd aria-hidden>{i + 1}</kbd>
             <span>
               <Sentence text={text} />
-              {isTrue === true && <span className="lesson-verdict">{messages.right}</span>}
+              {isTrue === true && <span className="lesson-verdict">✓ {messages.right}</span>}
             </span>
             <label className="lesson-hands">
               <span className="visually-hidden">{messages.hands(i + 1)}</span>

@@ -6,21 +6,21 @@
 import type { JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 export function DrillLoss({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const { lesson: messages, names } = useMessages();
-  const { openLesson } = useActions();
-  const { lost, name, beat, phase } = lesson;
+  const messages = usePlayerMessages();
+  const { names } = useMessages();
+  const { goToStep } = useActions();
+  const { lost, beat, phase } = lesson;
   if (lost.length === 0 || phase === 'standing') return undefined;
   return (
     <div className="lesson-loss" role="alert">
       <p>{messages.lost(names(lost))}</p>
-      {name !== '' && (
-        <button type="button" className="button" onClick={() => openLesson(name, beat)}>
-          {messages.again}
-        </button>
-      )}
+      <button type="button" className="button" onClick={() => goToStep(beat)}>
+        {messages.tryAgain}
+      </button>
     </div>
   );
 }
@@ -49,7 +49,7 @@ function Solution({
 }
 
 export function DrillSolutions({ ways }: Pick<LessonView, 'ways'>): JSX.Element | undefined {
-  const messages = useMessages().lesson;
+  const messages = usePlayerMessages();
   if (ways === undefined) return undefined;
   const { own, known } = ways;
   return (

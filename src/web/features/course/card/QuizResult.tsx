@@ -5,16 +5,15 @@
 
 import type { JSX } from 'react';
 import type { LessonView, QuizQuestion } from '#protocol/lesson.ts';
-import { lessonNumber } from '#web/features/course/lesson-number.ts';
+import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
-  const messages = useMessages().lesson;
-  const { openLesson } = useActions();
+  const messages = usePlayerMessages();
   const answers = useAppState((state) => state.firstAnswers);
-  const opening = useAppState((state) => state.lessonOpening !== undefined);
   const heads = useLessonSummaries([...new Set(asked.flatMap(({ again }) => again))]);
   const of = (right: boolean | undefined): readonly QuizQuestion[] =>
     asked.filter(({ beat }) => answers[beat] === right);
@@ -40,15 +39,9 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
                     heads
                       ?.filter(({ name }) => again.includes(name))
                       .map((head) => (
-                        <button
-                          key={head.name}
-                          type="button"
-                          className="link-button"
-                          disabled={opening}
-                          onClick={() => openLesson(head.name, 0)}
-                        >
-                          {lessonNumber(head.name)} <Sentence text={head.title} />
-                        </button>
+                        <OpenLessonLink key={head.name} name={head.name}>
+                          <Sentence text={head.title} />
+                        </OpenLessonLink>
                       ))}
                 </li>
               ))}

@@ -1,0 +1,29 @@
+import type { JSX } from 'react';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+
+/** Lists the keyboard shortcuts of lessons, for the help dialog. */
+export function LessonKeys(): JSX.Element {
+  const { keysTitle, keys } = usePlayerMessages();
+  const rows = [
+    ['1 – 9', keys.choose],
+    ['Enter', keys.next],
+    ['→', keys.forward],
+    ['←', keys.back],
+    ['R', keys.replay],
+  ];
+  return (
+    <>
+      <h3>{keysTitle}</h3>
+      <dl className="key-list">
+        {rows.map(([key, action]) => (
+          <div key={key}>
+            <dt>
+              <kbd>{key}</kbd>
+            </dt>
+            <dd>{action}</dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}

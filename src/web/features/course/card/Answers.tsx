@@ -1,0 +1,51 @@
+/** A question's answers, chosen by click or number key, and then marked according to the run. */
+
+import type { JSX } from 'react';
+import type { LessonView } from '#protocol/lesson.ts';
+import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+
+export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
+  const messages = usePlayerMessages();
+  const { answerLesson } = useActions();
+  const { answers, chosen, phase } = lesson;
+  if (answers.length === 0) return undefined;
+  const isAsking = phase === 'asking';
+  return (
+    <ol className="lesson-answers" aria-label={messages.answers}>
+      {answers.map(({ text, isTrue }, i) => {
+        const isChosen = chosen === `${i + 1}`;
+        // Wrong answers that were not chosen get no mark.
+        const state = isTrue === true ? 'true' : isTrue === false && isChosen ? 'false' : 'open';
+        return (
+          <li key={i}>
+            {/* A button with the `disabled` attribute would lose the focus. */}
+            <button
+              type="button"
+              data-state={state}
+              aria-pressed={isChosen}
+              aria-disabled={!isAsking}
+              onClick={() => isAsking && answerLesson(`${i + 1}`)}
+            >
+              {state !== 'open' && (
+                <span
+                  className="lesson-mark"
+                  role="img"
+                  aria-label={isTrue === true ? messages.correctAnswer : messages.wrongAnswer}
+                >
+                  {isTrue === true ? '✓' : '✕'}
+                </span>
+              )}
+              <span>
+                <Sentence text={text} />
+                {isChosen && <small className="lesson-yours"> · {messages.yourAnswer}</small>}
+              </span>
+              {isAsking && <kbd aria-hidden>{i + 1}</kbd>}
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,76 @@
+/** The buttons that move between a lesson's steps. */
+
+import { useEffect, useState, type JSX } from 'react';
+import type { LessonView } from '#protocol/lesson.ts';
+import {
+  useActions,
+  useAppState,
+  useLayout,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
+import { listRouteOf } from '#web/features/course/lesson-list.ts';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
+
+const DOUBLE_CLICK_MILLIS = 500;
+
+type Move = 'reveal' | 'skip' | 'next';
+
+/** Skip, Reveal and Next are one element, so that it keeps the focus when the phase changes. */
+function ForwardButton({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+  const messages = usePlayerMessages();
+  const { opening } = useMessages().lesson;
+  const { nextStep, skipStep, revealAnswer } = useActions();
+  const { hasAudience } = useLayout();
+  const isOpening = useAppState((state) => state.lessonOpening !== undefined);
+  const { name, beat, beats, phase } = lesson;
+  const isLast = beat + 1 === beats;
+  const next = useNextLesson(name, isLast);
+  const [justMade, setJustMade] = useState<Move>();
+  useEffect(() => {
+    if (justMade === undefined) return undefined;
+    const timer = window.setTimeout(() => setJustMade(undefined), DOUBLE_CLICK_MILLIS);
+    return () => window.clearTimeout(timer);
+  }, [justMade]);
+  const move: Move =
+    phase === 'standing' ? 'next' : phase === 'asking' && hasAudience ? 'reveal' : 'skip';
+  // The second half of a double click must not trigger the move that replaced the first.
+  const isBlocked = isOpening || (justMade !== undefined && justMade !== move);
+  const onward = next === undefined ? messages.finish : messages.nextLesson;
+  const label = move === 'next' && isLast ? onward : messages[move];
+  return (
+    <button
+      type="button"
+      className={move === 'skip' ? 'button lesson-next' : 'button button-strong lesson-next'}
+      aria-disabled={isBlocked}
+      onClick={() => {
+        if (isBlocked) return;
+        setJustMade(move);
+        ({ reveal: revealAnswer, skip: skipStep, next: nextStep })[move]();
+      }}
+    >
+      {isOpening ? opening : label}
+    </button>
+  );
+}
+
+export function CardFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+  const messages = usePlayerMessages();
+  const { goToStep, navigate } = useActions();
+  const { name, beat } = lesson;
+  return (
+    <footer>
+      <button
+        type="button"
+        className="button"
+        onClick={() => (beat === 0 ? navigate(listRouteOf(name)) : goToStep(beat - 1))}
+      >
+        {messages.back}
+      </button>
+      <button type="button" className="button" onClick={() => goToStep(beat)}>
+        {messages.replay}
+      </button>
+      <ForwardButton lesson={lesson} />
+    </footer>
+  );
+}

@@ -1,0 +1,65 @@
+/** Paragraphs of the open step. In a guided lesson, glossary terms show their definitions. */
+
+import type { JSX } from 'react';
+import type { LessonText } from '#protocol/lesson.ts';
+import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { glossarySpans } from '#web/features/course/card/glossary-spans.ts';
+import { splitQuestion } from '#web/features/course/markup.ts';
+import { Span, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+
+interface TermsProps {
+  readonly text: string;
+  readonly earlier: readonly string[];
+}
+
+function TextWithTerms({ text, earlier }: TermsProps): JSX.Element {
+  const glossary = useMessages().glossary.of;
+  return (
+    <>
+      {glossarySpans(text, earlier, glossary).map((span, at) =>
+        span.id === undefined ? (
+          <Span key={at} span={span} />
+        ) : (
+          <dfn key={at} className="word" data-word={span.id} tabIndex={0}>
+            <Span span={span} />
+          </dfn>
+        ),
+      )}
+    </>
+  );
+}
+
+interface ProseProps {
+  readonly text: LessonText;
+  /** Sets the last interrogative sentence apart. */
+  readonly isQuestion?: boolean;
+}
+
+export function Prose({ text, isQuestion = false }: ProseProps): JSX.Element {
+  const localize = useLocalizeLessonText();
+  const lesson = useAppState((state) => state.lesson);
+  const [tag, said] = localize(text);
+  const inOrder = [lesson?.text, lesson?.idea, lesson?.because, ...(lesson?.guided?.notes ?? [])];
+  const place = inOrder.indexOf(text);
+  const above = (place < 0 ? [lesson?.text] : inOrder.slice(0, place)).flatMap((each) =>
+    each === undefined ? [] : [localize(each)[1]],
+  );
+  const paragraphs = isQuestion ? splitQuestion(said) : [said];
+  return (
+    <>
+      {paragraphs.map(
+        (paragraph, at) =>
+          paragraph !== '' && (
+            <p key={at} lang={tag} className={at === 1 ? 'lesson-question' : undefined}>
+              {lesson?.guided === undefined ? (
+                <NonBreakingNames text={paragraph} />
+              ) : (
+                <TextWithTerms text={paragraph} earlier={[...above, ...paragraphs.slice(0, at)]} />
+              )}
+            </p>
+          ),
+      )}
+    </>
+  );
+}

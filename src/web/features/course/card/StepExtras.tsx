@@ -1,0 +1,68 @@
+/** Optional parts of a guided step. */
+
+import { useState, type JSX } from 'react';
+import type { LessonText } from '#protocol/lesson.ts';
+import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
+import { useActions, useLayout } from '#web/shared/hooks/playground-context.ts';
+import { Prose } from '#web/features/course/card/Prose.tsx';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+
+export function Snippet({
+  snippet: { title, text },
+}: {
+  readonly snippet: NonNullable<GuidedView['snippet']>;
+}): JSX.Element {
+  const messages = usePlayerMessages();
+  const { copy } = useActions();
+  const [isCopied, setIsCopied] = useState(false);
+  return (
+    <figure className="lesson-snippet">
+      <figcaption>
+        <span>{title && <Sentence text={title} />}</span>
+        <button
+          type="button"
+          className="link-button"
+          onClick={() => void copy(text).then(setIsCopied)}
+        >
+          <CopyIcon done={isCopied} /> {isCopied ? messages.copied : messages.copy}
+        </button>
+      </figcaption>
+      <pre>{text}</pre>
+    </figure>
+  );
+}
+
+export function Notes({ notes }: Pick<GuidedView, 'notes'>): JSX.Element | undefined {
+  const messages = usePlayerMessages();
+  if (notes.length === 0) return undefined;
+  return (
+    <details className="lesson-details">
+      <summary>{messages.notes}</summary>
+      {notes.map((note, i) => (
+        <Prose key={i} text={note} />
+      ))}
+    </details>
+  );
+}
+
+/** Asks for an explanation in the learner's own words. A class answers aloud. */
+export function SampleAnswer({ text }: { readonly text: LessonText }): JSX.Element {
+  const messages = usePlayerMessages();
+  const { hasAudience } = useLayout();
+  return (
+    <>
+      {!hasAudience && (
+        <label className="lesson-own-words">
+          {messages.ownWords}
+          <textarea rows={3} autoComplete="off" />
+        </label>
+      )}
+      <details className="lesson-details">
+        <summary>{messages.compare}</summary>
+        <Prose text={text} />
+      </details>
+    </>
+  );
+}

@@ -1,0 +1,154 @@
+/** The response to an answer or an action, and the explanation of the step's outcome. */
+
+import type { JSX } from 'react';
+import type { LessonText, LessonView } from '#protocol/lesson.ts';
+import { formatTime } from '#web/i18n/measure.ts';
+import { DEFAULT_LOCALE } from '#web/i18n/registry/language.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { DrillSolutions } from '#web/features/course/card/DrillSolutions.tsx';
+import { LessonDecisionPoint } from '#web/features/course/card/LessonDecisionPoint.tsx';
+import { Prose } from '#web/features/course/card/Prose.tsx';
+import { TaskFeedback } from '#web/features/course/card/Task.tsx';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+
+interface Props {
+  readonly lesson: LessonView;
+}
+
+/** Shows a short prompt for what to do next, unless the step's buttons make that clear. */
+export function Cue({ lesson }: Props): JSX.Element | undefined {
+  const messages = usePlayerMessages();
+  const isTaken = useAppState((state) => state.takeover !== undefined);
+  const { phase, type, click, guided } = lesson;
+  const isFree = guided === undefined;
+  const text = {
+    playing: isFree || type === 'predict' || type === 'do' ? messages.watch : undefined,
+    doing: isFree && !isTaken ? messages.doing : undefined,
+    asking: click && messages.click[click],
+    mistake: undefined,
+    standing: undefined,
+  }[phase];
+  return text === undefined ? undefined : <p className="lesson-cue">{text}</p>;
+}
+
+/** States whether the learner was right. */
+function Verdict({ lesson }: Props): JSX.Element | undefined {
+  const messages = usePlayerMessages();
+  const { type, chosen, right, click, answers } = lesson;
+  if (type === 'do') return <p className="lesson-reached">{messages.reached}</p>;
+  if (right === undefined) return undefined;
+  const isRight = chosen === right;
+  if (click === undefined) {
+    const correct = answers.find(({ isTrue }) => isTrue === true);
+    // Sighted users have the marks on the answers.
+    return (
+      <p className="visually-hidden">
+        {chosen !== undefined && (isRight ? messages.right : messages.wrong)}{' '}
+        {!isRight && correct && (
+          <>
+            {messages.correctAnswer} <Sentence text={correct.text} />
+          </>
+        )}
+      </p>
+    );
+  }
+  const nameOf = (item: string): string => (click === 'entry' ? messages.entry(item) : item);
+  return (
+    <p className={isRight ? 'lesson-reached' : 'lesson-question'}>
+      {chosen !== undefined && messages.chosen(nameOf(chosen))}{' '}
+      {isRight ? messages.right : messages.was(nameOf(right))}
+    </p>
+  );
+}
+
+/** Renders a source reference, as a link if it is an etcd issue URL. */
+function Source({ text }: { readonly text: LessonText }): JSX.Element {
+  const { issue } = usePlayerMessages();
+  const url = text[DEFAULT_LOCALE.tag] ?? '';
+  const [, number] = /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(url) ?? [];
+  if (number === undefined) return <Sentence text={text} />;
+  return (
+    <a href={url} target="_blank" rel="noreferrer">
+      {issue(number)}
+    </a>
+  );
+}
+
+function Explanation({ lesson }: Props): JSX.Element {
+  const messages = usePlayerMessages();
+  const { possible } = useMessages().controls.commands;
+  const { seek, drawText } = useActions();
+  const { because, source, idea, draw, decided, guided } = lesson;
+  // A guided lesson has no timeline to come back with.
+  const moment = guided === undefined ? lesson.moment : undefined;
+  return (
+    <>
+      {idea !== undefined && (
+        <div className="lesson-idea">
+          <Prose text={idea} />
+        </div>
+      )}
+      {because !== undefined && <Prose text={because} />}
+      {(moment !== undefined || source !== undefined) && (
+        <p className="lesson-source">
+          {moment !== undefined && (
+            <button type="button" className="link-button" onClick={() => seek(moment)}>
+              {messages.moment(formatTime(moment))}
+            </button>
+          )}
+          {source !== undefined && (
+            <span>
+              {messages.source} <Source text={source} />
+            </span>
+          )}
+        </p>
+      )}
+      {draw !== undefined && (
+        <button type="button" className="button" onClick={() => drawText(draw)}>
+          {possible}
+        </button>
+      )}
+      {decided !== undefined && <LessonDecisionPoint about={decided} />}
+    </>
+  );
+}
+
+/** Stays mounted during a step, so that screen readers announce whatever appears in it. */
+export function StepResult({ lesson }: Props): JSX.Element {
+  return (
+    <div className="lesson-result" aria-live="polite">
+      {lesson.phase === 'standing' ? (
+        <>
+          <Verdict lesson={lesson} />
+          <DrillSolutions ways={lesson.ways} />
+          <Explanation lesson={lesson} />
+        </>
+      ) : (
+        <TaskFeedback lesson={lesson} />
+      )}
+    </div>
+  );
+}
+
+/** Offers the explanations of the wrong answers that the learner did not choose. */
+export function OtherAnswers({ lesson }: Props): JSX.Element | undefined {
+  const messages = usePlayerMessages();
+  const others = lesson.answers.flatMap(({ text, isTrue, idea }, i) =>
+    isTrue === false && idea !== undefined && lesson.chosen !== `${i + 1}` ? [{ text, idea }] : [],
+  );
+  if (others.length === 0) return undefined;
+  return (
+    <details className="lesson-details">
+      <summary>{messages.otherAnswers(others.length)}</summary>
+      {others.map(({ text, idea }, i) => (
+        <div key={i}>
+          <p className="lesson-question">
+            <Sentence text={text} />
+          </p>
+          <Prose text={idea} />
+        </div>
+      ))}
+    </details>
+  );
+}

@@ -1,0 +1,167 @@
+/** The controls of a task, and the feedback on an attempt. */
+
+import { useState, type JSX } from 'react';
+import type { LessonView } from '#protocol/lesson.ts';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { commandOfAction } from '#web/features/course/card/action-command.ts';
+import { Prose } from '#web/features/course/card/Prose.tsx';
+import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+
+interface Props {
+  readonly lesson: LessonView;
+}
+
+export function TaskActions({ lesson }: Props): JSX.Element | undefined {
+  const messages = usePlayerMessages();
+  const { attemptTask } = useActions();
+  const actions = lesson.guided?.actions ?? [];
+  if (actions.length === 0) return undefined;
+  return (
+    <ol className="lesson-answers lesson-actions" aria-label={messages.actions}>
+      {actions.map(({ label, lines, isUsed }, i) => {
+        const command = commandOfAction(lines);
+        const isAvailable = lesson.phase === 'doing' && !isUsed;
+        return (
+          <li key={i}>
+            <button
+              type="button"
+              aria-disabled={!isAvailable}
+              onClick={() => isAvailable && attemptTask(lines)}
+            >
+              {isUsed && (
+                <span className="lesson-mark" role="img" aria-label={messages.used}>
+                  ✓
+                </span>
+              )}
+              <span>
+                <Sentence text={label} />
+                {command !== undefined && (
+                  <code className="lesson-command">
+                    <CommandLine line={command} />
+                  </code>
+                )}
+              </span>
+              {isAvailable && <kbd aria-hidden>{i + 1}</kbd>}
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+export function TaskFeedback({ lesson }: Props): JSX.Element | undefined {
+  const messages = usePlayerMessages();
+  const { goToStep } = useActions();
+  const feedback = lesson.guided?.feedback;
+  if (lesson.phase === 'mistake') {
+    const text = feedback?.type === 'mistake' ? feedback.text : undefined;
+    return (
+      <div className="lesson-mistake">
+        {text === undefined ? <p>{messages.feedback.mistake}</p> : <Prose text={text} />}
+        <button
+          type="button"
+          className="button button-strong"
+          onClick={() => goToStep(lesson.beat)}
+        >
+          {messages.tryAgain}
+        </button>
+      </div>
+    );
+  }
+  if (feedback === undefined || lesson.phase !== 'doing') return undefined;
+  return (
+    <p className={feedback.type === 'progress' ? 'lesson-reached' : 'lesson-idea'}>
+      {messages.feedback[feedback.type]}{' '}
+      {feedback.type === 'refused' && <code lang="en">{feedback.message}</code>}
+    </p>
+  );
+}
+
+function CommandField({ isReady }: { readonly isReady: boolean }): JSX.Element {
+  const messages = usePlayerMessages();
+  const { attemptTask } = useActions();
+  const [line, setLine] = useState('');
+  const canRun = isReady && line.trim() !== '';
+  return (
+    <form
+      className="lesson-typed"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!canRun) return;
+        attemptTask([line.trim()]);
+        // The line stays, so that a typo can be fixed. Typing replaces it.
+        event.currentTarget.querySelector('input')?.select();
+      }}
+    >
+      <input
+        className="mono"
+        aria-label={messages.command}
+        placeholder="etcdctl …"
+        value={line}
+        // oxlint-disable-next-line jsx-a11y/no-autofocus -- the user has just opened the field
+        autoFocus
+        spellCheck={false}
+        autoCapitalize="off"
+        autoComplete="off"
+        autoCorrect="off"
+        onChange={({ target }) => setLine(target.value)}
+      />
+      <button type="submit" className="button" aria-disabled={!canRun}>
+        {messages.run}
+      </button>
+    </form>
+  );
+}
+
+/** Offers a hint, the solution and, in a guided lesson, a field for a command. */
+export function TaskHelp({ lesson }: Props): JSX.Element | undefined {
+  const messages = usePlayerMessages();
+  const { showWay } = useActions();
+  const isTaken = useAppState((state) => state.takeover !== undefined);
+  const [hasHint, setHasHint] = useState(false);
+  const [hasField, setHasField] = useState(false);
+  const { phase, hint, guided } = lesson;
+  const isReady = phase === 'doing';
+  if (phase === 'standing' || phase === 'mistake') return undefined;
+  return (
+    <div className="lesson-help">
+      <div className="lesson-buttons">
+        {hint !== undefined && (
+          <button
+            type="button"
+            className="button"
+            aria-expanded={hasHint}
+            onClick={() => setHasHint(!hasHint)}
+          >
+            {messages.hint}
+          </button>
+        )}
+        <button
+          type="button"
+          className="button"
+          aria-disabled={!isReady}
+          onClick={() => isReady && showWay()}
+        >
+          {messages.showSolution}
+        </button>
+        {guided !== undefined && !isTaken && (
+          <button
+            type="button"
+            className="button"
+            aria-expanded={hasField}
+            onClick={() => setHasField(!hasField)}
+          >
+            {messages.typeCommand}
+          </button>
+        )}
+      </div>
+      <div className="lesson-revealed" aria-live="polite">
+        {hasHint && hint !== undefined && <Prose text={hint} />}
+      </div>
+      {hasField && <CommandField isReady={isReady} />}
+    </div>
+  );
+}

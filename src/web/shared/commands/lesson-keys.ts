@@ -1,0 +1,54 @@
+/** Keyboard shortcuts for the open lesson. */
+
+import type { LessonView } from '#protocol/lesson.ts';
+import { layoutOptionsOf } from '#web/store/navigation/layout.ts';
+import type { Playground } from '#web/store/playground.ts';
+
+type Move = 'forward' | 'back';
+
+const ARROWS: Readonly<Record<string, Move>> = { ArrowRight: 'forward', ArrowLeft: 'back' };
+const CLICKER: Readonly<Record<string, Move>> = {
+  ...ARROWS,
+  PageDown: 'forward',
+  ArrowDown: 'forward',
+  PageUp: 'back',
+  ArrowUp: 'back',
+};
+
+type Handler = () => void;
+
+function numberKey(
+  number: number,
+  { phase, answers, guided }: LessonView,
+  { store, actions }: Playground,
+): Handler | undefined {
+  if (phase === 'asking' && number <= answers.length) {
+    if (!layoutOptionsOf(store.getState()).hasAudience)
+      return () => actions.answerLesson(`${number}`);
+    // In presentation mode, focus the show-of-hands count instead of answering.
+    return () =>
+      document.querySelectorAll<HTMLInputElement>('.lesson-hands input')[number - 1]?.select();
+  }
+  const action = guided?.actions[number - 1];
+  if (phase !== 'doing' || action === undefined || action.isUsed) return undefined;
+  return () => actions.attemptTask(action.lines);
+}
+
+/** Returns what a key does in the open lesson, if anything. */
+export function lessonKeyHandler(key: string, playground: Playground): Handler | undefined {
+  const { store, actions } = playground;
+  const state = store.getState();
+  const { lesson } = state;
+  if (lesson === undefined || state.choosing !== undefined) return undefined;
+  if (/^[1-9]$/.test(key)) return numberKey(Number(key), lesson, playground);
+  const { beat, phase, guided } = lesson;
+  const { hasAudience } = layoutOptionsOf(state);
+  if (key === 'R' || (key === 'Enter' && phase === 'mistake')) return () => actions.goToStep(beat);
+  const reveal = phase === 'asking' && hasAudience ? actions.revealAnswer : undefined;
+  const advance = phase === 'standing' ? actions.nextStep : reveal;
+  if (key === 'Enter') return advance;
+  // When an unguided lesson is presented, the clicker steps through time.
+  const move = !hasAudience ? ARROWS[key] : guided && CLICKER[key];
+  if (move === 'forward') return advance ?? actions.skipStep;
+  return move === 'back' && beat > 0 ? () => actions.goToStep(beat - 1) : undefined;
+}
