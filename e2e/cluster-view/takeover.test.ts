@@ -65,7 +65,7 @@ test('voting twice on a phone elects two leaders and violates election safety', 
   await expect(lessonOf(page)).toContainText('“Reject” was correct.');
   await expect(lessonOf(page)).toContainText('Now a term may have two leaders.');
   await expect(lessonOf(page).getByText(/^Violated:.*Election safety/)).toBeVisible();
-  await lessonOf(page).getByRole('button', { name: 'Retry step' }).click();
+  await lessonOf(page).getByRole('button', { name: 'Try again' }).click();
   await expect(lessonOf(page)).toContainText('etcd-1 requests your vote in term 2.', {
     timeout: 60_000,
   });

@@ -246,7 +246,7 @@ for (const [width, height] of [
     await expect(page.getByText('3 of 6')).toBeVisible({ timeout: 60_000 });
     for (const [key, panel] of Object.entries({ n: '.request-form', t: '.terminal' })) {
       await press(page, key);
-      for (const part of [panel, '.lesson h2', '.cluster-view-card', '.panel-buttons'])
+      for (const part of [panel, '.lesson-text', '.cluster-view-card', '.panel-buttons'])
         await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
       await expectNoFaults(page, panel);
     }
@@ -331,7 +331,7 @@ for (const [scenario, part] of Object.entries({
     page,
   }) => {
     await page.goto(`./?lesson=${scenario}&beat=2`);
-    await expect(page.locator('.lesson-next')).toBeEnabled({ timeout: 60_000 });
+    await expect(page.getByRole('button', { name: /^(Next|Finish)/ })).toBeEnabled({ timeout: 60_000 });
     await press(page, 'w');
     await expect(page.locator('.presentation-leave')).toBeVisible();
     await page.setViewportSize({ width: 1280, height: 800 });

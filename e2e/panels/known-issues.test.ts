@@ -23,7 +23,7 @@ test('a known issue opens from the list and links to the upstream report', async
   await expect(panel).toContainText('etcdctl get a', { timeout: 60_000 });
   await panel.getByRole('button', { name: /^Next/ }).click();
   await expect(panel.getByRole('link', { name: 'etcd issue 10566' })).toBeVisible();
-  await panel.getByRole('link', { name: 'All examples' }).click();
+  await panel.getByRole('link', { name: 'All examples' }).last().click();
   await expect(bugs.getByRole('heading', { level: 2 })).toBeInViewport();
 });
 
@@ -36,5 +36,5 @@ test('a link to a known issue opens it at the relevant step', async ({ page }) =
   // An explanation taller than the panel is scrolled to its top.
   await panel.getByRole('button', { name: /^Next/ }).click();
   await expect(panel.getByRole('link', { name: 'etcd issue 9563' })).toBeAttached();
-  await expect(panel.getByRole('heading', { level: 2 })).toBeInViewport({ ratio: 1 });
+  await expect(panel.locator('.lesson-text > p').first()).toBeInViewport({ ratio: 1 });
 });

@@ -31,9 +31,8 @@ test('a scenario is found by name, opens just before its event, and explains it'
   await expect(panel.getByText('etcdctl get a')).toBeVisible({ timeout: 60_000 });
   await panel.getByRole('button', { name: /^Next/ }).click();
   await expect(panel).toContainText('etcd-3 is the leader of term 3');
-  await expect(panel.getByRole('button', { name: 'Next: Two leaders' })).toBeEnabled({
-    timeout: 30_000,
-  });
+  await expect(panel).toContainText('Up next: Two leaders', { timeout: 30_000 });
+  await expect(panel.getByRole('button', { name: 'Next lesson' })).toBeEnabled();
   await page.goBack();
   await expect(link).toBeVisible();
   await page.goForward();

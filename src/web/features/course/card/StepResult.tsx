@@ -79,9 +79,7 @@ function Explanation({ lesson }: Props): JSX.Element {
   const messages = usePlayerMessages();
   const { possible } = useMessages().controls.commands;
   const { seek, drawText } = useActions();
-  const { because, source, idea, draw, decided, guided } = lesson;
-  // A guided lesson has no timeline to come back with.
-  const moment = guided === undefined ? lesson.moment : undefined;
+  const { because, moment, source, idea, draw, decided } = lesson;
   return (
     <>
       {idea !== undefined && (

@@ -69,8 +69,10 @@ export function useStepFocus(lesson: LessonView, card: ElementRef, body: Element
     const hasNews =
       before.phase !== lesson.phase ||
       before.guided?.feedback?.type !== lesson.guided?.feedback?.type;
-    // The learner may still be reading the text of a step that played without their input.
-    if (hasNews && (lesson.type === 'predict' || lesson.type === 'do'))
+    // A summary or a short guided step ends while the learner is still reading its text.
+    const isReading =
+      lesson.type === 'understand' || (lesson.type === 'see' && lesson.guided !== undefined);
+    if (hasNews && !isReading)
       scrollToNew(scroller, scroller.querySelector('.lesson-result:not(:empty)'));
   }, [lesson, body]);
 }
