@@ -32,7 +32,7 @@ const texts = (...samples: readonly string[]): Buffer[] =>
   samples.map((sample) => Buffer.from(sample));
 
 const RUN = fixture('e2e/released/version-1/everything.run.json');
-const LESSON = fixture('content/lessons/26-leases.play');
+const LESSON = fixture('testdata/lessons/26-leases.play');
 
 const SCENARIO = `# A comment
 play new --nodes 1 --seed 7

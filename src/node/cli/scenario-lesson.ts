@@ -8,10 +8,12 @@ import { lintLesson } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync, correctAnswersOf } from '#runtime/lessons/check-lesson.ts';
 import type { LessonError } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
+import { readTranslations } from '#node/cli/lesson-translations.ts';
 
 /** Runs a lesson file, prints the results and returns the exit code. */
 export function reportLesson(file: string, text: string, broken: readonly BrokenRule[]): number {
-  const read = readLesson(text);
+  const read = readLesson(text, readTranslations(file));
   if (read.type === 'error') return reportErrors(file, [read]);
   const { lesson } = read;
   const played = playLessonSync(lesson, {
@@ -32,7 +34,7 @@ export function reportLesson(file: string, text: string, broken: readonly Broken
   if (broken.length > 0) return 0;
   for (const { line, message } of lintLesson(lesson, played))
     console.log(`${file}:${line}: suggestion: ${message}`);
-  return reportErrors(file, checkRules(lesson, played));
+  return reportErrors(file, [...checkRules(lesson, played), ...checkGuided(lesson, played)]);
 }
 
 function reportErrors(file: string, problems: readonly LessonError[]): number {

@@ -23,7 +23,7 @@ export function lessonControls(session: Session): LessonControls {
     },
     openLesson: async (name, text, beat) => {
       const { openLesson } = await import('#runtime/course/open-lesson.ts');
-      const opened = await openLesson(session, name, text);
+      const opened = await openLesson(session, name, text, beat);
       if (opened.type === 'error') return opened;
       await session.turn(async () => {
         session.endLesson();

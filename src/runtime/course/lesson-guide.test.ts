@@ -6,7 +6,7 @@ import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
 const SECOND = 1_000_000;
 const textOf = (name: string): string =>
-  readFileSync(new URL(`../../../content/lessons/${name}.play`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../testdata/lessons/${name}.play`, import.meta.url), 'utf8');
 
 async function open(name: string, beat = 0): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();

@@ -1,16 +1,23 @@
 /**
  * Drives the page's run through a lesson. The lesson is simulated in advance, so the live run gets
- * the same commands at the same times and pauses at the end of each step. The learner's own actions
- * are merged in if the lesson remains valid. Otherwise, the lesson continues in its own cluster.
+ * the same commands at the same times and pauses at the end of each step.
+ *
+ * In a guided lesson, the learner's moves are simulated in advance too, and each step starts from
+ * the lesson's own cluster. In other lessons, the learner acts on the live run, and those actions
+ * are merged in if the lesson remains valid.
  */
 
-import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
+import { elementAt } from '#base/assert.ts';
 import type { Guide, Session } from '#runtime/controller/session.ts';
 import { Takeover } from '#runtime/takeover/takeover.ts';
-import { keysOf, lostKeys, type KeyRevisions } from '#runtime/course/preserved-keys.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { planLesson } from '#runtime/course/plan-lesson.ts';
-import type { Lesson } from '#runtime/lessons/lesson.ts';
+import { LiveTask } from '#runtime/course/live-task.ts';
+import { planLesson, type LessonPlanner } from '#runtime/course/plan-lesson.ts';
+import { planMove } from '#runtime/course/plan-move.ts';
+import type { Move } from '#runtime/lessons/guided/attempt.ts';
+import { guidedViewOf, NO_MOVES } from '#runtime/lessons/guided/guided-view.ts';
+import { tempoOf } from '#runtime/lessons/guided/tempo.ts';
+import { isGuided, type Lesson, type LessonStep } from '#runtime/lessons/lesson.ts';
 import {
   chooseAnswer,
   enterLessonStep,
@@ -19,7 +26,6 @@ import {
   type LessonState,
 } from '#runtime/lessons/lesson-state.ts';
 import type { LearnerSolution, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
-import { Condition } from '#sim/conditions/condition.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
@@ -27,119 +33,102 @@ import type { PlaybackSpeed } from '#protocol/frame.ts';
 const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-/** Virtual µs to wait for the response to a learner's command. Shorter than an election. */
-const RESPONSE_WAIT_MICROS = 500_000;
-
-/**
- * Virtual µs between checks for lost keys, and the time allowed for a new leader to apply its log.
- */
-const LOSS_CHECK_MICROS = 100_000;
-const CATCH_UP_MICROS = 1_000_000;
-
-const linesOf = (commands: readonly TimedCommand[]): readonly string[] =>
-  commands.flatMap(({ command }) => formatSimCommand(command) ?? []);
+const NOT_PLAYED: PlayedLesson = { beats: [], problem: undefined };
 
 /** Mutable; one per open lesson, owned by the session. */
 export class LessonGuide implements Guide {
   readonly #session: Session;
   readonly #name: string;
   readonly #lesson: Lesson;
-  /** The lesson as it runs without learner actions. */
-  readonly #model: PlayedLesson;
-  #played: PlayedLesson;
+  readonly #planner: LessonPlanner;
+  /** The lesson as it runs without learner actions, at least up to the current step. */
+  #model = NOT_PLAYED;
+  #played = NOT_PLAYED;
   /** The learner's actions, which replace the lesson's own. */
   #done: readonly LearnerSolution[] = [];
   #state: LessonState;
   /** The run being guided. A run that replaces it does not belong to the lesson. */
   #run: LiveRun | undefined;
-  /** Goal to check until it holds and the simulation pauses. */
-  #goal: Condition | undefined;
-  /** When the goal was reached, in virtual µs. */
-  #reachedAt: number | undefined;
-  /**
-   * For a task that must preserve data: the acknowledged keys and the command count at its start.
-   */
-  #kept: { readonly keys: KeyRevisions; readonly commands: number } | undefined;
-  /**
-   * When the goal was first reached with keys missing, and when that was last checked, in virtual
-   * µs.
-   */
-  #lossAt: { readonly first: number; readonly last: number } | undefined;
-  #lost: readonly string[] = [];
-  #ways: LessonView['ways'];
+  #liveTask: LiveTask | undefined;
+  #isWatchingGoal = false;
+  #progress = NO_MOVES;
   #isAnew = false;
   readonly #pace: PlaybackSpeed;
 
   /** @param name the lesson's name in the course, or empty for an imported file */
-  constructor(session: Session, name: string, lesson: Lesson, played: PlayedLesson) {
+  constructor(session: Session, name: string, lesson: Lesson, planner: LessonPlanner) {
     this.#session = session;
     this.#name = name;
     this.#lesson = lesson;
-    this.#model = played;
-    this.#played = played;
+    this.#planner = planner;
     this.#state = enterLessonStep(lesson, 0);
     this.#pace = session.playback.pace;
   }
 
   get view(): LessonView {
+    const guided = guidedViewOf(this.#lesson, this.#beat, this.#state, this.#progress);
     return {
       ...lessonViewOf(this.#name, this.#lesson, this.#played, this.#state, this.#isAnew),
-      lost: this.#lost,
-      ways: this.#ways,
+      lost: this.#liveTask?.lost ?? [],
+      ways: this.#liveTask?.ways,
+      ...(guided && { guided }),
     };
   }
 
+  get #step(): LessonStep {
+    return elementAt(this.#lesson.beats, this.#state.beat);
+  }
+
+  /** The current step as it is being played. */
   get #beat(): PlayedStep {
-    const beat = this.#played.beats[this.#state.beat];
-    if (beat === undefined) throw new RangeError(`the lesson has no step ${this.#state.beat}`);
-    return beat;
+    return this.#progress.played ?? elementAt(this.#played.beats, this.#state.beat);
   }
 
   /** Goes to a lesson step in the lesson's own cluster. */
-  async begin(beat: number): Promise<void> {
+  async begin(beat: number, isAnew = false): Promise<void> {
     this.#session.playback.until = undefined;
-    this.#played = this.#model;
+    this.#isAnew = isAnew;
     this.#done = [];
-    this.#state = enterLessonStep(
-      this.#lesson,
-      Math.min(Math.max(0, beat), this.#lesson.beats.length - 1),
-    );
+    await this.#select(Math.min(Math.max(0, beat), this.#lesson.beats.length - 1));
+    await this.#openAtStart();
+    await this.#enter();
+  }
+
+  async #select(beat: number): Promise<void> {
+    this.#model = await this.#planner.through(isGuided(this.#lesson) ? beat : Infinity);
+    const { problem } = this.#model;
+    if (problem !== undefined) throw new Error(`line ${problem.line}: ${problem.message}`);
+    if (this.#done.length === 0) this.#played = this.#model;
+    this.#state = enterLessonStep(this.#lesson, beat);
+    this.#progress = NO_MOVES;
+  }
+
+  async #openAtStart(): Promise<void> {
     const { spec, before, from } = this.#beat;
     this.#run = await this.#session.openAt(
       { ...spec, commands: spec.commands.slice(0, before) },
       from,
     );
-    await this.#enter();
   }
 
   /** Sets up the current lesson step. The run must be at the step's start time. */
   async #enter(): Promise<void> {
-    const beat = this.#lesson.beats[this.#state.beat];
-    const { playback } = this.#session;
+    const [step, run, { playback }] = [this.#step, this.#run, this.#session];
     playback.inLesson = true;
+    playback.tempo = undefined;
     playback.pace =
-      beat?.pace === undefined ? { type: 'adaptive' } : { type: 'fixed', rate: beat.pace };
-    this.#reachedAt = undefined;
-    this.#lossAt = undefined;
-    this.#lost = [];
-    this.#ways = undefined;
-    const run = this.#run;
-    const keys =
-      beat?.type === 'do' && beat.keepsData && run !== undefined ? await keysOf(run) : undefined;
-    this.#kept = keys && { keys, commands: run?.sim.commandCount ?? 0 };
-    this.#goal =
-      beat?.type === 'do'
-        ? new Condition({
-            predicate: beat.goal.predicate,
-            since: 'last-look',
-            violations: () => this.#run?.violations ?? [],
-          })
-        : undefined;
+      step.pace === undefined ? { type: 'adaptive' } : { type: 'fixed', rate: step.pace };
     this.#session.handBack();
-    if (beat?.type === 'do' && beat.takes !== undefined && run !== undefined)
-      Takeover.begin(this.#session, run, beat.takes);
+    this.#liveTask = undefined;
+    if (step.type === 'do' && step.goal && step.actions.length === 0 && run !== undefined) {
+      const model = elementAt(this.#model.beats, this.#state.beat);
+      this.#liveTask = new LiveTask(step.goal, model, () => this.#run?.violations ?? []);
+      if (step.keepsData) await this.#liveTask.keepData(run);
+      if (step.takes !== undefined) Takeover.begin(this.#session, run, step.takes);
+      this.#session.resume(run);
+    }
+    this.#isWatchingGoal = this.#liveTask !== undefined;
     if (this.#state.phase === 'playing') await this.#play();
-    else if (this.#state.phase === 'doing') this.#resume();
     this.#publish();
   }
 
@@ -147,16 +136,20 @@ export class LessonGuide implements Guide {
     this.#session.updates.lesson = this.view;
   }
 
-  #resume(): void {
+  /**
+   * Runs to the end of the lesson step using its planned commands.
+   * @param after an earlier move in the same step, which has already played
+   */
+  async #play(after?: PlayedStep): Promise<void> {
+    const { spec, before, from, to, guided } = this.#beat;
+    const { playback } = this.#session;
+    if (guided !== undefined) {
+      playback.pace = { type: 'fixed', rate: 1 };
+      playback.tempo = tempoOf([after?.to ?? from, to], guided.busy, this.#step.pace);
+    }
+    this.#run?.sim.scheduleTentative(spec.commands.slice(after?.spec.commands.length ?? before));
+    playback.until = to;
     if (this.#run !== undefined) this.#session.resume(this.#run);
-  }
-
-  /** Runs to the end of the lesson step using the lesson's own commands. */
-  async #play(): Promise<void> {
-    const { spec, before, to } = this.#beat;
-    this.#run?.sim.scheduleTentative(spec.commands.slice(before));
-    this.#session.playback.until = to;
-    this.#resume();
     await this.passed();
   }
 
@@ -175,71 +168,49 @@ export class LessonGuide implements Guide {
     playback.until = undefined;
     this.#session.halt(run);
     run.savePosition();
-    if (this.#hasDiverged(run) && !(await this.#mergeLearnerActions(run))) await this.#showEnd();
-    this.#state = finishLessonStep(this.#state);
+    if (this.#hasDiverged(run, this.#beat) && !(await this.#mergeLearnerActions(run)))
+      await this.#showEnd();
+    const { feedback } = this.#progress;
+    this.#state =
+      feedback === undefined
+        ? finishLessonStep(this.#state)
+        : { ...this.#state, phase: feedback.type === 'mistake' ? 'mistake' : 'doing' };
     this.#publish();
   }
 
   /** Checks the goal after a simulation step. Returns whether to pause there. */
   async played(run: LiveRun): Promise<boolean> {
-    const goal = this.#goal;
-    if (goal === undefined || run !== this.#run) return false;
-    if (this.#reachedAt !== undefined) return this.#settle(run, this.#reachedAt);
-    goal.played(run.actors);
-    let look = goal.look(run.sim);
-    for (; look.type === 'asks'; look = goal.look(run.sim))
-      for (const question of look.questions)
-        goal.answer(question, await run.ask(question.actor, question.inspection));
-    if (!look.holds || !(await this.#isKept(run))) return false;
-    this.#reachedAt = run.played;
-    this.#state = finishLessonStep(this.#state);
-    this.#publish();
-    return this.#settle(run, run.played);
-  }
-
-  /**
-   * Returns whether the task preserved the acknowledged keys, if required. On success, records the
-   * solutions to display.
-   */
-  async #isKept(run: LiveRun): Promise<boolean> {
-    const kept = this.#kept;
-    if (kept === undefined) return true;
-    if (this.#lossAt !== undefined && run.played < this.#lossAt.last + LOSS_CHECK_MICROS)
-      return false;
-    const own = run.sim.spec().commands.slice(kept.commands);
-    const now = await keysOf(run);
-    const lost = now === undefined ? [] : lostKeys(kept.keys, now, own);
-    if (lost.length === 0) {
-      const { spec, before } = this.#model.beats[this.#state.beat] ?? this.#beat;
-      this.#lost = [];
-      this.#ways = { own: linesOf(own), known: linesOf(spec.commands.slice(before)) };
-      return true;
+    const task = this.#liveTask;
+    if (task === undefined || !this.#isWatchingGoal || run !== this.#run) return false;
+    const [{ lost }, before] = [task, this.#state];
+    if (this.#hasTakeoverFailed(run)) {
+      this.#state = { ...before, phase: 'mistake' };
+      this.#progress = { ...NO_MOVES, feedback: { type: 'mistake', text: undefined } };
+    } else {
+      await task.played(run);
+      if (task.isReached && before.phase === 'doing') this.#state = finishLessonStep(before);
     }
-    this.#lossAt = { first: this.#lossAt?.first ?? run.played, last: run.played };
-    if (run.played < this.#lossAt.first + CATCH_UP_MICROS || this.#lost.length > 0) return false;
-    this.#lost = lost;
-    this.#publish();
-    return false;
-  }
-
-  /**
-   * Pauses once the goal is reached and the learner's command has completed. Returns whether it
-   * paused.
-   */
-  #settle(run: LiveRun, since: number): boolean {
-    if (run.terminals.busy && run.played < since + RESPONSE_WAIT_MICROS) return false;
-    this.#goal = undefined;
+    if (this.#state !== before || task.lost !== lost) this.#publish();
+    if (this.#state.phase !== 'mistake' && !task.isSettled(run)) return false;
+    this.#isWatchingGoal = false;
     this.#session.halt(run);
     return true;
+  }
+
+  /** Returns whether the learner's decisions broke a guarantee or crashed their member. */
+  #hasTakeoverFailed(run: LiveRun): boolean {
+    const step = this.#step;
+    if (step.type !== 'do' || step.guide === undefined) return false;
+    const member = run.sim.core.slots.find(({ name }) => name === step.takes);
+    return run.violations.length > 0 || member?.life !== 'up';
   }
 
   moved(from: LiveRun, to: LiveRun): void {
     if (from === this.#run) this.#run = to;
   }
 
-  /** Returns whether the run has diverged from the lesson's plan. */
-  #hasDiverged(run: LiveRun): boolean {
-    const { spec, to } = this.#beat;
+  /** Returns whether the run differs from the end of a planned step. */
+  #hasDiverged(run: LiveRun, { spec, to }: PlayedStep): boolean {
     return (
       run !== this.#session.run ||
       Math.floor(run.playhead) !== to ||
@@ -249,16 +220,16 @@ export class LessonGuide implements Guide {
 
   /**
    * Merges the learner's actions into the lesson. Returns whether the lesson is still valid with
-   * them.
+   * them. A guided lesson never is, because its text describes one exact run.
    */
   async #mergeLearnerActions(run: LiveRun): Promise<boolean> {
-    if (run !== this.#session.run) return false;
+    if (run !== this.#session.run || isGuided(this.#lesson)) return false;
     const { beat } = this.#state;
     const done = [
       ...this.#done.filter((each) => each.beat < beat),
       { beat, commands: run.sim.spec().commands, at: Math.floor(run.playhead) },
     ];
-    const played = await planLesson(this.#lesson, done, this.#session.environment);
+    const played = await planLesson(this.#lesson, this.#session.environment, { done });
     if (played.problem !== undefined || !this.#hasSameAnswers(played)) return false;
     this.#played = played;
     this.#done = done;
@@ -296,42 +267,67 @@ export class LessonGuide implements Guide {
     this.#publish();
   }
 
+  /** Plays the learner's move in a guided task. */
+  async attempt(move: Move): Promise<void> {
+    const [task, progress] = [this.#step, this.#progress];
+    if (this.#state.phase !== 'doing' || task.type !== 'do' || task.actions.length === 0) return;
+    const model = elementAt(this.#model.beats, this.#state.beat);
+    const open = { lesson: this.#lesson, task, model, progress };
+    this.#progress = await planMove(open, move, this.#session.environment);
+    if (this.#progress.moves !== progress.moves) {
+      this.#state = { ...this.#state, phase: 'playing' };
+      await this.#play(progress.played);
+    }
+    this.#publish();
+  }
+
+  /** Jumps to the end of the step, revealing its answer or solution. */
+  async skip(): Promise<void> {
+    if (this.#state.phase === 'asking') await this.choose('');
+    else await this.showWay();
+    const run = this.#session.leavePast();
+    const { until } = this.#session.playback;
+    if (run === undefined || until === undefined) return;
+    await run.host.gather();
+    while ((run.sim.nextStepAt() ?? Infinity) <= until && (await run.runNextStep()))
+      await this.#session.stops(run);
+    run.playhead = Math.max(run.playhead, until);
+    await this.passed();
+  }
+
   /** Advances to the next lesson step. Returns true if the lesson is finished. */
   async next(): Promise<boolean> {
     if (this.#state.phase !== 'standing') return false;
     const { beat } = this.#state;
     if (beat + 1 >= this.#lesson.beats.length) return true;
     const run = this.#session.leavePast();
-    const before = this.#beat;
-    this.#isAnew = false;
     const goesOn =
       run !== undefined &&
       run === this.#run &&
-      (!this.#hasDiverged(run) || (await this.#mergeLearnerActions(run)));
-    this.#state = enterLessonStep(this.#lesson, beat + 1);
-    const { cluster, from } = this.#beat;
-    if (goesOn && cluster === before.cluster && from === this.#played.beats[beat]?.to)
-      await this.#enter();
-    else if (goesOn) {
-      const { spec, before: count } = this.#beat;
-      this.#run = await this.#session.openAt(
-        { ...spec, commands: spec.commands.slice(0, count) },
-        from,
-      );
-      await this.#enter();
-    } else {
-      this.#isAnew = true;
-      await this.begin(beat + 1);
+      (!this.#hasDiverged(run, elementAt(this.#played.beats, beat)) ||
+        (await this.#mergeLearnerActions(run)));
+    if (!goesOn) {
+      // After a guided task, the change is worth a mention only if the learner found another way.
+      await this.begin(beat + 1, !isGuided(this.#lesson) || this.#progress.moves.length > 0);
+      return false;
     }
+    this.#isAnew = false;
+    await this.#select(beat + 1);
+    const [before, { cluster, from }] = [elementAt(this.#played.beats, beat), this.#beat];
+    if (cluster !== before.cluster || from !== before.to) await this.#openAtStart();
+    await this.#enter();
     return false;
   }
 
   /** Runs the lesson's own solution. */
   async showWay(): Promise<void> {
-    if (this.#state.phase !== 'doing') return;
-    await this.begin(this.#state.beat);
+    if (this.#state.phase !== 'doing' && this.#state.phase !== 'mistake') return;
+    // An untouched guided task is still at its start.
+    if (this.#liveTask !== undefined || this.#progress.moves.length > 0)
+      await this.begin(this.#state.beat);
     this.#session.handBack();
-    this.#goal = undefined;
+    this.#isWatchingGoal = false;
+    this.#progress = NO_MOVES;
     this.#state = { ...this.#state, phase: 'playing' };
     await this.#play();
     this.#publish();
@@ -342,6 +338,7 @@ export class LessonGuide implements Guide {
     const { playback, updates } = this.#session;
     this.#session.handBack();
     playback.until = undefined;
+    playback.tempo = undefined;
     playback.inLesson = false;
     playback.pace = this.#pace;
     updates.lesson = undefined;

@@ -2,8 +2,8 @@
 
 import type { Session } from '#runtime/controller/session.ts';
 import { LessonGuide } from '#runtime/course/lesson-guide.ts';
-import { planLesson } from '#runtime/course/plan-lesson.ts';
-import { isQuiz, type LessonError } from '#runtime/lessons/lesson.ts';
+import { LessonPlanner, planLesson } from '#runtime/course/plan-lesson.ts';
+import { isGuided, isQuiz, type LessonError } from '#runtime/lessons/lesson.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import type { LessonSummary, LessonSheet } from '#protocol/lesson.ts';
@@ -13,13 +13,17 @@ export async function openLesson(
   session: Session,
   name: string,
   text: string,
+  step: number,
 ): Promise<{ readonly type: 'ok'; readonly guide: LessonGuide } | LessonError> {
   const read = readLesson(text);
   if (read.type === 'error') return read;
-  const played = await planLesson(read.lesson, [], session.environment);
-  return (
-    played.problem ?? { type: 'ok', guide: new LessonGuide(session, name, read.lesson, played) }
+  const { lesson } = read;
+  const planner = new LessonPlanner(lesson, session.environment);
+  // Tests cover the course, so its lessons open as soon as the requested step is ready.
+  const played = await planner.through(
+    name !== '' && isGuided(lesson) ? Math.max(0, step) : Infinity,
   );
+  return played.problem ?? { type: 'ok', guide: new LessonGuide(session, name, lesson, planner) };
 }
 
 /** See `lessonSheet` in protocol/controller.ts. */
@@ -30,7 +34,7 @@ export async function sheetFor(
 ): Promise<LessonSheet | undefined> {
   const read = readLesson(text);
   if (read.type === 'error') return undefined;
-  const played = await planLesson(read.lesson, [], environment);
+  const played = await planLesson(read.lesson, environment);
   return played.problem === undefined ? sheetOf(name, read.lesson, played) : undefined;
 }
 

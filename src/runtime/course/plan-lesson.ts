@@ -5,8 +5,9 @@
 
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
-import { playLesson } from '#runtime/lessons/play-lesson.ts';
-import type { LearnerSolution, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import { playLesson, type LessonSetup } from '#runtime/lessons/play-lesson.ts';
+import type { PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
+import type { DriverGenerator, DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { handleDriverRequest } from '#sim/scenario/driver.ts';
 
@@ -14,27 +15,54 @@ import { handleDriverRequest } from '#sim/scenario/driver.ts';
 const TURN_MICROS = 20_000;
 /** Maximum simulation steps per lesson, more than an hour of an idle cluster. */
 const STEPS_MAX = 400_000;
+const TOO_LONG: PlayedLesson = {
+  beats: [],
+  problem: { type: 'error', line: 1, message: 'the lesson takes too long to run' },
+};
 
-/** Simulates a lesson, using the learner's own actions for the steps in `done`. */
-export async function planLesson(
-  lesson: Lesson,
-  done: readonly LearnerSolution[],
-  environment: ReplayEnvironment,
-): Promise<PlayedLesson> {
-  const host = new InProcessHost(environment.memberKind);
-  const steps = playLesson(lesson, { programs: environment.programs, done });
-  let turn = environment.now();
-  let instants = 0;
-  for (let next = steps.next(); ; next = steps.next(handleDriverRequest(next.value, host))) {
-    if (next.done === true) return next.value;
-    if (next.value.type !== 'work') continue;
-    if (++instants > STEPS_MAX)
-      return {
-        beats: [],
-        problem: { type: 'error', line: 1, message: 'the lesson takes too long to run' },
-      };
-    if (environment.now() - turn < TURN_MICROS) continue;
-    await new Promise<void>((resolve) => environment.after(0, resolve));
-    turn = environment.now();
+/** What the learner did in place of the lesson's own commands. */
+type LearnerSetup = Pick<LessonSetup, 'done' | 'attempt'>;
+
+/** Simulates a lesson only as far as it is needed. Mutable. */
+export class LessonPlanner {
+  readonly #environment: ReplayEnvironment;
+  readonly #handle: (request: DriverRequest) => DriverResponse;
+  readonly #script: DriverGenerator<PlayedLesson>;
+  readonly #steps: PlayedStep[] = [];
+  #next: IteratorResult<DriverRequest, PlayedLesson>;
+  #instants = 0;
+
+  constructor(lesson: Lesson, environment: ReplayEnvironment, setup: LearnerSetup = {}) {
+    this.#environment = environment;
+    const host = new InProcessHost(environment.memberKind);
+    this.#handle = (request) => handleDriverRequest(request, host);
+    this.#script = playLesson(lesson, {
+      ...setup,
+      programs: environment.programs,
+      onStep: (step) => void this.#steps.push(step),
+    });
+    this.#next = this.#script.next();
+  }
+
+  /** Simulates to the end of a step, or of the whole lesson. Calls must not overlap. */
+  async through(step = Infinity): Promise<PlayedLesson> {
+    let turn = this.#environment.now();
+    while (this.#next.done !== true) {
+      if (this.#steps.length > step) return { beats: [...this.#steps], problem: undefined };
+      const request = this.#next.value;
+      if (request.type === 'work' && ++this.#instants > STEPS_MAX) return TOO_LONG;
+      if (request.type === 'work' && this.#environment.now() - turn >= TURN_MICROS) {
+        await new Promise<void>((resolve) => this.#environment.after(0, resolve));
+        turn = this.#environment.now();
+      }
+      this.#next = this.#script.next(this.#handle(request));
+    }
+    return this.#next.value;
   }
 }
+
+export const planLesson = (
+  lesson: Lesson,
+  environment: ReplayEnvironment,
+  setup?: LearnerSetup,
+): Promise<PlayedLesson> => new LessonPlanner(lesson, environment, setup).through();

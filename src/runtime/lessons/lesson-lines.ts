@@ -7,6 +7,7 @@ import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { lastLineOfCommand } from '#terminal/shell/parse.ts';
 import type { LessonError } from '#runtime/lessons/lesson.ts';
 import type { LessonText } from '#protocol/lesson.ts';
+import type { TranslatedText } from '#protocol/lesson-translation.ts';
 
 /** Directive keywords. See docs/reference/lesson-format.md. */
 const KEYWORDS = [
@@ -37,6 +38,18 @@ const KEYWORDS = [
   'hint',
   'keep',
   'take',
+  'picture',
+  'highlight',
+  'highlight-after',
+  'caption',
+  'check',
+  'note',
+  'snippet',
+  'snippet-title',
+  'sample-answer',
+  'action',
+  'run',
+  'goal-output',
 ] as const;
 export type LessonKeyword = (typeof KEYWORDS)[number];
 
@@ -83,7 +96,10 @@ const problem = (line: number, message: string): LessonError => ({
 });
 
 /** Splits a lesson into directives and script. */
-export function parseLessonLines(text: string): LessonLines | LessonError {
+export function parseLessonLines(
+  text: string,
+  translations: readonly TranslatedText[] = [],
+): LessonLines | LessonError {
   if (text.length > CHARACTERS_MAX)
     return problem(1, `a lesson has at most ${CHARACTERS_MAX} characters`);
   const lines = linesOf(text);
@@ -127,6 +143,9 @@ export function parseLessonLines(text: string): LessonLines | LessonError {
         `${name}: is not a keyword or a language of the title: use ${KEYWORDS.join(', ')}`,
       );
   }
+  for (const { value, others } of said)
+    for (const { original, language, text: translated } of translations)
+      if (original === value && !others.has(language)) others.set(language, translated);
   const own = said.find(({ word }) => word === 'language')?.value ?? FIRST_LANGUAGE;
   return {
     type: 'ok',

@@ -3,8 +3,20 @@
 import type { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
 import { simTime } from '#base/brand.ts';
 import type { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
-import type { QuestionStep, LessonStep, Lesson, LessonError } from '#runtime/lessons/lesson.ts';
-import type { LearnerSolution, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import {
+  isGuided,
+  type QuestionStep,
+  type LessonStep,
+  type Lesson,
+  type LessonError,
+  type StepGuide,
+} from '#runtime/lessons/lesson.ts';
+import type {
+  LearnerSolution,
+  PlayedStep,
+  PlayedLesson,
+  StepFrame,
+} from '#runtime/lessons/played-lesson.ts';
 import { Grader, type GradedChoice } from '#runtime/lessons/grader.ts';
 import {
   createConditionTracker,
@@ -17,6 +29,10 @@ import {
   type DriverResponse,
 } from '#sim/hosts/driver-requests.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
+import { SETTLE_LINE, type AttemptLimits } from '#runtime/lessons/guided/attempt.ts';
+import { absentHighlights, BusyRecorder } from '#runtime/lessons/guided/step-observer.ts';
+import { TranscriptRecorder } from '#runtime/lessons/guided/transcript-recorder.ts';
+import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 
 /** State tracked for the lesson step in progress. */
 interface ActiveLessonStep {
@@ -26,6 +42,7 @@ interface ActiveLessonStep {
   readonly before: number;
   readonly grader: Grader | undefined;
   readonly goal: ConditionTracker | undefined;
+  readonly guided: { readonly start: StepFrame; readonly busy: BusyRecorder } | undefined;
 }
 
 export interface LessonRecorderOptions {
@@ -36,6 +53,11 @@ export interface LessonRecorderOptions {
   readonly isStrict: boolean;
   readonly done: readonly LearnerSolution[];
   readonly heard: ResponseRecorder;
+  /** The client of commands that do not name one. */
+  readonly client: string;
+  /** Set if the commands of the last step are the learner's, and need not match the lesson. */
+  readonly attempt: AttemptLimits | undefined;
+  readonly onStep: ((step: PlayedStep) => void) | undefined;
 }
 
 const problem = (line: number, message: string): LessonError => ({
@@ -43,6 +65,7 @@ const problem = (line: number, message: string): LessonError => ({
   line,
   message,
 });
+export const ENDLESS = 'the command does not finish';
 const NO_CLUSTER = 'play new must come before the first step';
 
 /** Mutable. Owned by the code that runs the lesson. */
@@ -61,6 +84,8 @@ export class LessonRecorder {
    */
   #moments = new Map<number, ConditionTracker>();
   #cluster = -1;
+  #sim: Simulator | undefined;
+  #transcript: TranscriptRecorder | undefined;
   #line = 0;
   /** Number of commands in the current hidden section, including the current one. */
   #unseen = 0;
@@ -92,6 +117,24 @@ export class LessonRecorder {
     this.#violations.begun(sim);
     this.#cluster++;
     this.#moments = new Map();
+    this.#sim = sim;
+    if (isGuided(this.#lesson))
+      this.#transcript = new TranscriptRecorder(this.#setting.client, this.#lines);
+  }
+
+  /** The index of the current step, or undefined during a hidden section. */
+  get #step(): number | undefined {
+    return this.#watched && this.#beats.length;
+  }
+
+  get #isAttempt(): boolean {
+    return this.#setting.attempt !== undefined && this.#step === this.#lesson.beats.length - 1;
+  }
+
+  /** Called when a command prints. */
+  hear(client: string, isError: boolean, text: string): void {
+    this.#setting.heard.hear(client, isError, text);
+    this.#transcript?.hear(client, { at: this.#sim?.now ?? 0, text, isError }, this.#step);
   }
 
   /** Called before a line runs. */
@@ -114,6 +157,9 @@ export class LessonRecorder {
       }
     }
     this.#setting.heard.line(this.#lines[line - 1] ?? '');
+    this.#transcript?.line(line, sim?.now ?? 0, this.#step);
+    if (this.#isAttempt && this.#lines[line - 1] === SETTLE_LINE && sim !== undefined)
+      yield* this.#settle(sim);
     if (this.#watched === undefined && !/^\s*(#|$)/.test(this.#lines[line - 1] ?? ''))
       this.#unseen++;
     return { type: 'line' };
@@ -143,6 +189,35 @@ export class LessonRecorder {
     };
   }
 
+  /** Lets time pass after a learner's move, until the goal is met or the limit is reached. */
+  *#settle(sim: Simulator): DriverGenerator<void> {
+    const end = sim.now + (this.#setting.attempt?.settle ?? 0);
+    while (!this.#isGoalMet() && (sim.nextStepAt() ?? Infinity) <= end)
+      yield* this.#watching(playNext(sim));
+  }
+
+  #isGoalMet(): boolean {
+    const { beat, goal } = this.#watched ?? {};
+    if (beat?.type !== 'do' || goal?.hasHeld === false) return false;
+    const { goalOutput } = beat;
+    return (
+      goalOutput === undefined ||
+      (this.#transcript?.entries(this.#beats.length) ?? []).some(
+        ({ isCurrent, output }) =>
+          isCurrent &&
+          output
+            .flatMap(({ at, text }) => (at < (this.#watched?.from ?? 0) ? [] : [text]))
+            .join('')
+            .includes(goalOutput),
+      )
+    );
+  }
+
+  #frame(guide: StepGuide, highlights: readonly LessonHighlight[], sim: Simulator): StepFrame {
+    const transcript = this.#transcript?.entries(this.#beats.length) ?? [];
+    return { transcript, absent: absentHighlights(highlights, guide, sim, transcript) };
+  }
+
   /** Observes simulation steps that the recorder runs itself. */
   *#watching(steps: DriverGenerator<void>): DriverGenerator<void> {
     for (let next = steps.next(); next.done !== true;) {
@@ -160,7 +235,7 @@ export class LessonRecorder {
       if (!(begun instanceof Grader)) return this.fail(begun);
       grader = begun;
     }
-    if (beat.type === 'do') {
+    if (beat.type === 'do' && beat.goal !== undefined) {
       const watch = createConditionTracker(beat.goal.text, sim, this.#violations.names);
       if (typeof watch === 'string') return this.fail(problem(beat.goal.line, watch));
       if (yield* watch.holds(sim))
@@ -168,7 +243,13 @@ export class LessonRecorder {
       goal = watch;
     }
     this.#setting.heard.take();
-    this.#watched = { beat, from: sim.now, before: sim.commandCount, grader, goal };
+    const { guide } = beat;
+    const guided = guide && {
+      start: this.#frame(guide, guide.highlights, sim),
+      busy: new BusyRecorder(),
+    };
+    guided?.busy.observe(sim);
+    this.#watched = { beat, from: sim.now, before: sim.commandCount, grader, goal, guided };
   }
 
   /** Called after each simulation step. */
@@ -185,18 +266,22 @@ export class LessonRecorder {
       this.#moments.set(moment.line, known);
       yield* known.played(sim, actors);
     }
-    const { grader, goal } = this.#watched ?? {};
+    const { grader, goal, guided } = this.#watched ?? {};
+    guided?.busy.observe(sim);
+    if (this.#isAttempt && sim.now > (this.#setting.attempt?.deadline ?? Infinity))
+      this.fail(problem(this.#line, ENDLESS));
     if (grader !== undefined) yield* grader.played(sim, actors);
     if (goal !== undefined) yield* goal.played(sim, actors);
   }
 
   *#close(sim: Simulator): DriverGenerator<void> {
     if (this.#watched === undefined) return;
-    const { beat, from, before, grader, goal } = this.#watched;
+    const { beat, from, before, grader, guided } = this.#watched;
+    const [isGoalMet, isAttempt, { guide }] = [this.#isGoalMet(), this.#isAttempt, beat];
     this.#watched = undefined;
     const moment = beat.moment && this.#moments.get(beat.moment.line)?.timeFrom(from);
     const choices = grader === undefined ? [] : yield* grader.judge(sim);
-    this.#beats.push({
+    const step = {
       cluster: this.#cluster,
       from,
       to: sim.now,
@@ -205,14 +290,35 @@ export class LessonRecorder {
       choices,
       moment,
       heard: this.#setting.heard.take(),
-    });
+      isGoalMet,
+      guided: guide &&
+        guided && {
+          start: guided.start,
+          end: this.#frame(guide, guide.highlightsAfter, sim),
+          busy: guided.busy.spansUntil(sim.now),
+        },
+    };
+    this.#beats.push(step);
+    this.#setting.onStep?.(step);
     if (!this.#setting.isStrict) return;
     if (beat.type === 'predict') this.#checkOneCorrect(beat, choices);
-    if (this.#setting.done.some((each) => each.beat === this.#beats.length - 1)) return;
-    if (goal?.hasHeld === false && beat.type === 'do')
-      this.fail(problem(beat.goal.line, 'the commands of this step do not reach its goal'));
+    yield* this.#checkClaims(beat, sim);
+    if (isAttempt || this.#setting.done.some((each) => each.beat === this.#beats.length - 1))
+      return;
+    if (beat.type === 'do' && !isGoalMet)
+      this.fail(
+        problem(beat.goal?.line ?? beat.line, 'the commands of this step do not reach its goal'),
+      );
     if (beat.moment !== undefined && moment === undefined)
       this.fail(problem(beat.moment.line, 'this moment is never reached'));
+  }
+
+  *#checkClaims({ checks }: LessonStep, sim: Simulator): DriverGenerator<void> {
+    for (const { text, line } of checks) {
+      const claim = createConditionTracker(text, sim, this.#violations.names);
+      if (typeof claim === 'string') this.fail(problem(line, claim));
+      else if (!(yield* claim.holds(sim))) this.fail(problem(line, `this is not true: ${text}`));
+    }
   }
 
   /** Checks that exactly one answer is correct. */

@@ -3,7 +3,12 @@
  * run to match.
  */
 
-import { isQuiz, type LessonStep, type Lesson } from '#runtime/lessons/lesson.ts';
+import {
+  isQuiz,
+  type LessonAnswer,
+  type LessonStep,
+  type Lesson,
+} from '#runtime/lessons/lesson.ts';
 import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import type {
   AnswerView,
@@ -73,6 +78,8 @@ export function lessonViewOf(
   const question = beat.type === 'predict' ? beat : undefined;
   const right = run.choices.find(({ isTrue }) => isTrue)?.name;
   const chosen = question?.answers[Number(state.chosen) - 1] ?? question?.click;
+  const citesLesson =
+    beat.guide === undefined ? beat.because !== undefined : beat.type === 'understand';
   return {
     name,
     title: lesson.title,
@@ -88,10 +95,9 @@ export function lessonViewOf(
     right: isSeen ? right : undefined,
     idea: isSeen && state.chosen !== undefined && state.chosen !== right ? chosen?.idea : undefined,
     because: isSeen ? beat.because : undefined,
-    source: isSeen
-      ? (beat.source ?? (beat.because === undefined ? undefined : lesson.source))
-      : undefined,
-    moment: isSeen ? run.moment : undefined,
+    source: isSeen ? (beat.source ?? (citesLesson ? lesson.source : undefined)) : undefined,
+    // A guided lesson has no timeline to return from an earlier moment.
+    moment: isSeen && beat.guide === undefined ? run.moment : undefined,
     hint: beat.type === 'do' ? beat.hint : undefined,
     panels: panelsAt(lesson, state.beat),
     ...(isSeen && beat.draw !== undefined ? { draw: beat.draw } : {}),
@@ -113,9 +119,13 @@ const quizQuestionsOf = ({ beats }: Lesson): readonly QuizQuestion[] =>
   );
 
 function answersOf(
-  answers: readonly { readonly text: LessonView['text'] }[],
+  answers: readonly LessonAnswer[],
   { choices }: PlayedStep,
   isSeen: boolean,
 ): readonly AnswerView[] {
-  return answers.map(({ text }, i) => ({ text, isTrue: isSeen ? choices[i]?.isTrue : undefined }));
+  return answers.map(({ text, idea }, i) => ({
+    text,
+    isTrue: isSeen ? choices[i]?.isTrue : undefined,
+    ...(isSeen && idea !== undefined ? { idea } : {}),
+  }));
 }

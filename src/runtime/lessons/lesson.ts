@@ -7,6 +7,7 @@
 import type { Predicate } from '#terminal/predicate/predicate.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { DecisionPointQuestion, LessonPanel, LessonText } from '#protocol/lesson.ts';
+import type { GuidedView, LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts';
 
 /** A condition and its 1-based line number. */
 export interface LessonCondition {
@@ -43,6 +44,29 @@ export interface LessonClick {
   readonly idea: LessonText | undefined;
 }
 
+/** What a step of a guided lesson shows. */
+export interface StepGuide extends Pick<
+  GuidedView,
+  'caption' | 'snippet' | 'notes' | 'sampleAnswer'
+> {
+  /** Carried over from the previous step, unless this one sets it. */
+  readonly picture: LessonPicture;
+  readonly highlights: readonly LessonHighlight[];
+  /** The highlights once the step has played. */
+  readonly highlightsAfter: readonly LessonHighlight[];
+}
+
+/** A button in a guided task. */
+export interface TaskAction {
+  readonly line: number;
+  readonly label: LessonText;
+  readonly lines: readonly string[];
+  /** What goes wrong if this is not the solution's next move. */
+  readonly idea: LessonText | undefined;
+  /** Must hold after the action has played as the first move. */
+  readonly claims: readonly LessonCondition[];
+}
+
 interface StepBase {
   /** First line of the step, 1-based. */
   readonly line: number;
@@ -60,6 +84,10 @@ interface StepBase {
   readonly draw: string | undefined;
   /** An outcome of the step whose decision point the learner can look for. */
   readonly decided: DecisionPointQuestion | undefined;
+  /** Must hold at the end of the step. */
+  readonly checks: readonly LessonCondition[];
+  /** Set on every step of a guided lesson. */
+  readonly guide: StepGuide | undefined;
 }
 
 export interface TextStep extends StepBase {
@@ -79,7 +107,11 @@ export interface QuestionStep extends StepBase {
 
 export interface TaskStep extends StepBase {
   readonly type: 'do';
-  readonly goal: LessonCondition;
+  /** Undefined only if there is a `goalOutput`. */
+  readonly goal: LessonCondition | undefined;
+  /** Text that the learner's commands must print. */
+  readonly goalOutput: string | undefined;
+  readonly actions: readonly TaskAction[];
   readonly hint: LessonText | undefined;
   /**
    * Whether a solution must preserve every acknowledged write. If so, the lesson's solution is
@@ -111,6 +143,20 @@ export interface Lesson {
 /** Returns whether a lesson is a quiz, which ends with results and lessons to review. */
 export const isQuiz = ({ beats }: Lesson): boolean =>
   beats.some((beat) => beat.type === 'predict' && beat.again.length > 0);
+
+export const isGuided = ({ beats }: Lesson): boolean => beats[0]?.guide !== undefined;
+
+/** Returns the commands of a step, without comments and the hidden setup that follows. */
+export function commandsOf({ beats, separators, script }: Lesson, step: number): readonly string[] {
+  const first = beats[step]?.line ?? Infinity;
+  const next = beats[step + 1]?.line ?? Infinity;
+  const end = separators.find((line) => line > first && line < next) ?? next;
+  return script
+    .split('\n')
+    .slice(first, end - 1)
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('#'));
+}
 
 /** An error in a lesson, with its line number. */
 export interface LessonError {

@@ -3,15 +3,19 @@
  */
 
 import type { LessonStep, Lesson, LessonError } from '#runtime/lessons/lesson.ts';
-import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import type { LessonText } from '#protocol/lesson.ts';
 
 const STEPS_MAX = 10;
 const WORDS_MAX = 25;
 /** Maximum number of words in a step's opening text. */
-const STEP_WORDS_MAX = 30;
+const STEP_WORDS_MAX = 40;
 /** Characters that count as one word in languages written without spaces. */
 const CHARACTERS = 2;
+/** How much longer than the longest wrong answer the correct one may be, as a ratio. */
+const ANSWER_LENGTH_MAX = 1.25;
+/** Differences of fewer characters than this are not noticeable. */
+const NOTICEABLE = 6;
 
 /** Returns readability warnings with their line numbers. */
 export function lintLesson(lesson: Lesson, { beats }: PlayedLesson): readonly LessonError[] {
@@ -33,8 +37,8 @@ export function lintLesson(lesson: Lesson, { beats }: PlayedLesson): readonly Le
           if (wordsOf(sentence) > WORDS_MAX) say(line, `sentence is too long: ${sentence}`);
     }
   }
-  for (const { line, text } of lesson.beats)
-    for (const said of Object.values(text))
+  for (const { line, text, because, guide } of lesson.beats)
+    for (const said of Object.values(text).concat(Object.values((guide && because) ?? {})))
       if (wordsOf(said) > STEP_WORDS_MAX) say(line, `text is too long: ${said}`);
   for (const [i, beat] of lesson.beats.entries()) {
     if (beat.type !== 'predict') continue;
@@ -44,7 +48,31 @@ export function lintLesson(lesson: Lesson, { beats }: PlayedLesson): readonly Le
     for (const { line } of wrong)
       say(line, 'this wrong answer needs an idea: line that explains the misconception');
   }
+  for (const [i, beat] of lesson.beats.entries()) {
+    const message = beat.guide && guidedAdvice(beat, beats[i]);
+    if (message !== undefined) say(beat.line, message);
+  }
   return advice;
+}
+
+function guidedAdvice(beat: LessonStep, played: PlayedStep | undefined): string | undefined {
+  if (
+    beat.type === 'do' &&
+    beat.actions.length > 0 &&
+    beat.actions.every(({ idea }) => idea === undefined)
+  )
+    return 'offer a wrong action too, with an idea: that explains what happens';
+  if (beat.type !== 'predict') return undefined;
+  if (beat.click !== undefined)
+    return beat.click.idea === undefined ? 'a wrong click needs an idea: line' : undefined;
+  const right = played?.choices.findIndex(({ isTrue }) => isTrue) ?? -1;
+  for (const [language, text] of Object.entries(beat.answers[right]?.text ?? {})) {
+    const others = beat.answers.filter((_, i) => i !== right);
+    const longest = Math.max(...others.map((other) => other.text[language]?.length ?? 0));
+    if (text.length > Math.max(longest * ANSWER_LENGTH_MAX, longest + NOTICEABLE))
+      return `the correct answer stands out by its length: ${text}`;
+  }
+  return undefined;
 }
 
 function textsOf(
@@ -52,8 +80,16 @@ function textsOf(
 ): readonly { readonly line: number; readonly text: LessonText }[] {
   const at = (text: LessonText | undefined, line = beat.line) =>
     text === undefined ? [] : [{ line, text }];
-  const own = [...at(beat.text), ...at(beat.because)];
-  if (beat.type === 'do') return [...own, ...at(beat.hint)];
+  const { caption, snippet, sampleAnswer, notes = [] } = beat.guide ?? {};
+  const own = [beat.text, beat.because, caption, snippet?.title, sampleAnswer, ...notes].flatMap(
+    (text) => at(text),
+  );
+  if (beat.type === 'do')
+    return [
+      ...own,
+      ...at(beat.hint),
+      ...beat.actions.flatMap(({ line, label, idea }) => [...at(label, line), ...at(idea, line)]),
+    ];
   if (beat.type !== 'predict') return own;
   return [
     ...own,
@@ -63,7 +99,7 @@ function textsOf(
 }
 
 const sentencesOf = (text: string): readonly string[] =>
-  text.split(/(?<=[.!?:;]["”)]?)\s+|(?<=[。！？：；][”）]?)/).filter((each) => each !== '');
+  text.split(/(?<=[.!?:;]["”)*]{0,2})\s+|(?<=[。！？：；][”）]?)/).filter((each) => each !== '');
 
 function wordsOf(text: string): number {
   const dense = text.match(/[\u3040-\u30ff\u3400-\u9fff]/g)?.length ?? 0;

@@ -10,9 +10,10 @@ import { fromUtf8 } from '#base/bytes.ts';
 import { LessonRecorder } from '#runtime/lessons/lesson-recorder.ts';
 import { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
-import type { LearnerSolution, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { LearnerSolution, PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
 import type { DriverGenerator, DriverResponse } from '#sim/hosts/driver-requests.ts';
+import type { AttemptLimits } from '#runtime/lessons/guided/attempt.ts';
 
 /** The client that runs lesson commands, representing the learner. */
 export const LESSON_CLIENT = 'you';
@@ -23,6 +24,10 @@ export interface LessonSetup {
   readonly broken?: readonly BrokenRule[];
   /** The learner's solutions, at most one per step, in step order. */
   readonly done?: readonly LearnerSolution[];
+  /** Set if the commands of the last step are a learner's attempt at a guided task. */
+  readonly attempt?: AttemptLimits;
+  /** Receives each step as soon as it has ended. */
+  readonly onStep?: (step: PlayedStep) => void;
   /** Receives terminal output. */
   readonly print?: (text: string) => void;
 }
@@ -31,7 +36,14 @@ export interface LessonSetup {
 export function* playLesson(lesson: Lesson, setup: LessonSetup): DriverGenerator<PlayedLesson> {
   const violations = new ViolationMonitor();
   const { programs, broken = [], print = () => undefined } = setup;
-  const heard = new ResponseRecorder(LESSON_CLIENT);
+  const course = new LessonRecorder(lesson, violations, {
+    isStrict: broken.length === 0,
+    done: setup.done ?? [],
+    heard: new ResponseRecorder(LESSON_CLIENT),
+    client: LESSON_CLIENT,
+    attempt: setup.attempt,
+    onStep: setup.onStep,
+  });
   const scenario = playScenario({
     text: lesson.script,
     programs,
@@ -39,16 +51,11 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): DriverGenerator
     client: LESSON_CLIENT,
     print,
     output: (name, stderr, data) => {
-      heard.hear(name, stderr, fromUtf8(data));
+      course.hear(name, stderr, fromUtf8(data));
       print(fromUtf8(data));
     },
     listener: violations.listener,
     violations: violations.names,
-  });
-  const course = new LessonRecorder(lesson, violations, {
-    isStrict: broken.length === 0,
-    done: setup.done ?? [],
-    heard,
   });
   const end = yield* runWithRecorder(scenario, course);
   if (end !== undefined) {

@@ -4,6 +4,8 @@ import type { LessonError } from '#runtime/lessons/lesson.ts';
 import type { LessonClientResponse } from '#protocol/lesson.ts';
 import type { GradedChoice } from '#runtime/lessons/grader.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
+import type { BusySpan } from '#runtime/lessons/guided/tempo.ts';
+import type { LessonHighlight, TranscriptEntry } from '#protocol/lesson-picture.ts';
 
 /** The commands that a learner ran in place of a step's own. */
 export interface LearnerSolution {
@@ -13,6 +15,13 @@ export interface LearnerSolution {
   readonly commands: readonly TimedCommand[];
   /** The cluster's current time, in virtual µs. */
   readonly at: number;
+}
+
+/** The picture of a guided step at its start or end. */
+export interface StepFrame {
+  readonly transcript: readonly TranscriptEntry[];
+  /** The step's highlights that have nothing to point at. */
+  readonly absent: readonly LessonHighlight[];
 }
 
 export interface PlayedStep {
@@ -31,6 +40,12 @@ export interface PlayedStep {
   readonly heard: readonly LessonClientResponse[];
   /** Time at which the step's `moment:` condition became true. */
   readonly moment: number | undefined;
+  /** Whether the step is a task and reached its goal. */
+  readonly isGoalMet: boolean;
+  /** Set in a guided lesson. */
+  readonly guided:
+    | { readonly start: StepFrame; readonly end: StepFrame; readonly busy: readonly BusySpan[] }
+    | undefined;
 }
 
 export interface PlayedLesson {

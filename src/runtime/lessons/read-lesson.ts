@@ -8,8 +8,8 @@ import type {
   Lesson,
   LessonAnswer,
   LessonClick,
-  LessonCondition,
   LessonError,
+  TaskStep,
   TextStep,
 } from '#runtime/lessons/lesson.ts';
 import {
@@ -25,6 +25,11 @@ import {
   type DecisionPointQuestion,
   type LessonPanel,
 } from '#protocol/lesson.ts';
+import { LessonSyntaxError, listOf, readCondition } from '#runtime/lessons/directives.ts';
+import { readActions } from '#runtime/lessons/guided/read-actions.ts';
+import { GUIDE_KEYWORDS, readGuide } from '#runtime/lessons/guided/read-guide.ts';
+import { shuffleAnswers } from '#runtime/lessons/guided/shuffle.ts';
+import { readTranslation } from '#protocol/lesson-translation.ts';
 
 export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonError;
 
@@ -38,35 +43,42 @@ const OF_EACH_STEP: readonly LessonKeyword[] = [
   'show',
   'draw',
   'decided',
+  'check',
+  ...GUIDE_KEYWORDS,
 ];
 /** Additional keywords allowed in each step type. */
 const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonKeyword[]>> = {
   see: [],
   understand: [],
   predict: ['answer', 'click', 'if', 'ever', 'never', 'idea', 'rule', 'again'],
-  do: ['goal', 'hint', 'keep', 'take'],
+  do: ['goal', 'hint', 'keep', 'take', 'goal-output', 'action', 'run', 'idea', 'if'],
 };
 /** Keywords that may be repeated. */
-const REPEATED: readonly LessonKeyword[] = ['answer', 'if', 'ever', 'never', 'idea'];
+const REPEATED: readonly LessonKeyword[] = [
+  'answer',
+  'if',
+  'ever',
+  'never',
+  'idea',
+  'check',
+  'note',
+  'snippet',
+  'action',
+  'run',
+];
 const STEPS_MAX = 50;
 /** Answers are selected with the keys 1 to 9. */
 const ANSWERS_MAX = 9;
 
-/** Aborts parsing. Caught in `readLesson`. */
-class LessonSyntaxError extends Error {
-  readonly line: number;
-  constructor(line: number, message: string) {
-    super(message);
-    this.line = line;
-  }
-}
-
 const isStep = (word: LessonKeyword): word is (typeof STEPS)[number] =>
   STEPS.some((beat) => beat === word);
 
-/** Parses a lesson, or returns the first error and its line. */
-export function readLesson(text: string): LessonResult {
-  const lines = parseLessonLines(text);
+/**
+ * Parses a lesson, or returns the first error and its line.
+ * @param translations the contents of its translation files
+ */
+export function readLesson(text: string, translations: readonly string[] = []): LessonResult {
+  const lines = parseLessonLines(text, translations.flatMap(readTranslation));
   if (lines.type === 'error') return lines;
   const { said, script, languages, separators } = lines;
   try {
@@ -81,7 +93,7 @@ export function readLesson(text: string): LessonResult {
     for (let at = firstStep; at < said.length;) {
       const next = said.findIndex(({ word }, i) => i > at && isStep(word));
       const end = next === -1 ? said.length : next;
-      beats.push(readStep(said.slice(at, end)));
+      beats.push(readStep(said.slice(at, end), beats.at(-1)));
       at = end;
     }
     if (beats.length > STEPS_MAX)
@@ -127,7 +139,10 @@ function checkDirectives(
   }
 }
 
-function readStep([first, ...rest]: readonly LessonDirective[]): LessonStep {
+function readStep(
+  [first, ...rest]: readonly LessonDirective[],
+  previous: LessonStep | undefined,
+): LessonStep {
   if (first === undefined || !isStep(first.word))
     throw new TypeError('a step must start with a keyword');
   const { word: type, line, text } = first;
@@ -146,32 +161,22 @@ function readStep([first, ...rest]: readonly LessonDirective[]): LessonStep {
     show: show === undefined ? undefined : readPanels(show),
     draw: draw === undefined ? undefined : readSketchDirective(draw),
     decided: decided === undefined ? undefined : readDecided(decided),
+    checks: rest.filter(({ word }) => word === 'check').map(readCondition),
+    guide: readGuide(first, rest, previous),
   };
   switch (type) {
     case 'see':
     case 'understand':
       return { type, ...base };
-    case 'do': {
-      const goal = find('goal');
-      if (goal === undefined) throw new LessonSyntaxError(line, 'do: needs a goal:');
-      const keep = find('keep');
-      if (keep !== undefined && keep.value !== 'data')
-        throw new LessonSyntaxError(keep.line, 'keep: must be data');
-      const hint = find('hint')?.text;
-      return {
-        type,
-        ...base,
-        goal: readCondition(goal),
-        hint,
-        keepsData: keep !== undefined,
-        takes: readMember(find('take')),
-      };
-    }
+    case 'do':
+      return readTask(base, rest);
     case 'predict': {
+      const { answers, click } = readAnswers(line, rest);
       return {
         type,
         ...base,
-        ...readAnswers(line, rest),
+        answers: base.guide === undefined ? answers : shuffleAnswers(first.value, answers),
+        click,
         rule: readRule(find('rule')),
         again: readNames(find('again')),
       };
@@ -179,10 +184,29 @@ function readStep([first, ...rest]: readonly LessonDirective[]): LessonStep {
   }
 }
 
-function readCondition({ value, line }: LessonDirective): LessonCondition {
-  const parsed = parsePredicate(value, { events: EVENT_KINDS });
-  if (parsed.type === 'error') throw new LessonSyntaxError(line, parsed.message);
-  return { line, text: value, predicate: parsed.predicate };
+function readTask(base: Omit<TextStep, 'type'>, rest: readonly LessonDirective[]): TaskStep {
+  const find = (word: LessonKeyword): LessonDirective | undefined =>
+    rest.find((each) => each.word === word);
+  const [goal, output, keep] = [find('goal'), find('goal-output'), find('keep')];
+  const [actions, takes] = [readActions(rest), readMember(find('take'))];
+  if (goal === undefined && (output === undefined || takes !== undefined))
+    throw new LessonSyntaxError(base.line, 'do: needs a goal:');
+  if (keep !== undefined && keep.value !== 'data')
+    throw new LessonSyntaxError(keep.line, 'keep: must be data');
+  if (base.guide !== undefined && keep !== undefined)
+    throw new LessonSyntaxError(keep.line, 'keep: is not allowed in a guided lesson');
+  if (base.guide !== undefined && (actions.length === 0) === (takes === undefined))
+    throw new LessonSyntaxError(base.line, 'a guided task needs either action: or take:');
+  return {
+    type: 'do',
+    ...base,
+    goal: goal && readCondition(goal),
+    goalOutput: output?.value,
+    actions,
+    hint: find('hint')?.text,
+    keepsData: keep !== undefined,
+    takes,
+  };
 }
 
 function readMember(take: LessonDirective | undefined): string | undefined {
@@ -198,9 +222,6 @@ function readSpeed({ value, line }: LessonDirective): number {
     throw new LessonSyntaxError(line, 'the speed must be a number or a fraction, such as 1/50');
   return pace;
 }
-
-const listOf = (text: string, separator: string): string[] =>
-  text.split(separator).map((item) => item.trim());
 
 /** Parses a one-line state sketch, with members separated by semicolons. */
 function readSketchDirective({ value, line }: LessonDirective): string {
@@ -245,7 +266,7 @@ function readNames(said: LessonDirective | undefined): readonly string[] {
   const names = said === undefined ? [] : listOf(said.value, ',');
   const wrong = names.find((name) => !/^[\w-]+$/.test(name));
   if (said !== undefined && wrong !== undefined)
-    throw new LessonSyntaxError(said.line, 'again: must list lessons, such as 03-first-election');
+    throw new LessonSyntaxError(said.line, 'again: must list lessons, such as split-votes');
   return names;
 }
 

@@ -58,6 +58,8 @@ export class Playback {
   reducesMotion = false;
   /** Whether a lesson is open. Lessons show the start of a cluster in full. */
   inLesson = false;
+  /** Replaces the selected speed with a rate for each virtual time. */
+  tempo: ((now: number) => number) | undefined;
 
   constructor(now: () => number) {
     this.#now = now;
@@ -166,7 +168,7 @@ export class Playback {
   }
 
   #rateNow(run: LiveRun): number {
-    const fixed = fixedRate(this.#pace);
+    const fixed = this.tempo?.(run.playhead) ?? fixedRate(this.#pace);
     return fixed ?? this.#adaptive.rate(speedInputsOf(run, this.inLesson), this.#running);
   }
 }

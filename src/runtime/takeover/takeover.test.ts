@@ -133,7 +133,7 @@ describe('a manually controlled member', () => {
 
   it('is assigned by a lesson whose goals need only correct decisions', async () => {
     const text = readFileSync(
-      new URL('../../../content/lessons/22m-you-are-the-member.play', import.meta.url),
+      new URL('../../../testdata/lessons/22m-you-are-the-member.play', import.meta.url),
       'utf8',
     );
     const page = await new Page(new FakeStorage()).boot();

@@ -1,0 +1,40 @@
+/** Translation files, which pair each text of a lesson with its translation. */
+
+const DIRECTIVE = /^\s*([A-Za-z][A-Za-z0-9-]*):\s+(\S.*)$/;
+
+const linesOf = (text: string): readonly string[] => text.replace(/^\uFEFF/, '').split(/\r?\n/);
+
+export interface TranslatedText {
+  /** 1-based line of the original text in the translation file. */
+  readonly line: number;
+  readonly original: string;
+  readonly language: string;
+  readonly text: string;
+}
+
+/** Parses a translation file. Its first pair establishes the language of the originals. */
+export function readTranslation(file: string): readonly TranslatedText[] {
+  const pairs: TranslatedText[] = [];
+  let source: string | undefined;
+  let original: { readonly line: number; readonly original: string } | undefined;
+  for (const [i, line] of linesOf(file).entries()) {
+    const [, language, text] = DIRECTIVE.exec(line.trimEnd()) ?? [];
+    if (language === undefined || text === undefined) continue;
+    source ??= language;
+    if (language === source) original = { line: i + 1, original: text };
+    else if (original !== undefined) pairs.push({ ...original, language, text });
+  }
+  return pairs;
+}
+
+/** Returns a lesson with each translation inserted below its text. */
+export function withTranslations(lesson: string, files: readonly string[]): string {
+  const pairs = files.flatMap(readTranslation);
+  return linesOf(lesson)
+    .flatMap((line) => {
+      const value = DIRECTIVE.exec(line.trimEnd())?.[2];
+      const found = pairs.filter(({ original }) => original === value);
+      return [line, ...found.map(({ language, text }) => `  ${language}: ${text}`)];
+    })
+    .join('\n');
+}

@@ -1,0 +1,49 @@
+/** Simulates the learner's next move in a guided task. */
+
+import { planLesson } from '#runtime/course/plan-lesson.ts';
+import {
+  actionOf,
+  attemptOf,
+  feedbackOf,
+  limitsOf,
+  type Move,
+} from '#runtime/lessons/guided/attempt.ts';
+import type { TaskProgress } from '#runtime/lessons/guided/guided-view.ts';
+import type { Lesson, TaskStep } from '#runtime/lessons/lesson.ts';
+import { ENDLESS } from '#runtime/lessons/lesson-recorder.ts';
+import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
+import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
+
+export interface OpenTask {
+  readonly lesson: Lesson;
+  readonly task: TaskStep;
+  /** The step with the lesson's own solution. */
+  readonly model: PlayedStep;
+  readonly progress: TaskProgress;
+}
+
+/** Returns the progress after the move. If it cannot run, only the feedback changes. */
+export async function planMove(
+  { lesson, task, model, progress }: OpenTask,
+  move: Move,
+  environment: ReplayEnvironment,
+): Promise<TaskProgress> {
+  const refuse = (message: string): TaskProgress => ({
+    ...progress,
+    feedback: message === ENDLESS ? { type: 'endless' } : { type: 'refused', message },
+  });
+  const action = actionOf(task, move);
+  const lines = action?.lines ?? move.flatMap((text) => text.split(/\r?\n/));
+  if (lines.some((line) => /\bplay\s+(?:new|load)\b/.test(line)))
+    return refuse('a task cannot start a new cluster');
+  const index = lesson.beats.indexOf(task);
+  const moves = [...progress.moves, lines];
+  const attempt = attemptOf(lesson, index, moves);
+  if (attempt.isExact && attempt.remaining.length === 0)
+    return { moves, played: model, feedback: undefined };
+  const limits = limitsOf(model, progress.played?.to ?? model.from);
+  const { beats, problem } = await planLesson(attempt.lesson, environment, { attempt: limits });
+  const played = beats[index];
+  if (problem !== undefined || played === undefined) return refuse(problem?.message ?? ENDLESS);
+  return { moves, played, feedback: feedbackOf(attempt, action, played) };
+}

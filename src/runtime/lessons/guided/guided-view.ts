@@ -1,0 +1,46 @@
+/** Builds the part of a lesson's view that only guided lessons have. */
+
+import { attemptOf, isPartOf, type Move } from '#runtime/lessons/guided/attempt.ts';
+import type { Lesson } from '#runtime/lessons/lesson.ts';
+import type { LessonState } from '#runtime/lessons/lesson-state.ts';
+import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
+import { highlightId, type GuidedView, type TaskFeedback } from '#protocol/lesson-picture.ts';
+
+/** The learner's progress in a guided task. */
+export interface TaskProgress {
+  readonly moves: readonly Move[];
+  /** The step as it runs with those moves. */
+  readonly played: PlayedStep | undefined;
+  /** The response to the last move, which is shown once the move has played. */
+  readonly feedback: TaskFeedback | undefined;
+}
+
+export const NO_MOVES: TaskProgress = { moves: [], played: undefined, feedback: undefined };
+
+export function guidedViewOf(
+  lesson: Lesson,
+  { guided }: PlayedStep,
+  { beat, phase }: LessonState,
+  { moves, feedback }: TaskProgress,
+): GuidedView | undefined {
+  const step = lesson.beats[beat];
+  if (step?.guide === undefined || guided === undefined) return undefined;
+  const { highlights, highlightsAfter, ...guide } = step.guide;
+  const isAtStart = phase === 'asking' || (phase === 'doing' && moves.length === 0);
+  const { transcript, absent } = isAtStart ? guided.start : guided.end;
+  const hidden = new Set(absent.map(highlightId));
+  const { remaining } = attemptOf(lesson, beat, moves);
+  return {
+    ...guide,
+    transcript,
+    highlights: (phase === 'standing' ? highlightsAfter : highlights).filter(
+      (each) => !hidden.has(highlightId(each)),
+    ),
+    actions: (step.type === 'do' ? step.actions : []).map((action) => ({
+      label: action.label,
+      lines: action.lines,
+      isUsed: moves.includes(action.lines) && !isPartOf(remaining, action),
+    })),
+    feedback: phase === 'playing' ? undefined : feedback,
+  };
+}

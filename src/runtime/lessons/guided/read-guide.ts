@@ -1,0 +1,85 @@
+/** Parses what a step of a guided lesson shows. */
+
+import { LessonSyntaxError, listOf } from '#runtime/lessons/directives.ts';
+import { highlightsOf } from '#runtime/lessons/guided/read-highlights.ts';
+import type { LessonStep, StepGuide } from '#runtime/lessons/lesson.ts';
+import type { LessonDirective, LessonKeyword } from '#runtime/lessons/lesson-lines.ts';
+import { PICTURE_DETAILS, PICTURE_PANELS, type LessonPicture } from '#protocol/lesson-picture.ts';
+
+export const GUIDE_KEYWORDS: readonly LessonKeyword[] = [
+  'picture',
+  'highlight',
+  'highlight-after',
+  'caption',
+  'note',
+  'snippet',
+  'snippet-title',
+  'sample-answer',
+];
+const NEEDS_PICTURE: ReadonlySet<LessonKeyword> = new Set([
+  ...GUIDE_KEYWORDS,
+  'action',
+  'goal-output',
+]);
+
+/** Returns undefined if the lesson is not guided, which its first step decides. */
+export function readGuide(
+  step: LessonDirective,
+  rest: readonly LessonDirective[],
+  previous: LessonStep | undefined,
+): StepGuide | undefined {
+  const all = (keyword: LessonKeyword): readonly LessonDirective[] =>
+    rest.filter(({ word }) => word === keyword);
+  const [own] = all('picture');
+  const picture = own === undefined ? previous?.guide?.picture : readPicture(own);
+  if (picture === undefined || (previous !== undefined && previous.guide === undefined)) {
+    const stray = rest.find(({ word }) => NEEDS_PICTURE.has(word));
+    if (stray === undefined) return undefined;
+    throw new LessonSyntaxError(stray.line, `${stray.word}: needs a picture: in the first step`);
+  }
+  const [[before], [after], [because]] = [all('highlight'), all('highlight-after'), all('because')];
+  const isText = step.word === 'see' || step.word === 'understand';
+  // The explanation of a question or task takes the place of its text.
+  const lastRead = because === undefined ? [step] : isText ? [step, because] : [because];
+  const snippet = all('snippet').map(({ value }) => value.replace(/^\| ?/, ''));
+  return {
+    picture,
+    highlights: highlightsOf(picture, before, [step]),
+    highlightsAfter: highlightsOf(picture, after ?? before, lastRead),
+    caption: all('caption')[0]?.text,
+    snippet:
+      snippet.length === 0
+        ? undefined
+        : { title: all('snippet-title')[0]?.text, text: snippet.join('\n') },
+    notes: all('note').map(({ text }) => text),
+    sampleAnswer: all('sample-answer')[0]?.text,
+  };
+}
+
+function readPicture({ value, line }: LessonDirective): LessonPicture {
+  let picture: LessonPicture = {
+    hasCluster: true,
+    details: [],
+    valueKey: undefined,
+    panel: undefined,
+    prefix: '',
+  };
+  for (const part of listOf(value, ',')) {
+    const [name, argument, ...extra] = part.split(/\s+/);
+    const detail = PICTURE_DETAILS.find((each) => each === part);
+    const panel = PICTURE_PANELS.find((each) => each === name);
+    const takesPrefix = panel === 'keys' || panel === 'history';
+    if (part === 'cluster' || part === 'no-cluster')
+      picture = { ...picture, hasCluster: part === 'cluster' };
+    else if (detail !== undefined) picture = { ...picture, details: [...picture.details, detail] };
+    else if (name === 'value' && argument !== undefined && extra.length === 0)
+      picture = { ...picture, valueKey: argument };
+    else if (panel === undefined || extra.length > 0 || (argument !== undefined && !takesPrefix)) {
+      const known = ['cluster', 'no-cluster', ...PICTURE_DETAILS, 'value KEY', ...PICTURE_PANELS];
+      throw new LessonSyntaxError(line, `picture: cannot show "${part}": use ${known.join(', ')}`);
+    } else if (picture.panel !== undefined)
+      throw new LessonSyntaxError(line, `picture: has two panels, ${picture.panel} and ${panel}`);
+    else picture = { ...picture, panel, prefix: argument ?? '' };
+  }
+  return picture;
+}

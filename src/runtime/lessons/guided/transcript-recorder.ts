@@ -1,0 +1,80 @@
+/** Records the commands of a guided lesson and their output. */
+
+import { parseScenarioLine } from '#terminal/scenario-line.ts';
+import {
+  shownClientName,
+  type TranscriptEntry,
+  type TranscriptOutput,
+} from '#protocol/lesson-picture.ts';
+
+/** Maximum output kept per command, in characters. */
+const OUTPUT_MAX = 8000;
+/** Commands that control the simulation or the shell, which a real client would not run. */
+const UNLISTED = /^(?:play|sleep|export)\b|^\w+=(?!.*etcd)/;
+
+interface Command extends Pick<TranscriptEntry, 'at' | 'client' | 'member' | 'line'> {
+  input: string;
+  output: readonly TranscriptOutput[];
+  /** The last step in which it started or printed. Undefined while only hidden setup has seen it. */
+  step: number | undefined;
+}
+
+/** Mutable. One per cluster. */
+export class TranscriptRecorder {
+  readonly #client: string;
+  readonly #script: readonly string[];
+  readonly #commands: Command[] = [];
+  /** The latest command of each client. */
+  readonly #latest = new Map<string, Command>();
+
+  /** @param client the client of commands that do not name one */
+  constructor(client: string, script: readonly string[]) {
+    this.#client = client;
+    this.#script = script;
+  }
+
+  /** Called before a 1-based line runs. `step` is undefined during hidden setup. */
+  line(number: number, at: number, step: number | undefined): void {
+    const parsed = parseScenarioLine(this.#script[number - 1] ?? '');
+    if (parsed.type === 'error' || parsed.body.type !== 'command') return;
+    const { name = this.#client, line: whole } = parsed.body;
+    this.#latest.delete(name);
+    if (UNLISTED.test(whole)) return;
+    const [prefix = '', member] = /^at\s+([^\s:]+)\s*:\s*/.exec(whole) ?? [];
+    const command = {
+      at,
+      client: shownClientName(name),
+      member,
+      line: whole.slice(prefix.length),
+      input: this.#inputAfter(number),
+      output: [],
+      step,
+    };
+    this.#latest.set(name, command);
+    this.#commands.push(command);
+  }
+
+  #inputAfter(number: number): string {
+    const parsed = parseScenarioLine(this.#script[number] ?? '');
+    return parsed.type === 'line' && parsed.body.type === 'input'
+      ? parsed.body.data + this.#inputAfter(number + 1)
+      : '';
+  }
+
+  hear(name: string, output: TranscriptOutput, step: number | undefined): void {
+    const command = this.#latest.get(name);
+    if (command === undefined) return;
+    command.step = step ?? command.step;
+    const room = OUTPUT_MAX - command.output.reduce((sum, { text }) => sum + text.length, 0);
+    if (room <= 0) return;
+    const text = output.text.length < room ? output.text : `${output.text.slice(0, room)}…\n`;
+    command.output = [...command.output, { ...output, text }];
+  }
+
+  /** Returns the transcript so far, as seen from a step. */
+  entries(current: number): readonly TranscriptEntry[] {
+    return this.#commands.flatMap(({ step, ...entry }) =>
+      step === undefined ? [] : [{ ...entry, isCurrent: step === current }],
+    );
+  }
+}
