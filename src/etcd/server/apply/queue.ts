@@ -23,7 +23,7 @@ import { backendPath, sizeFields } from '#etcd/server/logging/backend-fields.ts'
 import { isSlow, warnOfSlowApply } from '#etcd/server/logging/slow-request.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
+import { humanBytes } from '#base/text/human-bytes.ts';
 import { notifyHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Log fields for the backend's path and size. */
 
-import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
+import { humanBytes } from '#base/text/human-bytes.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 
 export const backendPath = ({ dataDir }: Pick<MemberConfig, 'dataDir'>): string =>

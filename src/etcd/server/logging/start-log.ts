@@ -7,7 +7,7 @@ import type { Serializable } from '#base/serializable.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { backendPath } from '#etcd/server/logging/backend-fields.ts';
-import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
+import { humanBytes } from '#base/text/human-bytes.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import { isServedSecurely, logCertificates, logTls } from '#etcd/server/logging/tls-log.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { KVService, LeaseService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { decodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
-import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
+import { humanBytes } from '#base/text/human-bytes.ts';
 import { snapshotStatus } from '#etcd/server/snapshot/status.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 

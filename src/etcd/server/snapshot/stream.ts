@@ -11,7 +11,7 @@ import { Code } from '#etcd/api/errors.ts';
 import { fail, stream } from '#etcd/server/responses/respond.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { encodeImage } from '#etcd/server/snapshot/image.ts';
-import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
+import { humanBytes } from '#base/text/human-bytes.ts';
 import { dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import { storageVersion, type ServerState } from '#etcd/server/state/server-state.ts';
 import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
