@@ -10,6 +10,7 @@ import type { BranchComparison } from '#protocol/branch-comparison.ts';
 import type { AddBreakpointResult, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { DataResponse, DataQuery } from '#protocol/data/data.ts';
 import type { KeyCopies, KeyCopiesQuery } from '#protocol/data/key-copies.ts';
+import type { MemberPersistence } from '#protocol/data/persistent-state.ts';
 import type { Explainer } from '#protocol/explain/explainer.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { Frame, LogCell, PlaybackSpeed } from '#protocol/frame.ts';
@@ -424,6 +425,8 @@ export interface RunQueries {
   data(query: DataQuery): Promise<DataResponse>;
   /** Returns each member's copy of the most recently written keys. */
   keyCopies(query: KeyCopiesQuery): Promise<KeyCopies>;
+  /** Returns each member's term, vote and last log index, in memory and on disk. */
+  persistentStates(): Promise<readonly MemberPersistence[]>;
 }
 
 /**

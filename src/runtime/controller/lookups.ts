@@ -4,6 +4,7 @@ import type { Session } from '#runtime/controller/session.ts';
 import { runDataQuery } from '#runtime/data/run-query.ts';
 import { readKeyCopies } from '#runtime/client-panel/read-key-copies.ts';
 import { readLogWindow } from '#runtime/data/read-log.ts';
+import { readPersistentStates } from '#runtime/data/read-persistent-states.ts';
 import type { RunQueries } from '#protocol/controller.ts';
 
 export function lookups(session: Session): RunQueries {
@@ -16,6 +17,8 @@ export function lookups(session: Session): RunQueries {
         if (run === undefined) throw new Error('there is no run yet');
         return runDataQuery(run, query);
       }),
+    persistentStates: () =>
+      session.ask(() => (session.shown === undefined ? [] : readPersistentStates(session.shown))),
     keyCopies: (query) =>
       session.ask(() => {
         const run = session.shown;

@@ -4,6 +4,7 @@ import type { MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
 import { Member } from '#etcd/server/member/member.ts';
 import { InProcessHost, type MemberKind } from '#sim/hosts/in-process-host.ts';
 import { damageDisk } from '#etcd/wal/damage.ts';
+import { readDurableState } from '#etcd/wal/durable-state.ts';
 import { replaceFolder } from '#etcd/wal/folder-disk.ts';
 import { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
@@ -22,6 +23,7 @@ export const ETCD_KIND: MemberKind<Member, MemoryDisk> = {
           .filter((path) => path.startsWith(`${folder}wal/`) || path.startsWith(`${folder}snap/`))
           .map((path) => ({ name: path.slice(folder.length), bytes: disk.size(path) ?? 0 }))
       : disk.read(folder + name)?.slice(),
+  readDurable: readDurableState,
   start: (config: MemberConfig, info: StartInfo, disk) => {
     const { member, output } = Member.start(config, info, disk);
     return { machine: member, output };

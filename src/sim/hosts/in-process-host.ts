@@ -48,6 +48,8 @@ export interface MemberKind<Machine extends MemberMachine, Disk> {
   putFiles(disk: Disk, folder: string, files: readonly NewFile[]): void;
   /** Returns the names and sizes of a folder's files, or the contents of the named file. */
   readFiles?(disk: Disk, folder: string, name?: string): Serializable;
+  /** Returns the Raft state in a folder that would survive a power loss. */
+  readDurable?(disk: Disk, folder: string): Serializable;
   start(
     config: MemberConfig,
     info: StartInfo,
@@ -153,6 +155,8 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
     const hosted = this.#byActor.get(actor);
     if (question.type === 'files')
       return hosted && this.#kind.readFiles?.(hosted.disk, question.folder, question.name);
+    if (question.type === 'durable')
+      return hosted && this.#kind.readDurable?.(hosted.disk, question.folder);
     return (hosted?.machine ?? (question.type === 'database' ? hosted?.ended : undefined))?.inspect(
       question,
     );

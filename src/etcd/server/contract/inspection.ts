@@ -26,6 +26,7 @@ interface InspectResults {
   readonly disk: DiskInspection;
   readonly database: Bytes;
   readonly files: Serializable;
+  readonly durable: { readonly term: number; readonly vote: bigint; readonly lastIndex: number };
   readonly metrics: { readonly text: string };
   readonly digest: DigestInspection;
 }

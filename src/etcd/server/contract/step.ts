@@ -439,6 +439,8 @@ export type InspectQuery =
    * the member is down.
    */
   | { readonly type: 'files'; readonly folder: string; readonly name?: string }
+  /** The Raft state that would survive a power loss. Also served by the disk's owner. */
+  | { readonly type: 'durable'; readonly folder: string }
   /** The text of `/metrics`. */
   | { readonly type: 'metrics' }
   /** Digest of the entire engine state, for comparison after a seek. */

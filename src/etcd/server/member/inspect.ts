@@ -69,6 +69,7 @@ export function inspect(server: ServerState, question: InspectQuery): InspectRes
     case 'database':
       return databaseFile(server);
     case 'files':
+    case 'durable':
       return undefined; // Served by the host.
     case 'metrics':
       return { text: formatMetrics(server) };
