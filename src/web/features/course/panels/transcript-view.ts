@@ -20,14 +20,16 @@ export const lastChange = (transcript: readonly TranscriptEntry[], now: number):
     .flatMap((entry) => [entry, ...entry.output])
     .reduce((last, { at }) => (at <= now ? Math.max(last, at) : last), -1);
 
+type Step = Pick<GuidedView, 'highlights'> & { readonly picture: { readonly hasCluster: boolean } };
+
 /** Returns whether a step needs the transcript even if it runs no commands. */
-export const isAboutOutput = ({ picture, highlights }: GuidedView): boolean =>
+export const isAboutOutput = ({ picture, highlights }: Step): boolean =>
   !picture.hasCluster || highlights.some(({ kind }) => kind === 'output');
 
 /** Returns the commands among `started` that the step shows without being asked. */
 export function featuredEntries(
   started: readonly TranscriptEntry[],
-  guided: GuidedView,
+  guided: Step,
 ): readonly TranscriptEntry[] {
   const current = started.filter(({ isCurrent }) => isCurrent);
   return current.length === 0 && isAboutOutput(guided) ? started.slice(-RECALLED) : current;
@@ -42,7 +44,9 @@ export interface TxnPart {
 
 /** Splits the input of `etcdctl txn` at its empty lines. Returns undefined for other commands. */
 export function txnParts({ line, input }: TranscriptEntry): readonly TxnPart[] | undefined {
-  if (!/\betcdctl\b.*\stxn(?:\s|$)/.test(line) || input.trim() === '') return undefined;
+  const words = line.split(' ');
+  const isTxn = words.includes('txn') && !words.slice(0, words.indexOf('txn')).includes('put');
+  if (!isTxn || input.trim() === '') return undefined;
   const groups: string[][] = [[]];
   for (const text of input.split('\n')) {
     if (text.trim() === '') groups.push([]);

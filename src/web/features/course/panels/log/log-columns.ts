@@ -65,9 +65,8 @@ export function logColumns(
   const startup = startupEnd(members);
   const last = Math.max(0, ...members.map(({ lastIndex }) => lastIndex));
   const shown = new Set([...options.pinned, ...(last > startup ? [last] : [])]);
-  const isDrawable = (index: number): boolean =>
-    members.some((member) => cellAt(member, index) !== undefined);
-  for (let index = last - 1; index > startup && isDrawable(index); index--) {
+  const known = new Set(members.flatMap(({ log }) => log.cells.map(({ index }) => index)));
+  for (const index of [...known].filter((each) => each > startup).toSorted((a, b) => b - a)) {
     const more = new Set([...shown, index]);
     const width = columnsFor(more, startup, options).reduce((sum, each) => sum + each.width, 0);
     if (more.size > shown.size && (width > options.room || more.size > ENTRIES_MAX)) break;

@@ -1,0 +1,91 @@
+/** The `disks` panel of a guided lesson: Raft's persistent state in memory and on disk. */
+
+import type { JSX } from 'react';
+import type { PersistentState } from '#protocol/data/persistent-state.ts';
+import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
+import { useMembers } from '#web/features/course/panels/members.ts';
+import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
+import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
+import { usePanelData } from '#web/features/course/panels/use-panel-data.ts';
+import { useActions } from '#web/shared/hooks/playground-context.ts';
+
+const FIELDS = ['term', 'vote', 'lastIndex'] as const;
+const PLACES = ['memory', 'disk'] as const;
+
+interface StateCellProps {
+  readonly state: PersistentState | undefined;
+  /** The state on disk. Fields that differ from it are marked. */
+  readonly saved: PersistentState | undefined;
+  readonly emptyText: string;
+}
+
+function StateCell({ state, saved, emptyText }: StateCellProps): JSX.Element {
+  const messages = usePanelMessages().disks;
+  if (state === undefined) return <td data-empty>{emptyText}</td>;
+  return (
+    <td>
+      {FIELDS.map((field) => (
+        <span key={field} data-unsaved={state[field] !== saved?.[field] || undefined}>
+          <span className="visually-hidden">{messages[field]} </span>
+          {state[field] ?? messages.noVote}
+        </span>
+      ))}
+    </td>
+  );
+}
+
+export function DisksPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
+  const { disks: messages, member: memberHeading } = usePanelMessages();
+  const { persistentStates } = useActions();
+  const members = useMembers();
+  const states = usePanelData('disks', persistentStates);
+  return (
+    <PanelCard guided={guided} title={messages.title} note={messages.note}>
+      <div className="panel-grid panel-disks">
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">
+                <span className="visually-hidden">{memberHeading}</span>
+              </th>
+              {PLACES.map((place) => (
+                <th key={place} scope="col">
+                  <strong>{messages[place]}</strong>
+                  {FIELDS.map((field) => (
+                    <span key={field} aria-hidden>
+                      {messages[field]}
+                    </span>
+                  ))}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {members.map((member) => {
+              const state = states?.find(({ name }) => name === member.name);
+              return (
+                <MemberRow key={member.name} member={member} highlights={guided.highlights}>
+                  {state !== undefined && (
+                    <>
+                      <StateCell
+                        state={state.memory}
+                        saved={state.disk}
+                        emptyText={messages.emptyMemory}
+                      />
+                      <StateCell
+                        state={state.disk}
+                        saved={state.disk}
+                        emptyText={messages.emptyDisk}
+                      />
+                    </>
+                  )}
+                </MemberRow>
+              );
+            })}
+          </tbody>
+        </table>
+      </div>
+    </PanelCard>
+  );
+}

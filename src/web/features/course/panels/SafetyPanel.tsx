@@ -1,0 +1,58 @@
+/** The `safety` panel of a guided lesson: the properties in figure 3 of the Raft paper. */
+
+import type { JSX } from 'react';
+import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
+import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
+
+const FIGURE_3 = [
+  'election-safety',
+  'leader-append-only',
+  'log-matching',
+  'leader-completeness',
+  'state-machine-safety',
+] as const;
+
+export function SafetyPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
+  const messages = usePanelMessages().safety;
+  const { property: describe, states } = useInspectMessages().safety;
+  const violated =
+    useAppState(({ frame }) => frame?.safety)?.filter(({ state }) => state === 'violated') ?? [];
+  const others = violated.filter(({ property }) => !FIGURE_3.some((each) => each === property));
+  return (
+    <PanelCard guided={guided} title={messages.title} note={messages.note}>
+      <div className="panel-grid panel-safety">
+        <table>
+          <tbody>
+            {FIGURE_3.map((property) => {
+              const violation = violated.find((view) => view.property === property)?.violation;
+              const isViolated = violation !== undefined;
+              return (
+                <tr key={property} data-violated={isViolated || undefined}>
+                  <th scope="row">
+                    <span role="img" aria-label={isViolated ? states.violated : states.holds}>
+                      {isViolated ? '✕' : '✓'}
+                    </span>
+                    {describe(property).name}
+                  </th>
+                  <td title={describe(property).meaning}>
+                    <span>{messages.meanings[property]}</span>
+                    {isViolated && (
+                      <strong>{messages.violatedBy(violation.members, violation.index)}</strong>
+                    )}
+                  </td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+        <p role="status">
+          {others.length > 0 &&
+            messages.others(others.map(({ property }) => describe(property).name))}
+        </p>
+      </div>
+    </PanelCard>
+  );
+}

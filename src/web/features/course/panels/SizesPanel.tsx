@@ -1,0 +1,97 @@
+/** The `sizes` panel of a guided lesson: each member's database file, and the part in use. */
+
+import { useState, type JSX } from 'react';
+import { humanBytes } from '#base/text/human-bytes.ts';
+import type { ClusterRow } from '#protocol/data/data.ts';
+import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
+import { isDown, useMembers, useSourceMember } from '#web/features/course/panels/members.ts';
+import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
+import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
+import { sizeScale } from '#web/features/course/panels/size-scale.ts';
+import { usePanelData } from '#web/features/course/panels/use-panel-data.ts';
+import { useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
+
+/** Returns the largest size seen in this cluster, so that a bar shrinks when its file does. */
+function usePeak(size: number): number {
+  const generation = useAppState(({ frame }) => frame?.run.generation);
+  const [peak, setPeak] = useState({ generation, size });
+  if (peak.generation === generation && peak.size >= size) return peak.size;
+  setPeak({ generation, size });
+  return size;
+}
+
+interface SizeCellsProps {
+  readonly status: NonNullable<ClusterRow['status']>;
+  readonly alarms: readonly string[];
+  readonly scale: ReturnType<typeof sizeScale>;
+}
+
+function SizeCells({ status, alarms, scale }: SizeCellsProps): JSX.Element {
+  const messages = usePanelMessages().sizes;
+  const percent = (bytes: number): string => `${(100 * bytes) / scale.max}%`;
+  return (
+    <>
+      <td className="panel-bar">
+        <span className="panel-free" style={{ width: percent(status.dbSize) }} />
+        <span className="panel-used" style={{ width: percent(status.dbSizeInUse) }} />
+        {scale.quota !== undefined && (
+          <span className="panel-quota" style={{ left: percent(scale.quota) }} />
+        )}
+        <p>
+          {alarms.map((alarm) => (
+            <strong key={alarm}>{alarm}</strong>
+          ))}
+          {status.busyUntil !== undefined && <em>{messages.defragmenting}</em>}
+        </p>
+      </td>
+      <td>{messages.numbers(humanBytes(status.dbSize), humanBytes(status.dbSizeInUse))}</td>
+    </>
+  );
+}
+
+export function SizesPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
+  const { sizes: messages, down } = usePanelMessages();
+  const { source } = usePage().playground;
+  const members = useMembers();
+  const asked = useSourceMember();
+  const read =
+    asked === undefined ? undefined : () => source.ask({ type: 'cluster', member: asked });
+  const rows = usePanelData('sizes', read)?.rows ?? [];
+  const statuses = rows.flatMap(({ status }) => status ?? []);
+  const peak = usePeak(Math.max(0, ...statuses.map(({ dbSize }) => dbSize)));
+  const scale = sizeScale(peak, statuses[0]?.quota);
+  const legend = (
+    <>
+      <span className="panel-used" /> {messages.inUse}
+      <span className="panel-free" /> {messages.free}
+      {scale.quota !== undefined && (
+        <>
+          <span className="panel-quota" /> {messages.quota(humanBytes(scale.quota))}
+        </>
+      )}
+    </>
+  );
+  return (
+    <PanelCard guided={guided} title={messages.title} note={legend}>
+      <div className="panel-grid panel-sizes">
+        <table>
+          <tbody>
+            {members.map((member) => {
+              const row = rows.find(({ name }) => name === member.name);
+              return (
+                <MemberRow key={member.name} member={member} highlights={guided.highlights}>
+                  {isDown(member) || row?.status === undefined ? (
+                    <td>{isDown(member) && down}</td>
+                  ) : (
+                    <SizeCells status={row.status} alarms={row.alarms} scale={scale} />
+                  )}
+                </MemberRow>
+              );
+            })}
+          </tbody>
+        </table>
+      </div>
+    </PanelCard>
+  );
+}
