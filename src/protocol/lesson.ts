@@ -126,6 +126,18 @@ export interface SheetStep {
   readonly clicked: string | undefined;
   /** Commands that solve the task. */
   readonly way: readonly string[];
+  /** The buttons of a guided task. */
+  readonly actions: readonly {
+    readonly label: LessonText;
+    readonly lines: readonly string[];
+    /** What goes wrong if the action is not the solution's next move. */
+    readonly idea: LessonText | undefined;
+    /** Its 1-based position in the solution, if it is part of it. */
+    readonly order: number | undefined;
+  }[];
+  readonly hint: LessonText | undefined;
+  /** Set in a guided lesson. */
+  readonly guided: Pick<GuidedView, 'snippet' | 'notes' | 'sampleAnswer'> | undefined;
   /** Duration, including time for reading and discussion. */
   readonly seconds: number;
 }

@@ -3,7 +3,7 @@
  * duration.
  */
 
-import type { LessonStep, Lesson } from '#runtime/lessons/lesson.ts';
+import { commandsOf, type Lesson, type LessonStep, type TaskAction, type TaskStep } from '#runtime/lessons/lesson.ts';
 import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import type { LessonSheet, LessonText, SheetStep } from '#protocol/lesson.ts';
 
@@ -20,57 +20,79 @@ const TALK: Readonly<Record<LessonStep['type'], number>> = {
 const USUAL_SPEED = 1 / 4;
 /** Maximum time spent watching one step, in seconds. */
 const WATCHED_MAX = 40;
+const GUIDED_WATCHED_MAX = 7;
 
 const wordsOf = (text: LessonText | undefined): number =>
   Object.values(text ?? {})[0]?.split(/\s+/).length ?? 0;
 
-function secondsOf(beat: LessonStep, { from, to }: PlayedStep): number {
-  const answers =
-    beat.type === 'predict' ? beat.answers.reduce((sum, { text }) => sum + wordsOf(text), 0) : 0;
-  const read = (wordsOf(beat.text) + wordsOf(beat.because) + answers) / WORDS_A_SECOND;
-  return (
-    TALK[beat.type] + read + Math.min(WATCHED_MAX, (to - from) / 1e6 / (beat.pace ?? USUAL_SPEED))
-  );
+function secondsOf(step: LessonStep, { from, to }: PlayedStep): number {
+  const { text, because, guide } = step;
+  const choices =
+    step.type === 'predict'
+      ? step.answers.map((answer) => answer.text)
+      : step.type === 'do'
+        ? step.actions.map(({ label }) => label)
+        : [];
+  const texts = [text, because, guide?.sampleAnswer, ...choices];
+  const read = texts.reduce((sum, each) => sum + wordsOf(each), 0) / WORDS_A_SECOND;
+  const talk = guide?.sampleAnswer === undefined ? TALK[step.type] : TALK.do;
+  const played = (to - from) / 1e6 / (step.pace ?? USUAL_SPEED);
+  return talk + read + Math.min(guide === undefined ? WATCHED_MAX : GUIDED_WATCHED_MAX, played);
 }
 
-function stepOf(beat: LessonStep, played: PlayedStep, script: string, end: number): SheetStep {
+function actionsOf({ actions }: TaskStep, solution: readonly string[]): SheetStep['actions'] {
+  const startOf = ({ lines }: TaskAction): number =>
+    lines.every((line) => solution.includes(line))
+      ? solution.findIndex((line) => line === lines[0])
+      : -1;
+  const used = actions.filter((each) => startOf(each) >= 0);
+  const inOrder = used.toSorted((a, b) => startOf(a) - startOf(b));
+  return actions.map((action) => ({
+    label: action.label,
+    lines: action.lines,
+    idea: action.idea,
+    order: used.includes(action) ? inOrder.indexOf(action) + 1 : undefined,
+  }));
+}
+
+function stepOf(step: LessonStep, played: PlayedStep, commands: readonly string[]): SheetStep {
   const right = played.choices.filter(({ isTrue }) => isTrue).map(({ name }) => name);
-  const lines = script.split('\n').slice(beat.line, end);
+  const { type, text, because, guide } = step;
+  const question = step.type === 'predict' ? step : undefined;
+  const task = step.type === 'do' ? step : undefined;
   return {
-    type: beat.type,
-    text: beat.text,
-    because: beat.because,
-    answers:
-      beat.type === 'predict'
-        ? beat.answers.map(({ text, idea }, i) => ({
-            text,
-            idea,
-            isTrue: right.includes(`${i + 1}`),
-          }))
-        : [],
-    clicked: beat.type === 'predict' && beat.click !== undefined ? right[0] : undefined,
-    way:
-      beat.type === 'do'
-        ? lines.map((line) => line.trim()).filter((line) => line !== '' && !line.startsWith('#'))
-        : [],
-    seconds: Math.round(secondsOf(beat, played)),
+    type,
+    text,
+    because,
+    answers: (question?.answers ?? []).map((answer, i) => ({
+      text: answer.text,
+      idea: answer.idea,
+      isTrue: right.includes(`${i + 1}`),
+    })),
+    clicked: question?.click === undefined ? undefined : right[0],
+    way: task?.actions.length === 0 && task.takes === undefined ? commands : [],
+    actions: task === undefined ? [] : actionsOf(task, commands),
+    hint: task?.hint,
+    guided: guide && {
+      snippet: guide.snippet,
+      notes: guide.notes,
+      sampleAnswer: guide.sampleAnswer,
+    },
+    seconds: Math.round(secondsOf(step, played)),
   };
 }
 
 export function sheetOf(name: string, lesson: Lesson, { beats }: PlayedLesson): LessonSheet {
-  const { title, chapter, belief, source, separators, script } = lesson;
-  const count = script.split('\n').length;
+  const { title, chapter, belief, source } = lesson;
   return {
     name,
     title,
     chapter,
     belief,
     source,
-    beats: lesson.beats.flatMap((beat, i) => {
+    beats: lesson.beats.flatMap((step, i) => {
       const played = beats[i];
-      const next = lesson.beats[i + 1]?.line ?? count + 1;
-      const end = separators.find((line) => line > beat.line && line < next) ?? next;
-      return played === undefined ? [] : [stepOf(beat, played, script, end - 1)];
+      return played === undefined ? [] : [stepOf(step, played, commandsOf(lesson, i))];
     }),
   };
 }

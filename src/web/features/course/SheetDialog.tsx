@@ -4,11 +4,11 @@
  */
 
 import { useEffect, useState, type JSX } from 'react';
-import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
+import type { LessonSheet, LessonText, SheetStep } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { lessonNumber } from '#web/features/course/lesson-number.ts';
+import { commandOfAction } from '#web/features/course/card/action-command.ts';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
-import { Sentence } from '#web/features/course/Sentence.tsx';
+import { HasMarkup, Sentence } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
 import '#web/features/course/sheet.css';
@@ -17,6 +17,36 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 const minutesOf = (beats: readonly SheetStep[]): number =>
   Math.max(1, Math.round(beats.reduce((sum, { seconds }) => sum + seconds, 0) / 60));
 
+function Labeled({ label, text }: { readonly label: string; readonly text: LessonText | undefined }): JSX.Element | undefined {
+  return text && (<p><i>{label}</i> <Sentence text={text} /></p>);
+}
+
+function Actions({ actions }: Pick<SheetStep, 'actions'>): JSX.Element | undefined {
+  const messages = usePlayerMessages();
+  if (actions.length === 0) return undefined;
+  const isSequence = actions.some(({ order }) => order === 2);
+  return (
+    <ol>
+      {actions.map(({ label, lines, idea, order }, i) => {
+        const command = commandOfAction(lines);
+        return (
+          <li key={i} data-true={order !== undefined}>
+            {order !== undefined && `✓ ${isSequence ? messages.move(order) : ''} `}
+            <Sentence text={label} />{' '}
+            {command !== undefined && (<code><CommandLine line={command} /></code>)}{' '}
+            {idea !== undefined && (
+              <small>
+                {order !== undefined && `${messages.outOfOrder} `}
+                <Sentence text={idea} />
+              </small>
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
 function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
   const messages = usePlayerMessages();
   return (
@@ -24,6 +54,14 @@ function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
       <p>
         <b>{messages.kinds[beat.type]}</b> <Sentence text={beat.text} />
       </p>
+      {beat.guided?.snippet && (
+        <>
+          {beat.guided.snippet.title && (<i><Sentence text={beat.guided.snippet.title} /></i>)}
+          <pre>{beat.guided.snippet.text}</pre>
+        </>
+      )}
+      <Actions actions={beat.actions} />
+      <Labeled label={messages.sheetLabels.hint} text={beat.hint} />
       {beat.answers.length > 0 && (
         <ol>
           {beat.answers.map(({ text, idea, isTrue }, i) => (
@@ -54,6 +92,8 @@ function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
           <Sentence text={beat.because} />
         </p>
       )}
+      <Labeled label={messages.sheetLabels.sampleAnswer} text={beat.guided?.sampleAnswer} />
+      {beat.guided?.notes.map((note, i) => (<Labeled key={i} label={messages.sheetLabels.note} text={note} />))}
     </li>
   );
 }
@@ -69,7 +109,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
       <header>
         <div>
           <h3>
-            {lessonNumber(name)} <Sentence text={title} />
+            <Sentence text={title} />
           </h3>
           <p>{messages.minutes(minutesOf(beats))}</p>
           {belief !== undefined && (
@@ -134,7 +174,7 @@ export function SheetDialog(): JSX.Element {
       </p>
       <div className="sheets">
         {sheets.map((sheet) => (
-          <Sheet key={sheet.name} sheet={sheet} />
+          <HasMarkup key={sheet.name} value={sheet.beats[0]?.guided !== undefined}><Sheet sheet={sheet} /></HasMarkup>
         ))}
       </div>
     </Dialog>

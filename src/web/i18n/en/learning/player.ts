@@ -58,6 +58,10 @@ export const englishPlayer = {
     back: 'Previous step',
     replay: 'Replay the step',
   },
+  /** Formats an action's 1-based position in a task's solution. */
+  move: (order: number): string => `Move ${order}:`,
+  outOfOrder: 'If chosen too early:',
+  sheetLabels: { hint: 'Hint:', sampleAnswer: 'Sample answer:', note: 'In real etcd:' },
   sheetAbout:
     'Open the lesson, then press w to present it. Each question waits for you to reveal the result, so you can take a show of hands first. Times include reading and discussion.',
   doing: 'Your turn. Use any method you like.',

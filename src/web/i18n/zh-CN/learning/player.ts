@@ -59,6 +59,9 @@ export const chinesePlayer: typeof englishPlayer = {
     back: '上一步',
     replay: '重播这一步',
   },
+  move: (order) => `第 ${order} 个操作：`,
+  outOfOrder: '如果选得太早：',
+  sheetLabels: { hint: '提示：', sampleAnswer: '参考答案：', note: '在真实的 etcd 中：' },
   sheetAbout:
     '打开这一课，按 w 进入演示模式。问题会一直等到你展示结果：先数举手人数。时间包括阅读和讨论。',
   doing: '轮到你了，用什么方法都行。',
