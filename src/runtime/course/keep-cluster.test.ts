@@ -8,6 +8,7 @@ play new --nodes 3 --seed 7
 play timeout etcd-1
 play until "leader = etcd-1 and commit >= 8 on all" --within 10s
 see: A client writes a key.
+picture: cluster
 etcdctl put taught 1
 play run 100ms
 see: A client writes another key.

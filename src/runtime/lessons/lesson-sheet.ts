@@ -3,7 +3,13 @@
  * duration.
  */
 
-import { commandsOf, type Lesson, type LessonStep, type TaskAction, type TaskStep } from '#runtime/lessons/lesson.ts';
+import {
+  commandsOf,
+  type Lesson,
+  type LessonStep,
+  type TaskAction,
+  type TaskStep,
+} from '#runtime/lessons/lesson.ts';
 import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import type { LessonSheet, LessonText, SheetStep } from '#protocol/lesson.ts';
 

@@ -17,8 +17,20 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 const minutesOf = (beats: readonly SheetStep[]): number =>
   Math.max(1, Math.round(beats.reduce((sum, { seconds }) => sum + seconds, 0) / 60));
 
-function Labeled({ label, text }: { readonly label: string; readonly text: LessonText | undefined }): JSX.Element | undefined {
-  return text && (<p><i>{label}</i> <Sentence text={text} /></p>);
+function Labeled({
+  label,
+  text,
+}: {
+  readonly label: string;
+  readonly text: LessonText | undefined;
+}): JSX.Element | undefined {
+  return (
+    text && (
+      <p>
+        <i>{label}</i> <Sentence text={text} />
+      </p>
+    )
+  );
 }
 
 function Actions({ actions }: Pick<SheetStep, 'actions'>): JSX.Element | undefined {
@@ -33,7 +45,11 @@ function Actions({ actions }: Pick<SheetStep, 'actions'>): JSX.Element | undefin
           <li key={i} data-true={order !== undefined}>
             {order !== undefined && `✓ ${isSequence ? messages.move(order) : ''} `}
             <Sentence text={label} />{' '}
-            {command !== undefined && (<code><CommandLine line={command} /></code>)}{' '}
+            {command !== undefined && (
+              <code>
+                <CommandLine line={command} />
+              </code>
+            )}{' '}
             {idea !== undefined && (
               <small>
                 {order !== undefined && `${messages.outOfOrder} `}
@@ -56,7 +72,11 @@ function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
       </p>
       {beat.guided?.snippet && (
         <>
-          {beat.guided.snippet.title && (<i><Sentence text={beat.guided.snippet.title} /></i>)}
+          {beat.guided.snippet.title && (
+            <i>
+              <Sentence text={beat.guided.snippet.title} />
+            </i>
+          )}
           <pre>{beat.guided.snippet.text}</pre>
         </>
       )}
@@ -93,7 +113,9 @@ function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
         </p>
       )}
       <Labeled label={messages.sheetLabels.sampleAnswer} text={beat.guided?.sampleAnswer} />
-      {beat.guided?.notes.map((note, i) => (<Labeled key={i} label={messages.sheetLabels.note} text={note} />))}
+      {beat.guided?.notes.map((note, i) => (
+        <Labeled key={i} label={messages.sheetLabels.note} text={note} />
+      ))}
     </li>
   );
 }
@@ -174,7 +196,9 @@ export function SheetDialog(): JSX.Element {
       </p>
       <div className="sheets">
         {sheets.map((sheet) => (
-          <HasMarkup key={sheet.name} value={sheet.beats[0]?.guided !== undefined}><Sheet sheet={sheet} /></HasMarkup>
+          <HasMarkup key={sheet.name} value={sheet.beats[0]?.guided !== undefined}>
+            <Sheet sheet={sheet} />
+          </HasMarkup>
         ))}
       </div>
     </Dialog>

@@ -20,6 +20,10 @@ function isTyping(target: EventTarget | null): boolean {
   );
 }
 
+/** A clicker must work right after the presenter has typed a count. */
+const isClickerInPoll = ({ key, target }: KeyboardEvent): boolean =>
+  key.startsWith('Page') && target instanceof Element && target.matches('.lesson-hands input');
+
 /** Returns true for a control that reacts to Space and Enter. A chosen answer no longer does. */
 function isButton(target: EventTarget | null): boolean {
   const control =
@@ -129,7 +133,8 @@ export function useKeyboard(): void {
         else actions.letGo();
         return;
       }
-      if (isTyping(event.target) || store.getState().dialog !== undefined) return;
+      if (store.getState().dialog !== undefined) return;
+      if (isTyping(event.target) && !isClickerInPoll(event)) return;
       if ((event.key === ' ' || event.key === 'Enter') && isButton(event.target)) return;
       if ((event.key === 'Home' || event.key === 'End') && handlesNavigationKeys(event.target))
         return;
