@@ -1,302 +1,345 @@
 /**
- * Browser tests for twelve lessons. Two run in full, and the others start at a linked step. All
- * lessons are verified without a browser in src/runtime/lessons/lessons.test.ts.
+ * Browser tests for the step card. The lessons themselves are verified without a browser in
+ * src/runtime/lessons/lessons.test.ts.
  */
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import type { Locator, Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
 import { axeViolations } from '../support/accessibility.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
+import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
 import { expect, test } from '../support/playground.ts';
 import { LOADS_PAGE } from '../support/shared-tab.ts';
 
-const PHONE = { width: 390, height: 844 };
+const PHONE = { width: 390, height: 664 };
+const SETUP = `play new --nodes 3 --seed 7
+play timeout etcd-1
+play until "leader = etcd-1 and commit >= 8 on all" --within 10s`;
 
-/** Page object for the lesson panel. */
-class LessonPanel {
-  readonly #page: Page;
-  readonly panel: Locator;
+const QUIZ = `lesson: A quiz
+${SETUP}
+predict: The <b>leader</b> dies. Is there a new one?
+picture: roles
+answer: Yes
+  if: leader
+answer: No
+  if: not leader
+  idea: Two members are a quorum.
+again: terms-and-elections
+play kill etcd-1
+play until leader --within 10s
+understand: Why did that work?
+snippet-title: Formula
+snippet: | quorum = n/2 + 1
+sample-answer: Two of three members can elect a leader.`;
 
-  constructor(page: Page) {
-    this.#page = page;
-    this.panel = page.getByRole('region', { name: 'Lesson' });
-  }
-
-  async open(name: string, beat = 1): Promise<void> {
-    await this.#page.goto(`./?lesson=${name}&beat=${beat}`);
-    await this.isAt(beat);
-  }
-
-  /**
-   * Waits for a lesson step. The lesson is simulated in advance and steps vary in length, so the
-   * timeout only catches hangs.
-   */
-  async isAt(beat: number): Promise<void> {
-    await expect(this.panel).toContainText(new RegExp(`${beat} of \\d`), { timeout: 60_000 });
-  }
-
-  get next(): Locator {
-    return this.panel.getByRole('button', { name: /^(Next|Finish)/ });
-  }
-
-  /** Waits until the current step has finished playing. */
-  async isSeen(): Promise<void> {
-    await expect(this.next).toBeEnabled({ timeout: 60_000 });
-  }
-
-  answer(text: string): Locator {
-    return this.panel.getByRole('button', { name: text });
-  }
-}
-
-test.describe('the Course page', () => {
-  // A reused page has a `scope` parameter, which would appear in the addresses checked here.
-  test.use(LOADS_PAGE);
-
-  test('opens a lesson, and saves and loads the progress', async ({ page }) => {
-    const lesson = new LessonPanel(page);
-    await page.goto('?page=course');
-    await expect(page.getByRole('link', { name: /^Start: One machine/ })).toBeVisible();
-    const chapter = page.getByRole('region', { name: 'One leader' });
-    const row = chapter.getByRole('link', { name: /^The leader dies/ });
-    await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies');
-    await row.click();
+test.describe('a question', () => {
+  test('marks the answers, explains the mistake and keeps the explanation in view', async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1280, height: 600 });
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 2);
+    await expect(lesson.card.locator('.lesson-question')).toHaveText(
+      'When does the client get its OK?',
+    );
+    await expect(lesson.next).toBeHidden();
+    await lesson.button('Only when both').click();
     await lesson.isSeen();
-    await lesson.next.click();
-    await lesson.isAt(2);
-    await page.goBack();
-    await expect(row).toContainText('step 2 of');
+    await expect(lesson.button('Only when both')).toHaveAccessibleName(
+      /^Wrong answer:.*your answer$/,
+    );
+    await expect(lesson.button('As soon as one follower')).toHaveAccessibleName(/^Correct answer:/);
+    await expect(lesson.result).toHaveAttribute('aria-live', 'polite');
+    await expect(lesson.result).toContainText(
+      /Not quite\..*one slow follower.*now committed.*Raft §5\.3/,
+    );
+    await expect(lesson.result.getByText('Then one slow follower')).toBeInViewport();
+    await expect(lesson.next).toBeInViewport({ ratio: 1 });
+    await lesson.card.getByText('Why the other answer is wrong').click();
+    await expect(lesson.card.getByText('Then the only copy would be')).toBeInViewport();
     expect(await axeViolations(page)).toEqual([]);
-    const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save progress' }).click();
-    const file = await (await download).path();
+  });
 
-    await page.evaluate(() => localStorage.clear());
-    await page.reload();
-    await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies');
-    await page.locator('input[type=file]').setInputFiles(file);
-    await expect(row).toHaveAttribute('href', '?lesson=04-leader-dies&beat=2');
+  test('shows its explanation after a double click on Skip', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 2);
+    await lesson.button('Skip').dblclick({ delay: 100 });
+    await lesson.isSeen();
+    await lesson.isAt(2);
+    await expect(lesson.result).toContainText('it will never be undone');
+  });
+
+  test('waits for the show of hands in presentation mode, and follows a clicker', async ({
+    page,
+  }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 2);
+    await page.keyboard.press('w');
+    const votes = (answer: number) =>
+      lesson.card.getByRole('spinbutton', { name: `Votes for answer ${answer}` });
+    await votes(2).fill('14');
+    await votes(2).blur();
+    await page.keyboard.press('1');
+    await page.keyboard.type('9');
+    await expect(votes(1)).toHaveValue('9');
+    await expect(lesson.card).not.toContainText('Correct');
+    // The clicker works while a count has the focus.
+    await page.keyboard.press('PageDown');
+    await lesson.isSeen();
+    await expect(lesson.card.getByRole('listitem').filter({ hasText: 'Correct.' })).toContainText(
+      'As soon as one follower',
+    );
+    await page.keyboard.press('PageDown');
+    await lesson.isAt(3);
+    await page.keyboard.press('PageUp');
+    await lesson.isAt(2);
+    await expect(lesson.button('Reveal result')).toBeVisible();
   });
 });
 
-test.describe('a lesson', () => {
-  test('disproves a wrong prediction and keeps the explanation in view', async ({ page }) => {
-    await page.setViewportSize({ width: 1440, height: 900 });
-    const lesson = new LessonPanel(page);
-    await lesson.open('03-first-election', 3);
-    await expect(lesson.next).toBeDisabled();
-    await lesson.answer('All five must vote').click();
+test.describe('a task', () => {
+  test('explains a wrong action, and can be tried again in the right order', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 6);
+    const [put, kill] = [lesson.button('Put color'), lesson.button('Kill etcd-3')];
+    await expect(put).toContainText('etcdctl put color green');
+    await expect(kill).not.toContainText('play');
+    await put.click();
+    await expect(lesson.result).toContainText('proves nothing', LESSON_PATIENCE);
+    await expect(kill).toBeDisabled();
+    await lesson.button('Try again').click();
+    await expect(lesson.text).toBeFocused();
+    await kill.click();
+    await expect(lesson.result).toContainText('The task needs another action.', LESSON_PATIENCE);
+    await expect(kill).toBeDisabled();
+    await put.click();
     await lesson.isSeen();
-    await expect(lesson.answer('All five must vote')).toContainText('Not quite.');
-    await expect(lesson.answer('Three of five')).toContainText('Correct.');
-    await expect(lesson.panel.getByText('Three of five is more than half.')).toBeInViewport({
-      ratio: 1,
-    });
-    await lesson.next.click();
+    await expect(lesson.result).toContainText('That’s still a majority');
+  });
+
+  test('has a hint, reports an invalid command and accepts a typed solution', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('what-is-etcd', 2);
+    await lesson.button('Hint').click();
+    await expect(lesson.card.getByText('command-line client')).toBeVisible();
+    await lesson.button('Type a command').click();
+    await page.keyboard.type('play kil leader\n');
+    await expect(lesson.result).toContainText('The command was not run', LESSON_PATIENCE);
+    await page.keyboard.type('etcdctl put color blue\n');
+    await lesson.isSeen();
+    // The field is gone, but the focus stays in the card.
+    await expect(lesson.card).toBeFocused();
+    await page.keyboard.press('Enter');
+    await lesson.isAt(3);
+  });
+});
+
+test.describe('a guided lesson', () => {
+  test('can be completed by keyboard alone, and leads to the next lesson', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('what-is-etcd');
+    for (const [at, key] of ['', '1', '1', '', '2', '', '1', '3', ''].entries()) {
+      await lesson.isAt(at + 1);
+      await expect(lesson.text).toBeFocused();
+      if (key !== '') await page.keyboard.press(key);
+      await lesson.isSeen();
+      if (at === 8) await expect(lesson.card).toContainText(/Summary.*Up next: /);
+      await page.keyboard.press('Enter');
+    }
+    await lesson.isAt(1);
+    await expect(page).not.toHaveURL(/what-is-etcd/);
+  });
+
+  test('goes back, replays, and resumes at the same step after a reload', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('terms-and-elections', 2);
+    await page.keyboard.press('2');
+    await lesson.isSeen();
+    await expect(lesson.result).toContainText('You chose etcd-2. The answer is etcd-1.');
+    await lesson.button('Replay').click();
+    await expect(lesson.result).toBeEmpty();
+    await page.keyboard.press('ArrowRight');
+    await expect(lesson.result).toContainText('The answer is etcd-1.');
+    await page.reload();
+    await lesson.isAt(2);
+    await page.keyboard.press('ArrowLeft');
+    await lesson.isAt(1);
+    await lesson.button('Back').click();
+    await expect(page).toHaveURL(/page=course/);
+  });
+
+  test("ignores the playground's shortcuts", async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('terms-and-elections', 3);
+    await lesson.isSeen();
+    for (const key of [
+      '1',
+      'k',
+      'Space',
+      '.',
+      'Home',
+      't',
+      'p',
+      'm',
+      'B',
+      'Control+k',
+      'Control+z',
+    ])
+      await page.keyboard.press(key);
+    await expect(page.getByRole('dialog').or(page.getByRole('menu'))).toBeHidden();
+    await page.keyboard.press('Enter');
     await lesson.isAt(4);
+    // The lesson reports when it has to replace a cluster that the learner changed.
+    await expect(lesson.card).not.toContainText('fresh cluster');
+    await page.keyboard.press('?');
+    await expect(page.getByRole('heading', { name: 'Shortcuts in a lesson' })).toBeVisible();
   });
 
-  test('links to the next lesson from its last step', async ({ page }) => {
-    const lesson = new LessonPanel(page);
-    await lesson.open('05-split-vote', 5);
+  test('defines a bold term on hover and on focus', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('terms-and-elections');
+    const term = (name: string) => lesson.text.locator('dfn:has(strong)', { hasText: name });
+    await term('candidate').hover();
+    await expect(page.locator('.word-card strong')).toHaveText(/^candidate$/i);
+    await term('leader').focus();
+    await expect(page.locator('.word-card strong')).toHaveText(/^leader$/i);
+  });
+
+  test('starts each step at its first line on a phone, and scrolls to the result', async ({
+    page,
+  }) => {
+    await page.setViewportSize(PHONE);
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 2);
+    await expect(lesson.text.locator('p').first()).toBeInViewport({ ratio: 1 });
+    await expect(lesson.card.getByText('More ↓')).toBeInViewport({ ratio: 1 });
+    await lesson.button('Only when both').click();
     await lesson.isSeen();
-    await expect(lesson.panel.getByRole('link', { name: 'All lessons' })).toBeVisible();
-    await lesson.panel.getByRole('button', { name: 'Next: How many members?' }).click();
-    await expect(lesson.panel).toContainText('Two machines, two copies of everything', {
-      timeout: 60_000,
-    });
+    await expect(lesson.result.getByText('Then one slow follower')).toBeInViewport({ ratio: 1 });
+    await lesson.next.click();
+    await lesson.isAt(3);
+    await expect(lesson.text).toBeInViewport({ ratio: 1 });
   });
 
-  test('can be answered by keyboard and resumes at the same step after a reload', async ({
+  test('scores the first answers of a quiz, and shows snippets and sample answers', async ({
     playground,
     page,
   }) => {
-    const lesson = new LessonPanel(page);
-    await lesson.open('04-leader-dies', 4);
-    await page.keyboard.press('3');
-    await lesson.isSeen();
-    await expect(lesson.panel).toContainText('Correct.');
+    await playground.open();
+    const lesson = new LessonCard(page);
+    await lesson.import(QUIZ);
+    await lesson.isAt(1);
+    await expect(lesson.text).toContainText('The <b>leader</b> dies.');
+    for (const answer of [/^No/, /^Yes/]) {
+      await lesson.button('Replay').click();
+      await lesson.button(answer).click();
+      await lesson.isSeen();
+    }
+    await lesson.advanceTo(2);
+    await expect(lesson.card).toContainText('0 of 1 correct on the first try.');
+    await expect(lesson.card.getByRole('figure')).toContainText(/Formula.*quorum = n\/2 \+ 1/);
+    await lesson.card.getByRole('textbox', { name: /^Your explanation/ }).fill('Quorum');
+    await expect(lesson.card.getByText('can elect a')).toBeHidden();
+    await lesson.card.getByText('Compare with a sample answer').click();
+    await expect(lesson.card.getByText('can elect a')).toBeVisible();
+    await lesson.card.getByRole('link', { name: 'Terms and the first election' }).click();
+    await expect(lesson.text).toContainText('one of three roles', LESSON_PATIENCE);
+  });
+
+  test('has a printable plan with its actions, notes and a QR code', async ({ page }) => {
+    await new LessonCard(page).open('what-is-etcd');
+    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByRole('button', { name: 'Print lesson plan' }).click();
+    const plan = page.getByRole('dialog').getByRole('article');
+    await expect(plan).toContainText('✓ Put color etcdctl put color blue', LESSON_PATIENCE);
+    await expect(plan).toContainText('get only reads');
+    await expect(plan).toContainText('In real etcd: Production clusters');
+    await expect(plan).not.toContainText(/\*\*|`/);
+    const code = plan.getByRole('img', { name: /QR code/ });
+    await expect(code.locator('rect')).toHaveCSS('fill', 'rgb(255, 255, 255)');
+    await expect(code.locator('path')).toHaveCSS('fill', 'rgb(0, 0, 0)');
+  });
+});
+
+test.describe('continuing in the playground', () => {
+  test.use(LOADS_PAGE);
+
+  test('keeps the cluster across a reload, and the place in the lesson', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 4);
+    await lesson.button('Continue in the playground').click();
+    await expect(lesson.card).toBeHidden();
+    await expect(page).not.toHaveURL(/lesson=|beat=/);
     await page.reload();
+    await expect(page.locator('.log-card')).toContainText('color', LESSON_PATIENCE);
+    await page.getByRole('link', { name: 'Course', exact: true }).click();
+    await page.locator('a[href*="replicating-a-write"][href*="beat=4"]').first().click();
     await lesson.isAt(4);
-    await page.keyboard.press('1');
-    await lesson.isSeen();
-    await page.keyboard.press('Enter');
-    await lesson.isAt(5);
-    const { leader } = await playground.waitForLeader();
-    await page.keyboard.press(leader.replace('etcd-', ''));
-    await lesson.isSeen();
-    await expect(lesson.panel).toContainText(`You chose ${leader}. Correct.`);
   });
 
-  // Keys to press at each step. Enter advances to the next step.
-  for (const { name, title, beats } of [
-    {
-      name: '01-one-is-not-enough',
-      title: 'Why the waiting time is random',
-      beats: ['', '1k', '2', '', '3k', '2', '3r', ''],
-    },
-    {
-      name: '02-random-timeouts',
-      title: 'The first election',
-      beats: ['', '2', '2', 'leader', ''],
-    },
-  ])
-    test(`can be completed by keyboard alone: ${name}`, async ({ playground, page }) => {
-      const lesson = new LessonPanel(page);
-      await lesson.open(name);
-      for (const [at, keys] of beats.entries()) {
-        await lesson.isAt(at + 1);
-        if (keys === 'leader') {
-          const { leader } = await playground.waitForLeader();
-          await page.keyboard.press(leader.replace('etcd-', ''));
-          await page.keyboard.press('k');
-        } else for (const key of keys) await page.keyboard.press(key);
-        await lesson.isSeen();
-        if (/^\d$/.test(keys)) await expect(lesson.panel).toContainText('Correct.');
-        await page.keyboard.press('Enter');
-      }
-      await expect(lesson.panel).toContainText(title, { timeout: 60_000 });
-    });
-
-  test('accepts a typed solution to a drill and shows the result', async ({ playground, page }) => {
-    const lesson = new LessonPanel(page);
-    await lesson.open('33-remove-the-leader', 3);
-    await playground.type('etcdctl move-leader 72ab37cc61e2023b');
-    await expect(lesson.panel).toContainText('Your solution: one command', { timeout: 60_000 });
-    await expect(lesson.panel).toContainText('Shortest known: one command');
+  test('keeps the cluster across a reload in a second tab', async ({ playground, context }) => {
+    await playground.open();
+    const second = await context.newPage();
+    const lesson = new LessonCard(second);
+    await lesson.open('replicating-a-write', 4);
+    await lesson.button('Continue in the playground').click();
+    await second.waitForFunction('typeof history.state?.run === "string"');
+    await second.reload();
+    await expect(second.locator('.log-card')).toContainText('color', LESSON_PATIENCE);
   });
 
-  for (const { name, beat, choice, because } of [
-    {
-      name: '09-any-member-will-do',
-      beat: 2,
-      choice: 'etcd-2 passes it on',
-      because: 'The write took one step more',
-    },
-    {
-      name: '15-shorter-log-cannot-win',
-      beat: 3,
-      choice: 'No. Its own log has more.',
-      because: 'A member gives its vote only to somebody',
-    },
-  ])
-    test(`announces the outcome to screen readers: ${name}`, async ({ page }) => {
-      const lesson = new LessonPanel(page);
-      await lesson.open(name, beat);
-      const told = lesson.panel.locator('[aria-live="polite"]');
-      const answers = told.getByRole('list', { name: 'Answers' });
-      await expect(told.getByRole('heading', { level: 2 })).toBeVisible();
-      await answers.getByRole('button', { name: choice }).press('Enter');
-      await lesson.isSeen();
-      await expect(
-        answers.getByRole('button', { name: choice, pressed: true }),
-      ).toHaveAccessibleName(/Correct\.$/);
-      await expect(told).toContainText(because);
-    });
+  test('offers to restore a cluster that had work in it', async ({ playground, page }) => {
+    await playground.open();
+    await playground.waitForLeader();
+    await playground.type('etcdctl put mine 1');
+    await expect(page.locator('.log-card')).toContainText('mine', LESSON_PATIENCE);
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 4);
+    await lesson.button('Continue in the playground').click();
+    await expect(page.locator('.log-card')).toContainText('color');
+    await page.getByRole('button', { name: 'Restore previous cluster' }).click();
+    await expect(page.locator('.log-card')).toContainText('mine');
+  });
+});
 
-  for (const { name, beat, choice } of [
-    { name: '08-one-put', beat: 2, choice: 'When two of the three have it.' },
-    { name: '13-unknown-outcome', beat: 2, choice: 'The value 1, on every member.' },
-    { name: '23-old-answers', beat: 3, choice: 'Still nothing.' },
-  ])
-    test(`fits the cluster view and the question on a phone: ${name}`, async ({ page }) => {
-      await page.setViewportSize(PHONE);
-      const lesson = new LessonPanel(page);
-      await lesson.open(name, beat);
-      await expect(page.getByRole('button', { name: /^etcd-1, / })).toBeInViewport({ ratio: 1 });
-      await expect(lesson.panel.getByRole('heading', { level: 2 })).toBeInViewport({ ratio: 1 });
-      await lesson.answer(choice).click();
-      await lesson.isSeen();
-      await expect(lesson.panel.locator('.lesson-because')).toBeInViewport();
-    });
+test.describe("a user's lesson without a picture", () => {
+  test('keeps its text literal, and accepts a solution from the terminal', async ({
+    playground,
+    page,
+  }) => {
+    await playground.open();
+    const lesson = new LessonCard(page);
+    const task = 'do: Put **a** with `put`.\ngoal: key "a" exists on leader\nkeep: data';
+    await lesson.import(`lesson: Mine\n${SETUP}\n${task}\netcdctl put a 1\nplay run 100ms`);
+    await lesson.isAt(1);
+    await expect(lesson.text).toContainText('Put **a** with `put`.');
+    await playground.type('etcdctl put a 2');
+    await expect(lesson.result).toContainText('Your solution: one command', LESSON_PATIENCE);
+    await expect(lesson.result).toContainText('Shortest known: one command');
+  });
 
-  test("shows a client's response in full", async ({ page }) => {
-    const lesson = new LessonPanel(page);
-    await lesson.open('17-older-term', 2);
+  test("shows a client's response in full", async ({ playground, page }) => {
+    await playground.open();
+    const lesson = new LessonCard(page);
+    await lesson.import(readFileSync('testdata/lessons/17-older-term.play', 'utf8'));
+    await lesson.isAt(1);
+    await lesson.advanceTo(2);
     await lesson.isSeen();
-    await expect(lesson.panel.getByText('transport is closing')).toBeVisible();
+    await expect(lesson.card.getByText('transport is closing')).toBeVisible();
     // The command may be truncated, but the response must wrap.
     expect((await findLayoutDefects(page)).filter((fault) => fault.includes('Error:'))).toEqual([]);
   });
 
-  test('includes a black-on-white QR code in the printable plan', async ({ page }) => {
-    await page.goto('?page=course');
-    await page.getByRole('button', { name: 'Print lesson plan' }).first().click();
-    await expect(page.getByRole('heading', { name: /One machine is not enough/ })).toBeVisible({
-      timeout: 60_000,
-    });
-    const code = page.getByRole('img', { name: /QR code/ }).first();
-    await expect(code.locator('rect')).toHaveCSS('fill', 'rgb(255, 255, 255)');
-    await expect(code.locator('path')).toHaveCSS('fill', 'rgb(0, 0, 0)');
-  });
-
-  test('fits a short window', async ({ page }) => {
-    await page.setViewportSize({ width: 1280, height: 600 });
-    const lesson = new LessonPanel(page);
-    await lesson.open('12-taken-back', 4);
-    await lesson.answer('large, on every member.').click();
-    await lesson.isSeen();
-    await expect(lesson.panel.getByText('The old leader sees a newer term')).toBeInViewport();
-    await expect(lesson.next).toBeInViewport({ ratio: 1 });
-  });
-
-  test('ends its chapter with a quiz that suggests lessons to review', async ({ page }) => {
-    const lesson = new LessonPanel(page);
-    await lesson.open('07q-one-leader', 5);
-    await lesson.answer('The old leader. It never stopped.').click();
-    await lesson.isSeen();
-    await lesson.next.click();
-    await lesson.isAt(6);
-    await expect(lesson.panel).toContainText('0 of 1 correct on the first try.', {
-      timeout: 30_000,
-    });
-    await lesson.panel.getByRole('button', { name: '4 The leader dies' }).first().click();
-    await expect(lesson.panel).toContainText('The leader dies', { timeout: 60_000 });
-  });
-
-  test('waits for the show of hands in presentation mode', async ({ page }) => {
-    const lesson = new LessonPanel(page);
-    await lesson.open('08-one-put', 2);
-    await page.keyboard.press('w');
-    await page.keyboard.press('1');
-    await page.keyboard.type('9');
-    await lesson.panel.getByRole('spinbutton', { name: 'Votes for answer 2' }).fill('14');
-    await expect(lesson.panel).not.toContainText('Correct.');
-    await lesson.panel.getByRole('button', { name: 'Reveal result' }).click();
-    await expect(lesson.panel).toContainText('Correct.', { timeout: 60_000 });
-  });
-
-  test('can be left at any step, keeping the cluster and offering a way back', async ({
-    playground,
-    page,
-  }) => {
-    const lesson = new LessonPanel(page);
-    await lesson.open('04-leader-dies', 4);
-    await lesson.panel.getByRole('button', { name: /^Exit lesson/ }).click();
-    await expect(lesson.panel).toBeHidden();
-    await expect(page.getByText('3 members · seed 7')).toBeVisible();
-    await playground.waitForLeader();
-    await page.getByRole('link', { name: 'Course', exact: true }).click();
-    await page.getByRole('link', { name: 'Continue: The leader dies' }).click();
-    await lesson.isAt(4);
-  });
-
-  test('reports the line of an error in its file and leaves the cluster unchanged', async ({
+  test('reports the line of an error and leaves the cluster unchanged', async ({
     playground,
     page,
   }) => {
     await playground.open();
     const run = (await playground.runLine.textContent()) ?? '';
-    const file = join(mkdtempSync(join(tmpdir(), 'lesson-')), 'mine.play');
-    const beat = 'see: Look\nplay kill etcd-9\n';
-    writeFileSync(file, `lesson: Mine\nplay new --nodes 3\n${beat}`);
-    await page.getByRole('button', { name: 'Share' }).click();
-    await page.locator('input[type=file]').setInputFiles(file);
+    const lesson = new LessonCard(page);
+    await lesson.import('lesson: Mine\nplay new --nodes 3\nsee: Look\nplay kill etcd-9\n');
     await expect(page.getByText(/mine\.play:4: /)).toBeVisible({ timeout: 30_000 });
     await expect(playground.runLine).toHaveText(run);
-    writeFileSync(file, `lesson: Mine\nplay new --nodes 1\n${beat.replace('etcd-9', 'default')}`);
-    await page.locator('input[type=file]').setInputFiles(file);
-    await new LessonPanel(page).isAt(1);
+    await lesson.import('lesson: Mine\nplay new --nodes 1\nsee: Look\nplay kill default\n');
+    await lesson.isAt(1);
   });
 });

@@ -1,0 +1,69 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+
+/** Lessons are simulated in advance and steps vary in length, so this only catches hangs. */
+export const LESSON_PATIENCE = { timeout: 60_000 };
+
+/** Page object for the step card of a lesson. */
+export class LessonCard {
+  readonly #page: Page;
+  readonly card: Locator;
+
+  constructor(page: Page) {
+    this.#page = page;
+    this.card = page.getByRole('region', { name: 'Lesson', exact: true });
+  }
+
+  /** @param step 1-based, as in the address */
+  async open(name: string, step = 1): Promise<void> {
+    await this.#page.goto(`./?lesson=${name}&beat=${step}`);
+    await this.isAt(step);
+  }
+
+  /** Opens a lesson file from the playground's Share dialog. */
+  async import(text: string): Promise<void> {
+    const input = this.#page.locator('input[type=file]');
+    if ((await input.count()) === 0)
+      await this.#page.getByRole('button', { name: 'Share' }).click();
+    await input.setInputFiles({
+      name: 'mine.play',
+      mimeType: 'text/plain',
+      buffer: Buffer.from(text),
+    });
+  }
+
+  get text(): Locator {
+    return this.card.locator('.lesson-text');
+  }
+
+  /** The live region with the feedback and the explanation. */
+  get result(): Locator {
+    return this.card.locator('.lesson-result');
+  }
+
+  get next(): Locator {
+    return this.card.getByRole('button', { name: /^(Next|Next lesson|Finish)$/ });
+  }
+
+  button(name: string | RegExp): Locator {
+    return this.card.getByRole('button', { name });
+  }
+
+  async isAt(step: number): Promise<void> {
+    await expect(this.text).toContainText(`Step ${step} of `, LESSON_PATIENCE);
+  }
+
+  /** Waits until the current step has finished playing. */
+  async isSeen(): Promise<void> {
+    await expect(this.next).toBeEnabled(LESSON_PATIENCE);
+  }
+
+  /** Goes to the next step, skipping the rest of this one. */
+  async advanceTo(step: number): Promise<void> {
+    await expect(async () => {
+      if (!(await this.next.isVisible())) await this.button('Skip').click({ timeout: 1_000 });
+      await expect(this.next).toBeVisible({ timeout: 1_000 });
+    }).toPass(LESSON_PATIENCE);
+    await this.next.click();
+    await this.isAt(step);
+  }
+}
