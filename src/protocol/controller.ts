@@ -9,6 +9,7 @@ import type { EtcdVersion } from '#base/etcd-version.ts';
 import type { BranchComparison } from '#protocol/branch-comparison.ts';
 import type { AddBreakpointResult, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { DataResponse, DataQuery } from '#protocol/data/data.ts';
+import type { MemberStates } from '#protocol/data/member-states.ts';
 import type { KeyCopies, KeyCopiesQuery } from '#protocol/data/key-copies.ts';
 import type { MemberPersistence } from '#protocol/data/persistent-state.ts';
 import type { Explainer } from '#protocol/explain/explainer.ts';
@@ -427,6 +428,8 @@ export interface RunQueries {
   keyCopies(query: KeyCopiesQuery): Promise<KeyCopies>;
   /** Returns each member's term, vote and last log index, in memory and on disk. */
   persistentStates(): Promise<readonly MemberPersistence[]>;
+  /** Returns the cluster's voters and, if a key is given, each member's own value for it. */
+  memberStates(key: string | undefined): Promise<MemberStates>;
 }
 
 /**

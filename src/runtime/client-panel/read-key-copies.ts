@@ -15,23 +15,24 @@ import {
 
 /** Bytes of a key or value to show. */
 const KEY_MAX = 200;
-const VALUE_MAX = 48;
+export const VALUE_MAX = 48;
 /** Number of keys to try. Some of them may have been deleted on every member. */
 const CANDIDATES_MAX = COPIED_KEYS_MAX + 3;
 
-type Value = Bytes | 'absent' | 'unknown';
+export type Value = Bytes | 'absent' | 'unknown';
 
 /**
  * Reads a member's value. A member that is down cannot be queried, but all members apply the same
  * changes, so its value is the one in `source`'s history at the last revision that it applied.
  */
-async function valueOf(
+export async function valueOf(
   run: ReadableRun,
   member: SimMember,
   source: SimMember,
   key: Bytes,
 ): Promise<Value> {
-  if (!isRunning(member) && !canRecoverFromDisk(member)) return 'unknown';
+  if (!isRunning(member) && !canRecoverFromDisk(member) && member.ended !== 'removed')
+    return 'unknown';
   const revision = isRunning(member) ? 0 : member.status?.revision;
   if (revision === undefined) return 'unknown';
   const { actor } = isRunning(member) ? member : source;

@@ -3,6 +3,7 @@
 import type { Session } from '#runtime/controller/session.ts';
 import { runDataQuery } from '#runtime/data/run-query.ts';
 import { readKeyCopies } from '#runtime/client-panel/read-key-copies.ts';
+import { readMemberStates } from '#runtime/client-panel/read-member-states.ts';
 import { readLogWindow } from '#runtime/data/read-log.ts';
 import { readPersistentStates } from '#runtime/data/read-persistent-states.ts';
 import type { RunQueries } from '#protocol/controller.ts';
@@ -23,6 +24,12 @@ export function lookups(session: Session): RunQueries {
       session.ask(() => {
         const run = session.shown;
         return run === undefined ? { members: [], rows: [] } : readKeyCopies(run, query);
+      }),
+    memberStates: (key) =>
+      session.ask(() => {
+        const run = session.shown;
+        if (run === undefined) throw new Error('there is no run yet');
+        return readMemberStates(run, key);
       }),
   };
 }

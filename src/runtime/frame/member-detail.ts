@@ -3,6 +3,7 @@
  * replication progress.
  */
 
+import type { Bytes } from '#base/bytes.ts';
 import type { LogCell, MemberView, PeerProgress } from '#protocol/frame.ts';
 
 /** Maximum number of recent log entries sent to the UI. */
@@ -15,6 +16,11 @@ export interface MemberDetail {
   readonly bootstrapTo: number;
   readonly votes: MemberView['votes'];
   readonly progress: readonly PeerProgress[];
+  /** A killed member's first keys, with shortened values. `more` is set if it had others. */
+  readonly lastKeys?: {
+    readonly keys: readonly (readonly [key: Bytes, value: Bytes])[];
+    readonly more: boolean;
+  };
 }
 
 export const EMPTY_DETAIL: MemberDetail = { cells: [], bootstrapTo: 0, votes: [], progress: [] };

@@ -9,6 +9,12 @@ import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { MemberWork } from '#sim/state/member-host.ts';
 
+/** As both ends of a range, a zero byte selects all keys. */
+const ZERO = Uint8Array.of(0);
+const FIRST_KEYS = { type: 'keys', key: ZERO, rangeEnd: ZERO, revision: 0, limit: 16 } as const;
+/** More than the UI shows of a value. */
+const VALUE_BYTES = 64;
+
 /** The parts of the owning run that this class needs (see live-run.ts). */
 interface Run extends ReadableRun {
   readonly feed: { readonly seq: number };
@@ -36,13 +42,18 @@ export class MemberDetails {
 
   /**
    * Queries members that are about to be killed, so that the UI can still show their logs
-   * afterward.
+   * and values afterward.
    */
   async beforeKills(work: readonly MemberWork[]): Promise<void> {
     for (const { actor, ops } of work) {
       if (!ops.some((op) => op.type === 'kill')) continue;
-      const detail = await queryMemberDetail(this.#run, actor, this.#run.actorNames);
-      if (detail !== undefined) this.#known.set(actor, detail);
+      const [detail, found] = await Promise.all([
+        queryMemberDetail(this.#run, actor, this.#run.actorNames),
+        this.#run.ask(actor, FIRST_KEYS),
+      ]);
+      if (detail === undefined || found === undefined) continue;
+      const keys = found.keys.map(({ key, value }) => [key, value.slice(0, VALUE_BYTES)] as const);
+      this.#known.set(actor, { ...detail, lastKeys: { keys, more: found.more } });
     }
   }
 

@@ -1,9 +1,12 @@
-/** Shows the page that the route selects. The playground page has one of four layouts. */
+/** Shows the page that the route selects. The playground page has one of five layouts. */
 
-import type { JSX } from 'react';
+import { lazy, type JSX } from 'react';
 import { layoutOf, type LayoutName } from '#web/store/navigation/layout.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
 import { useKeyboard } from '#web/shared/commands/use-keyboard.ts';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
 import { useSteadyPress } from '#web/shared/hooks/use-steady-press.ts';
 import { useLessonTitle } from '#web/features/course/use-lesson-title.ts';
@@ -22,11 +25,23 @@ const LAYOUTS: Readonly<Record<LayoutName, () => JSX.Element>> = {
   embed: EmbedLayout,
 };
 
+const GuidedLayout = lazy(async () => ({
+  default: (await import('#web/app/layout/layouts/GuidedLayout.tsx')).GuidedLayout,
+}));
+
+const isGuided = ({ route, lesson }: PlaygroundState): boolean =>
+  route.page === 'playground' && lesson?.guided !== undefined;
+
 function ClusterPage(): JSX.Element {
   useKeyboard();
   usePageTitle(useLessonTitle());
   const Layout = LAYOUTS[useAppState(layoutOf)];
-  return <Layout />;
+  if (!useAppState(isGuided)) return <Layout />;
+  return (
+    <LazyPart>
+      <GuidedLayout />
+    </LazyPart>
+  );
 }
 
 export function App(): JSX.Element {
@@ -34,9 +49,12 @@ export function App(): JSX.Element {
   const page = useAppState((state) => state.route.page);
   // The header is outside of the layouts, so that its links keep the focus between pages.
   const hasHeader = useAppState(({ mode }) => mode === 'page' || page !== 'playground');
+  // On a phone, a guided lesson has its own header.
+  const isNarrow = useMedia(NARROW);
+  const isReplaced = useAppState(isGuided) && isNarrow;
   return (
     <div className={page === 'playground' ? 'page' : 'page page-content'}>
-      {hasHeader && <SiteHeader />}
+      {hasHeader && !isReplaced && <SiteHeader />}
       {page === 'playground' ? <ClusterPage /> : <ContentLayout page={page} />}
       <Overlays />
     </div>

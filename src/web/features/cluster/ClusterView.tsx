@@ -13,6 +13,7 @@ import { strokePath } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useLayout, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClusterViewClients } from '#web/features/cluster/ClusterViewClients.tsx';
+import { FrozenHatch } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { ClusterViewLinks } from '#web/features/cluster/ClusterViewLinks.tsx';
 import { ClusterViewMembers } from '#web/features/cluster/ClusterViewMembers.tsx';
 import { ClusterViewMessages, MessageLabels } from '#web/features/cluster/ClusterViewMessages.tsx';
@@ -99,17 +100,7 @@ export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JS
       aria-label={messages.stage.ring}
       onContextMenu={menu.onContextMenu}
     >
-      <defs>
-        <pattern
-          id="frozen-hatch"
-          width={8}
-          height={8}
-          patternUnits="userSpaceOnUse"
-          patternTransform="rotate(45)"
-        >
-          <path className="hatch-line" d="M0 0V8" />
-        </pattern>
-      </defs>
+      <FrozenHatch />
       <ClusterViewLinks scene={scene} />
       <ClusterViewClients scene={scene} />
       <ClusterViewMembers scene={scene} />

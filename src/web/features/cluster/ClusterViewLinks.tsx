@@ -4,9 +4,10 @@ import { memo, useRef, useState, type JSX, type PointerEvent } from 'react';
 import type { Selection } from '#protocol/selection.ts';
 import { linkLine } from '#web/store/command-lines.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { between, type Point } from '#web/shared/drawing/point.ts';
+import type { Point } from '#web/shared/drawing/point.ts';
 import type { LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { OneWay } from '#web/features/cluster/drawing/OneWay.tsx';
 import { pulledLatency } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -33,24 +34,6 @@ const isLink = (selection: Selection | undefined, link: LinkShape): boolean =>
   selection?.type === 'link' &&
   ((selection.from === link.from && selection.to === link.to) ||
     (selection.from === link.to && selection.to === link.from));
-
-/**
- * Marks a link that is cut in one direction with a bar, plus an arrow for the direction that still
- * works.
- */
-function OneWay({ link }: { readonly link: LinkShape }): JSX.Element | undefined {
-  if (link.oneWay === undefined) return undefined;
-  const [from, to] = link.oneWay === 'there' ? [link.a, link.b] : [link.b, link.a];
-  const at = between(from, to, 0.78);
-  const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-  return (
-    <path
-      className="one-way"
-      transform={`translate(${at.x.toFixed(1)} ${at.y.toFixed(1)}) rotate(${angle.toFixed(1)})`}
-      d="M-9 -6L1 0L-9 6ZM5 -8V8"
-    />
-  );
-}
 
 const LinkHit = memo(function LinkHit({
   link,

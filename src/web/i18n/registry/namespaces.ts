@@ -9,6 +9,7 @@ import type { englishDecisionPoint } from '#web/i18n/en/learning/decision-point.
 import type { englishExamples } from '#web/i18n/en/learning/examples.ts';
 import type { englishPlayer } from '#web/i18n/en/learning/player.ts';
 import type { englishLessonPanels } from '#web/i18n/en/learning/lesson-panels.ts';
+import type { PictureMessages } from '#web/i18n/en/learning/picture.ts';
 import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
 import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
@@ -30,6 +31,7 @@ export interface Namespaces {
   readonly inspect: InspectMessages;
   readonly player: typeof englishPlayer;
   readonly lessonPanels: typeof englishLessonPanels;
+  readonly picture: PictureMessages;
   readonly reachability: typeof englishReachability;
   readonly remote: RemoteMessages;
   readonly snapshot: SnapshotMessages;

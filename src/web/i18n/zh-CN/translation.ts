@@ -10,6 +10,7 @@ import { chineseDecisionPoint } from '#web/i18n/zh-CN/learning/decision-point.ts
 import { chineseExamples } from '#web/i18n/zh-CN/learning/examples.ts';
 import { chinesePlayer } from '#web/i18n/zh-CN/learning/player.ts';
 import { chineseLessonPanels } from '#web/i18n/zh-CN/learning/lesson-panels.ts';
+import { chinesePicture } from '#web/i18n/zh-CN/learning/picture.ts';
 import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
@@ -31,6 +32,7 @@ export const translation: Namespaces = {
   inspect: chineseInspect,
   player: chinesePlayer,
   lessonPanels: chineseLessonPanels,
+  picture: chinesePicture,
   reachability: chineseReachability,
   remote: chineseRemote,
   snapshot: chineseSnapshot,

@@ -112,6 +112,7 @@ export function requestActions({ env, store, send }: ActionContext) {
     },
     requestProgress,
     keyCopies: (query: KeyCopiesQuery) => env.controller.keyCopies(query),
+    memberStates: (key: string | undefined) => env.controller.memberStates(key),
     editRequest: (changes: Partial<RequestDraft>) => {
       store.setState(({ requestDraft }) => ({ requestDraft: { ...requestDraft, ...changes } }));
     },

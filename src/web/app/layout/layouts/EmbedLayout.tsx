@@ -19,7 +19,7 @@ import { TimelineSection } from '#web/app/layout/parts/TimelineSection.tsx';
 import { Workspace } from '#web/app/layout/parts/Workspace.tsx';
 
 /** Buttons that reset to the author's view or open the full playground. */
-function EmbedTools(): JSX.Element {
+export function EmbedTools(): JSX.Element {
   const messages = useMessages();
   const { openAgain, openWhole } = useActions();
   const tools = [

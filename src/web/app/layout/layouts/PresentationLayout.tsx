@@ -16,8 +16,20 @@ import { FrontPanel } from '#web/app/layout/parts/PanelCard.tsx';
 import { TimelineSection } from '#web/app/layout/parts/TimelineSection.tsx';
 import { Workspace } from '#web/app/layout/parts/Workspace.tsx';
 
-export function PresentationLayout(): JSX.Element {
+export function LeavePresentation(): JSX.Element {
   const messages = useMessages();
+  return (
+    <CommandButton
+      id="room"
+      className="text-button presentation-leave"
+      aria-label={messages.header.leaveRoom}
+    >
+      ×
+    </CommandButton>
+  );
+}
+
+export function PresentationLayout(): JSX.Element {
   const isChoosing = useAppState((state) => state.choosing !== undefined);
   const side = useAppState(hasGuideOrPanel) && (
     <div className="column side">
@@ -31,13 +43,7 @@ export function PresentationLayout(): JSX.Element {
         <ErrorBoundary>
           <Headline />
         </ErrorBoundary>
-        <CommandButton
-          id="room"
-          className="text-button presentation-leave"
-          aria-label={messages.header.leaveRoom}
-        >
-          ×
-        </CommandButton>
+        <LeavePresentation />
       </header>
       <Banner />
       <Workspace name="presentation" side={side}>

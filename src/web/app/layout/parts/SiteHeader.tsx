@@ -37,7 +37,7 @@ function Navigation(): JSX.Element {
   );
 }
 
-function Tools(): JSX.Element {
+export function SiteTools(): JSX.Element {
   const { header } = useMessages();
   const language = useLanguageButton();
   const other = useAppState((state) => state.theme) === 'light' ? 'dark' : 'light';
@@ -88,7 +88,7 @@ export function SiteHeader(): JSX.Element {
       <div className={isOpen ? 'site-menu site-menu-open' : 'site-menu'}>
         <ErrorBoundary className="failed-head">
           <Navigation />
-          <Tools />
+          <SiteTools />
         </ErrorBoundary>
       </div>
     </header>

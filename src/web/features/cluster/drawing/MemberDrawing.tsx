@@ -47,7 +47,24 @@ export function Crown({ hollow }: { readonly hollow: boolean }): JSX.Element {
   );
 }
 
-function RoleRing({
+/** Defines the pattern that covers a frozen member. */
+export function FrozenHatch(): JSX.Element {
+  return (
+    <defs>
+      <pattern
+        id="frozen-hatch"
+        width={8}
+        height={8}
+        patternUnits="userSpaceOnUse"
+        patternTransform="rotate(45)"
+      >
+        <path className="hatch-line" d="M0 0V8" />
+      </pattern>
+    </defs>
+  );
+}
+
+export function RoleRing({
   member,
   radius,
 }: {

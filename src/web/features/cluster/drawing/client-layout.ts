@@ -140,7 +140,7 @@ export function clientSlots(
  * Matches an endpoint to a member by name or client URL, ignoring the scheme and treating localhost
  * as 127.0.0.1.
  */
-function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
+export function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
   const address = (url: string): string =>
     url
       .replace(/^https?:\/\//, '')

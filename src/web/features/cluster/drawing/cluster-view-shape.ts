@@ -42,6 +42,8 @@ export interface MemberShape extends MemberSlot {
   readonly member: MemberView;
 }
 
+export type MemberDisc = Pick<MemberShape, 'member' | 'place' | 'radius'>;
+
 /** Gap between a disc and the ends of links and messages, which leaves room for the role ring. */
 export const RING_GAP = 11;
 

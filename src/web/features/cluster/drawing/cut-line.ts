@@ -3,7 +3,7 @@
  * largest side is cut off by a curve that starts and ends outside the ring.
  */
 
-import { cutCurve, type CutCurve } from '#web/features/cluster/drawing/cut-path.ts';
+import { cutCurve, type CutCurve, type CutRun } from '#web/features/cluster/drawing/cut-path.ts';
 import type { RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
 
 /**
@@ -27,14 +27,14 @@ function runsOf(
 }
 
 /**
+ * Returns the runs of members that a partition separates from its largest side.
  * @param names All members, in ring order.
  * @param sides Member names for each side. An unlisted member forms its own side.
  */
-export function cutCurves(
-  ring: RingLayout,
+export function cutRuns(
   names: readonly string[],
   sides: readonly (readonly string[])[],
-): readonly CutCurve[] {
+): readonly CutRun[] {
   if (sides.length < 2) return [];
   const sideAt = names.map((name, at) => {
     const side = sides.findIndex((each) => each.includes(name));
@@ -43,7 +43,11 @@ export function cutCurves(
   const sizes = new Map<number, number>();
   for (const side of sideAt) sizes.set(side, (sizes.get(side) ?? 0) + 1);
   const home = [...sizes].sort((a, b) => b[1] - a[1])[0]?.[0];
-  return runsOf(sideAt)
-    .filter((run) => run.side !== home)
-    .flatMap((run) => cutCurve(ring, run) ?? []);
+  return runsOf(sideAt).filter((run) => run.side !== home);
 }
+
+export const cutCurves = (
+  ring: RingLayout,
+  names: readonly string[],
+  sides: readonly (readonly string[])[],
+): readonly CutCurve[] => cutRuns(names, sides).flatMap((run) => cutCurve(ring, run) ?? []);

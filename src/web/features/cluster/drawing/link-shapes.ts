@@ -2,7 +2,7 @@
 
 import type { Frame, LinkView } from '#protocol/frame.ts';
 import { between, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
-import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import { RING_GAP, type MemberDisc } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** A link between two members. `severed` means that both directions are cut. */
 export interface LinkShape {
@@ -52,7 +52,7 @@ function isSevered(
 
 /** Returns one link per pair of members. */
 export function linkShapes(
-  shapes: readonly MemberShape[],
+  shapes: readonly MemberDisc[],
   { links, partition }: Pick<Frame, 'links' | 'partition'>,
 ): readonly LinkShape[] {
   return shapes.flatMap((from, at) =>

@@ -32,7 +32,7 @@ export type Playback = { readonly pausedAt: number } | { readonly rate: number }
 /** With more messages than this in flight, labels would be noise. */
 const LABELS_MAX = { playing: 6, paused: 24 } as const;
 /** A label that is shown for less real time than this (µs) would only flicker. */
-const READABLE_MICROS = 200_000;
+export const READABLE_MICROS = 200_000;
 /** The font size and the outline around the text, in pixels. */
 const PILL = { font: 13, height: 20, padding: 7 } as const;
 /** Distance from a label to the path of its message, in pixels. */
@@ -53,14 +53,20 @@ function textsOf({ kind, entries, fields }: MessageView, messages: LocaleMessage
   return [name];
 }
 
+/** Returns the size of a label's outline, in pixels. */
+export const labelSize = (text: string): { readonly width: number; readonly height: number } => ({
+  width: Math.round(textWidth(text, PILL.font)) + 2 * PILL.padding,
+  height: PILL.height,
+});
+
 /** Returns the first free box beside a path at one of `spots`, preferring its right side. */
-function findBox(
+export function findLabelBox(
   text: string,
   [start, end]: readonly [Point, Point],
   spots: readonly Point[],
   space: Space,
 ): Box | undefined {
-  const width = Math.round(textWidth(text, PILL.font)) + 2 * PILL.padding;
+  const { width } = labelSize(text);
   const length = Math.max(1, Math.hypot(end.x - start.x, end.y - start.y));
   const normal = { x: (start.y - end.y) / length, y: (end.x - start.x) / length };
   // The label's nearest corner or edge points at the spot.
@@ -117,7 +123,7 @@ export function labelMessages(
       ? shapes.filter((shape) => shape.message === message).map(({ place }) => place)
       : ALONG.map((along) => between(...path, along * (message.lost?.at ?? 1)));
     for (const text of textsOf(message, messages)) {
-      const box = findBox(text, path, spots, space);
+      const box = findLabelBox(text, path, spots, space);
       if (box === undefined) continue;
       labels.push({ id: message.id, form: messageForm(message.kind), text, box });
       space = occupy(space, [box]);

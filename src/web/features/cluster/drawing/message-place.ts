@@ -2,8 +2,7 @@
 
 import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
 import { offsetRight, between, round, towards, type Point } from '#web/shared/drawing/point.ts';
-import { type ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { RING_GAP } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import { RING_GAP, type MemberDisc } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** Message shapes. Several message kinds can share one. */
 export type MessageForm =
@@ -18,6 +17,12 @@ export type MessageForm =
   | 'client'
   | 'client-answer'
   | 'other';
+
+/** The members and clients that messages travel between. */
+export interface MessageEnds {
+  readonly members: readonly MemberDisc[];
+  readonly clients: readonly { readonly name: string; readonly place: Point }[];
+}
 
 export interface MessageShape {
   readonly message: MessageView;
@@ -96,7 +101,7 @@ export const messageForm = (kind: MessageView['kind']): MessageForm => FORMS[kin
 
 /** Returns the position of a member or client, and the gap that messages keep from it. */
 function endOf(
-  scene: ClusterViewScene,
+  scene: MessageEnds,
   name: string,
 ): { readonly place: Point; readonly gap: number } | undefined {
   const shape = scene.members.find(({ member }) => member.name === name);
@@ -107,7 +112,7 @@ function endOf(
 
 /** Returns the start and end of a message's path, or undefined if one of them is not drawn. */
 export function messagePath(
-  scene: ClusterViewScene,
+  scene: MessageEnds,
   { from, to }: Pick<MessageView, 'from' | 'to'>,
 ): readonly [Point, Point] | undefined {
   const [a, b] = [endOf(scene, from), endOf(scene, to)];
@@ -124,7 +129,7 @@ export interface PlaceOptions {
  * crossed out until it would have arrived.
  */
 export function placeMessages(
-  scene: ClusterViewScene,
+  scene: MessageEnds,
   {
     messages,
     crowd,
@@ -160,7 +165,7 @@ export function placeMessages(
 function bundled(
   shapes: readonly MessageShape[],
   crowd: readonly MessageOverflowView[],
-  scene: ClusterViewScene,
+  scene: MessageEnds,
 ): MessageLayout {
   const ways = new Map<
     string,

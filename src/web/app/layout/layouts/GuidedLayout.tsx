@@ -1,0 +1,83 @@
+/** A guided lesson: the step card and its picture, and nothing else. It serves all three modes. */
+
+import { useEffect, useRef, useState, type JSX } from 'react';
+import type { LessonView } from '#protocol/lesson.ts';
+import { layoutOf } from '#web/store/navigation/layout.ts';
+import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
+import { LessonPicture } from '#web/features/course/picture/LessonPicture.tsx';
+import { EmbedTools } from '#web/app/layout/layouts/EmbedLayout.tsx';
+import { LeavePresentation } from '#web/app/layout/layouts/PresentationLayout.tsx';
+import { Banner } from '#web/app/layout/parts/Banner.tsx';
+import { GuidePanel } from '#web/app/layout/parts/GuidePanel.tsx';
+import { SiteTools } from '#web/app/layout/parts/SiteHeader.tsx';
+import '#web/app/layout/layouts/guided-layout.css';
+
+/** Keeps the site header's tools reachable on a phone. */
+function ToolsMenu(): JSX.Element {
+  const { navigation } = useMessages();
+  const menu = useRef<HTMLDivElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => {
+    const closeOutside = ({ target }: Event): void => {
+      if (target instanceof Node && menu.current?.contains(target) !== true) setOpen(false);
+    };
+    document.addEventListener('pointerdown', closeOutside);
+    document.addEventListener('focusin', closeOutside);
+    return () => {
+      document.removeEventListener('pointerdown', closeOutside);
+      document.removeEventListener('focusin', closeOutside);
+    };
+  }, []);
+  return (
+    <div ref={menu} className="guided-menu">
+      <button
+        type="button"
+        className="text-button"
+        aria-label={navigation.menu}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        …
+      </button>
+      {isOpen && <SiteTools />}
+    </div>
+  );
+}
+
+function TopBar({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
+  const layout = useAppState(layoutOf);
+  const isNarrow = useMedia(NARROW);
+  const tools =
+    layout === 'embed' ? <EmbedTools /> : layout === 'presentation' && <LeavePresentation />;
+  if (!isNarrow) return tools === false ? undefined : <div className="guided-corner">{tools}</div>;
+  return (
+    <div className="guided-bar">
+      <LessonHeader lesson={lesson} isCompact />
+      {tools === false ? <ToolsMenu /> : tools}
+    </div>
+  );
+}
+
+export function GuidedLayout(): JSX.Element | undefined {
+  const messages = useMessages();
+  const lesson = useAppState((state) => state.lesson);
+  if (lesson?.guided === undefined) return undefined;
+  return (
+    <>
+      <TopBar lesson={lesson} />
+      <Banner />
+      <main className="guided">
+        <h1 className="visually-hidden">{messages.name}</h1>
+        <div className="guided-step">
+          <GuidePanel />
+        </div>
+        <ErrorBoundary className="card" resetKey={`${lesson.name} ${lesson.beat}`}>
+          <LessonPicture lesson={lesson} guided={lesson.guided} />
+        </ErrorBoundary>
+      </main>
+    </>
+  );
+}

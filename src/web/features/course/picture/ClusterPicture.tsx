@@ -1,0 +1,138 @@
+/** The read-only drawing of the cluster in a guided lesson. */
+
+import { useMemo, type JSX } from 'react';
+import type { MemberStates } from '#protocol/data/member-states.ts';
+import type { Frame } from '#protocol/frame.ts';
+import type { LessonView } from '#protocol/lesson.ts';
+import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useSize, type Size } from '#web/shared/hooks/use-size.ts';
+import { FrozenHatch } from '#web/features/cluster/drawing/MemberDrawing.tsx';
+import { highlightProps } from '#web/features/course/highlight.ts';
+import { boxStyle } from '#web/features/course/picture/drawing/box-style.ts';
+import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
+import { labelLines, memberText } from '#web/features/course/picture/drawing/member-text.ts';
+import { NetworkDrawing } from '#web/features/course/picture/drawing/NetworkDrawing.tsx';
+import { layOutPicture } from '#web/features/course/picture/drawing/picture-layout.ts';
+import { pictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
+import { MemberButtons } from '#web/features/course/picture/MemberButtons.tsx';
+import { ClientCards, ClientLinks } from '#web/features/course/picture/PictureClients.tsx';
+import { MemberDiscs, MemberLabels } from '#web/features/course/picture/PictureMembers.tsx';
+import { PictureMessages } from '#web/features/course/picture/PictureMessages.tsx';
+import { PictureSummary } from '#web/features/course/picture/PictureSummary.tsx';
+import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
+import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
+
+interface PictureProps {
+  readonly lesson: LessonView;
+  readonly guided: GuidedView;
+}
+
+interface StageProps extends PictureProps {
+  readonly frame: Frame;
+  readonly states: MemberStates | undefined;
+  readonly size: Size;
+}
+
+function Stage({ lesson, guided, frame, states, size }: StageProps): JSX.Element {
+  const words = usePictureWords();
+  const { picture, highlights } = guided;
+  const { members, links, partition } = frame;
+  const texts = useMemo(
+    () => members.map((member) => memberText(member, { members, picture, states, words })),
+    [members, picture, states, words],
+  );
+  const clients = clientTexts(frame, guided, words);
+  const lines = labelLines(
+    texts,
+    picture,
+    highlights.some(({ kind }) => kind === 'timer'),
+  );
+  const hasValues = picture.valueKey !== undefined;
+  const layout = useMemo(
+    () =>
+      layOutPicture(
+        { members: members.length, clients: clients.length, lines, hasValues },
+        size.width,
+        size.height,
+      ),
+    [members.length, clients.length, lines, hasValues, size],
+  );
+  const voters = picture.details.includes('quorum') ? states?.voters : undefined;
+  const scene = useMemo(
+    () => pictureScene(layout, { members, links, partition }, texts, voters, words),
+    [layout, members, links, partition, texts, voters, words],
+  );
+  const { width, height, scale, isCompact } = layout;
+  return (
+    <div
+      className={isCompact ? 'picture-stage picture-compact' : 'picture-stage'}
+      style={{ width, height, scale: String(scale) }}
+    >
+      <PictureSummary frame={frame} scene={scene} picture={picture} />
+      <svg aria-hidden>
+        <FrozenHatch />
+        <NetworkDrawing scene={scene} highlights={highlights} />
+        <ClientLinks scene={scene} clients={clients} />
+        <MemberDiscs scene={scene} guided={guided} />
+      </svg>
+      <MemberLabels scene={scene} guided={guided} />
+      {scene.notes.map(({ kind, text, box }) => (
+        <span
+          key={`${box.left} ${box.top}`}
+          className="picture-note"
+          style={boxStyle(box)}
+          data-note={kind}
+          {...highlightProps(highlights, (each) => kind === 'side' && each.kind === 'quorum')}
+        >
+          {text}
+        </span>
+      ))}
+      <ClientCards scene={scene} clients={clients} highlights={highlights} />
+      <svg aria-hidden>
+        <PictureMessages frame={frame} scene={scene} clients={clients} guided={guided} />
+      </svg>
+      <MemberButtons scene={scene} lesson={lesson} />
+    </div>
+  );
+}
+
+function QuorumCount({
+  guided,
+  frame,
+  states,
+}: Pick<StageProps, 'guided' | 'frame' | 'states'>): JSX.Element {
+  const { picture } = usePictureWords();
+  const voters = states?.voters ?? [];
+  const running = frame.members.filter(({ name, life }) => life === 'up' && voters.includes(name));
+  return (
+    <p className="picture-quorum">
+      {states !== undefined && (
+        <span
+          data-enough={running.length >= states.quorum}
+          {...highlightProps(guided.highlights, ({ kind }) => kind === 'quorum')}
+        >
+          {picture.quorum(running.length, voters.length, states.quorum)}
+        </span>
+      )}
+    </p>
+  );
+}
+
+export function ClusterPicture({ lesson, guided }: PictureProps): JSX.Element {
+  const frame = useAppState((state) => state.frame);
+  const states = useMemberStates(guided.picture.valueKey);
+  const [area, size] = useSize<HTMLDivElement>();
+  return (
+    <>
+      {frame !== undefined && guided.picture.details.includes('quorum') && (
+        <QuorumCount guided={guided} frame={frame} states={states} />
+      )}
+      <div ref={area} className="picture-area" data-members={frame?.members.length}>
+        {frame !== undefined && size.width > 0 && size.height > 0 && (
+          <Stage lesson={lesson} guided={guided} frame={frame} states={states} size={size} />
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,91 @@
+/** The messages in flight in a lesson's picture. */
+
+import { useMemo, type JSX } from 'react';
+import type { Frame, MessageView } from '#protocol/frame.ts';
+import { shownClientName, type GuidedView } from '#protocol/lesson-picture.ts';
+import { usePage } from '#web/shared/hooks/playground-context.ts';
+import { useNow } from '#web/shared/hooks/use-now.ts';
+import {
+  MessageGlyph,
+  MessageLabelDrawing,
+} from '#web/features/cluster/drawing/MessageDrawing.tsx';
+import { placeMessages, type MessageEnds } from '#web/features/cluster/drawing/message-place.ts';
+import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
+import { highlightProps } from '#web/features/course/highlight.ts';
+import type { ClientText } from '#web/features/course/picture/drawing/client-text.ts';
+import { isShown, placeLabels } from '#web/features/course/picture/drawing/message-text.ts';
+import type { PictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
+import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
+
+interface GlyphsProps {
+  readonly ends: MessageEnds;
+  readonly messages: readonly MessageView[];
+  readonly guided: GuidedView;
+}
+
+/** Only this component renders on every animation frame. */
+function Glyphs({ ends, messages, guided }: GlyphsProps): JSX.Element | undefined {
+  const still = usePage().ticker.still();
+  const now = useNow(messages.length > 0);
+  const { shapes, bundles } = placeMessages(ends, { messages, crowd: [] }, now, { still });
+  const keys = distinctKeys(shapes.map(({ message }) => message.id));
+  const glyphs = [
+    ...shapes.map((shape, at) => ({ ...shape, key: keys[at] })),
+    ...bundles.map((bundle) => ({ ...bundle, lost: false })),
+  ];
+  if (glyphs.length === 0) return undefined;
+  return (
+    <g
+      className="picture-messages"
+      {...highlightProps(guided.highlights, ({ kind }) => kind === 'messages')}
+    >
+      {glyphs.map(({ key, place, form, lost }) => (
+        <g key={key} transform={`translate(${place.x} ${place.y})`}>
+          <circle className="picture-halo" r={12} />
+          {lost ? (
+            <path className="msg-cross" d="M-5 -5L5 5M5 -5L-5 5" />
+          ) : (
+            <MessageGlyph form={form} />
+          )}
+        </g>
+      ))}
+    </g>
+  );
+}
+
+interface MessagesProps {
+  readonly frame: Frame;
+  readonly scene: PictureScene;
+  readonly clients: readonly ClientText[];
+  readonly guided: GuidedView;
+}
+
+export function PictureMessages({ frame, scene, clients, guided }: MessagesProps): JSX.Element {
+  const words = usePictureWords();
+  const still = usePage().ticker.still();
+  const { picture } = guided;
+  const { layout, members, space } = scene;
+  const messages = useMemo(
+    () => frame.messages.filter((message) => isShown(message, picture)),
+    [frame.messages, picture],
+  );
+  const ends = {
+    members,
+    clients: frame.clients.flatMap(({ name }) => {
+      const slot = layout.clients[clients.findIndex(({ id }) => id === shownClientName(name))];
+      return slot === undefined ? [] : [{ name, place: slot.place }];
+    }),
+  };
+  const playback = frame.playing ? { rate: frame.rate } : { pausedAt: frame.now };
+  const repeats = !layout.isCompact && members.length <= 3;
+  const labels = placeLabels(messages, { ends, space, playback, still, repeats, picture, words });
+  const keys = distinctKeys(labels.map(({ id }) => id));
+  return (
+    <>
+      {labels.map((label, at) => (
+        <MessageLabelDrawing key={keys[at]} label={label} />
+      ))}
+      <Glyphs ends={ends} messages={messages} guided={guided} />
+    </>
+  );
+}

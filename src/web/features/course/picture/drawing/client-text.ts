@@ -1,0 +1,130 @@
+/** Decides which clients a lesson's picture shows, and summarizes their requests. */
+
+import type { ClientView, Frame } from '#protocol/frame.ts';
+import {
+  shownClientName,
+  type GuidedView,
+  type TranscriptEntry,
+} from '#protocol/lesson-picture.ts';
+import type { PictureMessages } from '#web/i18n/en/learning/picture.ts';
+import { isUser } from '#web/i18n/user.ts';
+import { isEndpoint } from '#web/features/cluster/drawing/client-layout.ts';
+import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
+import { CLIENTS_MAX } from '#web/features/course/picture/drawing/picture-layout.ts';
+
+export interface ClientText {
+  /** As returned by `shownClientName`. */
+  readonly id: string;
+  readonly name: string;
+  readonly state: 'idle' | 'pending' | 'frozen' | 'failed';
+  readonly request: string | undefined;
+  readonly result: string | undefined;
+  /** The member that it is talking to, or last talked to. */
+  readonly member: string | undefined;
+}
+
+type ClientFrame = Pick<Frame, 'now' | 'clients' | 'members'>;
+
+/** Returns an etcdctl command without the program name and flags, as in `put color blue`. */
+function requestOf(line: string): string | undefined {
+  const words = /\b(?:etcdctl|curl) ([^|;>&)]*)/.exec(line)?.[1]?.trim().split(/\s+/);
+  const isFormat = (word: string, at: number): boolean => word === '-w' || words?.[at - 1] === '-w';
+  return words?.filter((word, at) => !word.startsWith('--') && !isFormat(word, at)).join(' ');
+}
+
+const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');
+
+/** Returns the gist of a command's output so far, or undefined if it has printed nothing. */
+function resultOf(
+  { line, output }: TranscriptEntry,
+  now: number,
+  words: PictureMessages['client'],
+): { readonly text: string; readonly isError: boolean } | undefined {
+  const printed = output.filter(({ at, text }) => at <= now && text.trim() !== '');
+  const last = printed.at(-1);
+  if (last === undefined) return undefined;
+  const lines = linesOf(printed.map(({ text }) => text).join(''));
+  const error = last.isError
+    ? linesOf(last.text).findLast((each) => each.startsWith('Error'))
+    : undefined;
+  if (error !== undefined) return { text: error.replace(/^.*: /, ''), isError: true };
+  const [verb] = requestOf(line)?.split(' ') ?? [];
+  const text =
+    verb === 'watch'
+      ? lines
+          .slice(
+            Math.max(
+              0,
+              lines.findLastIndex((each) => /^(PUT|DELETE)$/.test(each)),
+            ),
+          )
+          .join(' ')
+      : verb === 'txn'
+        ? lines[0]
+        : lines.length === 1 || (verb === 'get' && lines.length === 2)
+          ? lines.at(-1)
+          : undefined;
+  // Tables, JSON and bare counts make sense only in the transcript.
+  const isReadable = text !== undefined && !/^[+{[]/.test(text) && verb !== 'del';
+  return { text: isReadable ? text : words.done, isError: false };
+}
+
+const isBusy = ({ activity, frozen }: ClientView): boolean => frozen || activity !== undefined;
+
+function clientText(
+  id: string,
+  entries: readonly TranscriptEntry[],
+  { now, clients, members }: ClientFrame,
+  { page, picture: { client: words } }: PictureWords,
+): ClientText {
+  const name = isUser(id) ? words.name : id;
+  const busy = clients.findLast((each) => shownClientName(each.name) === id && isBusy(each));
+  const started = entries.filter(({ at }) => at <= now);
+  // An earlier result would look like the response to a request that this step has yet to send.
+  const isAboutToSend = busy === undefined && entries.some((each) => each.isCurrent);
+  const entry = started.findLast((each) => each.isCurrent || !isAboutToSend);
+  const request = (entry && requestOf(entry.line)) ?? busy?.activity;
+  const result = entry && resultOf(entry, now, words);
+  const member = members.find((each) => isEndpoint(each, busy?.endpoint ?? entry?.member))?.name;
+  const base = { id, name, request, member };
+  if (busy?.frozen === true) return { ...base, state: 'frozen', result: page.lives.frozen };
+  if (result?.isError === true) return { ...base, state: 'failed', result: result.text };
+  if (busy !== undefined) {
+    if (request?.startsWith('watch') === true)
+      return { ...base, state: 'pending', result: result?.text ?? words.watching };
+    const isBackground =
+      result !== undefined || entry === undefined || request?.includes('keep-alive') === true;
+    return { ...base, state: 'pending', result: isBackground ? words.running : words.waiting };
+  }
+  const isEmptyRead = entry !== undefined && entry.at < now && request?.startsWith('get ') === true;
+  return {
+    ...base,
+    state: 'idle',
+    result: result?.text ?? (isEmptyRead ? words.notFound : undefined),
+  };
+}
+
+/** Returns the clients that are active, or that the step uses or points at, in a stable order. */
+export function clientTexts(
+  frame: ClientFrame,
+  { transcript, highlights }: Pick<GuidedView, 'transcript' | 'highlights'>,
+  words: PictureWords,
+): readonly ClientText[] {
+  const requests = transcript.filter(({ line }) => requestOf(line) !== undefined);
+  const wanted = new Set([
+    ...highlights.flatMap(({ kind, name }) => (kind === 'client' ? (name ?? []) : [])),
+    ...requests.filter(({ isCurrent }) => isCurrent).map(({ client }) => client),
+    ...frame.clients.filter(isBusy).map(({ name }) => shownClientName(name)),
+  ]);
+  const entriesOf = (id: string): TranscriptEntry[] =>
+    requests.filter(({ client }) => client === id);
+  // Members run clockwise, so the last ones are on the left. This order keeps links from crossing.
+  const rank = (id: string): number => {
+    const at = frame.members.findIndex(({ name }) => name === entriesOf(id)[0]?.member);
+    return at <= 0 ? frame.members.length / 2 : at;
+  };
+  return [...wanted]
+    .slice(0, CLIENTS_MAX)
+    .toSorted((a, b) => rank(b) - rank(a) || a.localeCompare(b))
+    .map((id) => clientText(id, entriesOf(id), frame, words));
+}

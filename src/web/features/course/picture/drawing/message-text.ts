@@ -1,0 +1,157 @@
+/** Chooses the messages of a lesson's picture, words their labels and finds room for them. */
+
+import type { MessageView } from '#protocol/frame.ts';
+import type { LessonPicture } from '#protocol/lesson-picture.ts';
+import { between, type Point } from '#web/shared/drawing/point.ts';
+import { discBox, occupy, type Space } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import {
+  findLabelBox,
+  labelSize,
+  READABLE_MICROS,
+  type MessageLabel,
+  type Playback,
+} from '#web/features/cluster/drawing/message-label.ts';
+import {
+  messageForm,
+  messagePath,
+  placeMessages,
+  type MessageEnds,
+} from '#web/features/cluster/drawing/message-place.ts';
+import { freeBoxNear } from '#web/features/course/picture/drawing/free-box.ts';
+import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
+import { centerOf } from '#web/features/course/picture/drawing/picture-scene.ts';
+
+const CLIENT_KINDS: ReadonlySet<MessageView['kind']> = new Set(['call', 'reply', 'watch-event']);
+/** With more labels than this, the learner cannot tell which one the text is about. */
+const LABELS_MAX = 5;
+/** Where a label may go while its message moves, as fractions of the path. */
+const ALONG = [0.5, 0.35, 0.65];
+
+/** Returns whether the picture draws a message. Client requests are always drawn. */
+export const isShown = ({ kind }: MessageView, { details }: LessonPicture): boolean =>
+  CLIENT_KINDS.has(kind) ||
+  details.includes(messageForm(kind) === 'heartbeat' ? 'heartbeats' : 'messages');
+
+/** Returns a message's name, followed by details in order of importance. */
+function partsOf(
+  { kind, term, entries, fields }: MessageView,
+  { details, panel }: LessonPicture,
+  { page, picture }: PictureWords,
+): readonly string[] {
+  const field = (name: string): number => Number(fields.find(([key]) => key === name)?.[1]);
+  const { message: words } = picture;
+  const ifTerms = details.includes('terms') ? [picture.term(term)] : [];
+  const ifLog = (text: typeof words.last): string[] =>
+    panel === 'log' ? [text(field('index'), field('logTerm'))] : [];
+  switch (kind) {
+    case 'append': {
+      if (entries === 0) return ['AppendEntries', words.commit(field('commit'))];
+      const carried = page.stage.entries(field('index') + 1, field('index') + entries);
+      return ['AppendEntries', carried, ...ifLog(words.previous)];
+    }
+    case 'append-ack':
+      return [words.stored(field('index'))];
+    case 'append-nack':
+      return [words.rejected, ...ifTerms];
+    case 'vote':
+      return ['RequestVote', picture.term(term), ...ifLog(words.last)];
+    case 'pre-vote':
+      return ['PreVote', ...ifLog(words.last)];
+    case 'vote-refusal':
+      return [words.voteRefused];
+    case 'heartbeat':
+      return [words.heartbeat, ...ifTerms];
+    case 'snapshot':
+      return [words.snapshot];
+    case 'forward':
+      return [words.forwarded];
+    default:
+      return CLIENT_KINDS.has(kind) ? [] : [page.kinds[kind]];
+  }
+}
+
+/** Returns the possible labels of a message, longest first. Client messages have none. */
+export function messageTexts(
+  message: MessageView,
+  picture: LessonPicture,
+  words: PictureWords,
+): readonly string[] {
+  const parts = partsOf(message, picture, words);
+  const texts = parts.map((_, dropped) => parts.slice(0, parts.length - dropped).join(' · '));
+  if (message.kind !== 'append') return texts;
+  // The entry or the commit index says more than the name does.
+  return [...texts.slice(0, -1), ...parts.slice(1, 2)];
+}
+
+export interface LabelContext {
+  readonly ends: MessageEnds;
+  readonly space: Space;
+  readonly playback: Playback;
+  readonly still: boolean;
+  /** Whether messages with the same text each get a label. */
+  readonly repeats: boolean;
+  readonly picture: LessonPicture;
+  readonly words: PictureWords;
+}
+
+/** Reverses a path if needed, so that its right side, where labels go, faces out of the ring. */
+function outward(
+  [a, b]: readonly [Point, Point],
+  { members }: MessageEnds,
+): readonly [Point, Point] {
+  const center = centerOf(members);
+  const isCenterOnRight = (b.x - a.x) * (center.y - a.y) > (b.y - a.y) * (center.x - a.x);
+  return isCenterOnRight ? [b, a] : [a, b];
+}
+
+const isHeartbeat = ({ kind }: MessageView): number => Number(messageForm(kind) === 'heartbeat');
+
+/**
+ * Returns the labels that fit. While time runs, a label stands still beside its message's path, so
+ * that it can be read. While time is paused, it is next to the message.
+ */
+export function placeLabels(
+  messages: readonly MessageView[],
+  { ends, space: free, playback, still, repeats, picture, words }: LabelContext,
+): readonly MessageLabel[] {
+  const shapes =
+    'pausedAt' in playback
+      ? placeMessages(ends, { messages, crowd: [] }, playback.pausedAt, { still }).shapes
+      : [];
+  let space = occupy(
+    free,
+    shapes.map(({ place }) => discBox(place, 10)),
+  );
+  const labels: MessageLabel[] = [];
+  const used = new Set<string>();
+  for (const message of messages.toSorted((a, b) => isHeartbeat(a) - isHeartbeat(b))) {
+    const path = messagePath(ends, message);
+    const shape = shapes.find((each) => each.message === message);
+    const isReadable =
+      'rate' in playback
+        ? message.arrivesAt - message.sentAt >= READABLE_MICROS * playback.rate
+        : shape !== undefined;
+    const texts = messageTexts(message, picture, words).map((text) =>
+      shape?.lost === true ? `${text} · ${words.picture.message.lost}` : text,
+    );
+    const [longest] = texts;
+    if (path === undefined || longest === undefined || !isReadable) continue;
+    if (used.has(longest) && !repeats) continue;
+    const along = ALONG.map((share) => between(...path, share * (message.lost?.at ?? 1)));
+    const spots = shape === undefined ? along : [shape.place];
+    for (const text of texts) {
+      const box =
+        findLabelBox(text, outward(path, ends), spots, space) ??
+        (used.has(longest) ? undefined : freeBoxNear(spots[0] ?? path[0], labelSize(text), space));
+      // A second, shorter label would suggest a different message.
+      if (box === undefined && used.has(longest)) break;
+      if (box === undefined) continue;
+      labels.push({ id: message.id, form: messageForm(message.kind), text, box });
+      space = occupy(space, [box]);
+      used.add(longest);
+      break;
+    }
+    if (labels.length === LABELS_MAX) break;
+  }
+  return labels;
+}

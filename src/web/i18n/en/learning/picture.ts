@@ -1,0 +1,44 @@
+/** English messages for the cluster drawing of a guided lesson. */
+
+export const englishPicture = {
+  title: 'Picture',
+  term: (term: number): string => `term ${term}`,
+  removed: 'removed',
+  empty: 'empty',
+  noData: 'no data',
+  timeLeft: (millis: number): string => `${millis} ms left`,
+  tally: (votes: number, voters: number): string => `${votes} of ${voters} votes`,
+  refusals: (count: number): string => `${count} refused`,
+  votedFor: (name: string): string => `voted for ${name}`,
+  refused: (name: string): string => `refused ${name}`,
+  quorum: (running: number, voters: number, needed: number): string =>
+    `${running} of ${voters} running, ${needed} needed`,
+  side: (size: number, voters: number): string => `${size} of ${voters}`,
+  message: {
+    commit: (index: number): string => `commit ${index}`,
+    last: (index: number, term: number): string => `last entry ${index} (term ${term})`,
+    previous: (index: number, term: number): string => `after ${index} (term ${term})`,
+    stored: (index: number): string => `has entry ${index}`,
+    rejected: 'rejected',
+    voteRefused: 'vote refused',
+    heartbeat: 'heartbeat',
+    snapshot: 'snapshot',
+    forwarded: 'forwarded',
+    lost: 'lost',
+  },
+  client: {
+    name: 'client',
+    waiting: 'waiting…',
+    watching: 'watching…',
+    running: 'running…',
+    notFound: 'not found',
+    done: 'done',
+  },
+  chosen: 'your answer',
+  correct: 'correct answer',
+  actionsFor: (name: string): string => `Actions for ${name}`,
+  partition: (sides: readonly string[]): string => `Network partition: ${sides.join(' | ')}`,
+  cut: (from: string, to: string): string => `The link from ${from} to ${to} is cut.`,
+};
+
+export type PictureMessages = typeof englishPicture;
