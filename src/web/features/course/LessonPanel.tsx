@@ -40,10 +40,26 @@ function Takeover(): JSX.Element | undefined {
   );
 }
 
+/**
+ * A phone has no room for the transcript in the picture. It scrolls with the text, but is pinned
+ * below it while the step points at it.
+ */
+function PhoneTranscript({
+  lesson: { guided },
+  isPinned,
+}: {
+  readonly lesson: LessonView;
+  readonly isPinned: boolean;
+}): JSX.Element | undefined {
+  const isNarrow = useMedia(NARROW);
+  if (!isNarrow || guided?.picture.hasCluster !== true) return undefined;
+  const isHighlighted = guided.highlights.some(({ kind }) => kind === 'output');
+  return isHighlighted === isPinned ? <Transcript guided={guided} /> : undefined;
+}
+
 function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = usePlayerMessages();
   const { hasAudience } = useLayout();
-  const isNarrow = useMedia(NARROW);
   const { beat, beats, type, text, guided } = lesson;
   return (
     <>
@@ -66,7 +82,7 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
       <OtherAnswers lesson={lesson} />
       {type === 'do' && <TaskHelp lesson={lesson} />}
       {guided === undefined && <ClientResponses heard={lesson.heard} />}
-      {isNarrow && guided?.picture.hasCluster === true && <Transcript guided={guided} />}
+      <PhoneTranscript lesson={lesson} isPinned={false} />
       {guided?.sampleAnswer && <SampleAnswer text={guided.sampleAnswer} />}
       {guided && <Notes notes={guided.notes} />}
       {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
@@ -105,6 +121,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
         )}
       </div>
       <MoreBelow scroller={body} />
+      <PhoneTranscript lesson={lesson} isPinned />
       <CardFooter lesson={lesson} />
     </section>
   );

@@ -3,11 +3,13 @@
 import { reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
 
 const GAP = 6;
+/** Clears the fade at the bottom of the step card. */
+const BOTTOM_GAP = 18;
 
 export function scrollToNew(scroller: HTMLElement | null, news: Element | null): void {
   if (scroller === null || news === null) return;
   const [frame, box] = [scroller.getBoundingClientRect(), news.getBoundingClientRect()];
-  const hidden = box.bottom + GAP - frame.bottom;
+  const hidden = box.bottom + BOTTOM_GAP - frame.bottom;
   if (hidden <= 0) return;
   const behavior = reducedMotion().matches ? 'auto' : 'smooth';
   scroller.scrollBy({ top: Math.min(hidden, box.top - frame.top - GAP), behavior });

@@ -38,8 +38,8 @@ export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Elemen
                 </span>
               )}
               <span>
-                <Sentence text={text} />
-                {isChosen && <small className="lesson-yours"> · {messages.yourAnswer}</small>}
+                <Sentence text={text} />{' '}
+                {isChosen && <small className="lesson-yours">· {messages.yourAnswer}</small>}
               </span>
               {isAsking && <kbd aria-hidden>{i + 1}</kbd>}
             </button>

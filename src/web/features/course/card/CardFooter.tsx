@@ -8,6 +8,7 @@ import {
   useLayout,
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
+import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
@@ -57,7 +58,8 @@ function ForwardButton({ lesson }: { readonly lesson: LessonView }): JSX.Element
 export function CardFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = usePlayerMessages();
   const { goToStep, navigate } = useActions();
-  const { name, beat } = lesson;
+  const { name, beat, phase } = lesson;
+  const isRetry = useMedia(NARROW) && phase === 'mistake';
   return (
     <footer>
       <button
@@ -67,8 +69,12 @@ export function CardFooter({ lesson }: { readonly lesson: LessonView }): JSX.Ele
       >
         {messages.back}
       </button>
-      <button type="button" className="button" onClick={() => goToStep(beat)}>
-        {messages.replay}
+      <button
+        type="button"
+        className={isRetry ? 'button button-strong' : 'button'}
+        onClick={() => goToStep(beat)}
+      >
+        {isRetry ? messages.tryAgain : messages.replay}
       </button>
       <ForwardButton lesson={lesson} />
     </footer>
