@@ -1,0 +1,69 @@
+/** Plays every course lesson through the controller, as a learner would. */
+import { describe, expect, it } from 'vitest';
+
+import { solutionOf } from '#runtime/lessons/guided/attempt.ts';
+import { COURSE_LESSONS, courseLesson, courseText } from '#runtime/testing/course-files.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+
+const SECOND = 1_000_000;
+const WAIT_MAX = 8 * SECOND;
+
+/** Fails if the learner has to wait too long. */
+const waitForTurn = (page: Page) =>
+  page.until(
+    () =>
+      page.takeover?.asked !== undefined ||
+      (page.lesson?.phase !== 'playing' && !page.frame.playing),
+    WAIT_MAX,
+  );
+
+async function decideCorrectly(page: Page): Promise<number> {
+  let decisions = 0;
+  for (await waitForTurn(page); page.lesson?.phase === 'doing'; await waitForTurn(page)) {
+    await page.controller.decide(page.takeover?.asked?.event ?? -1, undefined);
+    expect(++decisions).toBeLessThan(10);
+  }
+  return decisions;
+}
+
+describe.each(COURSE_LESSONS)('%s', (name) => {
+  it('can be finished with no long wait, and no task completes without the right action', async () => {
+    const lesson = courseLesson(name);
+    const page = await new Page(new FakeStorage()).boot();
+    const { controller } = page;
+    expect(await controller.openLesson(name, courseText(name), 0)).toEqual({ type: 'ok' });
+    for (const [beat, step] of lesson.beats.entries()) {
+      if (step.type === 'predict') await controller.answerLesson('');
+      if (step.type === 'do') {
+        await waitForTurn(page);
+        await page.tab.passExactly(SECOND);
+        expect(page.lesson).toMatchObject({ beat, phase: 'doing' });
+        expect(page.frame.playing).toBe(false);
+      }
+      if (step.type === 'do' && step.takes !== undefined)
+        expect(await decideCorrectly(page)).toBeGreaterThan(0);
+      else if (step.type === 'do') {
+        const solution = solutionOf(lesson, beat) ?? [];
+        const wrong = step.actions.find((each) => each.idea && each !== solution[0]);
+        await controller.attemptTask(wrong?.lines ?? []);
+        await waitForTurn(page);
+        expect(page.lesson).toMatchObject({
+          phase: 'mistake',
+          guided: { feedback: { type: 'mistake', text: wrong?.idea ?? {} } },
+        });
+        await controller.goToStep(beat);
+        for (const { lines } of solution) {
+          expect(page.lesson).toMatchObject({ beat, phase: 'doing' });
+          await controller.attemptTask(lines);
+          await waitForTurn(page);
+        }
+      }
+      await waitForTurn(page);
+      expect(page.lesson).toMatchObject({ beat, phase: 'standing', isAnew: false });
+      await controller.nextStep();
+    }
+    expect(page.lesson).toBeUndefined();
+    expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
+  }, 120_000);
+});

@@ -1,0 +1,135 @@
+import { describe, expect, it } from 'vitest';
+
+import { courseText } from '#runtime/testing/course-files.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+
+const SECOND = 1_000_000;
+const CLUSTER = `play new --nodes 3 --seed 7
+play timeout etcd-1
+play until "leader = etcd-1 and commit >= 8 on all" --within 10s`;
+const TASK = `lesson: Task
+${CLUSTER}
+do: Kill etcd-3, then write.
+picture: roles
+goal: dead etcd-3 and key "a" = "1"
+action: Kill
+  run: play kill etcd-3
+action: Write
+  run: &anna at etcd-2: etcdctl put a 1
+  idea: Too early.
+play kill etcd-3
+&anna at etcd-2: etcdctl put a 1
+wait anna
+see: Done.
+play run 10m`;
+
+async function open(text: string, step = 0): Promise<Page> {
+  const page = await new Page(new FakeStorage()).boot();
+  expect(await page.controller.openLesson('', text, step)).toEqual({ type: 'ok' });
+  return page;
+}
+
+async function attempt(page: Page, line: string) {
+  await page.controller.attemptTask([line]);
+  await page.until(() => page.lesson?.phase !== 'playing', 8 * SECOND);
+  return [page.lesson?.phase, page.lesson?.guided?.feedback?.type];
+}
+
+const lives = (page: Page) => page.frame.members.map(({ life }) => life);
+
+describe('a guided task', () => {
+  it('accepts typed commands, and is not spoiled by a harmless detour', async () => {
+    const page = await open(TASK);
+    expect(await attempt(page, 'etcdctl put b 2')).toEqual(['doing', 'unmet']);
+    expect(await attempt(page, 'play  kill etcd-3')).toEqual(['doing', 'progress']);
+    expect(page.lesson?.guided?.actions.map(({ isUsed }) => isUsed)).toEqual([true, false]);
+    expect(await attempt(page, 'etcdctl put a 1')).toEqual(['standing', undefined]);
+    expect(page.lesson?.guided?.transcript).toMatchObject([
+      { client: 'you', line: 'etcdctl put b 2', output: [{ text: 'OK\n' }] },
+      { client: 'anna', member: 'etcd-2', line: 'etcdctl put a 1' },
+    ]);
+    await page.controller.nextStep();
+    expect(page.lesson).toMatchObject({ beat: 1, isAnew: true });
+    expect(await page.keys('etcd-1')).toMatchObject([{ key: 'a' }]);
+  });
+
+  it('accepts a solution that no action offers', async () => {
+    const page = await open(TASK);
+    expect(await attempt(page, 'play kill 3; etcdctl put a 1')).toEqual(['standing', undefined]);
+  });
+
+  it('explains a move that comes too early, and then waits for a retry', async () => {
+    const page = await open(TASK);
+    expect(await attempt(page, 'etcdctl put a 1')).toEqual(['mistake', 'mistake']);
+    expect(await attempt(page, 'play kill etcd-3')).toEqual(['mistake', 'mistake']);
+    await page.controller.goToStep(0);
+    expect(page.lesson).toMatchObject({ phase: 'doing', guided: { transcript: [] } });
+    expect(await page.keys('etcd-1')).toEqual([]);
+  });
+
+  it.each([
+    ['play kil etcd-3', 'refused'],
+    ['play new', 'refused'],
+    ['echo "open', 'refused'],
+    ['etcdctl watch a', 'endless'],
+    ['play run 24h', 'endless'],
+    ['while true; do sleep 1; done', 'endless'],
+  ])('leaves the cluster alone after %s', async (line, feedback) => {
+    const page = await open(TASK);
+    const { now } = page.frame;
+    expect(await attempt(page, line)).toEqual(['doing', feedback]);
+    expect(page.frame.now).toBe(now);
+    expect(await attempt(page, 'play kill etcd-3')).toEqual(['doing', 'progress']);
+  });
+
+  it('shows the solution when it is skipped after a move', async () => {
+    const page = await open(TASK);
+    await attempt(page, 'play kill etcd-2');
+    await page.controller.skipStep();
+    expect(page.lesson?.phase).toBe('standing');
+    expect(lives(page)).toEqual(['up', 'up', 'dead']);
+  });
+
+  it('can have output as its goal', async () => {
+    const page = await open(`lesson: Read
+${CLUSTER}
+etcdctl put a blue
+do: Read it.
+picture: cluster
+goal-output: blue
+action: Get
+  run: etcdctl get a
+etcdctl get a`);
+    expect(await attempt(page, 'etcdctl get b')).toEqual(['doing', 'unmet']);
+    expect(await attempt(page, 'etcdctl get --prefix ""')).toEqual(['standing', undefined]);
+  });
+});
+
+describe('a guided step', () => {
+  it('plays ten idle minutes in a few seconds', async () => {
+    const page = await open(TASK, 1);
+    await page.until(() => page.lesson?.phase === 'standing', 8 * SECOND);
+    expect(page.frame.now).toBeGreaterThan(600 * SECOND);
+  });
+
+  it('reaches the same frame by Skip, and by Back and Replay, as by watching', async () => {
+    const page = await open(courseText('partitions'));
+    const frames: unknown[] = [];
+    const frame = () => [page.lesson, page.frame.now, page.frame.members];
+    const count = page.lesson?.beats ?? 0;
+    for (let step = 0; step < count; step++) {
+      await page.controller.skipStep();
+      expect(page.lesson).toMatchObject({ beat: step, phase: 'standing' });
+      frames.push(frame());
+      if (step + 1 < count) await page.controller.nextStep();
+    }
+    for (let step = count - 1; step >= 0; step--) {
+      await page.controller.goToStep(step);
+      await page.controller.answerLesson('');
+      await page.controller.showWay();
+      await page.until(() => page.lesson?.phase === 'standing', 8 * SECOND);
+      expect(frame()).toEqual(frames[step]);
+    }
+  });
+});
