@@ -4,6 +4,7 @@
  * after `npm test`.
  */
 export const SLOW_TESTS: readonly string[] = [
+  'src/runtime/course/course.test.ts',
   'src/analysis/chaos/seeds/5-members.test.ts',
   'src/analysis/chaos/seeds/membership.test.ts',
   'src/analysis/chaos/break-recipes.test.ts',
@@ -51,6 +52,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/sim/faults/crash-points.test.ts',
   'src/etcd/server/member/checkpoint.test.ts',
   'src/sim/shell/server/tls.test.ts',
+  'src/runtime/course/guided-lesson.test.ts',
   'src/runtime/course/lesson-guide.test.ts',
   'src/runtime/course/client-port.test.ts',
   'src/etcd/server/lease/forwarding.test.ts',

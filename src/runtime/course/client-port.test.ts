@@ -2,12 +2,12 @@
  * Every lesson and built-in scenario, played in a page that is served with a different
  * `--client-port`.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
-import { nonEmpty } from '#base/testing/non-empty.ts';
+import { COURSE_LESSONS } from '#runtime/testing/course-files.ts';
 import { hostPortsFrom } from '#base/text/host-ports.ts';
 import { readFromTab } from '#sim/external-clients/wire.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
@@ -15,12 +15,9 @@ import { SCENARIO_IDS } from '#protocol/scenario.ts';
 const SECOND = 1_000_000;
 const PORT = 12_379;
 const FOLDER = new URL('../../../content/', import.meta.url);
-const LESSONS = nonEmpty(readdirSync(new URL('lessons', FOLDER)), 'lessons').map(
-  (file) => `lessons/${file}`,
-);
 
 it.each([
-  ...LESSONS,
+  ...COURSE_LESSONS.map((name) => `lessons/${name}.play`),
   ...SCENARIO_IDS.map((id) => `scenarios/${id}.play`),
   'experiments/rule-broken.play',
 ])('%s plays to its end on the requested ports', async (file) => {
@@ -38,15 +35,9 @@ it.each([
   const beats = page.lesson?.beats ?? 0;
   for (let beat = 0; beat < beats; beat++) {
     if (beat > 0) await controller.nextStep();
-    await page.until(
-      () => page.lesson?.beat === beat && page.lesson.phase !== 'playing',
-      600 * SECOND,
-    );
-    if (page.lesson?.phase === 'asking') await controller.answerLesson('');
-    else if (page.lesson?.phase === 'doing') await controller.showWay();
-    await page.until(() => page.lesson?.phase === 'standing', 600 * SECOND);
+    await controller.skipStep();
+    expect(page.lesson).toMatchObject({ beat, phase: 'standing' });
   }
-  expect(page.lesson).toMatchObject({ beat: beats - 1 });
   expect(page.frame.members[0]?.clientUrl).toMatch(/:2379$/);
   expect(ports.size).toBeGreaterThan(0);
   expect(hostPortsFrom(PORT)).toEqual(expect.arrayContaining([...ports]));

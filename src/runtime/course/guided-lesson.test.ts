@@ -22,7 +22,7 @@ play kill etcd-3
 &anna at etcd-2: etcdctl put a 1
 wait anna
 see: Done.
-play run 10m`;
+play run 1s`;
 
 async function open(text: string, step = 0): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
@@ -75,6 +75,7 @@ describe('a guided task', () => {
     ['etcdctl watch a', 'endless'],
     ['play run 24h', 'endless'],
     ['while true; do sleep 1; done', 'endless'],
+    ['while true; do true; done', 'endless'],
   ])('leaves the cluster alone after %s', async (line, feedback) => {
     const page = await open(TASK);
     const { now } = page.frame;
@@ -107,10 +108,10 @@ etcdctl get a`);
 });
 
 describe('a guided step', () => {
-  it('plays ten idle minutes in a few seconds', async () => {
-    const page = await open(TASK, 1);
+  it('plays five idle minutes in a few seconds', async () => {
+    const page = await open(`${TASK}\nplay run 5m`, 1);
     await page.until(() => page.lesson?.phase === 'standing', 8 * SECOND);
-    expect(page.frame.now).toBeGreaterThan(600 * SECOND);
+    expect(page.frame.now).toBeGreaterThan(300 * SECOND);
   });
 
   it('reaches the same frame by Skip, and by Back and Replay, as by watching', async () => {

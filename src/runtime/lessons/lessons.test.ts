@@ -1,50 +1,95 @@
-/**
- * Runs every lesson in the course and checks that the run matches its questions, goals and claims.
- */
+/** Runs the bundled lessons and checks that each run matches its questions, goals and claims. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { lintLesson } from '#runtime/lessons/lint.ts';
-import { checkRules, playLessonSync } from '#runtime/lessons/check-lesson.ts';
-import { isQuiz } from '#runtime/lessons/lesson.ts';
+import { checkRules, correctAnswersOf, playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
+import { isGuided, isQuiz, type Lesson } from '#runtime/lessons/lesson.ts';
+import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { COURSE_LESSONS, courseLesson } from '#runtime/testing/course-files.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
-const FOLDER = new URL('../../../content/lessons/', import.meta.url);
-const SCENARIOS = new URL('../../../content/scenarios/', import.meta.url);
+const ROOT = new URL('../../../', import.meta.url);
+const RELEASED = nonEmpty(readdirSync(new URL('testdata/lessons', ROOT)), 'released lessons');
 
-const FILES = nonEmpty(readdirSync(FOLDER), 'lessons');
+const runs = new Map<string, PlayedLesson>();
+function run(name: string): PlayedLesson {
+  const played = runs.get(name) ?? playLessonSync(courseLesson(name));
+  runs.set(name, played);
+  return played;
+}
 
-describe('course lessons', () => {
-  it.each([...FILES, ...SCENARIO_IDS.map((id) => `${id}.play`)])('%s', (file) => {
-    const read = readLesson(
-      readFileSync(new URL(file, FILES.includes(file) ? FOLDER : SCENARIOS), 'utf8'),
-    );
-    if (read.type === 'error') throw new Error(`${file}:${read.line}: ${read.message}`);
-    const { lesson } = read;
-    const played = playLessonSync(lesson);
-    expect(played.problem).toBeUndefined();
-    expect(played.beats).toHaveLength(lesson.beats.length);
-    expect(lesson.languages).toEqual(['en', 'zh-CN']);
-    expect(lintLesson(lesson, played)).toEqual([]);
-    expect(checkRules(lesson, played)).toEqual([]);
-    const named = lesson.beats.flatMap((beat) => (beat.type === 'predict' ? beat.again : []));
-    for (const name of named) expect(FILES).toContain(`${name}.play`);
-    // Every quiz question must name the lessons that explain it.
-    if (isQuiz(lesson))
-      for (const beat of lesson.beats)
-        expect(beat.type === 'predict' ? beat.again : [beat]).not.toEqual([]);
+function expectValid(lesson: Lesson, played: PlayedLesson): void {
+  expect(played.problem).toBeUndefined();
+  expect(played.beats).toHaveLength(lesson.beats.length);
+  expect(lesson.languages).toEqual(['en', 'zh-CN']);
+  expect(lintLesson(lesson, played)).toEqual([]);
+  expect(checkRules(lesson, played)).toEqual([]);
+}
+
+describe('the course', () => {
+  it.each(COURSE_LESSONS)(
+    '%s matches its run',
+    (name) => {
+      const lesson = courseLesson(name);
+      expectValid(lesson, run(name));
+      expect(checkGuided(lesson, run(name))).toEqual([]);
+    },
+    120_000,
+  );
+
+  it.each(COURSE_LESSONS)('%s is complete', (name) => {
+    const lesson = courseLesson(name);
+    const { beats } = lesson;
+    expect(isGuided(lesson)).toBe(true);
+    expect(beats.at(-1)?.type).toBe('understand');
+    const teaching = beats.filter(({ type }) => type !== 'understand');
+    expect(
+      teaching.filter(({ guide }) => guide?.highlights.length === 0).map(({ line }) => line),
+    ).toEqual([]);
+    const questions = beats.filter((each) => each.type === 'predict');
+    expect(questions.filter(({ because }) => because === undefined)).toEqual([]);
+    const reviews = questions.map(({ again }) => again);
+    expect(COURSE_LESSONS).toEqual(expect.arrayContaining(reviews.flat()));
+    expect({
+      hasTask: beats.some(({ type }) => type === 'do') || isQuiz(lesson),
+      hasReviews: reviews.every((names) => names.length > 0 === isQuiz(lesson)),
+      asksToExplain:
+        beats.some(({ guide }) => guide?.sampleAnswer !== undefined) || !isQuiz(lesson),
+    }).toEqual({ hasTask: true, hasReviews: true, asksToExplain: true });
   });
 
-  it('end each chapter with a quiz', () => {
-    const lessons = FILES.sort().flatMap((file) => {
-      const read = readLesson(readFileSync(new URL(file, FOLDER), 'utf8'));
-      return read.type === 'ok' ? [read.lesson] : [];
-    });
-    const ends = lessons.filter(
-      ({ chapter }, i) => chapter?.['en'] !== lessons[i + 1]?.chapter?.['en'],
+  it('cannot be passed by picking a position or the longest answer', () => {
+    const questions = COURSE_LESSONS.flatMap((name) =>
+      courseLesson(name).beats.flatMap((step, i) => {
+        if (step.type !== 'predict' || step.answers.length === 0) return [];
+        const right = Number(correctAnswersOf(run(name).beats[i])[0]) - 1;
+        return [{ answers: step.answers, right }];
+      }),
     );
-    expect(ends.map(isQuiz)).toEqual([true, true, true, true, true, true]);
-  });
+    const share = (picks: (question: (typeof questions)[number]) => boolean): number =>
+      questions.filter(picks).length / questions.length;
+    for (const position of [0, 1, 2])
+      expect(share(({ right }) => right === position)).toBeLessThan(0.45);
+    for (const language of ['en', 'zh-CN']) {
+      const isLongest = ({ answers, right }: (typeof questions)[number]): boolean => {
+        const lengths = answers.map(({ text }) => text[language]?.length ?? 0);
+        return lengths.every((length, i) => i === right || length < (lengths[right] ?? 0));
+      };
+      expect(share(isLongest), language).toBeLessThan(0.45);
+    }
+  }, 300_000);
+});
+
+it.each([
+  ...SCENARIO_IDS.map((id) => `content/scenarios/${id}.play`),
+  ...RELEASED.map((file) => `testdata/lessons/${file}`),
+])('%s matches its run', (file) => {
+  const read = readLesson(readFileSync(new URL(file, ROOT), 'utf8'));
+  if (read.type === 'error') throw new Error(`${file}:${read.line}: ${read.message}`);
+  expect(isGuided(read.lesson)).toBe(false);
+  expectValid(read.lesson, playLessonSync(read.lesson));
 });

@@ -18,7 +18,9 @@ export const englishOf = (name: string): string =>
   readFileSync(new URL(`${name}.play`, FOLDER), 'utf8');
 
 export const chineseOf = (name: string): string =>
-  existsSync(new URL(`zh-CN/${name}.txt`, FOLDER)) ? readFileSync(new URL(`zh-CN/${name}.txt`, FOLDER), 'utf8') : '';
+  existsSync(new URL(`zh-CN/${name}.txt`, FOLDER))
+    ? readFileSync(new URL(`zh-CN/${name}.txt`, FOLDER), 'utf8')
+    : '';
 
 /** Returns the text that the page loads. */
 export const courseText = (name: string): string =>

@@ -33,15 +33,15 @@ export function checkGuided(lesson: Lesson, { beats }: PlayedLesson): readonly L
 function checkPicture(step: LessonStep, { guided }: PlayedStep): readonly LessonError[] {
   const { guide, line, type, text, because } = step;
   if (guide === undefined || guided === undefined) return [];
+  // The text may name a member that has yet to be added.
+  const isMentioned = (name: string): boolean =>
+    [text, because].some((each) => Object.values(each ?? {})[0]?.includes(name) === true);
   // Only questions and tasks pause at their start.
   const atStart = type === 'predict' || type === 'do' ? guided.start.absent : [];
-  // The text may name a member that the step is about to add.
   const absent = [
-    ...atStart.filter(({ kind }) => kind !== 'member').map((each) => [each, 'start'] as const),
-    ...guided.end.absent
-      .filter(({ kind }) => kind !== 'member')
-      .map((each) => [each, 'end'] as const),
-  ];
+    ...atStart.map((each) => [each, 'start'] as const),
+    ...guided.end.absent.map((each) => [each, 'end'] as const),
+  ].filter(([{ kind, name = '' }]) => kind !== 'member' || !isMentioned(name));
   const unseen = [text, because]
     .flatMap((each) => mentionsOf(Object.values(each ?? {})[0] ?? ''))
     .filter((each) => each.kind === 'entry' && missingPart(each, guide.picture) !== undefined);

@@ -18,7 +18,8 @@ const PLAIN: ReadonlyMap<string, LessonHighlight['kind']> = new Map([
 const NAMED = ['member', 'term', 'timer', 'value', 'row', 'client', 'key'] as const;
 const MEMBER = /(?<![\w-])etcd-\d+(?![\w-])/g;
 /** Matches "entry 9", "index 9", "entries 9 and 10" and "entries 9 to 11". */
-const ENTRY = /\b(?:entry|index|entries|indexes) (\d+)(?: (?:and|to) (\d+)\b(?! of))?/gi;
+const ENTRY =
+  /(?<!(?:commit|match|next|read|applied) )\b(?:(?:entry|index) (\d+)|(?:entries|indexes) (\d+)(?: (?:and|to) (\d+))?)/gi;
 
 export function highlightsOf(
   picture: LessonPicture,
@@ -43,7 +44,7 @@ export function highlightsOf(
 export function mentionsOf(text: string): readonly LessonHighlight[] {
   const members = [...text.matchAll(MEMBER)].map(([name]) => ({ kind: 'member', name }) as const);
   const entries = [...text.matchAll(ENTRY)]
-    .flatMap(([, first, last]) => (last === undefined ? [first] : [first, last]))
+    .flatMap(([, ...indexes]) => indexes.filter(Boolean))
     .map((index) => ({ kind: 'entry', index: Number(index) }) as const);
   return [...members, ...entries];
 }
