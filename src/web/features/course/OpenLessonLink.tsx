@@ -1,6 +1,7 @@
 /** A link to a built-in lesson or example. A plain click opens it without a reload. */
 
 import type { ComponentProps, JSX } from 'react';
+import type { PathId } from '#protocol/course/outline.ts';
 import { formatRoute, PLAYGROUND_ROUTE } from '#web/store/navigation/route.ts';
 import { isPlainClick } from '#web/shared/components/PageLink.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
@@ -9,15 +10,18 @@ interface OpenLessonLinkProps extends Omit<ComponentProps<'a'>, 'href' | 'onClic
   readonly name: string;
   /** The step to open, counting from 0. */
   readonly beat?: number;
+  /** The path to follow from that lesson on. By default, the chosen path is kept. */
+  readonly path?: PathId | undefined;
 }
 
 export function OpenLessonLink({
   name,
   beat = 0,
+  path,
   children,
   ...rest
 }: OpenLessonLinkProps): JSX.Element {
-  const { openLesson } = useActions();
+  const { choosePath, openLesson } = useActions();
   const opening = useAppState((state) => state.lessonOpening);
   const query = new URLSearchParams(formatRoute(location.search, PLAYGROUND_ROUTE, { name, beat }));
   if (beat === 0) query.delete('beat');
@@ -28,7 +32,9 @@ export function OpenLessonLink({
       onClick={(event) => {
         if (!isPlainClick(event)) return;
         event.preventDefault();
-        if (opening === undefined) openLesson(name, beat);
+        if (opening !== undefined) return;
+        if (path !== undefined) choosePath(path);
+        openLesson(name, beat);
       }}
       {...rest}
     >

@@ -7,10 +7,12 @@ import { chineseInspect } from '#web/i18n/zh-CN/cluster/inspect.ts';
 import { chineseWhy } from '#web/i18n/zh-CN/cluster/why.ts';
 import { chineseCourse } from '#web/i18n/zh-CN/learning/course.ts';
 import { chineseDecisionPoint } from '#web/i18n/zh-CN/learning/decision-point.ts';
+import { chineseEtcdTerms } from '#web/i18n/zh-CN/learning/etcd-terms.ts';
 import { chineseExamples } from '#web/i18n/zh-CN/learning/examples.ts';
 import { chinesePlayer } from '#web/i18n/zh-CN/learning/player.ts';
 import { chineseLessonPanels } from '#web/i18n/zh-CN/learning/lesson-panels.ts';
 import { chinesePicture } from '#web/i18n/zh-CN/learning/picture.ts';
+import { chineseRaftTerms } from '#web/i18n/zh-CN/learning/raft-terms.ts';
 import { chineseReachability } from '#web/i18n/zh-CN/learning/reachability.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
@@ -27,12 +29,14 @@ export const translation: Namespaces = {
   data: chineseData,
   decisionPoint: chineseDecisionPoint,
   docs: chineseDocs,
+  etcdTerms: chineseEtcdTerms,
   examples: chineseExamples,
   incident: chineseIncident,
   inspect: chineseInspect,
   player: chinesePlayer,
   lessonPanels: chineseLessonPanels,
   picture: chinesePicture,
+  raftTerms: chineseRaftTerms,
   reachability: chineseReachability,
   remote: chineseRemote,
   snapshot: chineseSnapshot,

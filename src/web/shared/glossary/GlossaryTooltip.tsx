@@ -1,15 +1,17 @@
 /**
  * Tooltip that defines the hovered, focused or tapped glossary term. Works for any HTML or SVG
- * element with a `data-word` attribute.
+ * element with a `data-word` attribute, which is the ID of a term in the page's glossary. For any
+ * other term, it is the name, and `data-means` is the definition.
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import { GLOSSARY_IDS, type GlossaryId } from '#web/i18n/glossary.ts';
+import { GLOSSARY_IDS } from '#web/i18n/glossary.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 
 interface TooltipState {
-  readonly id: GlossaryId;
+  readonly word: string;
+  readonly means: string | null;
   readonly left: number;
   readonly top: number;
   /** Whether to show the tooltip below the term because it does not fit above. */
@@ -23,12 +25,13 @@ const EDGE = 8;
 
 function wordAt(target: EventTarget | null): TooltipState | undefined {
   const element = target instanceof Element ? target.closest('[data-word]') : null;
-  const id = GLOSSARY_IDS.find((each) => each === element?.getAttribute('data-word'));
-  if (element === null || id === undefined) return undefined;
+  const word = element?.getAttribute('data-word') ?? '';
+  if (element === null || word === '') return undefined;
   const box = boxInWindow(element);
   const below = box.top < ROOM;
   return {
-    id,
+    word,
+    means: element.getAttribute('data-means'),
     left: Math.max(EDGE, Math.min(box.left, window.innerWidth - WIDTH - EDGE)),
     top: below ? box.bottom + 6 : box.top - 6,
     below,
@@ -58,12 +61,16 @@ export function GlossaryTooltip(): JSX.Element {
       document.removeEventListener('keydown', onKey);
     };
   }, []);
+  const id = GLOSSARY_IDS.find((each) => each === shown?.word);
+  const entry = shown?.means
+    ? { name: shown.word, means: shown.means }
+    : id && messages.glossary.of[id];
+  const isShown = entry !== undefined;
   useEffect(() => {
     // A popover renders in the top layer, even above dialogs.
-    if (shown === undefined) ref.current?.hidePopover();
+    if (!isShown) ref.current?.hidePopover();
     else ref.current?.showPopover();
-  }, [shown]);
-  const entry = shown === undefined ? undefined : messages.glossary.of[shown.id];
+  }, [shown, isShown]);
   return (
     <div
       ref={ref}

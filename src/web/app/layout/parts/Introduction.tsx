@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** One line that says what this site is, until the user dismisses it. */
@@ -15,7 +15,9 @@ export function Introduction(): JSX.Element | undefined {
             strong ? <strong key={text}>{text}</strong> : text,
           )}
         </span>{' '}
-        <PageLink to={{ page: 'course' }}>{messages.startCourse}</PageLink>
+        <OpenLessonLink name="what-is-etcd" path="short">
+          {messages.startCourse}
+        </OpenLessonLink>
       </p>
       <button
         type="button"

@@ -1,37 +1,37 @@
-/** A chapter's lessons, with the user's progress. */
+/** A chapter's lessons, with the user's progress. Those on the chosen path are numbered. */
 
 import { useId, type JSX } from 'react';
-import type { CourseLesson } from '#protocol/course/catalog.ts';
-import { lessonNumber } from '#web/features/course/lesson-number.ts';
+import type { CourseLesson, LessonGroup } from '#protocol/course/catalog.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import { lessonsNamed } from '#web/features/course/page/course-catalog.ts';
+import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
 import { savedStepOf } from '#web/features/course/page/next-lesson.ts';
-import { Sentence } from '#web/features/course/Sentence.tsx';
-import { englishCourse } from '#web/i18n/en/learning/course.ts';
-import {
-  useActions,
-  useAppState,
-  useMessages,
-  useNamespace,
-} from '#web/shared/hooks/playground-context.ts';
+import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface LessonRowProps {
   readonly lesson: CourseLesson;
+  /** Its position on the chosen path, counting from 1, or 0 if it is not on the path. */
+  readonly number: number;
   readonly isNext: boolean;
 }
 
-function LessonRow({ lesson, isNext }: LessonRowProps): JSX.Element {
-  const messages = useNamespace('course', englishCourse);
+function LessonRow({ lesson, number, isNext }: LessonRowProps): JSX.Element {
+  const messages = useCourseMessages();
   const { opening } = useMessages().lesson;
-  const { name, title, beats } = lesson;
+  const { name, title, beats, minutes } = lesson;
   const beat = useAppState(({ course }) => savedStepOf(lesson, course));
-  const isDone = useAppState(({ course }) => course.lessons[name]?.done === true);
+  const saved = useAppState(({ course }) => course.lessons[name]);
   const isOpening = useAppState((state) => state.lessonOpening === name);
-  // Quizzes and exercises between two lessons, such as `07q-one-leader`, have no number.
-  const number = /^\d+-/.test(name) ? lessonNumber(name) : '';
-  const length = isDone ? messages.done : messages.steps(beats);
-  const progress = beat > 0 ? messages.atStep(beat + 1, beats) : length;
+  const isDone = saved?.done === true;
+  const status = (): string => {
+    if (isOpening) return opening;
+    if (beat > 0) return messages.atStep(beat + 1, beats);
+    if (saved === undefined) return messages.duration(minutes);
+    return isDone ? messages.done : messages.started;
+  };
   return (
-    <li>
+    <li data-on-path={number > 0}>
       <OpenLessonLink
         name={name}
         beat={beat}
@@ -39,52 +39,63 @@ function LessonRow({ lesson, isNext }: LessonRowProps): JSX.Element {
         aria-current={isNext && 'step'}
       >
         <span className="course-mark" data-done={isDone} aria-hidden>
-          {isDone ? '✓' : number}
+          {isDone ? '✓' : number > 0 && number}
         </span>
-        <Sentence text={title} /> <small>{isOpening ? opening : progress}</small>
+        <Sentence text={title} /> <small>{status()}</small>
+        {number > 0 && <span className="visually-hidden">{messages.onPath(number)}</span>}
       </OpenLessonLink>
     </li>
   );
 }
 
 interface ChapterProps {
-  readonly title: string;
-  readonly lessons: readonly CourseLesson[];
+  readonly chapter: LessonGroup;
+  /** The lessons of the chosen path. */
+  readonly path: readonly string[];
   /** The name of the suggested lesson. */
   readonly next: string | undefined;
 }
 
-export function Chapter({ title, lessons, next }: ChapterProps): JSX.Element {
-  const messages = useNamespace('course', englishCourse);
-  const { paper } = useMessages().lesson;
-  const { showSheets } = useActions();
+export function Chapter({ chapter, path, next }: ChapterProps): JSX.Element {
+  const messages = useCourseMessages();
+  const [tag, title] = useLocalizeLessonText()(chapter.title);
   const heading = useId();
-  const names = lessons.map(({ name }) => name);
+  const { summary, lessons } = chapter;
   const done = useAppState(
-    ({ course }) => names.filter((name) => course.lessons[name]?.done === true).length,
+    ({ course }) => lessons.filter((name) => course.lessons[name]?.done === true).length,
   );
+  const isSingle = lessons.length === 1;
   return (
-    <section className="card course-chapter" aria-labelledby={heading}>
+    <section
+      className="card course-chapter"
+      aria-labelledby={heading}
+      data-single={isSingle}
+      data-on-path={lessons.some((name) => path.includes(name))}
+    >
       <header>
-        <h2 id={heading}>{title.replace(/^(\d+) /, '$1 · ')}</h2>
-        <small>{messages.finished(done, names.length)}</small>
+        <h2 id={heading} lang={tag}>
+          {title.replace(/^(\d+) /, '$1 · ')}
+        </h2>
+        {!isSingle && <small>{messages.finished(done, lessons.length)}</small>}
       </header>
-      <div className="course-bar" aria-hidden>
-        <i style={{ width: `${(100 * done) / names.length}%` }} />
-      </div>
+      <p>
+        <Sentence text={summary} />
+      </p>
+      {!isSingle && (
+        <div className="course-bar" aria-hidden>
+          <i style={{ width: `${(100 * done) / lessons.length}%` }} />
+        </div>
+      )}
       <ol>
-        {lessons.map((lesson) => (
-          <LessonRow key={lesson.name} lesson={lesson} isNext={lesson.name === next} />
+        {lessonsNamed(lessons).map((lesson) => (
+          <LessonRow
+            key={lesson.name}
+            lesson={lesson}
+            number={path.indexOf(lesson.name) + 1}
+            isNext={lesson.name === next}
+          />
         ))}
       </ol>
-      <button
-        type="button"
-        className="text-button"
-        aria-describedby={heading}
-        onClick={() => showSheets(names)}
-      >
-        {paper}
-      </button>
     </section>
   );
 }

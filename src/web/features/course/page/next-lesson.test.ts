@@ -9,11 +9,12 @@ const finished = (...names: string[]) =>
 
 it.each([
   ['nothing is started', NO_PROGRESS, 'start', 'a'],
-  ['a lesson is in progress', withStep(finished('b'), 'a', 2), 'resume', 'a'],
-  ['a lesson was just finished', finished('b'), 'resume', 'c'],
+  ['a lesson is in progress', withStep(finished('b'), 'c', 2), 'resume', 'c'],
+  ['a lesson was just finished', finished('a'), 'resume', 'b'],
+  ['a shorter path left out a lesson', finished('b'), 'resume', 'a'],
   ['only a skipped lesson is left', finished('a', 'c'), 'resume', 'b'],
   ['all lessons are finished', finished('a', 'b', 'c'), 'review', 'a'],
-  ['the last lesson no longer exists', withStep(NO_PROGRESS, 'gone', 1), 'start', 'a'],
+  ['the lesson in progress is on another path', withStep(NO_PROGRESS, 'gone', 1), 'start', 'a'],
 ])('suggests a lesson when %s', (_, progress, action, name) => {
   expect(nextLessonOf(COURSE, progress)).toEqual({ action, lesson: lesson(name) });
 });

@@ -11,19 +11,16 @@ export const savedStepOf = ({ name, beats }: CourseLesson, progress: CourseProgr
   Math.min(progress.lessons[name]?.beat ?? 0, beats - 1);
 
 /**
- * Suggests the lesson in progress, or else the one after the furthest finished lesson, or else the
- * first one that was skipped.
+ * Suggests the lesson in progress, or else the first unfinished one. After a shorter path, that is
+ * the first lesson that the shorter path left out.
  */
 export function nextLessonOf(
-  course: readonly CourseLesson[],
+  path: readonly CourseLesson[],
   { lessons, last }: CourseProgress,
 ): NextLesson | undefined {
-  const isDone = ({ name }: CourseLesson): boolean => lessons[name]?.done === true;
   const unfinished =
-    course.find(({ name }) => name === last) ??
-    course[course.findLastIndex(isDone) + 1] ??
-    course.find((lesson) => !isDone(lesson));
-  if (unfinished === undefined) return course[0] && { lesson: course[0], action: 'review' };
-  const hasStarted = course.some(({ name }) => name in lessons);
+    path.find(({ name }) => name === last) ?? path.find(({ name }) => lessons[name]?.done !== true);
+  if (unfinished === undefined) return path[0] && { lesson: path[0], action: 'review' };
+  const hasStarted = path.some(({ name }) => name in lessons);
   return { lesson: unfinished, action: hasStarted ? 'resume' : 'start' };
 }

@@ -1,17 +1,67 @@
-/** English messages for the Course page. The titles are in the lesson files. */
+/** English messages for the Course page. The titles are in `content`. */
 
 export const englishCourse = {
   title: 'Learn Raft and etcd by breaking them',
-  about: 'Five-minute lessons on a running cluster. Predict what will happen, try it, and see why.',
+  about: 'Short lessons on a simulated cluster. Predict what will happen, try it, and see why.',
   start: (title: string): string => `Start: ${title}`,
   resume: (title: string): string => `Continue: ${title}`,
   review: (title: string): string => `Review: ${title}`,
+  paths: 'Your path',
+  lessons: (count: number): string => `${count} lessons`,
+  duration: (minutes: number): string =>
+    minutes < 100 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} hours`,
   finished: (done: number, all: number): string => `${done} of ${all} done`,
-  steps: (steps: number): string => `${steps} steps`,
   atStep: (step: number, steps: number): string => `step ${step} of ${steps}`,
+  started: 'started',
   done: 'done',
+  onPath: (number: number): string => `, lesson ${number} on your path`,
+  showAll: (count: number): string => `Show all ${count} lessons`,
+  showPath: 'Show only your path',
+  more: 'More in this course',
+  practice: 'Practice: be a Raft member',
+  finalQuiz: 'Final quiz',
+  back: 'Back to the course',
+  unknownPart: (path: string): string => `The course has no page named “${path}”.`,
+  whatNext: 'What to do next',
+  endOfPath: (title: string): string => `This is the end of “${title}”.`,
+  examples: {
+    title: 'Explore the examples',
+    about: 'Replay real etcd bugs, and see what each rule of Raft prevents.',
+  },
   progress:
     'Your progress is stored in this browser. Save it to a file to use it elsewhere. Loading a file merges it with your current progress.',
   saveProgress: 'Save progress',
   loadProgress: 'Load saved progress…',
+  glossary: {
+    title: 'Glossary',
+    about: 'The Raft, etcd and Kubernetes terms that the course uses.',
+    search: 'Find a term',
+    count: (count: number): string => (count === 1 ? '1 term' : `${count} terms`),
+    lesson: 'Lesson: ',
+  },
+  teachers: {
+    title: 'For teachers',
+    about: 'Present any lesson on a projector, or send it to your students as a link.',
+    present: {
+      title: 'Present to a class',
+      about:
+        'Open a lesson and click Present. Everything is enlarged, and each question waits while you count a show of hands. Click Share for a link and a QR code.',
+      guide: 'Guide: Teach a class',
+    },
+    plans: {
+      title: 'Print a lesson plan',
+      about: 'A plan lists each lesson’s steps, answers and timing. Choose a path or a chapter.',
+      ofPath: 'Print the plan of a path',
+      ofChapter: 'Print the plan of a chapter',
+    },
+    write: {
+      title: 'Write your own lesson',
+      about: 'A lesson is a text file of commands and questions. Drop it on this page to run it.',
+      guide: 'Guide: Write a lesson',
+    },
+    progress: {
+      title: 'Progress files',
+      about: 'Students need no account, and the site does not collect their answers.',
+    },
+  },
 };

@@ -1,0 +1,65 @@
+/** Suggests what to do at the end of the chosen path. */
+
+import type { JSX } from 'react';
+import type { LessonGroup } from '#protocol/course/catalog.ts';
+import type { PathId } from '#protocol/course/outline.ts';
+import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import {
+  lessonsNamed,
+  minutesOf,
+  pathOf,
+  PATHS,
+} from '#web/features/course/page/course-catalog.ts';
+import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
+import { savedStepOf } from '#web/features/course/page/next-lesson.ts';
+import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/course/page/path-end.css';
+
+interface SuggestionProps {
+  readonly group: LessonGroup;
+  /** The path to switch to, if the group is one. */
+  readonly path?: PathId;
+}
+
+/** Links to the first unfinished lesson of a group, if it has one. */
+function Suggestion({ group, path }: SuggestionProps): JSX.Element | undefined {
+  const messages = useCourseMessages();
+  const progress = useAppState((state) => state.course);
+  const left = group.lessons.filter((name) => progress.lessons[name]?.done !== true);
+  const [first] = lessonsNamed(left);
+  if (first === undefined) return undefined;
+  return (
+    <OpenLessonLink name={first.name} beat={savedStepOf(first, progress)} path={path}>
+      <strong>
+        <Sentence text={group.title} />
+      </strong>{' '}
+      <small>{messages.duration(minutesOf(left))}</small> <Sentence text={group.summary} />
+    </OpenLessonLink>
+  );
+}
+
+/** Renders nothing unless the lesson `name` ends the chosen path or its extra lessons. */
+export function PathEnd({ name }: { readonly name: string }): JSX.Element | undefined {
+  const messages = useCourseMessages();
+  const localize = useLocalizeLessonText();
+  const { title, lessons, end } = pathOf(useAppState(({ course }) => course.path));
+  const { summary, extra, page } = end;
+  if (name !== lessons.at(-1) && name !== extra?.lessons.at(-1)) return undefined;
+  const next = PATHS.find(({ id }) => id === end.path);
+  return (
+    <section className="path-end" aria-label={messages.whatNext}>
+      <p>
+        <strong>{messages.endOfPath(localize(title)[1])}</strong> <Sentence text={summary} />
+      </p>
+      {extra !== undefined && name === lessons.at(-1) && <Suggestion group={extra} />}
+      {next !== undefined && <Suggestion group={next} path={next.id} />}
+      {page === 'examples' && (
+        <PageLink to={{ page }}>
+          <strong>{messages.examples.title}</strong> <span>{messages.examples.about}</span>
+        </PageLink>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,36 @@
+import { useId, type JSX } from 'react';
+import { minutesOf, PATHS } from '#web/features/course/page/course-catalog.ts';
+import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+
+/** Lets the user choose the path that Continue and Next follow. */
+export function PathPicker(): JSX.Element {
+  const messages = useCourseMessages();
+  const { choosePath } = useActions();
+  const chosen = useAppState(({ course }) => course.path);
+  const group = useId();
+  return (
+    <div className="course-paths" role="radiogroup" aria-label={messages.paths}>
+      {PATHS.map(({ id, title, summary, lessons }) => (
+        <label key={id} className="card course-path">
+          <input
+            type="radio"
+            name={group}
+            checked={id === chosen}
+            onChange={() => choosePath(id)}
+          />
+          <strong>
+            <Sentence text={title} />
+          </strong>{' '}
+          <small>
+            {messages.lessons(lessons.length)} · {messages.duration(minutesOf(lessons))}
+          </small>{' '}
+          <span className="course-path-summary">
+            <Sentence text={summary} />
+          </span>
+        </label>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,29 @@
+import { useRef, type JSX } from 'react';
+import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
+import { FileInput } from '#web/shared/components/FileInput.tsx';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { saveFile } from '#web/shared/save-file.ts';
+import { progressToFile } from '#web/store/saved/progress-file.ts';
+
+/** Exports and imports course progress. */
+export function ProgressFile(): JSX.Element {
+  const messages = useCourseMessages();
+  const progress = useAppState((state) => state.course);
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <div className="course-progress">
+      <button
+        type="button"
+        className="button"
+        onClick={() => saveFile('course.json', progressToFile(progress), 'application/json')}
+      >
+        {messages.saveProgress}
+      </button>
+      <button type="button" className="button" onClick={() => input.current?.click()}>
+        {messages.loadProgress}
+      </button>
+      <FileInput input={input} label={messages.loadProgress} />
+      <p>{messages.progress}</p>
+    </div>
+  );
+}

@@ -1,0 +1,61 @@
+/** Material for teaching the course: presenting, printable plans and writing lessons. */
+
+import type { JSX } from 'react';
+import type { LessonGroup } from '#protocol/course/catalog.ts';
+import { CHAPTERS, PATHS } from '#web/features/course/page/course-catalog.ts';
+import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
+import { ProgressFile } from '#web/features/course/page/ProgressFile.tsx';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+import { PageHeading } from '#web/shared/components/PageHeading.tsx';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { useActions } from '#web/shared/hooks/playground-context.ts';
+
+interface PlanButtonsProps {
+  readonly label: string;
+  readonly groups: readonly LessonGroup[];
+}
+
+function PlanButtons({ label, groups }: PlanButtonsProps): JSX.Element {
+  const { showSheets } = useActions();
+  return (
+    <div className="course-plans" role="group" aria-label={label}>
+      {groups.map(({ title, lessons }, at) => (
+        <button key={at} type="button" className="button" onClick={() => showSheets(lessons)}>
+          <Sentence text={title} />
+        </button>
+      ))}
+    </div>
+  );
+}
+
+export function TeachersPage(): JSX.Element {
+  const { title, about, present, plans, write, progress } = useCourseMessages().teachers;
+  return (
+    <>
+      <PageHeading title={title} summary={about} />
+      <div className="course-teachers">
+        <section className="card">
+          <h2>{present.title}</h2>
+          <p>{present.about}</p>
+          <PageLink to={{ page: 'docs', path: 'guide/teach-a-class' }}>{present.guide}</PageLink>
+        </section>
+        <section className="card">
+          <h2>{plans.title}</h2>
+          <p>{plans.about}</p>
+          <PlanButtons label={plans.ofPath} groups={PATHS} />
+          <PlanButtons label={plans.ofChapter} groups={CHAPTERS} />
+        </section>
+        <section className="card">
+          <h2>{write.title}</h2>
+          <p>{write.about}</p>
+          <PageLink to={{ page: 'docs', path: 'guide/write-a-lesson' }}>{write.guide}</PageLink>
+        </section>
+        <section className="card">
+          <h2>{progress.title}</h2>
+          <p>{progress.about}</p>
+          <ProgressFile />
+        </section>
+      </div>
+    </>
+  );
+}
