@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 import type { CourseCatalog, CourseLesson, CourseOutline } from '#protocol/course/catalog.ts';
 import type { LessonText } from '#protocol/lesson.ts';
+import { withTranslations } from '#protocol/lesson-translation.ts';
 import { isQuiz, type Lesson, type LessonStep } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
@@ -45,7 +46,12 @@ export function estimateMinutes({ beats }: Lesson): number {
 export function readCourseLesson(name: string): Lesson | undefined {
   const file = new URL(`${name}.play`, LESSONS);
   if (!existsSync(file)) return undefined;
-  const read = readLesson(readFileSync(file, 'utf8'));
+  const translations = readdirSync(LESSONS, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map((folder) => new URL(`${folder.name}/${name}.txt`, LESSONS))
+    .filter((path) => existsSync(path))
+    .map((path) => readFileSync(path, 'utf8'));
+  const read = readLesson(withTranslations(readFileSync(file, 'utf8'), translations));
   if (read.type === 'error') throw new Error(`${name}.play:${read.line}: ${read.message}`);
   return read.lesson;
 }

@@ -5,6 +5,8 @@ import type { LessonText } from '#protocol/lesson.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { glossarySpans } from '#web/features/course/card/glossary-spans.ts';
+import { findTerm } from '#web/features/course/glossary/course-terms.ts';
+import { useCourseTerms } from '#web/features/course/glossary/use-course-terms.ts';
 import { splitQuestion } from '#web/features/course/markup.ts';
 import { Span, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 
@@ -14,14 +16,23 @@ interface TermsProps {
 }
 
 function TextWithTerms({ text, earlier }: TermsProps): JSX.Element {
-  const glossary = useMessages().glossary.of;
+  const common = useMessages().glossary.of;
+  const terms = useCourseTerms();
+  const lesson = useAppState((state) => state.lesson?.name ?? '');
+  const find = (phrase: string) => findTerm(terms, phrase, lesson);
   return (
     <>
-      {glossarySpans(text, earlier, glossary).map((span, at) =>
-        span.id === undefined ? (
+      {glossarySpans(text, earlier, { common, find }).map((span, at) =>
+        span.term === undefined ? (
           <Span key={at} span={span} />
         ) : (
-          <dfn key={at} className="word" data-word={span.id} tabIndex={0}>
+          <dfn
+            key={at}
+            className="word"
+            data-word={span.term.label}
+            data-means={span.term.means}
+            tabIndex={0}
+          >
             <Span span={span} />
           </dfn>
         ),

@@ -4,6 +4,7 @@
  */
 
 import type { JSX } from 'react';
+import { currentLessonName } from '#protocol/course/outline.ts';
 import type { LessonView, QuizQuestion } from '#protocol/lesson.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
@@ -14,7 +15,8 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
 export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
   const messages = usePlayerMessages();
   const answers = useAppState((state) => state.firstAnswers);
-  const heads = useLessonSummaries([...new Set(asked.flatMap(({ again }) => again))]);
+  const named = asked.flatMap(({ again }) => again.map(currentLessonName));
+  const heads = useLessonSummaries([...new Set(named)]);
   const of = (right: boolean | undefined): readonly QuizQuestion[] =>
     asked.filter(({ beat }) => answers[beat] === right);
   const answered = asked.length - of(undefined).length;
@@ -37,7 +39,7 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
                   <Sentence text={text} />
                   {answers[beat] !== true &&
                     heads
-                      ?.filter(({ name }) => again.includes(name))
+                      ?.filter(({ name }) => again.map(currentLessonName).includes(name))
                       .map((head) => (
                         <OpenLessonLink key={head.name} name={head.name}>
                           <Sentence text={head.title} />

@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
 import { english } from '#web/i18n/en/messages.ts';
 import { glossarySpans } from '#web/features/course/card/glossary-spans.ts';
+import { courseTerms, findTerm } from '#web/features/course/glossary/course-terms.ts';
+
+const terms = courseTerms(undefined);
+const find = (phrase: string) => findTerm(terms, phrase, 'leases');
 
 const termsIn = (text: string, ...earlier: string[]): readonly string[] =>
-  glossarySpans(text, earlier, english.glossary.of).flatMap((span) =>
-    span.id === undefined ? [] : [`${span.type} ${span.id}`],
+  glossarySpans(text, earlier, { common: english.glossary.of, find }).flatMap((span) =>
+    span.term === undefined ? [] : [`${span.type} ${span.term.id}`],
   );
 
 it('marks a term only where it first occurs in a step, and never in code', () => {
@@ -14,6 +18,10 @@ it('marks a term only where it first occurs in a step, and never in code', () =>
 
 it('always marks a bold term, in place of its plain occurrences', () => {
   expect(termsIn('A lease ends. A **lease** has an ID.', 'A lease.')).toEqual(['bold lease']);
+});
+
+it('defines a bold term that only the course has', () => {
+  expect(termsIn('Send a **keep-alive** before the TTL ends.')).toEqual(['bold keepAlive']);
 });
 
 it('does not define a bold phrase by one of its words', () => {

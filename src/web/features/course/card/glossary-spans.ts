@@ -1,42 +1,49 @@
 /** Finds the glossary terms in the text of a guided lesson. */
 
-import { glossaryParts, type Glossary, type GlossaryId } from '#web/i18n/glossary.ts';
+import { glossaryParts, type Glossary } from '#web/i18n/glossary.ts';
+import type { TaughtTerm } from '#web/features/course/glossary/course-terms.ts';
 import { parseMarkup, type TextSpan } from '#web/features/course/markup.ts';
 
 export interface GlossarySpan extends TextSpan {
-  readonly id?: GlossaryId | undefined;
+  readonly term?: TaughtTerm | undefined;
 }
 
-/** How much of a bold phrase a term must cover. "Log entry" is not defined by "log". */
-const COVERAGE_MIN = 0.7;
+export interface TermSource {
+  /** The most common terms, which are marked even if they are not bold. */
+  readonly common: Glossary;
+  /** Returns the term that a whole phrase names. */
+  readonly find: (phrase: string) => TaughtTerm | undefined;
+}
 
-function spansOf(text: string, glossary: Glossary): readonly GlossarySpan[] {
+function spansOf(text: string, { common, find }: TermSource): readonly GlossarySpan[] {
   return parseMarkup(text).flatMap((span): readonly GlossarySpan[] => {
     if (span.type === 'code') return [span];
-    const parts = glossaryParts(span.text, glossary);
-    if (span.type === 'plain') return parts.map((part) => ({ type: 'plain', ...part }));
-    const main = parts.find((part) => part.text.length >= COVERAGE_MIN * span.text.length);
-    return [{ ...span, id: main?.id }];
+    if (span.type === 'bold') return [{ ...span, term: find(span.text) }];
+    return glossaryParts(span.text, common).map(({ text: part, id }) => ({
+      type: 'plain',
+      text: part,
+      term: id && find(part),
+    }));
   });
 }
 
 /**
- * Splits text into spans. A bold term always has its ID, and any other only the first time.
+ * Splits text into spans. A bold term always has its definition, and any other only the first time.
  * @param earlier the texts above this one in the same step
  */
 export function glossarySpans(
   text: string,
   earlier: readonly string[],
-  glossary: Glossary,
+  source: TermSource,
 ): readonly GlossarySpan[] {
-  const spans = spansOf(text, glossary);
+  const spans = spansOf(text, source);
   const bold = spans.filter(({ type }) => type === 'bold');
   const seen = new Set(
-    [...earlier.flatMap((each) => spansOf(each, glossary)), ...bold].map(({ id }) => id),
+    [...earlier.flatMap((each) => spansOf(each, source)), ...bold].map(({ term }) => term),
   );
   return spans.map((span) => {
-    if (span.type === 'plain' && seen.has(span.id)) return { ...span, id: undefined };
-    seen.add(span.id);
+    if (span.type === 'plain' && seen.has(span.term)) return { ...span, term: undefined };
+    seen.add(span.term);
     return span;
   });
 }

@@ -73,7 +73,15 @@ export const englishEtcdTerms = {
     ),
   },
   watches: {
-    watch: term('watch', englishGlossary.watch.means, 'watches', 'watcher'),
+    watch: term(
+      'watch',
+      englishGlossary.watch.means,
+      'watches',
+      'watcher',
+      'a watch',
+      'the watch',
+      'your watch',
+    ),
     event: term(
       'event',
       'A watch’s report of one put or delete, with the key and the revision of the change.',

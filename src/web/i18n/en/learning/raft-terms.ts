@@ -36,7 +36,7 @@ export const englishRaftTerms = {
       'Agreement among several servers on the same sequence of changes, even if some servers fail or messages are lost.',
       'consensus algorithm',
     ),
-    leader: term('leader', englishGlossary.leader.means),
+    leader: term('leader', englishGlossary.leader.means, 'leads'),
     log: term('log', englishGlossary.log.means, 'Raft log'),
     stateMachine: term(
       'replicated state machine',
