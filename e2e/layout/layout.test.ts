@@ -156,7 +156,7 @@ for (const [name, nodes, members] of [
       .map((part) => page.getByRole('region', { name: 'Cluster view' }).locator(part))
       .concat(page.locator('.log-names li'));
     const parts = [
-      page.getByRole('link', { name: /Start the course/ }),
+      page.getByRole('link', { name: /^New to Raft/ }),
       playground.headline,
       ...faults.map((label) => page.getByRole('button', { name: label })),
       page.getByRole('region', { name: 'Cluster view' }),
@@ -331,7 +331,9 @@ for (const [scenario, part] of Object.entries({
     page,
   }) => {
     await page.goto(`./?lesson=${scenario}&beat=2`);
-    await expect(page.getByRole('button', { name: /^(Next|Finish)/ })).toBeEnabled({ timeout: 60_000 });
+    await expect(page.getByRole('button', { name: /^(Next|Finish)/ })).toBeEnabled({
+      timeout: 60_000,
+    });
     await press(page, 'w');
     await expect(page.locator('.presentation-leave')).toBeVisible();
     await page.setViewportSize({ width: 1280, height: 800 });

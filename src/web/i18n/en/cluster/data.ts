@@ -225,7 +225,7 @@ export const englishData = {
         ? `${member} stores the leases, but only a leader tracks their expiry, and there is no leader.`
         : `${member} stores the leases, but the leader, ${leader}, tracks their expiry.`,
     counting: (member: string): string =>
-      `${member} is the leader, so it tracks lease expiry. After a leader change, every lease resets to its full TTL or its last checkpoint.`,
+      `${member} is the leader, so it tracks lease expiry. After a leader change, every lease resets to its full TTL or its last checkpoint, plus one election timeout.`,
     granted: (seconds: number): string => `TTL ${seconds} s, tracked by the leader`,
     keys: (count: number): string => (count === 0 ? 'no keys' : plural(count, 'key', 'keys')),
     once: 'Renew once',

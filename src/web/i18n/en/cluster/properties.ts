@@ -83,7 +83,7 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
   },
   'lease-floor': {
     name: 'No early lease expiry',
-    meaning: 'A lease never expires before its TTL has elapsed.',
+    meaning: 'A lease never expires before its TTL has elapsed on the leader’s clock.',
     source: 'etcd, lease API',
   },
   'v2-order': {

@@ -314,7 +314,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'compared-logs':
       return {
-        text: `${fact.voter}’s log ends with entry ${fact.own.index} of term ${fact.own.term}, ${fact.candidate}’s with entry ${fact.theirs.index} of term ${fact.theirs.term}: ${fact.behind ? 'the voter’s is more up to date' : 'the candidate’s is at least as up to date'}.`,
+        text: `${fact.voter}’s log ends with entry ${fact.own.index} of term ${fact.own.term}, ${fact.candidate}’s with entry ${fact.theirs.index} of term ${fact.theirs.term}: ${fact.behind ? 'the voter’s is more up to date' : 'the candidate’s is at least as up to date'}. The higher last term wins, and length only breaks a tie.`,
         rule: RULE.upToDate,
       };
     case 'in-lease':

@@ -8,13 +8,13 @@ const SUMMARIES: Readonly<Record<ExampleId, string>> = {
   'two-leaders':
     'A partition leaves the old leader with a minority while the majority elects a new one.',
   'log-truncated':
-    'When a partition heals, the new leader overwrites an entry that never reached a quorum.',
+    'When a partition heals, the new leader overwrites an entry that was never committed.',
   'snapshot-installed':
     'A member needs entries that were compacted while it was down, so it gets a snapshot.',
   'quorum-lost': 'Two of three members fail, and a write to the last one times out.',
   'stale-read':
     'On the minority side, a serializable read returns old data and a linearizable read fails.',
-  'lease-survives': 'A new leader resets the TTL, so a key can expire late but never early.',
+  'lease-survives': 'A new leader resets the TTL, so a key can outlive it.',
   'watch-goes-on':
     'The leader fails between two writes, and a watch on a follower still receives both.',
   'decided-early':
@@ -56,7 +56,7 @@ const SUMMARIES: Readonly<Record<ExampleId, string>> = {
   'break-vote-for-outdated-log': 'A member that missed a committed write becomes the leader.',
   'break-lead-into-higher-term':
     'The old leader never steps down, and two leaders write to the same index.',
-  'break-commit-without-majority': 'Both sides of a partition sell the same seat.',
+  'break-commit-without-majority': 'An isolated leader acknowledges a write that is then lost.',
   'break-commit-older-term':
     'An entry is stored on a majority and still gets lost, as in Figure 8 of the Raft paper.',
   'break-ack-before-flush': 'A power failure erases a write that the client saw succeed.',

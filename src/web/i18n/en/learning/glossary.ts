@@ -27,7 +27,7 @@ export const englishGlossary: Glossary = {
   quorum: {
     name: 'quorum',
     means:
-      'A majority of the voting members, such as two of three. Any two quorums overlap, so committed entries are never lost.',
+      'A majority of the voting members, such as two of three. Elections and commits each need one, and any two quorums share a member.',
     found: String.raw`\b(?:quorum|majority)\b`,
   },
   log: {
@@ -38,7 +38,7 @@ export const englishGlossary: Glossary = {
   committed: {
     name: 'committed',
     means:
-      'The entry is final. A leader commits an entry of its own term once a quorum has stored it, along with all earlier entries.',
+      'Final: the entry will never be overwritten. A leader commits an entry from its own term once a quorum has stored it, which also commits all earlier entries.',
     found: String.raw`\bcommit(?:ted| index)\b`,
   },
   applied: {
@@ -86,7 +86,7 @@ export const englishGlossary: Glossary = {
   revision: {
     name: 'revision',
     means:
-      'A counter that increases with each change to the store. You can read earlier revisions until they are compacted.',
+      'A cluster-wide counter that increases with each change to the store. You can read earlier revisions until they are compacted.',
     found: String.raw`\brevisions?\b`,
   },
   lease: {

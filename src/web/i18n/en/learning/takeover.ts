@@ -206,7 +206,7 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
     'A new leader may have been elected. A quorum must confirm that you are still the leader.',
   'first-commit': () =>
     'You have committed nothing in your term yet, so your commit index may be out of date.',
-  'leader-appends': () => 'An entry is committed once a quorum has it.',
+  'leader-appends': () => 'An entry from your own term is committed once a quorum has it.',
   'handing-over': () => 'You are transferring leadership, so you cannot accept writes.',
   'asked-by-leader': () =>
     'A leadership transfer starts an election without waiting for a timeout.',

@@ -85,7 +85,7 @@ export const englishClient = {
   advice: {
     unreachable: 'The member could not be reached. Restart it or choose another member.',
     'write-unknown':
-      'The write was not confirmed, but it may still be applied. Once there is a quorum, check with Get.',
+      'The write was not confirmed, but it may still be applied later, even if a Get does not show it yet.',
     'read-timeout':
       'No quorum confirmed the read in time. Repair the cluster, or try a serializable read.',
     'no-response': 'The member did not respond. Repair it or choose another member.',

@@ -188,7 +188,7 @@ export const chineseData: DataMessages = {
         ? `${member} 知道这些租约，但不计时：现在没有领导者。`
         : `${member} 知道这些租约，但不计时：计时的是领导者 ${leader}。`,
     counting: (member) =>
-      `${member} 是领导者，由它计时。换了领导者，每个租约重新得到完整的 TTL，或者上次检查点记下的剩余时间。`,
+      `${member} 是领导者，由它计时。换了领导者，每个租约重新得到完整的 TTL，或者上次检查点记下的剩余时间，再加上一个选举超时。`,
     granted: (seconds) => `TTL ${seconds} s，这里不计时`,
     keys: (count) => (count === 0 ? '没有键' : `${count} 个键`),
     once: '续约一次',

@@ -73,7 +73,7 @@ export const CHINESE_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessage
   },
   'lease-floor': {
     name: '租约不提前到期',
-    meaning: '租约不会在期限之前到期。',
+    meaning: '按领导者的时钟计，租约不会在 TTL 结束之前到期。',
     source: 'etcd 租约 API',
   },
   'v2-order': {

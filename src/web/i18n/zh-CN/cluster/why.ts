@@ -293,7 +293,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'compared-logs':
       return {
-        text: `${fact.voter} 的日志止于任期 ${fact.own.term} 的条目 ${fact.own.index}，${fact.candidate} 的止于任期 ${fact.theirs.term} 的条目 ${fact.theirs.index}：${fact.behind ? '投票者的日志比候选者的新' : '候选者的日志不比它旧'}。`,
+        text: `${fact.voter} 的日志止于任期 ${fact.own.term} 的条目 ${fact.own.index}，${fact.candidate} 的止于任期 ${fact.theirs.term} 的条目 ${fact.theirs.index}：${fact.behind ? '投票者的日志比候选者的新' : '候选者的日志不比它旧'}。先比较最后一个条目的任期，任期相同才比较长度。`,
         rule: RULE.upToDate,
       };
     case 'in-lease':

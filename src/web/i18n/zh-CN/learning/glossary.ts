@@ -13,7 +13,11 @@ export const chineseGlossary: Glossary = {
     means: '每次选举都会增大的编号：它说明哪个领导者最新，一个任期最多只有一个领导者。',
     found: '任期',
   },
-  candidate: { name: '候选者 candidate', means: '正在请求其他成员投票的成员。', found: '候选者' },
+  candidate: {
+    name: '候选者 candidate',
+    means: '已发起选举、正在请求投票的成员。',
+    found: '候选者',
+  },
   'pre-candidate': {
     name: '预候选者 pre-candidate',
     means: '先通过预投票（PreVote）询问能否当选的成员，以免打扰其他成员仍能联系上的领导者。',
@@ -22,7 +26,7 @@ export const chineseGlossary: Glossary = {
   quorum: {
     name: '多数派 quorum',
     means:
-      '超过半数的成员：3 个中的 2 个，5 个中的 3 个。任何两个多数派都有共同的成员，所以达成一致的内容不会被遗忘。',
+      '超过半数的投票成员，例如 3 个中的 2 个。选举和提交都需要多数派，而任何两个多数派都有共同的成员。',
     found: '多数派',
   },
   log: {
@@ -32,7 +36,8 @@ export const chineseGlossary: Glossary = {
   },
   committed: {
     name: '已提交 committed',
-    means: '条目已成定局。多数派保存了领导者本任期的条目后，它和之前的所有条目都被提交。',
+    means:
+      '条目已成定局，永远不会被覆盖。多数派保存了领导者本任期的条目后，它和之前的所有条目都被提交。',
     found: '已提交',
   },
   applied: {
@@ -42,12 +47,12 @@ export const chineseGlossary: Glossary = {
   },
   heartbeat: {
     name: '心跳 heartbeat',
-    means: '领导者用来表明自己还在的短消息；一段时间收不到，就会有成员请求投票。',
+    means: '领导者定期发出的消息。跟随者在选举超时之前没有收到，就会发起选举。',
     found: '心跳',
   },
   match: {
     name: 'match（●）',
-    means: '领导者所知的、该成员已落盘的最后一个条目。',
+    means: '领导者已知该成员与自己一致的最高日志索引。',
     found: '● match',
   },
   next: { name: 'next（▸）', means: '领导者接下来要发给该成员的条目。', found: '▸ next' },
@@ -73,10 +78,14 @@ export const chineseGlossary: Glossary = {
   },
   revision: {
     name: '修订版本 revision',
-    means: '数据每次修改都会增大的编号；可以读取较早修订版本的数据。',
+    means: '整个集群共用的计数器，数据每修改一次就增大。较早的修订版本在被压缩之前都可以读取。',
     found: '修订版本',
   },
-  lease: { name: '租约 lease', means: '键的时限：没有按时续约，键就会被删除。', found: '租约' },
+  lease: {
+    name: '租约 lease',
+    means: '键的生存时间（TTL）。没有按时续约，租约就会过期，绑定的键随之删除。',
+    found: '租约',
+  },
   watch: {
     name: '监听 watch',
     means: '一直保持的请求：键的每次修改都按次序通知客户端。',

@@ -81,7 +81,7 @@ export const chineseClient: typeof englishClient = {
   maybeStale: (latest) => `结果可能已过时：集群当时已到修订版本 ${latest}。`,
   advice: {
     unreachable: '无法连接该成员。请重启它，或选择其他成员。',
-    'write-unknown': '写入未得到确认，但仍可能生效。请在多数派恢复后读取该键来确认。',
+    'write-unknown': '写入未得到确认，但之后仍可能生效，即使现在还读不到它。',
     'read-timeout': '多数派未能及时确认这次读取。请修复集群，或改用可串行化读。',
     'no-response': '该成员没有响应。请修复它，或选择其他成员。',
     'no-leader': '该成员没有领导者。请等它有了领导者再试，或选择其他成员。',
