@@ -40,5 +40,5 @@ it.each([
 });
 
 it.each(['跟随者', '跟随者（follower）', 'follower'])('resolves "%s" in Chinese text', (phrase) => {
-  expect(findTerm(chinese, phrase, 'quorum')?.label).toBe('跟随者 follower');
+  expect(findTerm(chinese, phrase, 'quorum')?.label).toBe('跟随者 (follower)');
 });

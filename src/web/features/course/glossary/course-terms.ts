@@ -27,7 +27,7 @@ export function courseTerms(translation: Translation | undefined): readonly Taug
   return Object.entries(english).flatMap(([lesson, terms]) =>
     Object.entries(terms).map(([id, original]) => {
       const { name, means, aliases } = translated[lesson]?.[id] ?? original;
-      const label = name === original.name ? name : `${name} ${original.name}`;
+      const label = name === original.name ? name : `${name} (${original.name})`;
       const forms = new Set([...aliases, original.name, ...original.aliases]);
       return { id, lesson, name, label, means, aliases: [...forms] };
     }),
