@@ -12,6 +12,7 @@ import {
   featuredEntries,
   isAboutOutput,
   lastChange,
+  outputBlocks,
   transcriptAt,
   txnParts,
 } from '#web/features/course/panels/transcript-view.ts';
@@ -61,7 +62,7 @@ function Command({ entry, isLatest }: CommandProps): JSX.Element {
         {entry.line}
       </p>
       <Input entry={entry} />
-      {entry.output.map(({ text, isError }, at) => (
+      {outputBlocks(entry).map(({ text, isError }, at) => (
         <pre
           key={at}
           data-error={isError || undefined}

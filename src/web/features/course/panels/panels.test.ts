@@ -7,6 +7,7 @@ import { sizeScale } from '#web/features/course/panels/size-scale.ts';
 import {
   featuredEntries,
   lastChange,
+  outputBlocks,
   transcriptAt,
   txnParts,
 } from '#web/features/course/panels/transcript-view.ts';
@@ -34,6 +35,11 @@ describe('the transcript', () => {
   it('hides commands and output that are still in the future', () => {
     expect(transcriptAt(earlier, 22).map(({ output }) => output.length)).toEqual([1, 0]);
     expect([9, 22, 25].map((now) => lastChange(earlier, now))).toEqual([-1, 20, 25]);
+  });
+
+  it('joins pieces of output, but keeps errors apart', () => {
+    const output = ['a', 'b\n', 'Error'].map((text, at) => ({ at, text, isError: at === 2 }));
+    expect(outputBlocks(command(0, { output })).map(({ text }) => text)).toEqual(['ab\n', 'Error']);
   });
 
   it('shows only the commands of the current step', () => {

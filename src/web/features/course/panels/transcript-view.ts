@@ -1,6 +1,6 @@
 /** Selects and formats the commands that a guided lesson shows. */
 
-import type { GuidedView, TranscriptEntry } from '#protocol/lesson-picture.ts';
+import type { GuidedView, TranscriptEntry, TranscriptOutput } from '#protocol/lesson-picture.ts';
 
 /** The number of earlier commands shown by a step that is about output but runs nothing. */
 const RECALLED = 2;
@@ -13,6 +13,16 @@ export const transcriptAt = (
   transcript
     .filter(({ at }) => at <= now)
     .map((entry) => ({ ...entry, output: entry.output.filter(({ at }) => at <= now) }));
+
+/** Joins consecutive pieces of the same stream, because a piece can end within a line or table. */
+export function outputBlocks({ output }: TranscriptEntry): readonly TranscriptOutput[] {
+  const blocks: TranscriptOutput[] = [];
+  for (const piece of output) {
+    const last = blocks.at(-1)?.isError === piece.isError ? blocks.pop() : undefined;
+    blocks.push({ ...piece, text: (last?.text ?? '') + piece.text });
+  }
+  return blocks;
+}
 
 /** Returns the latest time up to `now` at which a command started or printed, or -1. */
 export const lastChange = (transcript: readonly TranscriptEntry[], now: number): number =>
