@@ -10,12 +10,12 @@ import { highlightProps } from '#web/features/course/highlight.ts';
 import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import {
   featuredEntries,
-  isAboutOutput,
   lastChange,
   outputBlocks,
   transcriptAt,
   txnParts,
 } from '#web/features/course/panels/transcript-view.ts';
+import { isUser } from '#web/i18n/user.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/panels/panels.css';
 import '#web/features/course/panels/transcript.css';
@@ -56,7 +56,7 @@ function Command({ entry, isLatest }: CommandProps): JSX.Element {
     <li>
       <p className="transcript-line">
         <span className="transcript-client">
-          {entry.client}
+          {isUser(entry.client) ? messages.client : entry.client}
           {entry.member !== undefined && ` → ${entry.member}`} ${' '}
         </span>
         {entry.line}
@@ -83,6 +83,7 @@ export function Transcript({ guided }: { readonly guided: GuidedView }): JSX.Ele
   const messages = usePanelMessages().transcript;
   const changedAt = useAppState(({ frame }) => lastChange(guided.transcript, frame?.now ?? 0));
   const step = useAppState(({ lesson }) => `${lesson?.name} ${lesson?.beat}`);
+  const isPlaying = useAppState(({ lesson }) => lesson?.phase === 'playing');
   const [expandedStep, setExpandedStep] = useState<string>();
   const isExpanded = expandedStep === step;
   const started = transcriptAt(guided.transcript, changedAt);
@@ -96,35 +97,34 @@ export function Transcript({ guided }: { readonly guided: GuidedView }): JSX.Ele
     if (element === null) return undefined;
     const reveal = (): void => {
       const command = element.querySelectorAll('li')[newest];
-      element.scrollTop =
-        command === undefined
-          ? element.scrollHeight
-          : command.offsetTop + command.offsetHeight - element.clientHeight;
+      if (command !== undefined && !isExpanded)
+        element.scrollTop = command.offsetTop + command.offsetHeight - element.clientHeight;
     };
     const observer = new ResizeObserver(reveal);
     observer.observe(element);
     reveal();
     return () => observer.disconnect();
-  }, [changedAt, newest, step, shown.length]);
-  // A step that will run a command keeps its place, so that the layout does not jump.
-  const isExpected = isAboutOutput(guided) || guided.transcript.some(({ isCurrent }) => isCurrent);
-  if (!isExpected || guided.transcript.length === 0) return undefined;
+  }, [changedAt, newest, step, shown.length, isExpanded]);
+  // A step that is about to run a command reserves the space, so that the layout does not jump.
+  const isExpected = isPlaying && guided.transcript.some(({ isCurrent }) => isCurrent);
+  const isPointedAt = guided.highlights.some(({ kind }) => kind === 'output');
+  if (shown.length === 0 && !isExpected && !isPointedAt) return undefined;
   return (
     <section
       className="card transcript"
       {...highlightProps(guided.highlights, ({ kind }) => kind === 'output')}
     >
-      {earlier > 0 && (
-        <button
-          type="button"
-          className="link-button"
-          aria-expanded={isExpanded}
-          onClick={() => setExpandedStep(isExpanded ? undefined : step)}
-        >
-          {isExpanded ? messages.hideEarlier : messages.showEarlier(earlier)}
-        </button>
-      )}
       <div ref={scroller} role="region" aria-label={messages.title} tabIndex={0}>
+        {earlier > 0 && (
+          <button
+            type="button"
+            className="link-button"
+            aria-expanded={isExpanded}
+            onClick={() => setExpandedStep(isExpanded ? undefined : step)}
+          >
+            {isExpanded ? messages.hideEarlier : messages.showEarlier(earlier)}
+          </button>
+        )}
         <ol>
           {shown.map((entry) => (
             <Command

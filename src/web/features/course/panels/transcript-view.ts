@@ -33,7 +33,7 @@ export const lastChange = (transcript: readonly TranscriptEntry[], now: number):
 type Step = Pick<GuidedView, 'highlights'> & { readonly picture: { readonly hasCluster: boolean } };
 
 /** Returns whether a step needs the transcript even if it runs no commands. */
-export const isAboutOutput = ({ picture, highlights }: Step): boolean =>
+const isAboutOutput = ({ picture, highlights }: Step): boolean =>
   !picture.hasCluster || highlights.some(({ kind }) => kind === 'output');
 
 /** Returns the commands among `started` that the step shows without being asked. */

@@ -94,6 +94,7 @@ export const englishLessonPanels = {
   },
   transcript: {
     title: 'Commands and output',
+    client: 'client',
     waiting: 'waiting for a reply…',
     error: 'Error:',
     showEarlier: (count: number): string =>

@@ -95,6 +95,7 @@ export const chineseLessonPanels: typeof englishLessonPanels = {
   },
   transcript: {
     title: '命令和输出',
+    client: '客户端',
     waiting: '等待响应…',
     error: '错误：',
     showEarlier: (count) => `显示之前的 ${count} 条命令`,

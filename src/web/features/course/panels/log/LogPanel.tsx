@@ -18,7 +18,7 @@ import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/course/panels/log/log-panel.css';
 
 /** Widths in characters. The ruler is a hidden element that converts them to px. */
-const WIDTH = { ruler: 10, name: 8, facts: 28, briefFacts: 17, callout: 26, wide: 95 } as const;
+const WIDTH = { ruler: 10, name: 8, facts: 28, briefFacts: 17, callout: 20, wide: 88 } as const;
 const STATES = ['uncommitted', 'committed', 'applied'] as const;
 
 interface LogTableProps {

@@ -17,7 +17,7 @@ interface LayoutOptions {
 }
 
 /** Room for a cell's padding and check mark. */
-const CELL_MARGIN = 3.5;
+const CELL_MARGIN = 4;
 const TEXT_MAX = 22;
 const EMPTY_TEXT = 4;
 /** With fewer entries than this in view, shorter text is preferable to hiding entries. */

@@ -23,7 +23,7 @@ const KEYS_MAX = 200;
 /** On a phone, a longer key gets its own line, if there are few enough rows. */
 const STACKING = { keyChars: 14, rowsPerLine: 0.6 } as const;
 const FIELDS = ['create_revision', 'mod_revision', 'version'];
-const BRIEF_FIELDS = ['create', 'mod', 'version'];
+const BRIEF_FIELDS = ['create', 'mod', 'ver'];
 
 async function readKeys(
   source: DataSource,
