@@ -148,11 +148,14 @@ export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Ele
   const asked = useAppState((state) => (isMistake ? undefined : pendingPrompt(state)));
   const waits = takeover.asked !== undefined && !isMistake;
   const ref = useRef<HTMLDivElement>(null);
+  const isGuided = useAppState((state) => state.lesson?.guided !== undefined);
   useEffect(() => {
+    // The first decision comes up while the learner is still reading the task.
+    if (isGuided && answers === 0) return;
     scrollToNew(ref.current?.closest<HTMLElement>('.lesson-body') ?? null, ref.current);
-  }, [asked?.event, answers]);
+  }, [asked?.event, answers, isGuided]);
   return (
-    <div className="takeover-turn" aria-live="polite" ref={ref}>
+    <div className="takeover-turn" data-guided={isGuided} aria-live="polite" ref={ref}>
       {/* Timed mode does not pause for feedback, so show it alongside the next question. */}
       {last !== undefined && (asked === undefined || grade === 'clock') && <Verdict last={last} />}
       <ViolatedGuarantees />
