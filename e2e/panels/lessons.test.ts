@@ -31,6 +31,33 @@ snippet-title: Formula
 snippet: | quorum = n/2 + 1
 sample-answer: Two of three members can elect a leader.`;
 
+test.describe('the Course page', () => {
+  // A reused page has a `scope` parameter, which would appear in the addresses checked here.
+  test.use(LOADS_PAGE);
+
+  test('opens a lesson, and saves and loads the progress', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await page.goto('?page=course');
+    const chapter = page.getByRole('region', { name: /Leader election/ });
+    const row = chapter.getByRole('link', { name: /^Terms and the first election/ });
+    await expect(row).toHaveAttribute('href', '?lesson=terms-and-elections');
+    await row.click();
+    await lesson.advanceTo(2);
+    await page.goBack();
+    await expect(row).toContainText('step 2 of');
+    expect(await axeViolations(page)).toEqual([]);
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save progress' }).click();
+    const file = await (await download).path();
+
+    await page.evaluate(() => localStorage.clear());
+    await page.reload();
+    await expect(row).toHaveAttribute('href', '?lesson=terms-and-elections');
+    await page.locator('input[type=file]').setInputFiles(file);
+    await expect(row).toHaveAttribute('href', '?lesson=terms-and-elections&beat=2');
+  });
+});
+
 test.describe('a question', () => {
   test('marks the answers, explains the mistake and keeps the explanation in view', async ({
     page,

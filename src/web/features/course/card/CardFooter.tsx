@@ -27,16 +27,17 @@ function ForwardButton({ lesson }: { readonly lesson: LessonView }): JSX.Element
   const { name, beat, beats, phase } = lesson;
   const isLast = beat + 1 === beats;
   const next = useNextLesson(name, isLast);
-  const [justMade, setJustMade] = useState<Move>();
-  useEffect(() => {
-    if (justMade === undefined) return undefined;
-    const timer = window.setTimeout(() => setJustMade(undefined), DOUBLE_CLICK_MILLIS);
-    return () => window.clearTimeout(timer);
-  }, [justMade]);
   const move: Move =
     phase === 'standing' ? 'next' : phase === 'asking' && hasAudience ? 'reveal' : 'skip';
-  // The second half of a double click must not trigger the move that replaced the first.
-  const isBlocked = isOpening || (justMade !== undefined && justMade !== move);
+  const [settled, setSettled] = useState(move);
+  useEffect(() => {
+    const timer = window.setTimeout(() => setSettled(move), DOUBLE_CLICK_MILLIS);
+    return () => window.clearTimeout(timer);
+  }, [move]);
+  // A click right after the label changes was meant for the previous one: it is the second half of
+  // a double click, or the step ended as the learner reached for Skip.
+  const isBlocked = isOpening || settled !== move;
+  const act = { reveal: revealAnswer, skip: skipStep, next: nextStep }[move];
   const onward = next === undefined ? messages.finish : messages.nextLesson;
   const label = move === 'next' && isLast ? onward : messages[move];
   return (
@@ -44,11 +45,7 @@ function ForwardButton({ lesson }: { readonly lesson: LessonView }): JSX.Element
       type="button"
       className={move === 'skip' ? 'button lesson-next' : 'button button-strong lesson-next'}
       aria-disabled={isBlocked}
-      onClick={() => {
-        if (isBlocked) return;
-        setJustMade(move);
-        ({ reveal: revealAnswer, skip: skipStep, next: nextStep })[move]();
-      }}
+      onClick={() => !isBlocked && act()}
     >
       {isOpening ? opening : label}
     </button>
