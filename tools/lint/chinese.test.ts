@@ -9,7 +9,7 @@ const under = (folder: string, name: RegExp): readonly string[] =>
     .map((path) => `${folder}/${path}`);
 
 const CATALOGS = [...under('src/web/i18n/zh-CN', /\.ts$/), 'src/analysis/incident/messages/zh.ts'];
-const LESSONS = under('content', /\.play$/);
+const LESSONS = under('content', /\.(?:play|txt)$/);
 const LINES = [...CATALOGS, ...LESSONS, 'content/course.json', 'docs/README.zh-CN.md'].flatMap(
   (path) =>
     readFileSync(new URL(path, ROOT), 'utf8')

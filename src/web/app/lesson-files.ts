@@ -1,6 +1,5 @@
 /** The course's lessons and the examples, each loaded on demand with its translations. */
 
-import type { LessonFiles } from '#web/store/actions/action-context.ts';
 import { currentLessonName } from '#protocol/course/outline.ts';
 import { withTranslations } from '#protocol/lesson-translation.ts';
 
@@ -19,15 +18,14 @@ const loadersOf = (loaders: typeof LOADERS, file: string) =>
     path.split('/').at(-1) === file ? [load] : [],
   );
 
-export const lessonFiles: LessonFiles = {
-  text: async (given) => {
-    const name = currentLessonName(given);
-    const [loadLesson] = loadersOf(LOADERS, `${name}.play`);
-    if (loadLesson === undefined) return undefined;
-    const [lesson, ...translations] = await Promise.all([
-      loadLesson(),
-      ...loadersOf(TRANSLATION_LOADERS, `${name}.txt`).map((load) => load()),
-    ]);
-    return withTranslations(lesson, translations);
-  },
-};
+/** Returns a lesson with inline translations, or undefined if no lesson has that name. */
+export async function loadLesson(given: string): Promise<string | undefined> {
+  const name = currentLessonName(given);
+  const [loadText] = loadersOf(LOADERS, `${name}.play`);
+  if (loadText === undefined) return undefined;
+  const [lesson, ...translations] = await Promise.all([
+    loadText(),
+    ...loadersOf(TRANSLATION_LOADERS, `${name}.txt`).map((load) => load()),
+  ]);
+  return withTranslations(lesson, translations);
+}

@@ -21,7 +21,6 @@ import { startFromCopy } from '#web/app/cluster-copy.ts';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
 import { syncAddress } from '#web/app/sync-address.ts';
-import { lessonFiles } from '#web/app/lesson-files.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
 import { connectExternalClients } from '#web/app/external-clients.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
@@ -91,7 +90,8 @@ export function showPlayground(place: HTMLElement): void {
     readSnapshot: until(signal, startSnapshotImport),
     attach: secret === null ? undefined : (query) => attachCluster(secret, query),
     readIncident: until(signal, startIncidentImport),
-    lessons: lessonFiles,
+    // The list of all lesson files is too long for the entry bundle.
+    lessons: { text: async (name) => (await import('#web/app/lesson-files.ts')).loadLesson(name) },
     wall: () => performance.now(),
     copy: copyText,
     addressWith: (fragment) => `${location.origin}${location.pathname}#${fragment}`,
