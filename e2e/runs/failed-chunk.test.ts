@@ -56,18 +56,19 @@ test(
     await expect(message).toContainText('could not be loaded');
     await page.unroute(missing);
     await message.getByRole('button', { name: 'Reload' }).click();
-    await expect(page.getByRole('link', { name: /The first election/ })).toBeVisible();
+    await expect(page.getByRole('link', { name: /Terms and the first election/ })).toBeVisible();
   },
 );
 
 for (const [part, file] of [
-  ['its text', '03-first-election'],
+  ['its text', 'terms-and-elections'],
+  ['the list of lesson files', 'lesson-files'],
   ['its code in the worker', 'open-lesson'],
 ] as const) {
   test(`a lesson offers a reload when ${part} fails to load`, FRESH_BROWSER, async ({ page }) => {
     const missing = `**/assets/${file}-*.js`;
     await page.route(missing, (route) => route.fulfill({ status: 404 }));
-    await page.goto('./?lesson=03-first-election');
+    await page.goto('./?lesson=terms-and-elections');
     await expect(page.getByRole('alert')).toContainText('could not be loaded');
     await page.unroute(missing);
     await page.getByRole('button', { name: 'Reload' }).click();

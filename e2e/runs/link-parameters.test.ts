@@ -9,17 +9,17 @@ test('an unknown lesson is reported, with a way to the course', async ({ page })
   await expect(page.getByRole('alert')).toContainText('a lesson that does not exist: “99-none”');
   await page.getByRole('button', { name: 'Show all lessons' }).click();
   await expect(page).toHaveURL(/[?&]page=course$/);
-  await expect(page.getByRole('main')).toContainText('The first election');
+  await expect(page.getByRole('main')).toContainText('Terms and the first election');
 });
 
 for (const [address, message] of [
-  ['?lesson=03-first-election&beat=99', 'step that does not exist: “beat=99”'],
-  ['?lesson=03-first-election&beat=two', 'step that does not exist: “beat=two”'],
+  ['?lesson=terms-and-elections&beat=99', 'step that does not exist: “beat=99”'],
+  ['?lesson=terms-and-elections&beat=two', 'step that does not exist: “beat=two”'],
   ['?client-port=70000', 'invalid port'],
   ['?utm_source=mail&scenario=split', 'unknown parameter, which was ignored: “scenario=split”'],
   [
-    '#lesson=03-first-election',
-    'unknown parameter, which was ignored: “#lesson=03-first-election”',
+    '#lesson=terms-and-elections',
+    'unknown parameter, which was ignored: “#lesson=terms-and-elections”',
   ],
 ] as const) {
   test(`${address} is reported`, async ({ page }) => {

@@ -4,10 +4,10 @@ import { expect, test } from '@playwright/test';
 test('an open course list shows the progress of another tab', async ({ page, context }) => {
   await page.goto('./?lesson=none');
   await page.getByRole('button', { name: 'Show all lessons' }).click();
-  const lesson = page.getByRole('listitem').filter({ hasText: 'The first election' });
+  const lesson = page.getByRole('listitem').filter({ hasText: 'Terms and the first election' });
   await expect(lesson).toBeVisible();
-  await (await context.newPage()).goto('./?lesson=03-first-election&beat=2');
-  await expect(lesson).toContainText('2 of 7');
+  await (await context.newPage()).goto('./?lesson=terms-and-elections&beat=2');
+  await expect(lesson).toContainText(/step 2 of \d/);
 });
 
 test('samples of real clusters move out of the database of earlier releases', async ({ page }) => {

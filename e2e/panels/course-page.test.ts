@@ -1,0 +1,142 @@
+/** Browser tests for the Course page, its paths, saved progress and links to numbered lessons. */
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import { axeViolations } from '../support/accessibility.ts';
+import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
+import { expect, test } from '../support/playground.ts';
+import { LOADS_PAGE } from '../support/shared-tab.ts';
+
+// A reused page has a `scope` parameter, which would appear in the addresses checked here.
+test.use(LOADS_PAGE);
+
+const readJson = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
+const { renamed } = readJson('content/course.json') as { renamed: Record<string, string> };
+const { lessons } = readJson('src/web/features/course/page/catalog.json') as {
+  lessons: { name: string; beats: number }[];
+};
+const stepsOf = (name: string): number => lessons.find((each) => each.name === name)?.beats ?? 0;
+
+const row = (page: Page, title: string): Locator =>
+  page.getByRole('listitem').getByRole('link', { name: title });
+
+test('the Course page opens a lesson, and saves and loads the progress', async ({ page }) => {
+  const lesson = new LessonCard(page);
+  await page.goto('?page=course');
+  await expect(page.getByRole('link', { name: /^Start: What are etcd/ })).toBeVisible();
+  const link = row(page, 'Replicating and committing');
+  await expect(link).toHaveAttribute('href', '?lesson=replicating-a-write');
+  await expect(link).toHaveAccessibleName(/\d min ?, lesson 4 on your path$/);
+  await page.getByRole('radio', { name: 'The full course' }).check();
+  await expect(link).toHaveAccessibleName(/lesson 7 on your path$/);
+  await link.click();
+  await lesson.isSeen();
+  await lesson.next.click();
+  await lesson.isAt(2);
+  await page.goBack();
+  await expect(link).toContainText('step 2 of');
+  await expect(page.getByRole('link', { name: /^Continue: Replicating/ })).toBeVisible();
+  expect(await axeViolations(page)).toEqual([]);
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save progress' }).click();
+  const file = await (await download).path();
+
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await expect(link).toHaveAttribute('href', '?lesson=replicating-a-write');
+  await page.locator('input[type=file]').setInputFiles(file);
+  await expect(link).toHaveAttribute('href', '?lesson=replicating-a-write&beat=2');
+  await expect(page.getByRole('radio', { name: 'The full course' })).toBeChecked();
+});
+
+test('a phone lists the lessons of the path first, and the others on request', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('?page=course');
+  const rows = page.getByRole('main').getByRole('listitem');
+  await expect(rows).toHaveCount(6);
+  await expect(rows.nth(1)).toBeInViewport();
+  await page.getByRole('button', { name: 'Show all 41 lessons' }).click();
+  await expect(rows).toHaveCount(lessons.length);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+});
+
+test('the invitation starts the short path, and Next follows it', async ({ page, playground }) => {
+  const lesson = new LessonCard(page);
+  await page.goto('?page=course');
+  await page.getByRole('radio', { name: 'Operating etcd' }).check();
+  await playground.goTo('Playground');
+  await page.getByRole('link', { name: /^New to Raft/ }).click();
+  await expect(page).toHaveURL(/\?lesson=what-is-etcd&beat=1$/, LESSON_PATIENCE);
+  await lesson.open('split-votes', stepsOf('split-votes'));
+  await lesson.isSeen();
+  await lesson.next.click();
+  await expect(page).toHaveURL(/\?lesson=replicating-a-write&beat=1$/, LESSON_PATIENCE);
+});
+
+test('the end of the short path offers the full course', async ({ page, playground }) => {
+  const lesson = new LessonCard(page);
+  await lesson.open('election-restriction', stepsOf('election-restriction'));
+  await lesson.isSeen();
+  const end = page.getByRole('region', { name: 'What to do next' });
+  await expect(end.getByRole('link')).toHaveText([/^One more twist/, /^The full course/]);
+  await end.getByRole('link', { name: 'The full course' }).click();
+  await expect(page).toHaveURL(/\?lesson=what-is-etcd&beat=1$/, LESSON_PATIENCE);
+  await playground.goTo('Course');
+  await expect(page.getByRole('radio', { name: 'The full course' })).toBeChecked();
+});
+
+test('progress in the numbered lessons counts for their successors', async ({ page }) => {
+  await page.goto('?page=course');
+  await page.evaluate(
+    (stored) => localStorage.setItem('etcd-playground.course', stored),
+    readFileSync('testdata/progress/storage-1.json', 'utf8'),
+  );
+  await page.reload();
+  await expect(row(page, 'Terms and the first election')).toContainText('done');
+  await expect(row(page, 'Network partitions')).toContainText('started');
+  await expect(page.getByRole('link', { name: /^Continue: Replicating/ })).toHaveAttribute(
+    'href',
+    '?lesson=replicating-a-write',
+  );
+});
+
+test('a link to a numbered lesson ignores its step and is corrected in place', async ({ page }) => {
+  await page.goto('?page=course');
+  await page.goto('?lesson=08-one-put&beat=99');
+  await new LessonCard(page).isAt(1);
+  await expect(page).toHaveURL(/\?lesson=replicating-a-write&beat=1$/);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await page.goBack();
+  await expect(page).toHaveURL(/\?page=course$/);
+});
+
+test('every numbered lesson opens its successor', async ({ page }) => {
+  test.slow();
+  for (const [old, name] of Object.entries(renamed)) {
+    await page.goto(`?lesson=${old}&beat=3`);
+    await expect(page).toHaveURL(new RegExp(`\\?lesson=${name}&beat=1$`));
+    await new LessonCard(page).isAt(1);
+  }
+});
+
+test('the glossary finds a term and links to its lesson, which defines it', async ({ page }) => {
+  await page.goto('?page=course');
+  await page.getByRole('link', { name: 'Glossary' }).click();
+  await expect(page).toHaveURL(/\?page=course\/glossary$/);
+  await page.getByRole('searchbox', { name: 'Find a term' }).fill('key-value');
+  await expect(page.getByRole('term')).toHaveText(['key-value store']);
+  expect(await axeViolations(page)).toEqual([]);
+  await page.getByRole('link', { name: 'What are etcd and Raft?' }).click();
+  await page.locator('dfn', { hasText: 'key-value store' }).hover(LESSON_PATIENCE);
+  await expect(page.locator('.word-card')).toContainText('stores each value under a name');
+});
+
+test('the page for teachers prints the plan of a chapter', async ({ page }) => {
+  await page.goto('?page=course/teachers');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('For teachers');
+  expect(await axeViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Introduction' }).click();
+  await expect(page.getByRole('dialog').getByRole('article')).toHaveText(
+    [/What are etcd and Raft\?/],
+    LESSON_PATIENCE,
+  );
+});
