@@ -104,6 +104,10 @@ export const englishEtcdTerms = {
       'Time to live: how long a lease lasts without renewal. It runs on the leader’s clock, and starts over when the leader changes.',
       'time to live',
     ),
+    serviceDiscovery: term(
+      'service discovery',
+      'Finding the running instances of a service. Each one registers a key with a lease, and clients watch those keys.',
+    ),
     keepAlive: term(
       'keep-alive',
       'A request that renews a lease, which resets its countdown to the full TTL.',

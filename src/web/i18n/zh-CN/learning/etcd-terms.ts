@@ -76,6 +76,10 @@ export const chineseEtcdTerms: typeof englishEtcdTerms = {
       '租约在不续约时的有效时长。它按领导者的时钟计时，领导者更换后重新计时。',
       '存活时间',
     ),
+    serviceDiscovery: term(
+      '服务发现',
+      '查找某个服务正在运行的实例：每个实例注册一个带租约的键，客户端监听这些键。',
+    ),
     keepAlive: term('续约', '为租约续期的请求，使倒计时恢复为完整的 TTL。', '保活'),
   },
   locks: {

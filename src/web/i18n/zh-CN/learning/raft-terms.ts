@@ -142,6 +142,7 @@ export const chineseRaftTerms: typeof englishRaftTerms = {
       '两份日志中，最后一个条目任期较高的那份较新。只有任期相同时，才以较长的那份为新。',
       '新旧',
       '至少一样新',
+      '一样新',
     ),
     electionRestriction: term('选举限制', '如果候选者的日志不如自己的新，成员就拒绝投票给它。'),
     leaderCompleteness: term(
