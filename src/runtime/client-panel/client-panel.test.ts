@@ -27,6 +27,44 @@ async function table(page: Page, key = '', member = 'etcd-1'): Promise<readonly 
   );
 }
 
+describe('the states of the members', () => {
+  const blue = { type: 'value', text: 'blue' };
+
+  it('include the last values when no member is running, also in the past', async () => {
+    const page = await after(
+      'play kill etcd-3; etcdctl put color blue; sleep 1',
+      'play kill etcd-2; play kill etcd-1; sleep 1',
+    );
+    const then = page.frame.now;
+    const expected = { 'etcd-1': blue, 'etcd-2': blue, 'etcd-3': { type: 'absent' } };
+    expect((await page.controller.memberStates('color')).values).toEqual(expected);
+    await page.run('play restart etcd-1; play restart etcd-3; sleep 5', 60 * SECOND);
+    expect((await page.controller.memberStates('color')).values['etcd-3']).toEqual(blue);
+    await page.controller.seek(then);
+    expect((await page.controller.memberStates('color')).values).toEqual(expected);
+  });
+
+  it("read a stopped member's value from history if it had many keys", async () => {
+    const page = await after(
+      'for i in $(seq 20); do etcdctl put a$i v; done; etcdctl put color blue; sleep 1',
+      'play kill etcd-2; etcdctl put color red; sleep 1',
+    );
+    expect((await page.controller.memberStates('color')).values['etcd-2']).toEqual(blue);
+  });
+
+  it('count neither learners nor a member that was removed while it was down', async () => {
+    const page = await after('sleep 6; play kill etcd-3; sleep 1');
+    await page.run(`etcdctl member remove ${page.frame.members[2]?.id}`, 60 * SECOND);
+    await page.run(
+      'etcdctl member add etcd-4 --learner --peer-urls=http://127.0.0.1:2680; sleep 1',
+      60 * SECOND,
+    );
+    const { voters, ...rest } = await page.controller.memberStates(undefined);
+    expect(voters.toSorted()).toEqual(['etcd-1', 'etcd-2']);
+    expect(rest).toEqual({ quorum: 2, removed: ['etcd-3'], values: {} });
+  });
+});
+
 describe('the copies of the keys', () => {
   it.each(['isolate', 'kill'])('show stale and missing values after play %s', async (fault) => {
     const page = await after(

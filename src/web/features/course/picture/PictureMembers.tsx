@@ -74,7 +74,9 @@ export function MemberLabels({ scene, guided: { highlights } }: MembersProps): J
             {(text.role ?? term) !== undefined && (
               <span>
                 {text.role}
-                {text.role !== undefined && term !== undefined && ' · '}
+                {text.role !== undefined &&
+                  term !== undefined &&
+                  (text.isTermBelow ? <br /> : ' · ')}
                 {term !== undefined && (
                   <i {...highlightProps(highlights, isPartOf('term', member.name))}>{term}</i>
                 )}

@@ -8,6 +8,7 @@ export const englishPicture = {
   noData: 'no data',
   timeLeft: (millis: number): string => `${millis} ms left`,
   tally: (votes: number, voters: number): string => `${votes} of ${voters} votes`,
+  preTally: (votes: number, voters: number): string => `${votes} of ${voters} pre-votes`,
   refusals: (count: number): string => `${count} refused`,
   votedFor: (name: string): string => `voted for ${name}`,
   refused: (name: string): string => `refused ${name}`,

@@ -10,6 +10,7 @@ export const chinesePicture: PictureMessages = {
   noData: '无数据',
   timeLeft: (millis) => `还剩 ${millis} ms`,
   tally: (votes, voters) => `得票 ${votes}/${voters}`,
+  preTally: (votes, voters) => `预投票 ${votes}/${voters}`,
   refusals: (count) => `${count} 票拒绝`,
   votedFor: (name) => `投给了 ${name}`,
   refused: (name) => `拒绝了 ${name}`,

@@ -26,13 +26,15 @@ export const NetworkDrawing = memo(function NetworkDrawing({
   const broken = links.filter(({ severed, oneWay }) => severed || oneWay !== undefined);
   return (
     <>
-      {links.map((link) => (
-        <line
-          key={keyOf(link)}
-          className={`link${link.severed ? ' link-severed' : ''}${link.idle ? ' link-idle' : ''}`}
-          {...ends(link)}
-        />
-      ))}
+      <g className={cuts.length > 0 ? 'picture-partitioned' : undefined}>
+        {links.map((link) => (
+          <line
+            key={keyOf(link)}
+            className={`link${link.severed ? ' link-severed' : ''}${link.idle ? ' link-idle' : ''}`}
+            {...ends(link)}
+          />
+        ))}
+      </g>
       {broken.length > 0 && (
         <g
           className="picture-cuts"

@@ -21,6 +21,8 @@ export interface MemberText {
   readonly value:
     | { readonly key: string; readonly text: string; readonly isSet: boolean }
     | undefined;
+  /** Whether the term goes below the role, because the two do not fit on one line. */
+  readonly isTermBelow: boolean;
   /** Votes and faults, most important first. */
   readonly notes: readonly { readonly kind: 'vote' | 'fault'; readonly text: string }[];
 }
@@ -43,11 +45,11 @@ export const isPartOf =
     highlight.kind === kind && (highlight.name ?? name) === name;
 
 function voteNotes(member: MemberView, { members, states, words }: TextContext): string[] {
-  const { tally, refusals, votedFor, refused } = words.picture;
+  const { tally, preTally, refusals, votedFor, refused } = words.picture;
   const count = (state: string): number => member.votes.filter(({ vote }) => vote === state).length;
   if (member.votes.length > 0)
     return [
-      tally(count('granted'), member.votes.length),
+      (member.role === 'pre-candidate' ? preTally : tally)(count('granted'), member.votes.length),
       ...(count('refused') > 0 ? [refusals(count('refused'))] : []),
     ];
   if (member.role === 'leader') {
@@ -91,6 +93,11 @@ export function memberText(member: MemberView, context: TextContext): MemberText
     term:
       details.includes('terms') && member.term > 0 ? words.picture.term(member.term) : undefined,
     value: valueOf(member.name, context),
+    isTermBelow:
+      member.role === 'pre-candidate' &&
+      role !== undefined &&
+      details.includes('terms') &&
+      picture.valueKey !== undefined,
     notes: [
       ...votes.map((text) => ({ kind: 'vote', text }) as const),
       ...(faults === '' ? [] : [{ kind: 'fault', text: faults } as const]),
@@ -110,7 +117,7 @@ export function labelLines(
     texts.some(({ role }) => role !== undefined);
   const notes = Math.max(
     Number(details.includes('votes')),
-    ...texts.map((each) => each.notes.length),
+    ...texts.map((each) => each.notes.length + Number(each.isTermBelow)),
   );
   return 1 + Number(hasRoleLine) + notes + Number(showsTime);
 }

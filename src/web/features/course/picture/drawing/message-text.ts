@@ -148,9 +148,9 @@ export function placeLabels(
       if (box === undefined) continue;
       labels.push({ id: message.id, form: messageForm(message.kind), text, box });
       space = occupy(space, [box]);
-      used.add(longest);
       break;
     }
+    used.add(longest);
     if (labels.length === LABELS_MAX) break;
   }
   return labels;

@@ -123,7 +123,11 @@ export function pictureScene(
   if (voters !== undefined)
     for (const side of sidesOf(frame)) {
       const size = side.filter((name) => voters.includes(name)).length;
-      const near = centerOf(members.filter(({ member }) => side.includes(member.name)));
+      const own = members.filter(({ member }) => side.includes(member.name));
+      // The center of members that are not neighbors would be on another side.
+      const isScattered =
+        cutRuns(names, [side, names.filter((name) => !side.includes(name))]).length > 1;
+      const near = centerOf(isScattered ? own.slice(0, 1) : own);
       addNote('side', words.picture.side(size, voters.length), near);
     }
   const slow = links.filter(({ note, severed }) => note !== '' && !severed);

@@ -1,0 +1,217 @@
+import { describe, expect, it } from 'vitest';
+import type { MemberStates } from '#protocol/data/member-states.ts';
+import type { ClientView, MemberView, MessageView } from '#protocol/frame.ts';
+import type { LessonPicture, PictureDetail, TranscriptEntry } from '#protocol/lesson-picture.ts';
+import { englishPicture } from '#web/i18n/en/learning/picture.ts';
+import { english } from '#web/i18n/en/messages.ts';
+import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
+import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
+import { describeMember, memberText } from '#web/features/course/picture/drawing/member-text.ts';
+import { isShown, messageTexts } from '#web/features/course/picture/drawing/message-text.ts';
+
+const words = { page: english, picture: englishPicture };
+const pictureOf = (
+  details: readonly PictureDetail[],
+  rest: Partial<LessonPicture> = {},
+): LessonPicture => ({
+  hasCluster: true,
+  details,
+  valueKey: undefined,
+  panel: undefined,
+  prefix: '',
+  ...rest,
+});
+
+describe('a member', () => {
+  const known: MemberStates = {
+    voters: ['etcd-1', 'etcd-2', 'etcd-3'],
+    quorum: 2,
+    removed: [],
+    values: {},
+  };
+  const described = (
+    members: readonly MemberView[],
+    picture: LessonPicture,
+    states = known,
+  ): string[] =>
+    members.map((each) => describeMember(memberText(each, { members, picture, states, words })));
+
+  it('has only a name and a status unless the picture asks for more', () => {
+    const members = [
+      sampleMember(1, { name: 'default', role: 'leader', vote: 'default' }),
+      sampleMember(2, { life: 'crashed' }),
+      sampleMember(3, { life: 'dead' }),
+      sampleMember(4, { learner: true }),
+    ];
+    expect(described(members, pictureOf([]), { ...known, removed: ['etcd-3'] })).toEqual([
+      'etcd',
+      'etcd-2, crashed',
+      'etcd-3, removed',
+      'etcd-4, learner',
+    ]);
+  });
+
+  it('keeps its term and value while it is down, and its role while it is frozen', () => {
+    const members = [
+      sampleMember(1, { life: 'frozen', role: 'leader' }),
+      sampleMember(2, { life: 'dead', role: 'leader' }),
+      sampleMember(3, { term: 3 }),
+    ];
+    const values = {
+      'etcd-1': { type: 'absent' },
+      'etcd-2': { type: 'value', text: 'blue' },
+      'etcd-3': { type: 'unknown' },
+    } as const;
+    expect(
+      described(members, pictureOf(['roles', 'terms'], { valueKey: 'color' }), {
+        ...known,
+        values,
+      }),
+    ).toEqual([
+      'etcd-1, frozen, leader, term 2, color: empty',
+      'etcd-2, down, term 2, color: blue',
+      'etcd-3, follower, term 3, color: no data',
+    ]);
+  });
+
+  it('shows granted and refused votes on both sides', () => {
+    const votes = [
+      { name: 'etcd-1', vote: 'granted' },
+      { name: 'etcd-2', vote: 'granted' },
+      { name: 'etcd-3', vote: 'refused' },
+      { name: 'etcd-4', vote: 'pending' },
+    ] as const;
+    const members = [
+      sampleMember(1, { role: 'candidate', vote: 'etcd-1', votes }),
+      sampleMember(2, { vote: 'etcd-1' }),
+      sampleMember(3),
+      sampleMember(4),
+    ];
+    expect(described(members, pictureOf(['votes']))).toEqual([
+      'etcd-1, 2 of 4 votes, 1 refused',
+      'etcd-2, voted for etcd-1',
+      'etcd-3, refused etcd-1',
+      'etcd-4',
+    ]);
+  });
+
+  it('counts only the votes of its own term once it is the leader', () => {
+    const members = [
+      sampleMember(1, { role: 'leader', vote: 'etcd-1' }),
+      sampleMember(2, { vote: 'etcd-1' }),
+      sampleMember(3, { vote: 'etcd-1', term: 1 }),
+    ];
+    expect(described(members, pictureOf(['votes']))[0]).toBe('etcd-1, 2 of 3 votes');
+  });
+});
+
+describe('a message', () => {
+  const fields = [
+    ['index', '8'],
+    ['logTerm', '2'],
+    ['commit', '7'],
+  ] as const;
+  const textsOf = (changed: Partial<MessageView>, rest: Partial<LessonPicture> = {}) =>
+    messageTexts(sampleMessage({ fields, term: 3, ...changed }), pictureOf([], rest), words);
+
+  it.each([
+    [{ kind: 'append' }, ['AppendEntries · entry 9', 'entry 9']],
+    [{ kind: 'append', entries: 3 }, ['AppendEntries · entries 9–11', 'entries 9–11']],
+    [{ kind: 'append', entries: 0 }, ['AppendEntries · commit 7', 'commit 7']],
+    [{ kind: 'append-ack' }, ['has entry 8']],
+    [{ kind: 'append-nack' }, ['rejected']],
+    [{ kind: 'vote' }, ['RequestVote · term 3', 'RequestVote']],
+    [{ kind: 'vote-grant' }, ['vote granted']],
+    [{ kind: 'snapshot' }, ['snapshot']],
+    [{ kind: 'call' }, []],
+  ] as const)('%j has the labels %j', (message, texts) => {
+    expect(textsOf(message)).toEqual(texts);
+  });
+
+  it('names the log position that it is checked against if the log is shown', () => {
+    expect(textsOf({ kind: 'vote' }, { panel: 'log' })[0]).toBe(
+      'RequestVote · term 3 · last entry 8 (term 2)',
+    );
+    expect(textsOf({ kind: 'append' }, { panel: 'log' })[0]).toBe(
+      'AppendEntries · entry 9 · after 8 (term 2)',
+    );
+  });
+
+  it.each([
+    [[], ['call']],
+    [['messages'], ['call', 'vote']],
+    [['heartbeats'], ['call', 'heartbeat', 'heartbeat-ack']],
+  ] as const)('is drawn with the details %j if it is one of %j', (details, shown) => {
+    const kinds = ['call', 'vote', 'heartbeat', 'heartbeat-ack'] as const;
+    expect(kinds.filter((kind) => isShown(sampleMessage({ kind }), pictureOf(details)))).toEqual(
+      shown,
+    );
+  });
+});
+
+describe('a client', () => {
+  const entry = (
+    line: string,
+    text: string,
+    rest: Partial<TranscriptEntry> = {},
+  ): TranscriptEntry => ({
+    at: 10,
+    client: 'anna',
+    member: 'etcd-2',
+    line: `etcdctl ${line}`,
+    input: '',
+    output: [{ at: 20, text, isError: text.includes('Error') }],
+    isCurrent: true,
+    ...rest,
+  });
+  const busy: ClientView = {
+    name: 'anna_1',
+    frozen: false,
+    activity: 'put color blue',
+    endpoint: 'localhost:2579',
+  };
+  const shown = (
+    now: number,
+    transcript: readonly TranscriptEntry[],
+    clients: readonly ClientView[] = [],
+  ): string[] =>
+    clientTexts(
+      { now, clients, members: sampleMembers(3) },
+      { transcript, highlights: [] },
+      words,
+    ).map(({ name, request, result, member }) =>
+      [name, request, result, member].filter(Boolean).join(' | '),
+    );
+
+  it('waits until the response arrives', () => {
+    const put = [entry('--command-timeout=1s put color blue', 'OK\n')];
+    expect(shown(15, put, [busy])).toEqual(['anna | put color blue | waiting… | etcd-3']);
+    expect(shown(15, put, [{ ...busy, frozen: true }])).toEqual([
+      'anna | put color blue | frozen | etcd-3',
+    ]);
+    expect(shown(20, put)).toEqual(['anna | put color blue | OK | etcd-2']);
+  });
+
+  it.each([
+    ['get color', 'color\nblue\n', 'blue'],
+    ['get color', '', 'not found'],
+    ['put a b', '{"level":"warn"}\nError: etcdserver: request timed out\n', 'request timed out'],
+    ['txn', 'FAILURE\n\ncolor\nred\n', 'FAILURE'],
+    ['watch color', 'PUT\ncolor\nred\nPUT\ncolor\nblue\n', 'PUT color blue'],
+    ['member list', '+---+\n| ID |\n+---+\n', 'done'],
+  ])('summarizes the output of %s, %j, as %s', (line, output, result) => {
+    expect(shown(30, [entry(line, output)])).toEqual([`anna | ${line} | ${result} | etcd-2`]);
+  });
+
+  it('is hidden if only an earlier step used it', () => {
+    expect(shown(30, [entry('put a b', 'OK\n', { isCurrent: false })])).toEqual([]);
+  });
+
+  it('shows no earlier result before the request of this step is sent', () => {
+    const transcript = [
+      entry('put a b', 'OK\n', { isCurrent: false }),
+      entry('get a', 'a\nb\n', { at: 40 }),
+    ];
+    expect(shown(30, transcript)).toEqual(['anna']);
+  });
+});

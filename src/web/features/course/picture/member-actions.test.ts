@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { actionsFor } from '#web/features/course/picture/member-actions.ts';
+
+it('offers only the unused actions that name the member', () => {
+  const actions = [
+    { lines: ['play kill etcd-1'], isUsed: true },
+    { lines: ['play kill etcd-10'], isUsed: false },
+    { lines: ['play run 1s', 'at etcd-1: etcdctl get a'], isUsed: false },
+    { lines: ['play partition etcd-1,etcd-2 / etcd-3'], isUsed: false },
+  ].map((action) => ({ ...action, label: { en: 'Act' } }));
+  expect(actionsFor('etcd-1', actions)).toEqual(actions.slice(2));
+});
