@@ -80,7 +80,7 @@ export class MemberDetails {
  * Returns a string that changes whenever a member's log, votes or progress may have changed.
  * Heartbeats alone do not affect it.
  */
-function fingerprint({ incarnation, status }: SimMember, facts: number): string {
+function fingerprint({ incarnation, status, nextEvent }: SimMember, facts: number): string {
   if (status === undefined) return '';
   const { role, term, commit, applied, firstIndex, lastIndex, lastTerm, saving } = status;
   const own = [
@@ -94,5 +94,7 @@ function fingerprint({ incarnation, status }: SimMember, facts: number): string 
     lastTerm,
     saving,
   ].join('/');
-  return role === 'follower' ? own : `${own}/${facts}`;
+  if (role === 'follower') return own;
+  // Counting a vote is a trace event, but not an item in the feed.
+  return `${own}/${role === 'leader' ? facts : nextEvent}`;
 }
