@@ -23,6 +23,9 @@ import { PictureSummary } from '#web/features/course/picture/PictureSummary.tsx'
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
 import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
 
+/** The smallest drawing, in pixels, whose labels can have an optional line. */
+const ROOMY = { width: 620, height: 340 } as const;
+
 interface PictureProps {
   readonly lesson: LessonView;
   readonly guided: GuidedView;
@@ -38,14 +41,15 @@ function Stage({ lesson, guided, frame, states, size }: StageProps): JSX.Element
   const words = usePictureWords();
   const { picture, highlights } = guided;
   const { members, links, partition } = frame;
+  const isRoomy = size.width >= ROOMY.width && size.height >= ROOMY.height;
   const texts = useMemo(
-    () => members.map((member) => memberText(member, { members, picture, states, words })),
-    [members, picture, states, words],
+    () => members.map((member) => memberText(member, { members, picture, states, words, isRoomy })),
+    [members, picture, states, words, isRoomy],
   );
   const clients = clientTexts(frame, guided, words);
   const lines = labelLines(
     texts,
-    picture,
+    { picture, isRoomy },
     highlights.some(({ kind }) => kind === 'timer'),
   );
   const hasValues = picture.valueKey !== undefined;

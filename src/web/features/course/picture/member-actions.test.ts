@@ -10,3 +10,9 @@ it('offers only the unused actions that name the member', () => {
   ].map((action) => ({ ...action, label: { en: 'Act' } }));
   expect(actionsFor('etcd-1', actions)).toEqual(actions.slice(2));
 });
+
+it('offers a partition only on the members that its label names', () => {
+  const lines = ['play partition etcd-1 / etcd-2,etcd-3'];
+  const actions = [{ label: { en: 'Cut off etcd-1' }, lines, isUsed: false }];
+  expect(['etcd-1', 'etcd-2'].map((name) => actionsFor(name, actions))).toEqual([actions, []]);
+});

@@ -77,7 +77,7 @@ function clientText(
   { now, clients, members }: ClientFrame,
   { page, picture: { client: words } }: PictureWords,
 ): ClientText {
-  const name = isUser(id) ? page.you : id === 'client' ? words.name : id;
+  const name = isUser(id) ? words.name : id;
   const busy = clients.findLast((each) => shownClientName(each.name) === id && isBusy(each));
   const started = entries.filter(({ at }) => at <= now);
   // An earlier result would look like the response to a request that this step has yet to send.

@@ -33,6 +33,8 @@ export interface TextContext {
   /** Undefined until the first query returns. */
   readonly states: MemberStates | undefined;
   readonly words: PictureWords;
+  /** Whether a label has room for a candidate's refusals, which the voters' labels also show. */
+  readonly isRoomy: boolean;
 }
 
 /** etcd names a member `default` unless it is given a name. */
@@ -44,13 +46,14 @@ export const isPartOf =
   (highlight: LessonHighlight): boolean =>
     highlight.kind === kind && (highlight.name ?? name) === name;
 
-function voteNotes(member: MemberView, { members, states, words }: TextContext): string[] {
+function voteNotes(member: MemberView, context: TextContext): string[] {
+  const { members, states, words, isRoomy } = context;
   const { tally, preTally, refusals, votedFor, refused } = words.picture;
   const count = (state: string): number => member.votes.filter(({ vote }) => vote === state).length;
   if (member.votes.length > 0)
     return [
       (member.role === 'pre-candidate' ? preTally : tally)(count('granted'), member.votes.length),
-      ...(count('refused') > 0 ? [refusals(count('refused'))] : []),
+      ...(isRoomy && count('refused') > 0 ? [refusals(count('refused'))] : []),
     ];
   if (member.role === 'leader') {
     // A leader drops its tally, but each voter still has its vote.
@@ -108,7 +111,7 @@ export function memberText(member: MemberView, context: TextContext): MemberText
 /** Returns the number of lines to reserve for each label, so that a vote does not move the ring. */
 export function labelLines(
   texts: readonly MemberText[],
-  { details, valueKey }: LessonPicture,
+  { picture: { details, valueKey }, isRoomy }: Pick<TextContext, 'picture' | 'isRoomy'>,
   showsTime: boolean,
 ): number {
   const hasRoleLine =
@@ -116,7 +119,7 @@ export function labelLines(
     (details.includes('terms') && valueKey !== undefined) ||
     texts.some(({ role }) => role !== undefined);
   const notes = Math.max(
-    Number(details.includes('votes')),
+    details.includes('votes') ? 1 + Number(isRoomy) : 0,
     ...texts.map((each) => each.notes.length + Number(each.isTermBelow)),
   );
   return 1 + Number(hasRoleLine) + notes + Number(showsTime);

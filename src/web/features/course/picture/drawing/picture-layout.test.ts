@@ -90,7 +90,7 @@ describe.each(SIZES)('on %s', (_, width, height) => {
         height,
       );
       const texts = members.map((each) =>
-        memberText(each, { members, picture, states: undefined, words }),
+        memberText(each, { members, picture, states: undefined, words, isRoomy: false }),
       );
       const partition = [names.slice(0, 2), names.slice(2)];
       const split = pictureScene(layout, { members, links: [], partition }, texts, names, words);

@@ -34,7 +34,9 @@ describe('a member', () => {
     picture: LessonPicture,
     states = known,
   ): string[] =>
-    members.map((each) => describeMember(memberText(each, { members, picture, states, words })));
+    members.map((each) =>
+      describeMember(memberText(each, { members, picture, states, words, isRoomy: true })),
+    );
 
   it('has only a name and a status unless the picture asks for more', () => {
     const members = [
