@@ -109,14 +109,12 @@ test('a link to a numbered lesson ignores its step and is corrected in place', a
   await expect(page).toHaveURL(/\?page=course$/);
 });
 
-test('every numbered lesson opens its successor', async ({ page }) => {
-  test.slow();
-  for (const [old, name] of Object.entries(renamed)) {
+for (const [old, name] of Object.entries(renamed))
+  test(`?lesson=${old} opens ${name}`, async ({ page }) => {
     await page.goto(`?lesson=${old}&beat=3`);
-    await expect(page).toHaveURL(new RegExp(`\\?lesson=${name}&beat=1$`));
     await new LessonCard(page).isAt(1);
-  }
-});
+    await expect(page).toHaveURL(new RegExp(`\\?lesson=${name}&beat=1$`));
+  });
 
 test('the glossary finds a term and links to its lesson, which defines it', async ({ page }) => {
   await page.goto('?page=course');

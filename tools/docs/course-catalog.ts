@@ -23,10 +23,10 @@ export const OUTLINE = JSON.parse(
 const WORDS_PER_MINUTE = 200;
 /** Time to watch a step, and to decide or act if it asks for that. */
 const STEP_SECONDS: Readonly<Record<LessonStep['type'], number>> = {
-  see: 3,
-  understand: 3,
-  predict: 8,
-  do: 6,
+  see: 5,
+  understand: 5,
+  predict: 12,
+  do: 10,
 };
 
 /** Returns the text that every learner reads, without notes and explanations of wrong answers. */

@@ -1,4 +1,7 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, extname } from 'node:path';
 import { expect, it } from 'vitest';
+import { nonEmpty } from '#base/testing/non-empty.ts';
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { courseTerms, findTerm } from '#web/features/course/glossary/course-terms.ts';
 import { translation } from '#web/i18n/zh-CN/translation.ts';
@@ -21,6 +24,21 @@ it('has a unique ID and a definition in both languages for each term', () => {
 it('finds every term by its name in the lesson that teaches it', () => {
   for (const terms of [english, chinese])
     for (const { id, name, lesson } of terms) expect(findTerm(terms, name, lesson)?.id).toBe(id);
+});
+
+it('defines every bold term of the lessons and their translations', () => {
+  const files = readdirSync('content/lessons', { recursive: true, encoding: 'utf8' });
+  const bold = files
+    .filter(extname)
+    .flatMap((file) =>
+      [...readFileSync(`content/lessons/${file}`, 'utf8').matchAll(/\*\*([^*\n]+)\*\*/g)].map(
+        ([, phrase = '']) => ({ lesson: basename(file, extname(file)), phrase }),
+      ),
+    );
+  // The Chinese terms include the English forms.
+  expect(
+    nonEmpty(bold, 'bold terms').filter(({ lesson, phrase }) => !findTerm(chinese, phrase, lesson)),
+  ).toEqual([]);
 });
 
 it.each([
