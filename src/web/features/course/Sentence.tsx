@@ -18,7 +18,7 @@ export function useLocalizeLessonText(): (text: LessonText) => LocalizedText {
 export const HasMarkup = createContext<boolean | undefined>(undefined);
 
 export function Span({ span: { type, text } }: { readonly span: TextSpan }): JSX.Element {
-  if (type === 'code') return <code className="lesson-code">{text}</code>;
+  if (type === 'code') return <code>{text}</code>;
   if (type === 'plain') return <NonBreakingNames text={text} />;
   return (
     <strong>

@@ -6,7 +6,7 @@
 import { useEffect, useState, type JSX } from 'react';
 import type { LessonSheet, LessonText, SheetStep } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { commandOfAction } from '#web/features/course/card/action-command.ts';
+import { commandOfAction } from '#web/features/course/action-command.ts';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { HasMarkup, Sentence } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

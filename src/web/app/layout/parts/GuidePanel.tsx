@@ -8,7 +8,7 @@ const TakeoverPanel = lazy(async () => ({
   default: (await import('#web/features/takeover/TakeoverPanel.tsx')).TakeoverPanel,
 }));
 const LessonPanel = lazy(async () => ({
-  default: (await import('#web/features/course/LessonPanel.tsx')).LessonPanel,
+  default: (await import('#web/features/course/card/LessonPanel.tsx')).LessonPanel,
 }));
 
 /** Returns whether there is anything to show beside the cluster. */

@@ -4,7 +4,7 @@ import { useState, type JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { commandOfAction } from '#web/features/course/card/action-command.ts';
+import { commandOfAction } from '#web/features/course/action-command.ts';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { commandOfAction } from '#web/features/course/card/action-command.ts';
+import { commandOfAction } from '#web/features/course/action-command.ts';
 
 it.each([
   [['etcdctl put a 1', 'play run 1s'], 'etcdctl put a 1'],
