@@ -26,7 +26,7 @@ function render(flags: DataFlags, element: React.JSX.Element): string {
     checkSketch: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     findDecision: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
     readIncident: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
-    lessons: { names: [], text: async () => undefined },
+    lessons: { text: async () => undefined },
     wall: () => 0,
     copy: async () => true,
     addressWith: (fragment) => fragment,
