@@ -3,7 +3,7 @@
 import { mean } from 'd3';
 import { elementAt } from '#base/assert.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
-import { between, offsetRight, rounded, type Point } from '#web/shared/drawing/point.ts';
+import { between, offsetRight, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
 import {
   boxAt,
   occupy,
@@ -64,7 +64,12 @@ function cutPath(
     const a = elementAt(slots, (at + slots.length - 1) % slots.length).place;
     const b = elementAt(slots, at % slots.length).place;
     const middle = between(a, b, 0.5);
-    const outside = offsetRight(middle, a, b, -OVERHANG[isCompact ? 'compact' : 'wide']);
+    const overhang = OVERHANG[isCompact ? 'compact' : 'wide'];
+    // Between two members, the middle is the center, which gives no direction.
+    const outside =
+      slots.length === 2
+        ? offsetRight(middle, a, b, -2 * overhang)
+        : towards(middle, center, -overhang);
     const inBox = { x: outside.x, y: Math.max(4, Math.min(outside.y, height - 4)) };
     return [inBox, middle, between(middle, center, 0.85)]
       .map(rounded)
