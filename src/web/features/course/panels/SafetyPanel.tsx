@@ -5,6 +5,7 @@ import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 
 const FIGURE_3 = [
@@ -20,6 +21,7 @@ export function SafetyPanel({ guided }: { readonly guided: GuidedView }): JSX.El
   const { property: describe, states } = useInspectMessages().safety;
   const violated =
     useAppState(({ frame }) => frame?.safety)?.filter(({ state }) => state === 'violated') ?? [];
+  const hasRoom = !useMedia(NARROW) && !guided.picture.hasCluster;
   const others = violated.filter(({ property }) => !FIGURE_3.some((each) => each === property));
   return (
     <PanelCard guided={guided} title={messages.title} note={messages.note}>
@@ -38,7 +40,9 @@ export function SafetyPanel({ guided }: { readonly guided: GuidedView }): JSX.El
                     {describe(property).name}
                   </th>
                   <td title={describe(property).meaning}>
-                    <span>{messages.meanings[property]}</span>
+                    <span>
+                      {hasRoom ? describe(property).meaning : messages.meanings[property]}
+                    </span>
                     {isViolated && (
                       <strong>{messages.violatedBy(violation.members, violation.index)}</strong>
                     )}

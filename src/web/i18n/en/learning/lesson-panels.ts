@@ -20,6 +20,8 @@ export const englishLessonPanels = {
       copies === 0
         ? `No member has entry ${index}`
         : `Entry ${index} is on ${copies} of ${members} ${members === 1 ? 'member' : 'members'}`,
+    compacted: (index: number, count: number, members: number): string =>
+      `Entry ${index} is compacted on ${count} of ${members} members`,
     conflict: (index: number): string => `The logs have different entries at index ${index}`,
     choose: (index: number): string => `Choose entry ${index}`,
     chooseHint: 'Choose a column to answer',

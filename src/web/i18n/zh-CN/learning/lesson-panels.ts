@@ -22,6 +22,7 @@ export const chineseLessonPanels: typeof englishLessonPanels = {
       copies === 0
         ? `没有成员拥有条目 ${index}`
         : `${members} 个成员中有 ${copies} 个拥有条目 ${index}`,
+    compacted: (index, count, members) => `${members} 个成员中有 ${count} 个已压缩条目 ${index}`,
     conflict: (index) => `各日志在索引 ${index} 处的条目不同`,
     choose: (index) => `选择条目 ${index}`,
     chooseHint: '请选择一列作答',

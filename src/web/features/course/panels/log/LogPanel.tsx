@@ -18,7 +18,8 @@ import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/course/panels/log/log-panel.css';
 
 /** Widths in characters. The ruler is a hidden element that converts them to px. */
-const WIDTH = { ruler: 10, name: 8, facts: 28, briefFacts: 17, callout: 20, wide: 88 } as const;
+const WIDTH = { ruler: 10, name: 8, facts: 25, briefFacts: 16, callout: 20, wide: 88 } as const;
+const FACT_STYLES = ['facts', 'briefFacts'] as const;
 const STATES = ['uncommitted', 'committed', 'applied'] as const;
 
 interface LogTableProps {
@@ -26,7 +27,7 @@ interface LogTableProps {
   readonly members: readonly MemberView[];
   readonly layout: LogLayout;
   /** How highlighted rows show their commit index and last entry, if there are any. */
-  readonly facts: 'facts' | 'briefFacts' | undefined;
+  readonly facts: (typeof FACT_STYLES)[number] | undefined;
 }
 
 function LogTable({ guided, members, layout, facts }: LogTableProps): JSX.Element {
@@ -57,7 +58,7 @@ function LogTable({ guided, members, layout, facts }: LogTableProps): JSX.Elemen
                   }
                 />
               ))}
-              {highlights.some((each) => isRowOf(each, member)) && (
+              {facts !== undefined && highlights.some((each) => isRowOf(each, member)) && (
                 <>
                   <td className="panel-fact">{member.commit}</td>
                   <td className="panel-fact">
@@ -90,8 +91,10 @@ function Callouts({ guided, members }: Pick<LogTableProps, 'guided' | 'members'>
   const texts = guided.highlights.flatMap(({ kind, name, index }) => {
     if (kind !== 'entry' || name !== undefined || index === undefined) return [];
     const copies = countCopies(current, index);
-    return copies === 'conflict'
-      ? messages.conflict(index)
+    if (copies === 'conflict') return messages.conflict(index);
+    const compacted = current.filter(({ log }) => log.compactedTo >= index).length;
+    return compacted > 0
+      ? messages.compacted(index, compacted, current.length)
       : messages.copies(index, copies, current.length);
   });
   return (
@@ -112,20 +115,25 @@ export function LogPanel({ guided }: { readonly guided: GuidedView }): JSX.Eleme
   const width = (bodySize.width / Math.max(1, rulerSize.width)) * WIDTH.ruler;
   const isWide = width >= WIDTH.wide;
   const hasFacts = guided.highlights.some(({ kind }) => kind === 'row');
-  const facts = hasFacts ? (isWide ? 'facts' : 'briefFacts') : undefined;
   const entries = guided.highlights.filter(({ kind }) => kind === 'entry');
   const hasCallout = question !== undefined || entries.some(({ name }) => name === undefined);
   const pinned = [...entries.map(({ index }) => index), question?.chosen, question?.right];
-  const layout = logLayout(members, {
-    room:
-      width -
-      WIDTH.name -
-      (facts === undefined ? 0 : WIDTH[facts]) -
-      (isWide && hasCallout ? WIDTH.callout : 0),
-    pinned: pinned.map(Number).filter((index) => index > 0),
-    hasTerms: guided.picture.details.includes('terms'),
-    noOp: messages.noOp,
-  });
+  const layoutBeside = (facts: LogTableProps['facts']): LogLayout =>
+    logLayout(members, {
+      room:
+        width -
+        WIDTH.name -
+        (facts === undefined ? 0 : WIDTH[facts]) -
+        (isWide && hasCallout ? WIDTH.callout : 0),
+      pinned: pinned.map(Number).filter((index) => index > 0),
+      hasTerms: guided.picture.details.includes('terms'),
+      noOp: messages.noOp,
+    });
+  // Readable entries matter more than the facts, which repeat what a row already shows.
+  const facts = hasFacts
+    ? FACT_STYLES.find((style) => (isWide || style !== 'facts') && layoutBeside(style).fits)
+    : undefined;
+  const layout = layoutBeside(facts);
   const legend = STATES.map((state) => (
     <span key={state} className="panel-entry term-0" data-state={state}>
       {messages[state]}

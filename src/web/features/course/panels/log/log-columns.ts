@@ -14,7 +14,7 @@ export interface LogColumn {
 export interface ColumnOptions {
   /** Indexes that get a column even if they do not exist or do not fit. */
   readonly pinned: readonly number[];
-  /** The available width, and the width of a range, in characters. */
+  /** The available width, and the width of the first range, in characters. */
   readonly room: number;
   readonly rangeWidth: number;
   readonly widthOf: (index: number) => number;
@@ -46,8 +46,8 @@ function columnsFor(
   const columns: LogColumn[] = [];
   const foldUpTo = (to: number): void => {
     const from = (columns.at(-1)?.to ?? 0) + 1;
-    if (from <= to)
-      columns.push({ type: to <= startup ? 'startup' : 'elided', from, to, width: rangeWidth });
+    const width = from === 1 ? rangeWidth : Math.min(rangeWidth, `${from}-${to}`.length + 2);
+    if (from <= to) columns.push({ type: to <= startup ? 'startup' : 'elided', from, to, width });
   };
   for (const index of [...indexes].toSorted((a, b) => a - b)) {
     foldUpTo(index - 1);

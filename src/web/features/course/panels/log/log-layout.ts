@@ -7,6 +7,8 @@ import { cellAt, logColumns, type LogColumn } from '#web/features/course/panels/
 export interface LogLayout {
   readonly columns: readonly LogColumn[];
   readonly textOf: (cell: LogCell) => string;
+  /** False if the columns that must be shown have to be squeezed. */
+  readonly fits: boolean;
 }
 
 interface LayoutOptions {
@@ -43,7 +45,8 @@ function layoutWith(
   };
   const hasSnapshot = members.some(({ log }) => log.compactedTo > 0);
   const rangeWidth = (hasSnapshot ? 16 : 10) - (isBrief ? 2 : 0);
-  return { columns: logColumns(members, { pinned, room, rangeWidth, widthOf }), textOf };
+  const columns = logColumns(members, { pinned, room, rangeWidth, widthOf });
+  return { columns, textOf, fits: columns.reduce((sum, { width }) => sum + width, 0) <= room };
 }
 
 export function logLayout(members: readonly MemberView[], options: LayoutOptions): LogLayout {
@@ -51,6 +54,5 @@ export function logLayout(members: readonly MemberView[], options: LayoutOptions
   const brief = layoutWith(members, options, true);
   const entries = ({ columns }: LogLayout): number =>
     Math.min(ENOUGH_ENTRIES, columns.filter(({ type }) => type === 'entry').length);
-  const fits = full.columns.reduce((sum, { width }) => sum + width, 0) <= options.room;
-  return fits && entries(full) >= entries(brief) ? full : brief;
+  return full.fits && entries(full) >= entries(brief) ? full : brief;
 }

@@ -69,6 +69,14 @@ describe('the columns', () => {
     expect(shown([member([2])], 9, [4, 10])).toBe('startup:1-3 4 startup:5-8 9 10');
   });
 
+  it('report when the highlighted entries do not fit', () => {
+    const options = { pinned: [10, 14], hasTerms: true, noOp: 'no-op' };
+    expect([40, 60].map((room) => logLayout([member(LONG)], { ...options, room }).fits)).toEqual([
+      false,
+      true,
+    ]);
+  });
+
   it('leave out the only key when that makes room for more entries', () => {
     const options = { pinned: [], hasTerms: true, noOp: 'no-op' };
     const textIn = (room: number): string =>

@@ -17,13 +17,11 @@ const VALUE_BYTES_MAX = 200;
 /** Returns the number of rows that the table has room for. */
 export const rowLimit = ({ picture }: GuidedView): number => (picture.hasCluster ? 5 : 7);
 
-/** A key whose directories are shortened before its last segment is. */
+/** A key that is shortened at its start, because keys with a common prefix differ at the end. */
 export function KeyName({ name }: { readonly name: string }): JSX.Element {
-  const at = Math.max(0, name.lastIndexOf('/'));
   return (
     <span className="panel-key" title={name}>
-      <span>{name.slice(0, at)}</span>
-      <span>{name.slice(at)}</span>
+      <bdi dir="ltr">{name}</bdi>
     </span>
   );
 }
