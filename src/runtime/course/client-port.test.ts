@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
-import { COURSE_LESSONS } from '#runtime/testing/course-files.ts';
+import { COURSE_LESSONS } from '#node/cli/testing/course-files.ts';
 import { hostPortsFrom } from '#base/text/host-ports.ts';
 import { readFromTab } from '#sim/external-clients/wire.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { solutionOf } from '#runtime/lessons/guided/attempt.ts';
-import { COURSE_LESSONS, courseLesson, courseText } from '#runtime/testing/course-files.ts';
+import { COURSE_LESSONS, courseLesson, courseText } from '#node/cli/testing/course-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { courseText } from '#runtime/testing/course-files.ts';
+import { courseText } from '#node/cli/testing/course-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 

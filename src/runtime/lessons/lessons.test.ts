@@ -8,7 +8,7 @@ import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
 import { isGuided, isQuiz, type Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
-import { COURSE_LESSONS, courseLesson } from '#runtime/testing/course-files.ts';
+import { COURSE_LESSONS, courseLesson } from '#node/cli/testing/course-files.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 

@@ -7,7 +7,7 @@ import { withTranslations } from '#protocol/lesson-translation.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
-const FOLDER = new URL('../../../content/lessons/', import.meta.url);
+const FOLDER = new URL('../../../../content/lessons/', import.meta.url);
 
 export const COURSE_LESSONS: readonly string[] = nonEmpty(
   readdirSync(FOLDER).flatMap((file) => /^(.+)\.play$/.exec(file)?.[1] ?? []),
