@@ -15,7 +15,7 @@ import { incidentScene } from '#web/features/analysis/incident/drawing/incident-
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
 import { logScene } from '#web/features/log/drawing/log-scene.ts';
 import { MemberLabel } from '#web/features/cluster/drawing/MemberLabel.tsx';
-import { isDown, memberRole } from '#web/features/member/member-status.ts';
+import { isDown, memberRole } from '#web/i18n/member-status.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import {
   BundleDrawing,

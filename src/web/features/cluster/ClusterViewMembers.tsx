@@ -18,7 +18,7 @@ import {
   memberLabel,
   memberRole,
   memberWarnings,
-} from '#web/features/member/member-status.ts';
+} from '#web/i18n/member-status.ts';
 
 /** The only part of a member that renders on every animation frame, because its timer moves. */
 function LiveDisc({

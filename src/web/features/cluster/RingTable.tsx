@@ -12,7 +12,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { formatMemberFaults, memberStatus } from '#web/features/member/member-status.ts';
+import { formatMemberFaults, memberStatus } from '#web/i18n/member-status.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 /** Maximum number of messages listed. */

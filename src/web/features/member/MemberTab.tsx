@@ -9,7 +9,7 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 import { MemberInspector } from '#web/features/member/MemberInspector.tsx';
 import { MemberActions } from '#web/features/member/MemberCard.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { memberStatus } from '#web/features/member/member-status.ts';
+import { memberStatus } from '#web/i18n/member-status.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 

@@ -12,7 +12,7 @@ import { highlightProps } from '#web/features/course/highlight.ts';
 import { boxStyle } from '#web/features/course/picture/drawing/box-style.ts';
 import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
 import { labelLines, memberText } from '#web/features/course/picture/drawing/member-text.ts';
-import { NetworkDrawing } from '#web/features/course/picture/drawing/NetworkDrawing.tsx';
+import { NetworkDrawing } from '#web/features/course/picture/NetworkDrawing.tsx';
 import { layOutPicture } from '#web/features/course/picture/drawing/picture-layout.ts';
 import { pictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
 import { MemberButtons } from '#web/features/course/picture/MemberButtons.tsx';

@@ -8,7 +8,7 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { boxStyle } from '#web/features/course/picture/drawing/box-style.ts';
 import { isPartOf } from '#web/features/course/picture/drawing/member-text.ts';
-import { PictureMemberDrawing } from '#web/features/course/picture/drawing/PictureMemberDrawing.tsx';
+import { PictureMemberDrawing } from '#web/features/course/picture/PictureMemberDrawing.tsx';
 import type { PictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
 

@@ -5,7 +5,7 @@ import type { MemberView } from '#protocol/frame.ts';
 import type { LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts';
 import type { PictureMessages } from '#web/i18n/en/learning/picture.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { formatMemberFaults, isDown, memberStatus } from '#web/features/member/member-status.ts';
+import { formatMemberFaults, isDown, memberStatus } from '#web/i18n/member-status.ts';
 
 export interface PictureWords {
   readonly page: LocaleMessages;

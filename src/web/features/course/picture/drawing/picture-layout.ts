@@ -81,6 +81,8 @@ const RADIUS_MIN = { plain: 21, values: 26 } as const;
 /** Distance from a disc to the outside of its highlight, and to the top of its crown. */
 export const HALO = 14;
 const CROWN = 28;
+/** A single member would look lost at the usual size. */
+const LONE_RADIUS = 62;
 const LABEL_GAP = 4;
 /** The largest ring. Beyond this size, the eye has to travel too far. */
 const RING_MAX = { width: 480, height: 330 } as const;
@@ -240,7 +242,8 @@ export function layOutPicture(needs: PictureNeeds, width: number, height: number
     const size = { width: width / scale, height: height / scale, scale };
     for (const metrics of isCompact ? [COMPACT] : [WIDE, COMPACT]) {
       const share = needs.members <= 2 ? 4 : needs.members + 4.5;
-      const largest = Math.max(smallest, Math.min(metrics.radius, Math.round(size.height / share)));
+      const limit = needs.members === 1 && metrics === WIDE ? LONE_RADIUS : metrics.radius;
+      const largest = Math.max(smallest, Math.min(limit, Math.round(size.height / share)));
       for (let radius = largest; radius >= smallest; radius--) {
         const layout = arrange(needs, size, metrics, radius);
         if (fits(layout) || scale < SCALE_MIN) return layout;

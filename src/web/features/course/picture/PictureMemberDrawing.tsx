@@ -6,7 +6,7 @@ import { termClass } from '#web/shared/drawing/term-color.ts';
 import { truncate } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { Crown, RoleRing, timerArc } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { isDown } from '#web/features/member/member-status.ts';
+import { isDown } from '#web/i18n/member-status.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { isPartOf, type MemberText } from '#web/features/course/picture/drawing/member-text.ts';
 import { HALO } from '#web/features/course/picture/drawing/picture-layout.ts';
