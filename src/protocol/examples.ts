@@ -1,7 +1,7 @@
 /** The examples in the gallery, and the data that `npm run docs` derives from their runs. */
 
 import { KNOWN_ISSUE_IDS } from '#protocol/known-issues.ts';
-import type { LessonText } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 
 /** Files in content/experiments, in display order. Each turns off one rule with `--break`. */

@@ -1,6 +1,6 @@
 /** What a step of a guided lesson draws and points at. See docs/reference/lesson-format.md. */
 
-import type { LessonText } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 
 /** Details of the cluster that stay hidden until a lesson asks for them. */
 export const PICTURE_DETAILS = [

@@ -3,10 +3,8 @@
  * answers are determined by running the simulation.
  */
 
+import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
-
-/** Translations of a text by language tag (`en`, `zh-CN`). The file's own language comes first. */
-export type LessonText = Readonly<Record<string, string>>;
 
 /**
  * Outcomes whose decision point a lesson can query: the leader at the end of a step, or the first

@@ -3,8 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 import type { CourseCatalog, CourseLesson, CourseOutline } from '#protocol/course/catalog.ts';
-import type { LessonText } from '#protocol/lesson.ts';
-import { withTranslations } from '#protocol/lesson-translation.ts';
+import { withTranslations, type LessonText } from '#protocol/lesson-text.ts';
 import { isQuiz, type Lesson, type LessonStep } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 

@@ -1,6 +1,6 @@
 /** The format of content/course.json, and the list that `npm run docs` derives from it. */
 
-import type { LessonText } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 
 /** A chapter, a path, or the extra lessons that a path suggests. */
 export interface LessonGroup {

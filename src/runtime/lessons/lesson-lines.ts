@@ -6,8 +6,7 @@
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { lastLineOfCommand } from '#terminal/shell/parse.ts';
 import type { LessonError } from '#runtime/lessons/lesson.ts';
-import type { LessonText } from '#protocol/lesson.ts';
-import type { TranslatedText } from '#protocol/lesson-translation.ts';
+import type { TranslatedText, LessonText } from '#protocol/lesson-text.ts';
 
 /** Directive keywords. See docs/reference/lesson-format.md. */
 const KEYWORDS = [

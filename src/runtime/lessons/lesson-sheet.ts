@@ -11,7 +11,8 @@ import {
   type TaskStep,
 } from '#runtime/lessons/lesson.ts';
 import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
-import type { LessonSheet, LessonText, SheetStep } from '#protocol/lesson.ts';
+import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 
 /** Speed of reading English aloud. */
 const WORDS_A_SECOND = 2.2;

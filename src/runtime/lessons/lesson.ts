@@ -6,7 +6,8 @@
 
 import type { Predicate } from '#terminal/predicate/predicate.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
-import type { DecisionPointQuestion, LessonPanel, LessonText } from '#protocol/lesson.ts';
+import type { DecisionPointQuestion, LessonPanel } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView, LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts';
 
 /** A condition and its 1-based line number. */

@@ -4,7 +4,7 @@
 
 import type { LessonStep, Lesson, LessonError } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
-import type { LessonText } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 
 const STEPS_MAX = 10;
 const WORDS_MAX = 25;

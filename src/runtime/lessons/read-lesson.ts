@@ -29,7 +29,7 @@ import { LessonSyntaxError, listOf, readCondition } from '#runtime/lessons/direc
 import { readActions } from '#runtime/lessons/guided/read-actions.ts';
 import { GUIDE_KEYWORDS, readGuide } from '#runtime/lessons/guided/read-guide.ts';
 import { shuffleAnswers } from '#runtime/lessons/guided/shuffle.ts';
-import { readTranslation } from '#protocol/lesson-translation.ts';
+import { readTranslation } from '#protocol/lesson-text.ts';
 
 export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonError;
 

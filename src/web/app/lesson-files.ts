@@ -1,7 +1,7 @@
 /** The course's lessons and the examples, each loaded on demand with its translations. */
 
 import { currentLessonName } from '#protocol/course/outline.ts';
-import { withTranslations } from '#protocol/lesson-translation.ts';
+import { withTranslations } from '#protocol/lesson-text.ts';
 
 const LOADERS = import.meta.glob<string>('../../../content/**/*.play', {
   query: '?raw',

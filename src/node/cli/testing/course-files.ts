@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 import { nonEmpty } from '#base/testing/non-empty.ts';
-import { withTranslations } from '#protocol/lesson-translation.ts';
+import { withTranslations } from '#protocol/lesson-text.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 

@@ -6,7 +6,7 @@ import { tempoOf } from '#runtime/lessons/guided/tempo.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { highlightId } from '#protocol/lesson-picture.ts';
-import { withTranslations } from '#protocol/lesson-translation.ts';
+import { withTranslations } from '#protocol/lesson-text.ts';
 
 const START = `lesson: Test
 play new --nodes 3 --seed 7

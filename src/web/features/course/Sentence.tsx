@@ -1,7 +1,7 @@
 /** Renders lesson text in the page's language if available, and otherwise in the lesson's own. */
 
 import { createContext, use, type JSX } from 'react';
-import type { LessonText } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 import { useAppState, useTranslation } from '#web/shared/hooks/playground-context.ts';
 import { localizeLessonText, type LocalizedText } from '#web/i18n/registry/lesson-text.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';

@@ -4,7 +4,8 @@
  */
 
 import { useEffect, useState, type JSX } from 'react';
-import type { LessonSheet, LessonText, SheetStep } from '#protocol/lesson.ts';
+import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { commandOfAction } from '#web/features/course/action-command.ts';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';

@@ -1,6 +1,6 @@
 /** Chooses the translation of a lesson's text. */
 
-import type { LessonText } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 import { DEFAULT_LOCALE, isSameLanguage, localeOf } from '#web/i18n/registry/language.ts';
 import type { Language } from '#web/i18n/locales.ts';
 import type { LessonTranslations } from '#web/i18n/registry/namespaces.ts';

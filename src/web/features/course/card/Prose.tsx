@@ -1,7 +1,7 @@
 /** Paragraphs of the open step. In a guided lesson, glossary terms show their definitions. */
 
 import type { JSX } from 'react';
-import type { LessonText } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { glossarySpans } from '#web/features/course/card/glossary-spans.ts';

@@ -1,7 +1,7 @@
 /** Optional parts of a guided step. */
 
 import { useState, type JSX } from 'react';
-import type { LessonText } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { useActions, useLayout } from '#web/shared/hooks/playground-context.ts';

@@ -1,7 +1,8 @@
 /** The response to an answer or an action, and the explanation of the step's outcome. */
 
 import type { JSX } from 'react';
-import type { LessonText, LessonView } from '#protocol/lesson.ts';
+import type { LessonView } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { DEFAULT_LOCALE } from '#web/i18n/registry/language.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

@@ -1,4 +1,7 @@
-/** Translation files, which pair each text of a lesson with its translation. */
+/** A lesson's texts, and the files that pair each of them with its translation. */
+
+/** Translations of a text by language tag (`en`, `zh-CN`). The file's own language comes first. */
+export type LessonText = Readonly<Record<string, string>>;
 
 const DIRECTIVE = /^\s*([A-Za-z][A-Za-z0-9-]*):\s+(\S.*)$/;
 
