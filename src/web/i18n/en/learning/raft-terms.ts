@@ -250,7 +250,7 @@ export const englishRaftTerms = {
     ),
     voter: term(
       'voter',
-      'A member that votes and counts toward quorum from the moment it is added, even while it is down or its log is empty.',
+      'A member that can vote. It counts toward quorum size from the moment it is added, even while it is down or its log is empty.',
       'voting member',
     ),
     learner: term(
