@@ -122,7 +122,7 @@ export const englishEtcdTerms = {
     ),
     fencingToken: term(
       'fencing token',
-      'A number that increases with each new lock holder, such as the lock key’s revision. The protected resource rejects writes with an older token.',
+      'A number that increases with each new lock holder, such as the lock key’s create_revision. The protected resource rejects writes with an older token.',
       'fencing',
     ),
   },
@@ -253,7 +253,7 @@ export const englishEtcdTerms = {
     ),
     forceNewCluster: term(
       '--force-new-cluster',
-      'The etcd flag that restarts a surviving member as a cluster of one. Writes that this member missed are lost.',
+      'The etcd flag that restarts a surviving member as a cluster of one. Writes that it did not know were committed are lost.',
     ),
   },
   'kubernetes-objects': {

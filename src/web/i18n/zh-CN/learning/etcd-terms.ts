@@ -90,7 +90,7 @@ export const chineseEtcdTerms: typeof englishEtcdTerms = {
     ),
     fencingToken: term(
       '防护令牌',
-      '随锁的每次易主而增大的编号，例如锁键的修订版本。受保护的资源会拒绝带有旧令牌的写入。',
+      '随锁的每次易主而增大的编号，例如锁键的 create_revision。受保护的资源会拒绝带有旧令牌的写入。',
       '隔离令牌',
       '栅栏令牌',
     ),
@@ -205,7 +205,7 @@ export const chineseEtcdTerms: typeof englishEtcdTerms = {
     ),
     forceNewCluster: term(
       '--force-new-cluster',
-      '把幸存的成员作为单成员集群重启的 etcd 参数。该成员没有收到的写入会丢失。',
+      '把幸存的成员作为单成员集群重启的 etcd 参数。该成员不知道已提交的那些写入会丢失。',
     ),
   },
   'kubernetes-objects': {
