@@ -57,6 +57,18 @@ export class LessonCard {
     await expect(this.next).toBeEnabled(LESSON_PATIENCE);
   }
 
+  /** Skips to the end of the current step, without waiting for the button's double-click guard. */
+  async finishStep(): Promise<void> {
+    await expect(async () => {
+      await this.card.evaluate((card: HTMLElement) => {
+        // Checked in the same task as the key press, which would otherwise mean Next.
+        if (card.dataset['phase'] !== 'standing')
+          card.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+      });
+      await expect(this.card).toHaveAttribute('data-phase', 'standing');
+    }).toPass(LESSON_PATIENCE);
+  }
+
   /** Goes to the next step, skipping the rest of this one. */
   async advanceTo(step: number): Promise<void> {
     await expect(async () => {

@@ -1,0 +1,62 @@
+/** Steps through every course lesson, and checks that what each step points at is on screen. */
+import type { Page } from '@playwright/test';
+import { COURSE_LESSONS, courseLesson } from '#node/cli/testing/course-files.ts';
+import { highlightId } from '#protocol/lesson-picture.ts';
+import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { guidedViewOf, NO_MOVES } from '#runtime/lessons/guided/guided-view.ts';
+import { enterLessonStep } from '#runtime/lessons/lesson-state.ts';
+import { LessonCard } from '../support/lesson-card.ts';
+import { expect, test } from '../support/playground.ts';
+
+const SCREENS = { laptop: { width: 1280, height: 720 }, phone: { width: 390, height: 664 } };
+
+/** Returns the highlights that cannot be seen. */
+const hiddenOf = (page: Page, ids: readonly string[]): Promise<string[]> =>
+  page.evaluate(async (wanted) => {
+    // An intersection accounts for the viewport and for every ancestor that clips.
+    const isSeen = (element: Element): Promise<boolean> =>
+      new Promise((resolve) => {
+        const observer = new IntersectionObserver(([entry]) => {
+          observer.disconnect();
+          const { width = 0, height = 0 } = entry?.intersectionRect ?? {};
+          resolve(
+            (entry?.intersectionRatio ?? 0) > 0.9 &&
+              width + height > 0 &&
+              element.checkVisibility({ opacityProperty: true, visibilityProperty: true }),
+          );
+        });
+        observer.observe(element);
+      });
+    const seen = await Promise.all(
+      wanted.map(async (id) => {
+        const elements = document.querySelectorAll(`[data-highlight~="${encodeURIComponent(id)}"]`);
+        const each = await Promise.all([...elements].map(isSeen));
+        return each.length > 0 && each.every(Boolean);
+      }),
+    );
+    return wanted.filter((_, i) => seen[i] !== true);
+  }, ids);
+
+for (const name of COURSE_LESSONS)
+  test(`${name} shows its highlights on a laptop and a phone`, async ({ page }) => {
+    const lesson = courseLesson(name);
+    const card = new LessonCard(page);
+    await page.setViewportSize(SCREENS.phone);
+    await card.open(name);
+    for (const [step, played] of playLessonSync(lesson).beats.entries()) {
+      const start = enterLessonStep(lesson, step);
+      const end = { ...start, phase: 'standing' } as const;
+      if (step > 0) await page.keyboard.press('ArrowRight');
+      await card.isAt(step + 1);
+      for (const state of start.phase === 'playing' ? [end] : [start, end]) {
+        if (state === end) await card.finishStep();
+        const ids = guidedViewOf(lesson, played, state, NO_MOVES)?.highlights.map(highlightId);
+        // Ending on the phone means that each step is entered there, with its scroll position.
+        for (const screen of ['phone', 'laptop', 'phone'] as const) {
+          await page.setViewportSize(SCREENS[screen]);
+          const message = `step ${step + 1}, ${state.phase}, ${screen}`;
+          await expect.poll(() => hiddenOf(page, ids ?? []), { message }).toEqual([]);
+        }
+      }
+    }
+  });
