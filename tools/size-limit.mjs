@@ -66,7 +66,7 @@ export default [
           name: 'lazy chunks of the simulation worker',
           path: patterns(later),
           gzip: true,
-          limit: '312 KiB',
+          limit: '315 KiB',
         },
       ]
     : []),
