@@ -313,8 +313,10 @@ export class LessonGuide implements Guide {
     }
     this.#isAnew = false;
     await this.#select(beat + 1);
-    const [before, { cluster, from }] = [elementAt(this.#played.beats, beat), this.#beat];
-    if (cluster !== before.cluster || from !== before.to) await this.#openAtStart();
+    const [last, { cluster, from, before }] = [elementAt(this.#played.beats, beat), this.#beat];
+    // Hidden setup can add commands without taking any time.
+    if (cluster !== last.cluster || from !== last.to || before !== last.spec.commands.length)
+      await this.#openAtStart();
     await this.#enter();
     return false;
   }

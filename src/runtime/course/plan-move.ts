@@ -36,6 +36,9 @@ export async function planMove(
   const lines = action?.lines ?? move.flatMap((text) => text.split(/\r?\n/));
   if (lines.some((line) => /\bplay\s+(?:new|load)\b/.test(line)))
     return refuse('a task cannot start a new cluster');
+  // A busy loop would take minutes to use up the attempt's virtual time.
+  if (action === undefined && lines.some((line) => /(?:^|[;&|({])\s?(?:while|until)\s/.test(line)))
+    return refuse(ENDLESS);
   const index = lesson.beats.indexOf(task);
   const moves = [...progress.moves, lines];
   const attempt = attemptOf(lesson, index, moves);
