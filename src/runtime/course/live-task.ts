@@ -25,7 +25,7 @@ const linesOf = (commands: readonly TimedCommand[]): readonly string[] =>
 export class LiveTask {
   readonly #goal: Condition;
   readonly #model: PlayedStep;
-  /** For a task that must preserve data: the acknowledged keys and the command count at its start. */
+  /** The acknowledged keys and the command count at the start of a task that must keep data. */
   #kept: { readonly keys: KeyRevisions; readonly commands: number } | undefined;
   /** When the goal was first reached with keys missing, and when that was last checked. */
   #lossAt: { readonly first: number; readonly last: number } | undefined;

@@ -1,6 +1,6 @@
 /**
- * Turns the learner's moves in a guided task into a script. An attempt is simulated like the rest of
- * the lesson, and then played back.
+ * Turns the learner's moves in a guided task into a script. An attempt is simulated like the rest
+ * of the lesson, and then played back.
  */
 
 import {

@@ -1,4 +1,4 @@
-/** Records what only guided steps need: when messages are in flight, and what can be highlighted. */
+/** Records when messages are in flight during a guided step, and what can be highlighted. */
 
 import { isHeartbeat, messagesInFlight, type BusySpan } from '#runtime/lessons/guided/tempo.ts';
 import type { StepGuide } from '#runtime/lessons/lesson.ts';

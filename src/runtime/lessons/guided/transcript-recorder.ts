@@ -15,7 +15,7 @@ const UNLISTED = /^(?:play|sleep|export)\b|^\w+=(?!.*etcd)/;
 interface Command extends Pick<TranscriptEntry, 'at' | 'client' | 'member' | 'line'> {
   input: string;
   output: readonly TranscriptOutput[];
-  /** The last step in which it started or printed. Undefined while only hidden setup has seen it. */
+  /** The last step in which it started or printed. Undefined if that was in hidden setup. */
   step: number | undefined;
 }
 
