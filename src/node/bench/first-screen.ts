@@ -1,6 +1,7 @@
 /**
  * Measures the first screen of the built site (dist, built if missing) in Chromium: the time to the
- * first leader, the JavaScript that it loads, and the main thread's CPU time per frame.
+ * first leader, the JavaScript that it loads, and the main thread's CPU time per frame. Also
+ * measures the time that a lesson link takes to show its picture.
  *
  * `BASELINE=DIR` also measures the built site in DIR and reports ratios. The builds take turns, so
  * that a busy machine affects both alike. `ROUNDS=N` sets the number of turns.
@@ -20,6 +21,7 @@ import {
   openHiddenPanels,
   openSevenMembers,
   startLoad,
+  timeToElement,
   traceFrames,
   waitForLeader,
 } from '#node/bench/measure/page-driver.ts';
@@ -28,6 +30,10 @@ const ROUNDS = 3;
 /** Each visit has a random seed, so the first leader needs more samples than the frames. */
 const VISITS_PER_ROUND = 3;
 const WINDOW_MILLIS = 3000;
+
+/** The first lesson, and a late step that needs most of a long lesson to be simulated. */
+const LESSON_LINKS = ['what-is-etcd', 'figure-8&beat=8'];
+const FIRST_FRAME = 'lesson-link, playground for comparison';
 
 interface Site {
   readonly folder: string;
@@ -68,6 +74,17 @@ async function firstVisit(browser: Browser, { folder, server }: Site): Promise<r
     { name: 'first leader', unit: 'ms', value: leaderAt },
     { name: 'JavaScript until then, gzipped', unit: 'KiB', value: bytes / 1024 },
   ];
+}
+
+async function lessonLinks(browser: Browser, { server }: Site): Promise<readonly Sample[]> {
+  const address = addressOf(server);
+  const value = await timeToElement(browser, address, '.member-button');
+  const samples = [{ name: FIRST_FRAME, unit: 'ms', value }];
+  for (const link of LESSON_LINKS) {
+    const shownAt = await timeToElement(browser, `${address}?lesson=${link}`, '.lesson-picture');
+    samples.push({ name: `lesson-link, ${link}`, unit: 'ms', value: shownAt });
+  }
+  return samples;
 }
 
 const frameSamples = (load: string, { cpu, perSecond }: FrameTimes): readonly Sample[] => [
@@ -111,6 +128,14 @@ function compare(row: Row, label: string, baseline: readonly Sample[]): readonly
   ];
 }
 
+/** Returns the ratio of a lesson link's time to the playground's first frame, if it is one. */
+function compareLink(row: Row, all: readonly Row[]): readonly Row[] {
+  const firstFrame = all.find(({ name }) => name.endsWith(FIRST_FRAME));
+  return firstFrame !== undefined && LESSON_LINKS.some((link) => row.name.endsWith(link))
+    ? [ratioRow(`${row.name}: ratio to playground`, row, firstFrame)]
+    : [];
+}
+
 /** Rows for `npm run bench`. */
 export async function rows(): Promise<readonly Row[]> {
   const { BASELINE: folder, ROUNDS: wanted } = process.env;
@@ -130,7 +155,7 @@ export async function rows(): Promise<readonly Row[]> {
   try {
     for (let round = 0; round < rounds; round++) {
       for (let visit = 0; visit < VISITS_PER_ROUND; visit++) {
-        ours.push(...(await firstVisit(browser, site)));
+        ours.push(...(await firstVisit(browser, site)), ...(await lessonLinks(browser, site)));
         if (baseline !== undefined) theirs.push(...(await firstVisit(browser, baseline)));
       }
       ours.push(...(await frames(browser, site)));
@@ -143,8 +168,9 @@ export async function rows(): Promise<readonly Row[]> {
     await site.server.close();
     await baseline?.server.close();
   }
-  return summarize(ours).flatMap((row) => [
+  return summarize(ours).flatMap((row, _, all) => [
     row,
+    ...compareLink(row, all),
     ...compare(row, 'baseline', theirs),
     ...compare(row, 'baseline with panels', theirsWithPanels),
   ]);

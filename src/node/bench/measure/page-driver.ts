@@ -36,6 +36,25 @@ export async function waitForLeader(page: Page): Promise<number> {
   return v.parse(v.number(), await found.jsonValue());
 }
 
+/** Opens an address in a new tab, and returns the ms until an element exists. */
+export async function timeToElement(
+  browser: Browser,
+  address: string,
+  selector: string,
+): Promise<number> {
+  const page = await newPage(browser);
+  await page.addInitScript(`new MutationObserver((_, observer) => {
+    if (document.querySelector(${JSON.stringify(selector)}) === null) return;
+    window.shownAt = performance.now();
+    observer.disconnect();
+  }).observe(document, { subtree: true, childList: true })`);
+  await page.goto(address);
+  const found = await page.waitForFunction('window.shownAt', undefined, { polling: 250 });
+  const millis = v.parse(v.number(), await found.jsonValue());
+  await page.context().close();
+  return millis;
+}
+
 const toggle = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 /** Runs a command in the terminal, and then hides the terminal again. */
