@@ -1,5 +1,6 @@
 /** Links that are mistyped, and links that are used before they have finished opening. */
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
+import { LessonCard } from '../support/lesson-card.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
@@ -49,5 +50,26 @@ test(
     await playground.resume();
     await expect(playground.output).toContainText('from-the-link');
     await expect(page.getByText('this is a new branch')).toBeHidden();
+  },
+);
+
+test(
+  'a lesson link shows its progress, and loads the lesson while the members start',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route(/\/assets\/member-thread-[^/]*\.js$/, (route) =>
+      released.then(() => route.continue()),
+    );
+    const requests = ['what-is-etcd', 'GuidedLayout', 'LessonPanel', 'calls', 'open-lesson'].map(
+      (name) => page.waitForRequest(`**/assets/${name}-*.js`),
+    );
+    await page.goto('./?lesson=what-is-etcd');
+    await Promise.all(requests);
+    await expect(page.getByRole('main')).toHaveText('Opening the lesson…');
+    release();
+    await new LessonCard(page).isAt(1);
+    await expect(page.getByText('Opening the lesson…')).toBeHidden();
   },
 );

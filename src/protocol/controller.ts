@@ -229,6 +229,8 @@ export interface BootOptions {
    * slowly enough to follow.
    */
   readonly newcomer?: boolean;
+  /** Whether a lesson is about to be opened. If so, its code loads while the members start. */
+  readonly expectsLesson?: boolean;
 }
 
 /** Playback and time travel controls. */
@@ -356,7 +358,8 @@ export interface LessonControls {
    */
   lessonSheet(name: string, text: string): Promise<LessonSheet | undefined>;
   /**
-   * Opens a lesson at a step index in a new cluster. On error, keeps the current cluster.
+   * Opens a lesson at a step index in a new cluster. On error, keeps the current cluster. Has no
+   * effect if `openLesson` or `leaveLesson` is called again before the lesson is ready.
    * @param name the lesson's name in the course, or empty
    */
   openLesson(name: string, text: string, beat: number): Promise<OpenLessonResult>;

@@ -21,16 +21,20 @@ export function createController(
   const session = new Session(environment);
   let begin = (): void => undefined;
   const begun = new Promise<void>((resolve) => (begin = resolve));
+  const loadMethods = () => Promise.all([import('#runtime/calls.ts'), environment.loadCommands()]);
   const calls = begun.then(async (): Promise<ControllerMethods> => {
-    const [{ createControllerMethods }] = await Promise.all([
-      import('#runtime/calls.ts'),
-      environment.loadCommands(),
-    ]);
+    const [{ createControllerMethods }] = await loadMethods();
     return createControllerMethods(session);
   });
   calls.catch(onLost);
-  const boot: SimController['boot'] = (options, onUpdate) =>
-    session.boot(options, onUpdate).finally(begin);
+  const boot: SimController['boot'] = (options, onUpdate) => {
+    // A failure is reported when the code is needed.
+    if (options.expectsLesson === true)
+      loadMethods()
+        .then(([methods]) => methods.loadLessonCode())
+        .catch(() => undefined);
+    return session.boot(options, onUpdate).finally(begin);
+  };
   const later = (name: string): Call => {
     // Every property of `Calls` is a method.
     return async (...args) => ((await calls) as Readonly<Record<string, Call>>)[name]?.(...args);

@@ -4,8 +4,12 @@ import type { Session } from '#runtime/controller/session.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import type { LessonControls } from '#protocol/controller.ts';
 
+export const loadLessonCode = () => import('#runtime/course/open-lesson.ts');
+
 export function lessonControls(session: Session): LessonControls {
   let guide: LessonGuide | undefined;
+  /** Counts requests to open or leave a lesson, so that a slow one cannot undo a later one. */
+  let requests = 0;
   /** Queues an action on the open lesson, if any. */
   const withGuide = (act: (open: LessonGuide) => Promise<void>): Promise<void> =>
     session.turn(async () => {
@@ -14,18 +18,20 @@ export function lessonControls(session: Session): LessonControls {
 
   return {
     lessonSummaries: async (files) => {
-      const { summarizeLessons } = await import('#runtime/course/open-lesson.ts');
+      const { summarizeLessons } = await loadLessonCode();
       return summarizeLessons(files);
     },
     lessonSheet: async (name, text) => {
-      const { sheetFor } = await import('#runtime/course/open-lesson.ts');
+      const { sheetFor } = await loadLessonCode();
       return sheetFor(session, name, text);
     },
     openLesson: async (name, text, beat) => {
-      const { openLesson } = await import('#runtime/course/open-lesson.ts');
+      const request = ++requests;
+      const { openLesson } = await loadLessonCode();
       const opened = await openLesson(session, name, text, beat);
       if (opened.type === 'error') return opened;
       await session.turn(async () => {
+        if (request !== requests) return;
         session.endLesson();
         guide = opened.guide;
         session.guide = guide;
@@ -45,11 +51,13 @@ export function lessonControls(session: Session): LessonControls {
     attemptTask: (lines) => withGuide((open) => open.attempt(lines)),
     showWay: () => withGuide((open) => open.showWay()),
     keepLessonCluster: () => withGuide(() => session.keepLessonRun()),
-    leaveLesson: () =>
-      withGuide(async () => {
+    leaveLesson: () => {
+      requests++;
+      return withGuide(async () => {
         session.endLesson();
         const run = session.leavePast();
         if (run !== undefined) session.resume(run);
-      }),
+      });
+    },
   };
 }

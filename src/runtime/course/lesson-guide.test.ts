@@ -26,6 +26,29 @@ const next = async (page: Page, phase: string): Promise<void> => {
 };
 
 describe('lesson guide', () => {
+  it('keeps the lesson that was requested last, even if an earlier one takes longer', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    const short = 'lesson: Short\nplay new --nodes 1\nsee: Look\nplay run 10ms';
+    await Promise.all([
+      page.controller.openLesson('long', textOf('04-leader-dies'), 0),
+      page.controller.openLesson('short', short, 0),
+    ]);
+    await stands(page);
+    expect(page.lesson?.name).toBe('short');
+  });
+
+  it('does not open a lesson that was left while it was being prepared', async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    const { generation } = page.frame.run;
+    await Promise.all([
+      page.controller.openLesson('left', textOf('04-leader-dies'), 0),
+      page.controller.leaveLesson(),
+    ]);
+    await page.controller.pause();
+    expect(page.lesson).toBeUndefined();
+    expect(page.frame.run.generation).toBe(generation);
+  });
+
   it('shows graded answers and continues in the cluster that the learner modified', async () => {
     const page = await open('04-leader-dies');
     expect(page.lesson).toMatchObject({ beat: 0, beats: 6, phase: 'playing', right: undefined });

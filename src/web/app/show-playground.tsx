@@ -119,7 +119,8 @@ export function showPlayground(place: HTMLElement): void {
   const fragment = embedded ? linked : (loadTabRun() ?? linked);
   if (!embedded) persistRunInTab(playground, signal);
   startFromCopy(playground);
-  playground.actions.open({ fragment, scope, forgets: embedded });
+  const expectsLesson = parameters.has('lesson');
+  playground.actions.open({ fragment, scope, forgets: embedded, expectsLesson });
   const motion = reducedMotion();
   if (motion.matches) playground.actions.setReducedMotion(true);
   motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), {

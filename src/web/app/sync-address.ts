@@ -18,7 +18,7 @@ const currentEntry = (): Readonly<Record<string, unknown>> => fieldsOf(history.s
 /** Opens the lesson in the address, and reports a step that it does not have. */
 function openLinkedLesson({ store, actions }: Playground, name: string): void {
   const beat = numberParameter(currentParameters(), 'beat') ?? 1;
-  actions.openLesson(name, beat - 1);
+  actions.openLesson(name, beat - 1, true);
   let isFirst = true;
   const unsubscribe = store.subscribe(({ lesson }, before) => {
     if (lesson === before.lesson || lesson === undefined) return;
@@ -46,7 +46,8 @@ function followAddress(playground: Playground): void {
   const route = parseRoute(currentParameters()) ?? PLAYGROUND_ROUTE;
   if (route.page === 'playground') correctRenamedLesson();
   const linked = currentParameters().get('lesson') ?? '';
-  const open = store.getState().lesson?.name ?? '';
+  const { lesson, lessonOpening } = store.getState();
+  const open = lessonOpening ?? lesson?.name ?? '';
   actions.navigate(route);
   if (route.page !== 'playground' || linked === open) return;
   if (linked === '') actions.leaveLesson();

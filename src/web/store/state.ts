@@ -225,6 +225,8 @@ export interface PlaygroundState {
   readonly game: TakeoverGame;
   /** The lesson being loaded. */
   readonly lessonOpening: string | undefined;
+  /** Whether the address asked for `lessonOpening`, as opposed to a click on the page. */
+  readonly isLessonLinked: boolean;
   /** Panels that the user or a link has toggled, in the layouts that open panels on demand. */
   readonly openPanels: Partial<Readonly<Record<Panel, boolean>>>;
   readonly lastOpenedPanel: SidePanel | undefined;
@@ -316,6 +318,7 @@ export function initialPlaygroundState(
     takeover: undefined,
     game: INITIAL_GAME,
     lessonOpening: undefined,
+    isLessonLinked: false,
     openPanels: {},
     lastOpenedPanel: preferences.rail ? 'details' : undefined,
     firstAnswers: {},

@@ -1,11 +1,11 @@
 /** Shows the page that the route selects. The playground page has one of five layouts. */
 
-import { lazy, type JSX } from 'react';
+import { lazy, useEffect, type JSX } from 'react';
 import { layoutOf, type LayoutName } from '#web/store/navigation/layout.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { useKeyboard } from '#web/shared/commands/use-keyboard.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
 import { useSteadyPress } from '#web/shared/hooks/use-steady-press.ts';
@@ -16,6 +16,8 @@ import { EmbedLayout } from '#web/app/layout/layouts/EmbedLayout.tsx';
 import { LessonLayout } from '#web/app/layout/layouts/LessonLayout.tsx';
 import { PlaygroundLayout } from '#web/app/layout/layouts/PlaygroundLayout.tsx';
 import { PresentationLayout } from '#web/app/layout/layouts/PresentationLayout.tsx';
+import { Banner } from '#web/app/layout/parts/Banner.tsx';
+import { loadLessonPanel } from '#web/app/layout/parts/GuidePanel.tsx';
 import { SiteHeader } from '#web/app/layout/parts/SiteHeader.tsx';
 
 const LAYOUTS: Readonly<Record<LayoutName, () => JSX.Element>> = {
@@ -32,13 +34,44 @@ const GuidedLayout = lazy(async () => ({
 const isGuided = ({ route, lesson }: PlaygroundState): boolean =>
   route.page === 'playground' && lesson?.guided !== undefined;
 
+const awaitsLinkedLesson = ({ lesson, lessonOpening, isLessonLinked }: PlaygroundState): boolean =>
+  isLessonLinked && lessonOpening !== undefined && lesson === undefined;
+
+function OpeningStatus(): JSX.Element {
+  return (
+    <main className="lesson-opening">
+      <p className="quiet" role="status">
+        {useMessages().lesson.opening}
+      </p>
+    </main>
+  );
+}
+
+/**
+ * Stands in for a linked lesson, and meanwhile loads the code that will show it. A load failure is
+ * reported when that code is needed.
+ */
+function OpeningLesson(): JSX.Element {
+  useEffect(() => void loadLessonPanel().catch(() => undefined), []);
+  return (
+    <>
+      <Banner />
+      <OpeningStatus />
+      {/* Empty without a lesson. Rendering it now means that it does not suspend later. */}
+      <LazyPart wrap={() => undefined}>
+        <GuidedLayout />
+      </LazyPart>
+    </>
+  );
+}
+
 function ClusterPage(): JSX.Element {
   useKeyboard();
   usePageTitle(useLessonTitle());
   const Layout = LAYOUTS[useAppState(layoutOf)];
   if (!useAppState(isGuided)) return <Layout />;
   return (
-    <LazyPart>
+    <LazyPart fallback={<OpeningStatus />}>
       <GuidedLayout />
     </LazyPart>
   );
@@ -52,10 +85,11 @@ export function App(): JSX.Element {
   // On a phone, a guided lesson has its own header.
   const isNarrow = useMedia(NARROW);
   const isReplaced = useAppState(isGuided) && isNarrow;
+  const RunPage = useAppState(awaitsLinkedLesson) ? OpeningLesson : ClusterPage;
   return (
     <div className={page === 'playground' ? 'page' : 'page page-content'}>
       {hasHeader && !isReplaced && <SiteHeader />}
-      {page === 'playground' ? <ClusterPage /> : <ContentLayout page={page} />}
+      {page === 'playground' ? <RunPage /> : <ContentLayout page={page} />}
       <Overlays />
     </div>
   );

@@ -75,8 +75,39 @@ describe('lesson actions', () => {
     actions.navigate({ page: 'course' });
     actions.openLesson('final-quiz');
     if (chosen !== undefined) actions.navigate({ page: chosen });
+    actions.receive(update({ lesson }));
     await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
     expect(store.getState().route.page).toBe(shown);
+  });
+
+  it('keeps opening a lesson until its first update, if that follows the result', async () => {
+    const { actions, store, controller } = testPlayground();
+    const opened = vi.fn<typeof controller.openLesson>(async () => ({ type: 'ok' }));
+    controller.openLesson = opened;
+    actions.navigate({ page: 'course' });
+    actions.openLesson('final-quiz');
+    await vi.waitFor(() => expect(opened).toHaveResolved(), PATIENCE);
+    actions.receive(update({}));
+    expect(store.getState()).toMatchObject({
+      lessonOpening: 'final-quiz',
+      route: { page: 'course' },
+    });
+    actions.receive(update({ lesson }));
+    await vi.waitFor(() => expect(store.getState().route.page).toBe('playground'), PATIENCE);
+  });
+
+  it('drops a lesson that is still loading when another one is requested', async () => {
+    const { actions, store, controller, sent } = testPlayground();
+    controller.openLesson = async (name) => {
+      sent.push(`open ${name}`);
+      actions.receive(update({ lesson }));
+      return { type: 'ok' };
+    };
+    actions.openLesson('99-none');
+    actions.openLesson('final-quiz');
+    await vi.waitFor(() => expect(store.getState().lesson).toBeDefined(), PATIENCE);
+    expect(sent).toEqual(['open final-quiz']);
+    expect(store.getState().badParameter).toBeUndefined();
   });
 
   it('continues with the next lesson and resets first answers when a lesson restarts', async () => {

@@ -4,6 +4,7 @@
  */
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import type { Route } from '#web/store/navigation/route.ts';
 import { withAnswers } from '#web/store/saved/course-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
@@ -26,34 +27,69 @@ const restarted = ({ course }: PlaygroundState, name: string): Partial<Playgroun
   course: course.lessons[name]?.answers === undefined ? course : withAnswers(course, name, {}),
 });
 
+const hasFailed = ({ phase, notices }: PlaygroundState): boolean =>
+  phase === 'failed' || notices.some(({ notice }) => notice.type === 'engine-failed');
+
+interface LessonRequest {
+  /** The name in error messages. */
+  readonly title: string;
+  /** The lesson's name in the course, or empty for an imported file. */
+  readonly name: string;
+  readonly text: string;
+  readonly beat: number;
+  /** The route at the time of the request. */
+  readonly route: Route;
+}
+
 export function lessonActions(tools: ActionContext) {
   const { env, store, send } = tools;
   const { controller, lessons } = env;
-  /** Otherwise a lesson that fails to load would keep all others from being opened. */
-  const sendOpening = (opened: Promise<void>): void => {
-    opened.catch(() => store.setState({ lessonOpening: undefined }));
+  /** Counts requests to open or leave a lesson. Only the latest one may change the page. */
+  let requests = 0;
+  /** @param work is given a function that returns whether its request is still the latest */
+  const startOpening = (
+    title: string,
+    isLessonLinked: boolean,
+    work: (isLatest: () => boolean) => Promise<void>,
+  ): void => {
+    const request = ++requests;
+    const isLatest = (): boolean => request === requests;
+    store.setState({ lessonOpening: title, isLessonLinked });
+    const opened = work(isLatest);
+    // Otherwise a lesson that fails to load would keep all others from being opened.
+    opened.catch(() => isLatest() && store.setState({ lessonOpening: undefined }));
     send(opened);
   };
+  /** Waits for a lesson's first update, which a busy page receives after the call's result. */
+  const arrivalOf = (name: string, isLatest: () => boolean): Promise<void> =>
+    new Promise((resolve) => {
+      const check = (state: PlaygroundState): void => {
+        if (isLatest() && state.lesson?.name !== name && !hasFailed(state)) return;
+        unsubscribe();
+        resolve();
+      };
+      const unsubscribe = store.subscribe(check);
+      check(store.getState());
+    });
   const open = async (
-    title: string,
-    name: string,
-    text: string,
-    beat: number,
-    route = store.getState().route,
+    { title, name, text, beat, route }: LessonRequest,
+    isLatest: () => boolean,
   ): Promise<void> => {
     const answer = await controller.openLesson(name, text, beat);
-    const reason = {
-      type: 'script',
-      message: answer.type === 'ok' ? '' : `${title}:${answer.line}: ${answer.message}`,
-    } as const;
-    const unopened = answer.type === 'ok' ? undefined : { name: title, reason };
-    if (answer.type === 'ok' && beat === 0) store.setState((state) => restarted(state, name));
-    // The user may have moved to another page while the lesson was being prepared.
-    const isAwaited = answer.type === 'ok' && store.getState().route === route;
+    if (!isLatest()) return;
+    if (answer.type !== 'ok') {
+      const message = `${title}:${answer.line}: ${answer.message}`;
+      const unopened = { name: title, reason: { type: 'script', message } } as const;
+      return store.setState({ unopened, lessonOpening: undefined });
+    }
+    if (beat === 0) store.setState((state) => restarted(state, name));
+    await arrivalOf(name, isLatest);
+    if (!isLatest()) return;
     store.setState({
-      unopened,
+      unopened: undefined,
       lessonOpening: undefined,
-      ...(isAwaited ? { ...SHOW_RUN, selected: undefined } : {}),
+      // The user may have moved to another page while the lesson was being prepared.
+      ...(store.getState().route === route ? { ...SHOW_RUN, selected: undefined } : {}),
     });
   };
   const lessonSummaries = async (names: readonly string[]): Promise<readonly LessonSummary[]> => {
@@ -68,22 +104,20 @@ export function lessonActions(tools: ActionContext) {
       ? names[names.indexOf(name) + 1]
       : lessonAfterOnPath(name, store.getState().course.path);
   };
-  const openLesson = (given = COURSE_LESSONS[0] ?? '', step?: number): void => {
+  const openLesson = (given = COURSE_LESSONS[0] ?? '', step?: number, isLinked = false): void => {
     const name = currentLessonName(given);
-    // The steps of a replaced lesson do not correspond to those of its successor.
-    const beat = RENAMED_LESSONS.has(given) ? 0 : step;
-    store.setState({ lessonOpening: name });
     const { course, route } = store.getState();
-    const opened = lessons.text(name).then((text) => {
-      if (text !== undefined)
-        return open(name, name, text, beat ?? course.lessons[name]?.beat ?? 0, route);
+    // The steps of a replaced lesson do not correspond to those of its successor.
+    const beat = RENAMED_LESSONS.has(given) ? 0 : (step ?? course.lessons[name]?.beat ?? 0);
+    startOpening(name, isLinked, async (isLatest) => {
+      const text = await lessons.text(name);
+      if (!isLatest()) return;
+      if (text !== undefined) return open({ title: name, name, text, beat, route }, isLatest);
       store.setState({
         lessonOpening: undefined,
         badParameter: { name: 'lesson', value: name, problem: 'lesson' },
       });
-      return undefined;
     });
-    sendOpening(opened);
   };
   return {
     /** Returns summaries of the named lessons. */
@@ -102,8 +136,8 @@ export function lessonActions(tools: ActionContext) {
     openLesson,
     /** Opens an imported lesson file. */
     openLessonText: (file: string, text: string) => {
-      store.setState({ lessonOpening: file });
-      sendOpening(open(file, '', text, 0));
+      const request = { title: file, name: '', text, beat: 0, route: store.getState().route };
+      startOpening(file, false, (isLatest) => open(request, isLatest));
     },
     answerLesson: (choice: string) => send(controller.answerLesson(choice)),
     /** Records the number of hands raised for an answer index. */
@@ -143,7 +177,12 @@ export function lessonActions(tools: ActionContext) {
     showWay: () => send(controller.showWay()),
     /** Leaves the lesson, and saves its cluster in place of the user's previous one. */
     continueInPlayground: () => send(controller.keepLessonCluster()),
-    leaveLesson: () => send(controller.leaveLesson()),
+    /** Leaves the lesson, and cancels one that is being opened. */
+    leaveLesson: () => {
+      requests++;
+      store.setState({ lessonOpening: undefined });
+      send(controller.leaveLesson());
+    },
     /** Sets the path that Next follows. */
     choosePath: (path: PathId) => {
       store.setState(({ course }) => ({ course: { ...course, path } }));

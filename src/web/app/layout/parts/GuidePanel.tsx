@@ -7,9 +7,8 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
 const TakeoverPanel = lazy(async () => ({
   default: (await import('#web/features/takeover/TakeoverPanel.tsx')).TakeoverPanel,
 }));
-const LessonPanel = lazy(async () => ({
-  default: (await import('#web/features/course/card/LessonPanel.tsx')).LessonPanel,
-}));
+export const loadLessonPanel = () => import('#web/features/course/card/LessonPanel.tsx');
+const LessonPanel = lazy(async () => ({ default: (await loadLessonPanel()).LessonPanel }));
 
 /** Returns whether there is anything to show beside the cluster. */
 export const hasGuideOrPanel = (state: PlaygroundState): boolean =>

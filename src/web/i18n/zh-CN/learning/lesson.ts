@@ -3,7 +3,7 @@
 import type { englishLesson } from '#web/i18n/en/learning/lesson.ts';
 
 export const chineseLesson: typeof englishLesson = {
-  opening: '正在准备这一课。',
+  opening: '正在打开这一课…',
   link: '这一课，从这一步开始',
   linkExplained: '打开链接的人从你现在的位置开始。',
   linkQr: '这一课的链接二维码',
