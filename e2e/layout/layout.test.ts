@@ -5,6 +5,7 @@
 import type { Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { findLayoutDefects, controlBounds } from '../support/geometry.ts';
+import { LessonCard } from '../support/lesson-card.ts';
 import { expect, FULL_MOTION, test } from '../support/playground.ts';
 import { etcdctlAt, pausedLink } from '../support/paused-link.ts';
 
@@ -238,12 +239,13 @@ for (const [width, height] of [
   [1280, 720],
   [390, 844],
 ] as const) {
-  test(`a lesson shows its text, the cluster and a panel together at ${width} × ${height}`, async ({
+  test(`an unguided lesson shows its text, the cluster and a panel together at ${width} × ${height}`, async ({
+    playground,
     page,
   }) => {
+    await playground.open();
+    await new LessonCard(page).importUnguidedTask();
     await page.setViewportSize({ width, height });
-    await page.goto('./?lesson=04-leader-dies&beat=3');
-    await expect(page.getByText('3 of 6')).toBeVisible({ timeout: 60_000 });
     for (const [key, panel] of Object.entries({ n: '.request-form', t: '.terminal' })) {
       await press(page, key);
       for (const part of [panel, '.lesson-text', '.cluster-view-card', '.panel-buttons'])

@@ -2,6 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { axeViolations } from '../support/accessibility.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
+import { LessonCard } from '../support/lesson-card.ts';
 import { expect, test } from '../support/playground.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
@@ -170,11 +171,12 @@ test('an embed has its own cluster and shows only the cluster view, headline and
 });
 
 test('in presentation mode, the lesson prompt stays fully visible while selecting a partition', async ({
+  playground,
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
-  await page.goto('./?lesson=04-leader-dies&beat=3');
-  await expect(page.getByText('3 of 6')).toBeVisible({ timeout: 60_000 });
+  await playground.open();
+  await new LessonCard(page).importUnguidedTask();
   await page.getByRole('button', { name: 'Present' }).click();
   await page.keyboard.press('p');
   await expect(page.getByRole('button', { name: 'Cancel' })).toBeVisible();

@@ -344,6 +344,30 @@ test.describe("a user's lesson without a picture", () => {
     await expect(lesson.result).toContainText('Shortest known: one command');
   });
 
+  test('links an ID of an earlier release in `again:` to the lesson that replaced it', async ({
+    playground,
+    page,
+  }) => {
+    await playground.open();
+    const lesson = new LessonCard(page);
+    await lesson.import(`lesson: My quiz
+${SETUP}
+predict: Is there a leader?
+again: 06-how-many
+answer: Yes
+  if: leader
+answer: No
+  if: not leader
+play run 10ms
+understand: The end.`);
+    await lesson.button(/^No/).click(LESSON_PATIENCE);
+    await lesson.advanceTo(2);
+    const link = lesson.card.getByRole('link', { name: 'Quorum and cluster size' });
+    await expect(link).toHaveAttribute('href', /[?&]lesson=quorum$/);
+    await link.click();
+    await expect(lesson.text).toContainText('How many failures', LESSON_PATIENCE);
+  });
+
   test("shows a client's response in full", async ({ playground, page }) => {
     await playground.open();
     const lesson = new LessonCard(page);

@@ -12,6 +12,7 @@ import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import { textFromTab } from '#sim/external-clients/wire.ts';
+import { LessonCard } from '../support/lesson-card.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 import { stopServers, servePage } from '../support/commands.ts';
 import { LOADS_PAGE } from '../support/shared-tab.ts';
@@ -132,14 +133,12 @@ test('writes from an external client appear in the page, and vice versa', async 
 });
 
 test('a lesson keeps its cluster with another --client-port, and clients get the addresses of the host', async ({
-  playground,
   page,
 }) => {
   const port = await freeClientPort(9);
-  await page.goto(`${await servePage('--client-port', String(port))}&lesson=06-how-many`);
-  const lesson = page.getByRole('region', { name: 'Lesson' });
-  await expect(lesson).toBeVisible({ timeout: 60_000 });
-  await playground.resume();
+  await page.goto(await servePage('--client-port', String(port)));
+  const lesson = new LessonCard(page);
+  await lesson.importUnguidedTask();
   await expect(async () => {
     const response = await fetch(`http://127.0.0.1:${port}/v3/cluster/member/list`, {
       method: 'POST',
@@ -147,7 +146,7 @@ test('a lesson keeps its cluster with another --client-port, and clients get the
     });
     expect(await response.text()).toContain(`"clientURLs":["http://127.0.0.1:${port + 100}"]`);
   }).toPass({ timeout: 60_000 });
-  await expect(lesson).toBeVisible();
+  await lesson.isAt(2);
 });
 
 test('the details of a member show its simulated URL and its URL on the host', async ({

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 
 /** Lessons are simulated in advance and steps vary in length, so this only catches hangs. */
@@ -29,6 +30,13 @@ export class LessonCard {
       mimeType: 'text/plain',
       buffer: Buffer.from(text),
     });
+  }
+
+  /** Imports an unguided lesson and goes to its first task, in which the cluster runs freely. */
+  async importUnguidedTask(): Promise<void> {
+    await this.import(readFileSync('testdata/lessons/04-leader-dies.play', 'utf8'));
+    await this.isAt(1);
+    await this.advanceTo(2);
   }
 
   get text(): Locator {
