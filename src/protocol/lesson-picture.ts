@@ -108,7 +108,9 @@ export interface GuidedView {
   /** The commands in the current cluster, oldest first. */
   readonly transcript: readonly TranscriptEntry[];
   /** Preformatted text that is not simulated, such as an illustration or a checklist. */
-  readonly snippet: { readonly title: LessonText | undefined; readonly text: string } | undefined;
+  readonly snippet:
+    | { readonly title: LessonText | undefined; readonly text: LessonText }
+    | undefined;
   /** Paragraphs of the "In real etcd" note. */
   readonly notes: readonly LessonText[];
   /** If set, the step asks for an explanation in the learner's own words. */

@@ -42,7 +42,7 @@ it("lists a guided lesson's actions in button order, with their place in the sol
       guided: {
         sampleAnswer: { en: 'Two of three are a quorum.' },
         notes: [{ en: 'Use three or five members.' }],
-        snippet: { text: 'quorum = n/2 + 1' },
+        snippet: { text: { en: 'quorum = n/2 + 1' } },
       },
     },
   ]);

@@ -125,6 +125,12 @@ it('reads a translation file, directly or merged into the lesson', () => {
   expect(merged).toMatchObject({ lesson: expected });
 });
 
+it('translates only some lines of a snippet', () => {
+  const steps = 'see: A\npicture: cluster\nsnippet: | # First\nsnippet: |   ls';
+  const { beats } = parse(steps, ['en: Test\nfr: Essai\nen: | # First\nfr: | # Premier']);
+  expect(beats[0]?.guide?.snippet?.text).toEqual({ en: '# First\n  ls', fr: '# Premier\n  ls' });
+});
+
 describe('the tempo', () => {
   it('slows down only while messages are in flight', () => {
     const rate = tempoOf([0, 1e6], [[5e5, 5.2e5]], undefined);

@@ -5,6 +5,7 @@ import { highlightsOf } from '#runtime/lessons/guided/read-highlights.ts';
 import type { LessonStep, StepGuide } from '#runtime/lessons/lesson.ts';
 import type { LessonDirective, LessonKeyword } from '#runtime/lessons/lesson-lines.ts';
 import { PICTURE_DETAILS, PICTURE_PANELS, type LessonPicture } from '#protocol/lesson-picture.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
 
 export const GUIDE_KEYWORDS: readonly LessonKeyword[] = [
   'picture',
@@ -41,7 +42,7 @@ export function readGuide(
   const isText = step.word === 'see' || step.word === 'understand';
   // The explanation of a question or task takes the place of its text.
   const lastRead = because === undefined ? [step] : isText ? [step, because] : [because];
-  const snippet = all('snippet').map(({ value }) => value.replace(/^\| ?/, ''));
+  const snippet = all('snippet');
   return {
     picture,
     highlights: highlightsOf(picture, before, [step]),
@@ -50,11 +51,22 @@ export function readGuide(
     snippet:
       snippet.length === 0
         ? undefined
-        : { title: all('snippet-title')[0]?.text, text: snippet.join('\n') },
+        : { title: all('snippet-title')[0]?.text, text: joinLines(snippet) },
     notes: all('note').map(({ text }) => text),
     sampleAnswer: all('sample-answer')[0]?.text,
   };
 }
+
+/** Joins the lines of a snippet. Those without a translation are the same in every language. */
+const joinLines = (lines: readonly LessonDirective[]): LessonText =>
+  Object.fromEntries(
+    lines
+      .flatMap(({ text }) => Object.keys(text))
+      .map((language) => [
+        language,
+        lines.map(({ text, value }) => (text[language] ?? value).replace(/^\| ?/, '')).join('\n'),
+      ]),
+  );
 
 function readPicture({ value, line }: LessonDirective): LessonPicture {
   let picture: LessonPicture = {

@@ -9,7 +9,7 @@ import type { LessonText } from '#protocol/lesson-text.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { commandOfAction } from '#web/features/course/action-command.ts';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
-import { HasMarkup, Sentence } from '#web/features/course/Sentence.tsx';
+import { HasMarkup, Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
 import '#web/features/course/sheet.css';
@@ -66,6 +66,7 @@ function Actions({ actions }: Pick<SheetStep, 'actions'>): JSX.Element | undefin
 
 function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
   const messages = usePlayerMessages();
+  const localize = useLocalizeLessonText();
   return (
     <li>
       <p>
@@ -78,7 +79,7 @@ function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
               <Sentence text={beat.guided.snippet.title} />
             </i>
           )}
-          <pre>{beat.guided.snippet.text}</pre>
+          <pre>{localize(beat.guided.snippet.text)[1]}</pre>
         </>
       )}
       <Actions actions={beat.actions} />

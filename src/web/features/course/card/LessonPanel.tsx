@@ -65,7 +65,9 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
     <>
       <div className="lesson-text" tabIndex={-1}>
         <span className="visually-hidden">{messages.spokenPosition(beat + 1, beats)}</span>
-        {type === 'understand' && <p className="lesson-label">{messages.kinds.understand}</p>}
+        {type === 'understand' && guided?.sampleAnswer === undefined && (
+          <p className="lesson-label">{messages.kinds.understand}</p>
+        )}
         <Prose text={text} isQuestion={type === 'predict' || guided?.sampleAnswer !== undefined} />
       </div>
       {guided?.snippet && <Snippet snippet={guided.snippet} />}

@@ -7,15 +7,17 @@ import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { useActions, useLayout } from '#web/shared/hooks/playground-context.ts';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
-import { Sentence } from '#web/features/course/Sentence.tsx';
+import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 
 export function Snippet({
-  snippet: { title, text },
+  snippet,
 }: {
   readonly snippet: NonNullable<GuidedView['snippet']>;
 }): JSX.Element {
   const messages = usePlayerMessages();
   const { copy } = useActions();
+  const { title } = snippet;
+  const [, text] = useLocalizeLessonText()(snippet.text);
   const [isCopied, setIsCopied] = useState(false);
   return (
     <figure className="lesson-snippet">

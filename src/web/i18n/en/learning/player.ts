@@ -88,7 +88,7 @@ export const englishPlayer = {
   was: (what: string): string => `The answer is ${what}.`,
   entry: (index: string): string => `entry ${index}`,
   moment: (seconds: string): string => `Go to the key event at ${seconds} s`,
-  isAnew: 'Your cluster took a different path, so the lesson continues with a fresh cluster.',
+  isAnew: 'You took a different route, so the lesson has switched back to its own cluster.',
   next: 'Next',
   issue: (number: string): string => `etcd issue ${number}`,
   heard: 'Client responses',

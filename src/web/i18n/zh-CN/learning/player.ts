@@ -83,7 +83,7 @@ export const chinesePlayer: typeof englishPlayer = {
   was: (what) => `${chineseSentence('实际是', what)}。`,
   entry: (index) => `条目 ${index}`,
   moment: (seconds) => `跳到 ${seconds} 秒处的关键事件`,
-  isAnew: '你的集群走上了另一条路。这一课在自己的集群里继续。',
+  isAnew: '你的操作与课程预设的不同，现已切换回课程预设的集群。',
   next: '下一步',
   issue: (number) => `etcd issue ${number}`,
   heard: '客户端得到的响应',
