@@ -133,6 +133,7 @@ test.describe('a task', () => {
     await put.click();
     await expect(lesson.result).toContainText('proves nothing', LESSON_PATIENCE);
     await expect(kill).toBeDisabled();
+    await expect(put).toHaveAccessibleName(/^Wrong action:/);
     await lesson.button('Try again').click();
     await expect(lesson.text).toBeFocused();
     await kill.click();
@@ -141,6 +142,13 @@ test.describe('a task', () => {
     await put.click();
     await lesson.isSeen();
     await expect(lesson.result).toContainText('That’s still a majority');
+  });
+
+  test('marks the actions of the solution after Skip', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 6);
+    await lesson.finishStep();
+    await expect(lesson.button(/^Done:/)).toHaveCount(2);
   });
 
   test('has a hint, reports an invalid command and accepts a typed solution', async ({ page }) => {
@@ -238,13 +246,33 @@ test.describe('a guided lesson', () => {
     const lesson = new LessonCard(page);
     await lesson.open('replicating-a-write', 2);
     await expect(lesson.text.locator('p').first()).toBeInViewport({ ratio: 1 });
-    await expect(lesson.card.getByText('More ↓')).toBeInViewport({ ratio: 1 });
+    const answers = lesson.card.getByRole('list', { name: 'Answers' }).getByRole('button');
+    await expect(answers.last()).toBeInViewport({ ratio: 1 });
     await lesson.button('Only when both').click();
-    await lesson.isSeen();
+    await expect(lesson.result.getByText('Not quite.')).toBeInViewport({
+      ratio: 1,
+      ...LESSON_PATIENCE,
+    });
+    await expect(answers).toHaveCount(2);
     await expect(lesson.result.getByText('Then one slow follower')).toBeInViewport({ ratio: 1 });
+    await lesson.isSeen();
     await lesson.next.click();
     await lesson.isAt(3);
     await expect(lesson.text).toBeInViewport({ ratio: 1 });
+  });
+
+  test('counts the choices that do not fit, and shows the explanation before Next', async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 320, height: 568 });
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 2);
+    await expect(lesson.more).toHaveText(/^\d more choice/);
+    await lesson.button('Only when both').click();
+    await expect(lesson.result).toContainText('Not quite.', LESSON_PATIENCE);
+    await expect(lesson.more).toBeVisible();
+    await lesson.isSeen();
+    await expect(lesson.result.getByText('it will never be undone')).toBeInViewport();
   });
 
   test('scores the first answers of a quiz, and shows snippets and sample answers', async ({
@@ -293,7 +321,7 @@ test.describe('continuing in the playground', () => {
   test('keeps the cluster across a reload, and the place in the lesson', async ({ page }) => {
     const lesson = new LessonCard(page);
     await lesson.open('replicating-a-write', 4);
-    await lesson.button('Continue in the playground').click();
+    await lesson.button('Open in the playground').click();
     await expect(lesson.card).toBeHidden();
     await expect(page).not.toHaveURL(/lesson=|beat=/);
     await page.reload();
@@ -308,7 +336,7 @@ test.describe('continuing in the playground', () => {
     const second = await context.newPage();
     const lesson = new LessonCard(second);
     await lesson.open('replicating-a-write', 4);
-    await lesson.button('Continue in the playground').click();
+    await lesson.button('Open in the playground').click();
     await second.waitForFunction('typeof history.state?.run === "string"');
     await second.reload();
     await expect(second.locator('.log-card')).toContainText('color', LESSON_PATIENCE);
@@ -321,7 +349,7 @@ test.describe('continuing in the playground', () => {
     await expect(page.locator('.log-card')).toContainText('mine', LESSON_PATIENCE);
     const lesson = new LessonCard(page);
     await lesson.open('replicating-a-write', 4);
-    await lesson.button('Continue in the playground').click();
+    await lesson.button('Open in the playground').click();
     await expect(page.locator('.log-card')).toContainText('color');
     await page.getByRole('button', { name: 'Restore previous cluster' }).click();
     await expect(page.locator('.log-card')).toContainText('mine');

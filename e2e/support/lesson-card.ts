@@ -60,8 +60,17 @@ export class LessonCard {
     await expect(this.text).toContainText(`Step ${step} of `, LESSON_PATIENCE);
   }
 
-  /** Waits until the current step has finished playing. */
+  /** On a phone, this button replaces Skip and Next while part of the step is below the fold. */
+  get more(): Locator {
+    return this.card.getByRole('button', { name: /^(More|\d+ more choices?)$/ });
+  }
+
+  /** Waits until the current step has finished playing, and scrolls to its end on a phone. */
   async isSeen(): Promise<void> {
+    await expect(async () => {
+      if (await this.more.isVisible()) await this.more.click({ timeout: 1_000 });
+      await expect(this.next).toBeVisible({ timeout: 1_000 });
+    }).toPass(LESSON_PATIENCE);
     await expect(this.next).toBeEnabled(LESSON_PATIENCE);
   }
 
@@ -80,7 +89,8 @@ export class LessonCard {
   /** Goes to the next step, skipping the rest of this one. */
   async advanceTo(step: number): Promise<void> {
     await expect(async () => {
-      if (!(await this.next.isVisible())) await this.button('Skip').click({ timeout: 1_000 });
+      if (await this.more.isVisible()) await this.more.click({ timeout: 1_000 });
+      else if (!(await this.next.isVisible())) await this.button('Skip').click({ timeout: 1_000 });
       await expect(this.next).toBeVisible({ timeout: 1_000 });
     }).toPass(LESSON_PATIENCE);
     await this.next.click();

@@ -86,6 +86,8 @@ export interface TaskActionView {
   readonly lines: readonly string[];
   /** Whether the learner has used it and the solution does not need it again. */
   readonly isUsed: boolean;
+  /** Set once the learner's use of it has played, or when the solution that has it is shown. */
+  readonly verdict?: 'right' | 'wrong' | undefined;
 }
 
 /** The response to the learner's latest action, while the task is not complete. */

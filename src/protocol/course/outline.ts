@@ -11,6 +11,7 @@ export const DEFAULT_PATH: PathId = 'short';
 
 /** All lessons and quizzes, in course order. */
 export const COURSE_LESSONS: readonly string[] = ids.paths.full.lessons;
+export const SHORT_PATH_LESSONS: readonly string[] = ids.paths.short.lessons;
 
 /** Maps the ID of each lesson that a release had to the lesson that replaces it. */
 export const RENAMED_LESSONS: ReadonlyMap<string, string> = new Map(Object.entries(ids.renamed));

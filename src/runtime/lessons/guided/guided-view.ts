@@ -1,10 +1,15 @@
 /** Builds the part of a lesson's view that only guided lessons have. */
 
-import { attemptOf, isPartOf, type Move } from '#runtime/lessons/guided/attempt.ts';
-import type { Lesson } from '#runtime/lessons/lesson.ts';
+import { attemptOf, isPartOf, solutionOf, type Move } from '#runtime/lessons/guided/attempt.ts';
+import { commandsOf, type Lesson, type TaskAction } from '#runtime/lessons/lesson.ts';
 import type { LessonState } from '#runtime/lessons/lesson-state.ts';
 import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
-import { highlightId, type GuidedView, type TaskFeedback } from '#protocol/lesson-picture.ts';
+import {
+  highlightId,
+  type GuidedView,
+  type TaskActionView,
+  type TaskFeedback,
+} from '#protocol/lesson-picture.ts';
 
 /** The learner's progress in a guided task. */
 export interface TaskProgress {
@@ -30,6 +35,16 @@ export function guidedViewOf(
   const { transcript, absent } = isAtStart ? guided.start : guided.end;
   const hidden = new Set(absent.map(highlightId));
   const { remaining } = attemptOf(lesson, beat, moves);
+  const verdictOf = (action: TaskAction): TaskActionView['verdict'] => {
+    // A task only plays without moves when its solution is shown.
+    if (moves.length === 0)
+      return phase !== 'doing' && solutionOf(lesson, beat)?.includes(action) ? 'right' : undefined;
+    if (!moves.includes(action.lines)) return undefined;
+    if (moves.at(-1) === action.lines && phase !== 'doing')
+      return phase === 'playing' ? undefined : phase === 'mistake' ? 'wrong' : 'right';
+    if (isPartOf(remaining, action)) return undefined;
+    return isPartOf(commandsOf(lesson, beat), action) ? 'right' : 'wrong';
+  };
   return {
     ...guide,
     transcript,
@@ -40,6 +55,7 @@ export function guidedViewOf(
       label: action.label,
       lines: action.lines,
       isUsed: moves.includes(action.lines) && !isPartOf(remaining, action),
+      verdict: verdictOf(action),
     })),
     feedback: phase === 'playing' ? undefined : feedback,
   };

@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
+import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import '#web/features/course/lesson-header.css';
@@ -44,6 +45,7 @@ export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): 
       <div className="lesson-progress" aria-hidden>
         <i style={{ width: `${(100 * (beat + 1)) / beats}%` }} />
       </div>
+      <OpenInPlayground />
       {heading}
     </div>
   );

@@ -7,7 +7,7 @@ import { useEffect, useState, type JSX } from 'react';
 import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { commandOfAction } from '#web/features/course/action-command.ts';
+import { commandsOfAction } from '#web/features/course/action-command.ts';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { HasMarkup, Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -41,12 +41,12 @@ function Actions({ actions }: Pick<SheetStep, 'actions'>): JSX.Element | undefin
   return (
     <ol>
       {actions.map(({ label, lines, idea, order }, i) => {
-        const command = commandOfAction(lines);
+        const command = commandsOfAction(lines).join('; ');
         return (
           <li key={i} data-true={order !== undefined}>
             {order !== undefined && `✓ ${isSequence ? messages.move(order) : ''} `}
             <Sentence text={label} />{' '}
-            {command !== undefined && (
+            {command !== '' && (
               <code>
                 <CommandLine line={command} />
               </code>

@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
-import { commandOfAction } from '#web/features/course/action-command.ts';
+import { commandsOfAction } from '#web/features/course/action-command.ts';
 
 it.each([
-  [['etcdctl put a 1', 'play run 1s'], 'etcdctl put a 1'],
-  [['&anna_1 at etcd-2: etcdctl get a'], 'etcdctl get a'],
-  [['at etcd-2: etcdctl txn', '< put a 1'], 'etcdctl txn'],
-  [['play kill etcd-1', 'etcdctl put a 1'], undefined],
-  [['wait anna'], undefined],
-])('the command of %j is %s', (lines, command) => expect(commandOfAction(lines)).toBe(command));
+  [['etcdctl put a 1', 'play run 1s'], ['etcdctl put a 1']],
+  [['&anna_1 at etcd-2: etcdctl get a'], ['etcdctl get a']],
+  [['at etcd-2: etcdctl txn', '< put a 1'], ['etcdctl txn']],
+  [['play kill etcd-1', 'etcdctl put a 1'], ['etcdctl put a 1']],
+  [
+    ['&k_4 etcdctl get a', 'wait k_4', '&k_5 etcdctl watch a'],
+    ['etcdctl get a', 'etcdctl watch a'],
+  ],
+  [['wait anna'], []],
+])('the commands of %j are %j', (lines, shown) => expect(commandsOfAction(lines)).toEqual(shown));

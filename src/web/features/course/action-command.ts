@@ -1,8 +1,9 @@
 /** Matches the scenario syntax that names a background command or selects its member. */
 const PREFIXES = /^(?:(?:&\S*|at\s+\S+:)\s+)+/u;
 
-/** Returns the command to show under an action. Simulator commands teach nothing about etcd. */
-export function commandOfAction([first = '']: readonly string[]): string | undefined {
-  const command = first.trim().replace(PREFIXES, '');
-  return /^(?:play\b|wait\b|$)/u.test(command) ? undefined : command;
-}
+/** Matches simulator commands, which teach nothing about etcd, and a command's input. */
+const HIDDEN = /^(?:(?:play|wait|expect)\b|<|$)/u;
+
+/** Returns the shell commands to show under an action. */
+export const commandsOfAction = (lines: readonly string[]): readonly string[] =>
+  lines.map((line) => line.trim().replace(PREFIXES, '')).filter((line) => !HIDDEN.test(line));

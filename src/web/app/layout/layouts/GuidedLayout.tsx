@@ -7,9 +7,11 @@ import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
+import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
 import { LessonPicture } from '#web/features/course/picture/LessonPicture.tsx';
 import { EmbedTools } from '#web/app/layout/layouts/EmbedLayout.tsx';
 import { LeavePresentation } from '#web/app/layout/layouts/PresentationLayout.tsx';
+import { useRoomForChoices } from '#web/app/layout/layouts/use-room-for-choices.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { GuidePanel } from '#web/app/layout/parts/GuidePanel.tsx';
 import { SiteTools } from '#web/app/layout/parts/SiteHeader.tsx';
@@ -42,7 +44,12 @@ function ToolsMenu(): JSX.Element {
       >
         …
       </button>
-      {isOpen && <SiteTools />}
+      {isOpen && (
+        <div className="guided-menu-items">
+          <SiteTools />
+          <OpenInPlayground />
+        </div>
+      )}
     </div>
   );
 }
@@ -64,12 +71,14 @@ function TopBar({ lesson }: { readonly lesson: LessonView }): JSX.Element | unde
 export function GuidedLayout(): JSX.Element | undefined {
   const messages = useMessages();
   const lesson = useAppState((state) => state.lesson);
+  const main = useRef<HTMLElement>(null);
+  useRoomForChoices(main, `${lesson?.name} ${lesson?.beat}`);
   if (lesson?.guided === undefined) return undefined;
   return (
     <>
       <TopBar lesson={lesson} />
       <Banner />
-      <main className="guided">
+      <main ref={main} className="guided">
         <h1 className="visually-hidden">{messages.name}</h1>
         <div className="guided-step">
           <GuidePanel />

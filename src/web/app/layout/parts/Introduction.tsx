@@ -1,4 +1,5 @@
 import type { JSX } from 'react';
+import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -6,7 +7,11 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 export function Introduction(): JSX.Element | undefined {
   const messages = useMessages().navigation;
   const { declineCourse } = useActions();
-  if (useAppState((state) => state.course.declined)) return undefined;
+  const isUnwanted = useAppState(
+    ({ course }) =>
+      course.declined || SHORT_PATH_LESSONS.every((name) => course.lessons[name]?.done === true),
+  );
+  if (isUnwanted) return undefined;
   return (
     <div className="introduction">
       <p>

@@ -19,7 +19,7 @@ export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Elemen
         // Wrong answers that were not chosen get no mark.
         const state = isTrue === true ? 'true' : isTrue === false && isChosen ? 'false' : 'open';
         return (
-          <li key={i}>
+          <li key={i} data-ruled-out={isTrue === false && !isChosen}>
             {/* A button with the `disabled` attribute would lose the focus. */}
             <button
               type="button"

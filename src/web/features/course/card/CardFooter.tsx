@@ -9,16 +9,25 @@ import {
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import type { BelowFold } from '#web/features/course/card/use-below-fold.ts';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
 
 const DOUBLE_CLICK_MILLIS = 500;
 
-type Move = 'reveal' | 'skip' | 'next';
+type Move = 'reveal' | 'skip' | 'next' | 'more';
 
-/** Skip, Reveal and Next are one element, so that it keeps the focus when the phase changes. */
-function ForwardButton({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+interface Props {
+  readonly lesson: LessonView;
+  readonly below: BelowFold;
+}
+
+/**
+ * Skip, Reveal and Next are one element, so that it keeps the focus when the phase changes. On a
+ * phone, it first scrolls to the rest of the step.
+ */
+function ForwardButton({ lesson, below }: Props): JSX.Element {
   const messages = usePlayerMessages();
   const { opening } = useMessages().lesson;
   const { nextStep, skipStep, revealAnswer } = useActions();
@@ -27,8 +36,10 @@ function ForwardButton({ lesson }: { readonly lesson: LessonView }): JSX.Element
   const { name, beat, beats, phase } = lesson;
   const isLast = beat + 1 === beats;
   const next = useNextLesson(name, isLast);
-  const move: Move =
+  const hasMore = useMedia(NARROW) && below.hasEssentials;
+  const stepMove =
     phase === 'standing' ? 'next' : phase === 'asking' && hasAudience ? 'reveal' : 'skip';
+  const move: Move = hasMore ? 'more' : stepMove;
   const [settled, setSettled] = useState(move);
   useEffect(() => {
     const timer = window.setTimeout(() => setSettled(move), DOUBLE_CLICK_MILLIS);
@@ -36,23 +47,30 @@ function ForwardButton({ lesson }: { readonly lesson: LessonView }): JSX.Element
   }, [move]);
   // A click right after the label changes was meant for the previous one: it is the second half of
   // a double click, or the step ended as the learner reached for Skip.
-  const isBlocked = isOpening || settled !== move;
-  const act = { reveal: revealAnswer, skip: skipStep, next: nextStep }[move];
+  const isBlocked = isOpening || (settled !== move && !hasMore);
+  const act = { reveal: revealAnswer, skip: skipStep, next: nextStep, more: below.scrollDown }[
+    move
+  ];
   const onward = next === undefined ? messages.finish : messages.nextLesson;
-  const label = move === 'next' && isLast ? onward : messages[move];
+  const plain = move === 'next' && isLast ? onward : messages[move];
+  const hasChoices = hasMore && below.choices > 0;
+  const label = hasChoices ? messages.moreChoices(below.choices) : plain;
+  const isStrong = hasChoices || stepMove !== 'skip';
   return (
     <button
       type="button"
-      className={move === 'skip' ? 'button lesson-next' : 'button button-strong lesson-next'}
+      className={isStrong ? 'button button-strong lesson-next' : 'button lesson-next'}
+      data-move={move}
       aria-disabled={isBlocked}
       onClick={() => !isBlocked && act()}
     >
       {isOpening ? opening : label}
+      {hasMore && <span aria-hidden>↓</span>}
     </button>
   );
 }
 
-export function CardFooter({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+export function CardFooter({ lesson, below }: Props): JSX.Element {
   const messages = usePlayerMessages();
   const { goToStep, navigate } = useActions();
   const { name, beat, phase } = lesson;
@@ -73,7 +91,7 @@ export function CardFooter({ lesson }: { readonly lesson: LessonView }): JSX.Ele
       >
         {isRetry ? messages.tryAgain : messages.replay}
       </button>
-      <ForwardButton lesson={lesson} />
+      <ForwardButton lesson={lesson} below={below} />
     </footer>
   );
 }

@@ -3,7 +3,7 @@
 import { lazy, useRef, type JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
-import { useActions, useAppState, useLayout } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useLayout } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { Answers } from '#web/features/course/card/Answers.tsx';
 import { CardFooter } from '#web/features/course/card/CardFooter.tsx';
@@ -17,8 +17,10 @@ import { QuizResult } from '#web/features/course/card/QuizResult.tsx';
 import { Notes, SampleAnswer, Snippet } from '#web/features/course/card/StepExtras.tsx';
 import { Cue, OtherAnswers, StepResult } from '#web/features/course/card/StepResult.tsx';
 import { TaskActions, TaskHelp } from '#web/features/course/card/Task.tsx';
+import { useBelowFold } from '#web/features/course/card/use-below-fold.ts';
 import { useStepFocus } from '#web/features/course/card/use-step-focus.ts';
 import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
+import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
 import { Transcript } from '#web/features/course/panels/Transcript.tsx';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import '#web/shared/styles/prompt-panel.css';
@@ -95,13 +97,13 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
 
 export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = usePlayerMessages();
-  const { continueInPlayground } = useActions();
   const isOpening = useAppState((state) => state.lessonOpening !== undefined);
   const isNarrow = useMedia(NARROW);
   const card = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const { name, beat, beats, phase, guided } = lesson;
   useStepFocus(lesson, card, body);
+  const below = useBelowFold(body);
   return (
     <section
       ref={card}
@@ -117,14 +119,13 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
         {beat + 1 === beats && phase === 'standing' ? (
           <LessonEnd name={name} />
         ) : (
-          <button type="button" className="text-button lesson-leave" onClick={continueInPlayground}>
-            {messages.continueInPlayground}
-          </button>
+          // The compact header has no room for this button, and only a guided lesson has a menu.
+          isNarrow && !guided && <OpenInPlayground />
         )}
       </div>
-      <MoreBelow scroller={body} />
+      <MoreBelow below={below} />
       <PhoneTranscript lesson={lesson} isPinned />
-      <CardFooter lesson={lesson} />
+      <CardFooter lesson={lesson} below={below} />
     </section>
   );
 }

@@ -5,7 +5,12 @@ import type { LessonView } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { DEFAULT_LOCALE } from '#web/i18n/registry/language.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useLayout,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { DrillSolutions } from '#web/features/course/card/DrillSolutions.tsx';
 import { LessonDecisionPoint } from '#web/features/course/card/LessonDecisionPoint.tsx';
 import { Prose } from '#web/features/course/card/Prose.tsx';
@@ -36,16 +41,19 @@ export function Cue({ lesson }: Props): JSX.Element | undefined {
 /** States whether the learner was right. */
 function Verdict({ lesson }: Props): JSX.Element | undefined {
   const messages = usePlayerMessages();
+  const { hasAudience } = useLayout();
   const { type, chosen, right, click, answers } = lesson;
   if (type === 'do') return <p className="lesson-reached">{messages.reached}</p>;
   if (right === undefined) return undefined;
   const isRight = chosen === right;
+  const className = isRight ? 'lesson-reached' : 'lesson-question';
+  const verdict = chosen !== undefined && (isRight ? messages.right : messages.wrong);
   if (click === undefined) {
     const correct = answers.find(({ isTrue }) => isTrue === true);
-    // Sighted users have the marks on the answers.
+    // A class sees the marks on the poll.
     return (
-      <p className="visually-hidden">
-        {chosen !== undefined && (isRight ? messages.right : messages.wrong)}{' '}
+      <p className={hasAudience ? 'visually-hidden' : className}>
+        {verdict}{' '}
         {!isRight && correct && (
           <>
             {messages.correctAnswer} <Sentence text={correct.text} />
@@ -56,9 +64,9 @@ function Verdict({ lesson }: Props): JSX.Element | undefined {
   }
   const nameOf = (item: string): string => (click === 'entry' ? messages.entry(item) : item);
   return (
-    <p className={isRight ? 'lesson-reached' : 'lesson-question'}>
-      {chosen !== undefined && messages.chosen(nameOf(chosen))}{' '}
-      {isRight ? messages.right : messages.was(nameOf(right))}
+    <p className={className}>
+      {verdict} {chosen !== undefined && messages.chosen(nameOf(chosen))}{' '}
+      {!isRight && messages.was(nameOf(right))}
     </p>
   );
 }

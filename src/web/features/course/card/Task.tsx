@@ -4,7 +4,7 @@ import { useState, type JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { commandOfAction } from '#web/features/course/action-command.ts';
+import { commandsOfAction } from '#web/features/course/action-command.ts';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
@@ -20,28 +20,32 @@ export function TaskActions({ lesson }: Props): JSX.Element | undefined {
   if (actions.length === 0) return undefined;
   return (
     <ol className="lesson-answers lesson-actions" aria-label={messages.actions}>
-      {actions.map(({ label, lines, isUsed }, i) => {
-        const command = commandOfAction(lines);
+      {actions.map(({ label, lines, isUsed, verdict }, i) => {
         const isAvailable = lesson.phase === 'doing' && !isUsed;
         return (
           <li key={i}>
             <button
               type="button"
+              data-state={verdict && String(verdict === 'right')}
               aria-disabled={!isAvailable}
               onClick={() => isAvailable && attemptTask(lines)}
             >
-              {isUsed && (
-                <span className="lesson-mark" role="img" aria-label={messages.used}>
-                  ✓
+              {verdict !== undefined && (
+                <span
+                  className="lesson-mark"
+                  role="img"
+                  aria-label={verdict === 'right' ? messages.used : messages.wrongAction}
+                >
+                  {verdict === 'right' ? '✓' : '✕'}
                 </span>
               )}
               <span>
                 <Sentence text={label} />
-                {command !== undefined && (
-                  <code className="lesson-command">
+                {commandsOfAction(lines).map((command, at) => (
+                  <code key={at} className="lesson-command">
                     <CommandLine line={command} />
                   </code>
-                )}
+                ))}
               </span>
               {isAvailable && <kbd aria-hidden>{i + 1}</kbd>}
             </button>

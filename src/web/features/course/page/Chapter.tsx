@@ -61,22 +61,31 @@ export function Chapter({ chapter, path, next }: ChapterProps): JSX.Element {
   const [tag, title] = useLocalizeLessonText()(chapter.title);
   const heading = useId();
   const { summary, lessons } = chapter;
-  const done = useAppState(
-    ({ course }) => lessons.filter((name) => course.lessons[name]?.done === true).length,
-  );
+  const saved = useAppState(({ course }) => course.lessons);
+  const countDone = (names: readonly string[]): number =>
+    names.filter((name) => saved[name]?.done === true).length;
+  const done = countDone(lessons);
+  const onPath = lessons.filter((name) => path.includes(name));
   const isSingle = lessons.length === 1;
   return (
     <section
       className="card course-chapter"
       aria-labelledby={heading}
       data-single={isSingle}
-      data-on-path={lessons.some((name) => path.includes(name))}
+      data-on-path={onPath.length > 0}
     >
       <header>
         <h2 id={heading} lang={tag}>
           {title.replace(/^(\d+) /, '$1 · ')}
         </h2>
-        {!isSingle && <small>{messages.finished(done, lessons.length)}</small>}
+        {!isSingle && (
+          <>
+            <small className="course-count">{messages.finished(done, lessons.length)}</small>
+            <small className="course-path-count">
+              {messages.finished(countDone(onPath), onPath.length)}
+            </small>
+          </>
+        )}
       </header>
       <p>
         <Sentence text={summary} />
