@@ -431,7 +431,7 @@ export interface RunQueries {
   keyCopies(query: KeyCopiesQuery): Promise<KeyCopies>;
   /** Returns each member's term, vote and last log index, in memory and on disk. */
   persistentStates(): Promise<readonly MemberPersistence[]>;
-  /** Returns the cluster's voters and, if a key is given, each member's own value for it. */
+  /** Returns the membership and, if a key is given, each member's own value for it. */
   memberStates(key: string | undefined): Promise<MemberStates>;
 }
 

@@ -61,7 +61,23 @@ describe('the states of the members', () => {
     );
     const { voters, ...rest } = await page.controller.memberStates(undefined);
     expect(voters.toSorted()).toEqual(['etcd-1', 'etcd-2']);
-    expect(rest).toEqual({ quorum: 2, removed: ['etcd-3'], values: {} });
+    expect(rest).toEqual({
+      learners: [expect.stringMatching(/^[\da-f]+$/)],
+      quorum: 2,
+      voterCounts: { 'etcd-1': 2, 'etcd-2': 2, 'etcd-3': 3 },
+      removed: ['etcd-3'],
+      values: {},
+    });
+  });
+
+  it('list wiped members as removed only once the survivor forces a new cluster', async () => {
+    const page = await after('play wipe etcd-1 etcd-2; sleep 1');
+    expect((await page.controller.memberStates(undefined)).removed).toEqual([]);
+    await page.run('play kill etcd-3; play start etcd-3 --force-new-cluster; sleep 3', 60 * SECOND);
+    expect(await page.controller.memberStates(undefined)).toMatchObject({
+      voters: ['etcd-3'],
+      removed: ['etcd-1', 'etcd-2'],
+    });
   });
 });
 

@@ -32,11 +32,12 @@ const bestInformed = (members: readonly SimMember[]): SimMember | undefined =>
       (b.status?.applied ?? 0) - (a.status?.applied ?? 0),
   )[0];
 
-function isRemoved({ ended, status, cluster }: SimMember, source: SimMember | undefined): boolean {
+function isRemoved({ ended, cluster, status }: SimMember, source: SimMember | undefined): boolean {
   if (ended === 'removed') return true;
   if (status === undefined || source?.cluster === undefined) return false;
+  // A wiped member no longer knows its cluster.
   return (
-    cluster?.id === source.cluster.id &&
+    (cluster === undefined || cluster.id === source.cluster.id) &&
     !source.cluster.members.some(({ id }) => id === idToHex(status.id))
   );
 }
@@ -47,8 +48,19 @@ export async function readMemberStates(
 ): Promise<MemberStates> {
   const { slots } = run.sim.core;
   const source = bestInformed(slots);
-  const voters = (source?.status?.voters ?? []).map((id) => run.actorNames.nodeName(id));
-  const removed = slots.filter((each) => isRemoved(each, source)).map(({ name }) => name);
+  const configured = source?.cluster?.members ?? [];
+  const nameOf = (id: string): string =>
+    slots.find(({ status }) => status !== undefined && idToHex(status.id) === id)?.name ??
+    (configured.find((each) => each.id === id)?.name || id);
+  const voters = (source?.status?.voters ?? []).map((id) => nameOf(idToHex(id)));
+  const learners = configured.filter(({ isLearner }) => isLearner).map(({ id }) => nameOf(id));
+  const voterCounts = Object.fromEntries(
+    slots.map(({ name, status }) => [name, status?.voters.length ?? 0]),
+  );
+  // A restored member has a new ID, which it reports only once it starts.
+  const removed = slots
+    .filter((each) => isRemoved(each, source) && !voters.includes(each.name))
+    .map(({ name }) => name);
   const values =
     key === undefined
       ? []
@@ -58,5 +70,5 @@ export async function readMemberStates(
           ),
         );
   const quorum = Math.floor(voters.length / 2) + 1;
-  return { voters, quorum, removed, values: Object.fromEntries(values) };
+  return { voters, learners, quorum, voterCounts, removed, values: Object.fromEntries(values) };
 }

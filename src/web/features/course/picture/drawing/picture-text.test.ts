@@ -25,7 +25,9 @@ const pictureOf = (
 describe('a member', () => {
   const known: MemberStates = {
     voters: ['etcd-1', 'etcd-2', 'etcd-3'],
+    learners: [],
     quorum: 2,
+    voterCounts: {},
     removed: [],
     values: {},
   };
