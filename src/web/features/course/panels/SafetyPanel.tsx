@@ -4,17 +4,10 @@ import type { JSX } from 'react';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
+import { FIGURE_3, otherViolations } from '#web/features/course/panels/safety-properties.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
-
-const FIGURE_3 = [
-  'election-safety',
-  'leader-append-only',
-  'log-matching',
-  'leader-completeness',
-  'state-machine-safety',
-] as const;
 
 export function SafetyPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
   const messages = usePanelMessages().safety;
@@ -22,7 +15,7 @@ export function SafetyPanel({ guided }: { readonly guided: GuidedView }): JSX.El
   const violated =
     useAppState(({ frame }) => frame?.safety)?.filter(({ state }) => state === 'violated') ?? [];
   const hasRoom = !useMedia(NARROW) && !guided.picture.hasCluster;
-  const others = violated.filter(({ property }) => !FIGURE_3.some((each) => each === property));
+  const others = otherViolations(violated.map(({ property }) => property));
   return (
     <PanelCard guided={guided} title={messages.title} note={messages.note}>
       <div className="panel-grid panel-safety">
@@ -53,8 +46,7 @@ export function SafetyPanel({ guided }: { readonly guided: GuidedView }): JSX.El
           </tbody>
         </table>
         <p role="status">
-          {others.length > 0 &&
-            messages.others(others.map(({ property }) => describe(property).name))}
+          {others.length > 0 && messages.others(others.map((property) => describe(property).name))}
         </p>
       </div>
     </PanelCard>

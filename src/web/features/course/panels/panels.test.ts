@@ -3,6 +3,7 @@ import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { GuidedView, TranscriptEntry } from '#protocol/lesson-picture.ts';
 import { sourceMember } from '#web/features/course/panels/members.ts';
+import { otherViolations } from '#web/features/course/panels/safety-properties.ts';
 import { sizeScale } from '#web/features/course/panels/size-scale.ts';
 import {
   featuredEntries,
@@ -79,6 +80,11 @@ describe('the member that panels read from', () => {
   ] as const)('is %s if %s', (name, _, state) => {
     expect(sourceMember([{ ...leader, ...state }, ahead])?.name).toBe(name);
   });
+});
+
+it('lists other violations only while the five safety properties hold', () => {
+  expect(otherViolations(['one-vote'])).toEqual(['one-vote']);
+  expect(otherViolations(['one-vote', 'election-safety'])).toEqual([]);
 });
 
 it('draws the quota only if it is set and near the database size', () => {

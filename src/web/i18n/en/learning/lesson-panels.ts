@@ -11,17 +11,19 @@ export const englishLessonPanels = {
     applied: 'applied',
     noOp: 'no-op',
     startup: 'startup',
-    snapshot: 'snapshot',
+    internal: 'etcd internal',
+    briefInternal: 'internal',
+    compactedTo: (index: number): string => `compacted to ${index}`,
     upTo: (index: number): string => `to ${index}`,
     commit: 'commit',
     last: 'last entry',
     lastEntry: (term: number, index: number): string => `term ${term}, index ${index}`,
-    copies: (index: number, copies: number, members: number): string =>
-      copies === 0
-        ? `No member has entry ${index}`
-        : `Entry ${index} is on ${copies} of ${members} ${members === 1 ? 'member' : 'members'}`,
-    compacted: (index: number, count: number, members: number): string =>
-      `Entry ${index} is compacted on ${count} of ${members} members`,
+    members: (count: number): string => `${count} ${count === 1 ? 'member' : 'members'}`,
+    voters: (count: number): string => `${count} ${count === 1 ? 'voter' : 'voters'}`,
+    copies: (index: number, copies: number, group: string): string =>
+      `Entry ${index} is on ${copies === 0 ? 'none' : copies} of ${group}`,
+    compacted: (index: number, count: number, group: string): string =>
+      `Entry ${index} is compacted on ${count} of ${group}`,
     conflict: (index: number): string => `The logs have different entries at index ${index}`,
     choose: (index: number): string => `Choose entry ${index}`,
     chooseHint: 'Choose a column to answer',
@@ -47,7 +49,8 @@ export const englishLessonPanels = {
     title: 'History',
     revision: 'revision',
     change: 'change',
-    watchers: 'watch position',
+    watchers: 'next for watcher',
+    waiting: (clients: readonly string[]): string => `← next for ${clients.join(', ')}`,
     watching: (clients: readonly string[]): string => `← ${clients.join(', ')}`,
     empty: 'There are no changes yet.',
     kept: 'kept',

@@ -13,16 +13,18 @@ export const chineseLessonPanels: typeof englishLessonPanels = {
     applied: '已应用',
     noOp: '空条目',
     startup: '启动',
-    snapshot: '快照',
+    internal: 'etcd 内部',
+    briefInternal: '内部',
+    compactedTo: (index) => `已压缩到 ${index}`,
     upTo: (index) => `到 ${index}`,
     commit: '提交索引',
     last: '最后条目',
     lastEntry: (term, index) => `任期 ${term}，索引 ${index}`,
-    copies: (index, copies, members) =>
-      copies === 0
-        ? `没有成员拥有条目 ${index}`
-        : `${members} 个成员中有 ${copies} 个拥有条目 ${index}`,
-    compacted: (index, count, members) => `${members} 个成员中有 ${count} 个已压缩条目 ${index}`,
+    members: (count) => `${count} 个成员`,
+    voters: (count) => `${count} 个投票成员`,
+    copies: (index, copies, group) =>
+      copies === 0 ? `${group}都没有条目 ${index}` : `${group}中有 ${copies} 个拥有条目 ${index}`,
+    compacted: (index, count, group) => `${group}中有 ${count} 个已压缩条目 ${index}`,
     conflict: (index) => `各日志在索引 ${index} 处的条目不同`,
     choose: (index) => `选择条目 ${index}`,
     chooseHint: '请选择一列作答',
@@ -47,7 +49,8 @@ export const chineseLessonPanels: typeof englishLessonPanels = {
     title: '历史',
     revision: '修订版本',
     change: '变更',
-    watchers: '监听位置',
+    watchers: '等待的监听者',
+    waiting: (clients) => `← ${clients.join('、')} 在等待`,
     watching: (clients) => `← ${clients.join('、')}`,
     empty: '还没有任何变更。',
     kept: '保留',
@@ -62,10 +65,10 @@ export const chineseLessonPanels: typeof englishLessonPanels = {
   },
   sizes: {
     title: '数据库大小',
-    inUse: '使用中',
+    inUse: '已用',
     free: '空闲',
     quota: (size) => `配额 ${size}`,
-    numbers: (size, inUse) => `${size}，使用 ${inUse}`,
+    numbers: (size, inUse) => `${size}，已用 ${inUse}`,
     defragmenting: '正在整理碎片',
   },
   disks: {

@@ -5,36 +5,34 @@ import type { MemberView } from '#protocol/frame.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { ColumnMarks } from '#web/features/course/panels/log/ColumnMarks.tsx';
 import { logLayout, type LogLayout } from '#web/features/course/panels/log/log-layout.ts';
-import { countCopies, rowParts } from '#web/features/course/panels/log/log-rows.ts';
+import { countCopies, needsLegend, rowParts } from '#web/features/course/panels/log/log-rows.ts';
 import { LogRowPart } from '#web/features/course/panels/log/LogRowPart.tsx';
 import { useOverwritten } from '#web/features/course/panels/log/use-overwritten.ts';
 import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
 import { isRowOf, useMembers } from '#web/features/course/panels/members.ts';
 import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
+import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/course/panels/log/log-panel.css';
 
-/** Widths in characters. The ruler is a hidden element that converts them to px. */
-const WIDTH = { ruler: 10, name: 8, facts: 25, briefFacts: 16, callout: 20, wide: 88 } as const;
-const FACT_STYLES = ['facts', 'briefFacts'] as const;
+/** The width in characters of a hidden element that converts characters to px. */
+const RULER_WIDTH = 10;
 const STATES = ['uncommitted', 'committed', 'applied'] as const;
 
 interface LogTableProps {
   readonly guided: GuidedView;
   readonly members: readonly MemberView[];
   readonly layout: LogLayout;
-  /** How highlighted rows show their commit index and last entry, if there are any. */
-  readonly facts: (typeof FACT_STYLES)[number] | undefined;
 }
 
-function LogTable({ guided, members, layout, facts }: LogTableProps): JSX.Element {
+function LogTable({ guided, members, layout }: LogTableProps): JSX.Element {
   const messages = usePanelMessages().log;
   const overwritten = useOverwritten(members);
   const { highlights } = guided;
-  const { columns, textOf } = layout;
+  const { columns, facts } = layout;
   const tracks = columns.map(({ width }) => `minmax(0, calc(${width} * var(--char)))`);
   const factNames = facts === undefined ? [] : [messages.commit, messages.last];
   const template = ['max-content', ...tracks, ...factNames.map(() => 'max-content')].join(' ');
@@ -49,7 +47,7 @@ function LogTable({ guided, members, layout, facts }: LogTableProps): JSX.Elemen
               {rowParts(member, columns).map((part) => (
                 <LogRowPart
                   key={part.from}
-                  {...{ part, member, guided, textOf }}
+                  {...{ part, member, guided, layout }}
                   overwritten={
                     overwritten.find(
                       ({ member: name, cell }) =>
@@ -62,7 +60,7 @@ function LogTable({ guided, members, layout, facts }: LogTableProps): JSX.Elemen
                 <>
                   <td className="panel-fact">{member.commit}</td>
                   <td className="panel-fact">
-                    {facts === 'facts'
+                    {facts === 'full'
                       ? messages.lastEntry(member.lastTerm, member.lastIndex)
                       : `t${member.lastTerm}, ${member.lastIndex}`}
                   </td>
@@ -87,15 +85,18 @@ function Callouts({ guided, members }: Pick<LogTableProps, 'guided' | 'members'>
   const isAsking = useAppState(
     ({ lesson }) => lesson?.click === 'entry' && lesson.phase === 'asking',
   );
-  const current = members.filter(({ ended }) => ended !== 'removed');
+  // A learner who plays a member must not see more than that member knows.
+  const isTakenOver = useAppState(({ takeover }) => takeover !== undefined);
+  const voters = useMemberStates(undefined)?.voters;
   const texts = guided.highlights.flatMap(({ kind, name, index }) => {
     if (kind !== 'entry' || name !== undefined || index === undefined) return [];
-    const copies = countCopies(current, index);
-    if (copies === 'conflict') return messages.conflict(index);
-    const compacted = current.filter(({ log }) => log.compactedTo >= index).length;
-    return compacted > 0
-      ? messages.compacted(index, compacted, current.length)
-      : messages.copies(index, copies, current.length);
+    if (isTakenOver || voters === undefined) return [];
+    const { type, count, total } = countCopies(members, voters, index);
+    if (type === 'conflict') return messages.conflict(index);
+    const isEveryRow =
+      total === members.length && members.every((each) => voters.includes(each.name));
+    const group = isEveryRow ? messages.members(total) : messages.voters(total);
+    return messages[type === 'stored' ? 'copies' : 'compacted'](index, count, group);
   });
   return (
     <ul className="panel-callouts">
@@ -112,38 +113,35 @@ export function LogPanel({ guided }: { readonly guided: GuidedView }): JSX.Eleme
   const question = useAppState(({ lesson }) => (lesson?.click === 'entry' ? lesson : undefined));
   const [body, bodySize] = useSize<HTMLDivElement>();
   const [ruler, rulerSize] = useSize<HTMLSpanElement>();
-  const width = (bodySize.width / Math.max(1, rulerSize.width)) * WIDTH.ruler;
-  const isWide = width >= WIDTH.wide;
-  const hasFacts = guided.highlights.some(({ kind }) => kind === 'row');
   const entries = guided.highlights.filter(({ kind }) => kind === 'entry');
-  const hasCallout = question !== undefined || entries.some(({ name }) => name === undefined);
   const pinned = [...entries.map(({ index }) => index), question?.chosen, question?.right];
-  const layoutBeside = (facts: LogTableProps['facts']): LogLayout =>
-    logLayout(members, {
-      room:
-        width -
-        WIDTH.name -
-        (facts === undefined ? 0 : WIDTH[facts]) -
-        (isWide && hasCallout ? WIDTH.callout : 0),
-      pinned: pinned.map(Number).filter((index) => index > 0),
-      hasTerms: guided.picture.details.includes('terms'),
-      noOp: messages.noOp,
-    });
-  // Readable entries matter more than the facts, which repeat what a row already shows.
-  const facts = hasFacts
-    ? FACT_STYLES.find((style) => (isWide || style !== 'facts') && layoutBeside(style).fits)
-    : undefined;
-  const layout = layoutBeside(facts);
-  const legend = STATES.map((state) => (
-    <span key={state} className="panel-entry term-0" data-state={state}>
-      {messages[state]}
-    </span>
-  ));
+  const hasTerms = guided.picture.details.includes('terms');
+  const layout = logLayout(members, {
+    width: (bodySize.width / Math.max(1, rulerSize.width)) * RULER_WIDTH,
+    pinned: pinned.map(Number).filter((index) => index > 0),
+    hasTerms,
+    hasFacts: guided.highlights.some(({ kind }) => kind === 'row'),
+    hasCallout: question !== undefined || entries.some(({ name }) => name === undefined),
+    words: messages,
+  });
+  const legend =
+    needsLegend(members, hasTerms) &&
+    STATES.filter((state) => state !== 'applied' || !layout.isCompact).map((state) => (
+      <span key={state} className="panel-legend">
+        <span className="panel-entry term-0" data-state={state} />
+        {messages[state]}
+      </span>
+    ));
   return (
     <PanelCard guided={guided} title={messages.title} note={legend}>
-      <div className="panel-log" data-wide={isWide || undefined} ref={body}>
+      <div
+        className="panel-log"
+        data-wide={layout.isCalloutBeside || undefined}
+        data-compact={layout.isCompact || undefined}
+        ref={body}
+      >
         <span className="panel-ruler" ref={ruler} />
-        <LogTable guided={guided} members={members} layout={layout} facts={facts} />
+        <LogTable guided={guided} members={members} layout={layout} />
         <Callouts guided={guided} members={members} />
       </div>
     </PanelCard>

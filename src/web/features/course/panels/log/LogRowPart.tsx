@@ -23,22 +23,26 @@ function Entry({ cell, text, hasTerms }: EntryProps): JSX.Element {
       data-kind={cell.kind}
       title={cell.kind === 'empty' ? messages.noOp : cell.label}
     >
-      {hasTerms && <b>t{cell.term} </b>}
+      {hasTerms && <b>{text === '' ? `t${cell.term}` : `t${cell.term} `}</b>}
       <span>{text}</span>
       <span className="visually-hidden"> {messages[state]}</span>
     </span>
   );
 }
 
-function Block({ part, member }: Pick<PartProps, 'part' | 'member'>): JSX.Element {
+function Block({
+  part,
+  member,
+  layout,
+}: Pick<PartProps, 'part' | 'member' | 'layout'>): JSX.Element {
   const messages = usePanelMessages().log;
   const end = messages.upTo(member.lastIndex);
   const text =
     part.type === 'snapshot'
-      ? `${messages.snapshot} ${messages.upTo(member.log.compactedTo)}`
+      ? messages.compactedTo(member.log.compactedTo)
       : member.lastIndex < part.to
         ? end
-        : part.type === 'startup'
+        : part.type === 'startup' && !layout.isCompact
           ? messages.startup
           : '…';
   return (
@@ -52,13 +56,14 @@ interface PartProps {
   readonly part: RowPart;
   readonly member: MemberView;
   readonly guided: GuidedView;
-  readonly textOf: LogLayout['textOf'];
+  readonly layout: LogLayout;
   /** The entry that was in this place until a moment ago. */
   readonly overwritten: LogCell | undefined;
 }
 
 /** One table cell of the log: an entry, a block of entries, or an empty place. */
-export function LogRowPart({ part, member, guided, textOf, overwritten }: PartProps): JSX.Element {
+export function LogRowPart({ part, member, guided, layout, overwritten }: PartProps): JSX.Element {
+  const { textOf } = layout;
   const hasTerms = guided.picture.details.includes('terms');
   return (
     <td
@@ -73,7 +78,7 @@ export function LogRowPart({ part, member, guided, textOf, overwritten }: PartPr
       {part.type === 'entry' ? (
         <Entry cell={part.cell} text={textOf(part.cell)} hasTerms={hasTerms} />
       ) : (
-        part.type !== 'missing' && <Block part={part} member={member} />
+        part.type !== 'missing' && <Block part={part} member={member} layout={layout} />
       )}
       {overwritten !== undefined && (
         <del key={overwritten.term} aria-hidden>

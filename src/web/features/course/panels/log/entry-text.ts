@@ -5,12 +5,18 @@ import type { LogCell } from '#protocol/frame.ts';
 /** Longer values are left out, because a part of one says nothing. */
 const VALUE_CHARS_MAX = 12;
 
-export interface EntryTextStyle {
+export interface EntryWords {
   readonly noOp: string;
+  readonly internal: string;
+  readonly briefInternal: string;
+}
+
+export interface EntryTextStyle {
+  readonly words: EntryWords;
   /** Whether space is short, so that words that the reader can infer are left out. */
   readonly isBrief: boolean;
-  /** The key that brief text leaves out. */
-  readonly impliedKey: string | undefined;
+  /** The keys that brief text leaves out. */
+  readonly impliedKeys: readonly string[];
 }
 
 function putOf({ kind, label }: LogCell): { key: string; value: string } | undefined {
@@ -21,18 +27,30 @@ function putOf({ kind, label }: LogCell): { key: string; value: string } | undef
 }
 
 /** Returns the key that all puts write, if there is only one. */
-export function onlyKey(cells: readonly LogCell[]): string | undefined {
+export function onlyKey(cells: readonly LogCell[]): readonly string[] {
   const keys = new Set(cells.flatMap((cell) => putOf(cell)?.key ?? []));
-  return keys.size === 1 ? [...keys][0] : undefined;
+  return keys.size === 1 ? [...keys] : [];
 }
 
-export function entryText(cell: LogCell, { noOp, isBrief, impliedKey }: EntryTextStyle): string {
-  if (cell.kind === 'empty') return isBrief ? '∅' : `∅ ${noOp}`;
-  if (cell.kind === 'cluster') return cell.label.replace(/ .*/, '');
+/** Returns the keys that share no value with another key, so that a value identifies the write. */
+export function distinctKeys(cells: readonly LogCell[]): readonly string[] {
+  const puts = cells.flatMap((cell) => putOf(cell) ?? []);
+  const shared = puts.filter((a) => puts.some((b) => a.value === b.value && a.key !== b.key));
+  return [...new Set(puts.map(({ key }) => key))].filter((key) =>
+    shared.every((put) => put.key !== key),
+  );
+}
+
+export function entryText(cell: LogCell, { words, isBrief, impliedKeys }: EntryTextStyle): string {
+  if (cell.kind === 'empty') return isBrief ? '∅' : `∅ ${words.noOp}`;
+  if (cell.kind === 'cluster') {
+    if (!cell.label.startsWith('publish')) return cell.label.replace(/ .*/, '');
+    return isBrief ? words.briefInternal : words.internal;
+  }
   const put = putOf(cell);
   // Lease IDs and the IDs of members that have not started yet are too long to be useful.
   if (put === undefined)
     return cell.label.replace(/ [\da-f]{12,16}\b/, '').replace(/(?<=^.[\da-f]{4})[\da-f]{8,}/, '…');
   if (put.value.length > VALUE_CHARS_MAX) return put.key;
-  return isBrief && put.key === impliedKey && put.value !== '' ? put.value : cell.label;
+  return isBrief && impliedKeys.includes(put.key) && put.value !== '' ? put.value : cell.label;
 }

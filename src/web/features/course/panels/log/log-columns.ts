@@ -21,7 +21,7 @@ export interface ColumnOptions {
 }
 
 /** More columns than this are hard to take in, however wide the screen is. */
-const ENTRIES_MAX = 10;
+const ENTRIES_MAX = 20;
 
 export const cellAt = ({ log }: MemberView, index: number): LogCell | undefined =>
   log.cells.find((cell) => cell.index === index);
@@ -38,39 +38,79 @@ function startupEnd(members: readonly MemberView[]): number {
   );
 }
 
+/** Returns whether the members that have an index disagree about its term. */
+export const hasConflict = (members: readonly MemberView[], index: number): boolean =>
+  new Set(members.flatMap((member) => cellAt(member, index)?.term ?? [])).size > 1;
+
+interface RankedIndexes {
+  /** Indexes at which the logs differ or that are uncommitted. Conflicts come first. */
+  readonly essential: readonly number[];
+  /** The other indexes after startup, newest first. */
+  readonly others: readonly number[];
+}
+
+export function rankIndexes(members: readonly MemberView[]): RankedIndexes {
+  const startup = startupEnd(members);
+  const known = [
+    ...new Set(members.flatMap(({ log }) => log.cells.map(({ index }) => index))),
+  ].toSorted((a, b) => b - a);
+  const later = known.filter((index) => index > startup);
+  const isSettled = (index: number): boolean =>
+    members.every((member) => {
+      const cell = cellAt(member, index);
+      // A frame has only the newest cells of a long log.
+      return cell?.committed ?? (index > member.log.compactedTo && index <= member.lastIndex);
+    });
+  const essential = new Set([
+    ...known.filter((index) => hasConflict(members, index)).toReversed(),
+    ...later.filter((index) => !isSettled(index)),
+  ]);
+  return { essential: [...essential], others: later.filter((index) => !essential.has(index)) };
+}
+
 function columnsFor(
-  indexes: ReadonlySet<number>,
-  startup: number,
+  members: readonly MemberView[],
+  indexes: readonly number[],
   { rangeWidth, widthOf }: ColumnOptions,
 ): readonly LogColumn[] {
+  const startup = startupEnd(members);
+  // A range ends wherever a member's compacted block does, so that each block is exact.
+  const blockEnds = members.map(({ log }) => log.compactedTo);
+  const ends = [
+    ...indexes.flatMap((index) => [index - 1, index]),
+    ...blockEnds,
+    ...(indexes.some((index) => index > startup) ? [] : [startup]),
+  ];
   const columns: LogColumn[] = [];
-  const foldUpTo = (to: number): void => {
+  for (const to of [...new Set(ends)].filter((end) => end > 0).toSorted((a, b) => a - b)) {
     const from = (columns.at(-1)?.to ?? 0) + 1;
-    const width = from === 1 ? rangeWidth : Math.min(rangeWidth, `${from}-${to}`.length + 2);
-    if (from <= to) columns.push({ type: to <= startup ? 'startup' : 'elided', from, to, width });
-  };
-  for (const index of [...indexes].toSorted((a, b) => a - b)) {
-    foldUpTo(index - 1);
-    columns.push({ type: 'entry', from: index, to: index, width: widthOf(index) });
+    const headingWidth = (from === to ? `${to}` : `${from}-${to}`).length + 1;
+    const width = from === 1 ? Math.max(rangeWidth, headingWidth) : headingWidth;
+    columns.push(
+      indexes.includes(to)
+        ? { type: 'entry', from, to, width: widthOf(to) }
+        : { type: to <= startup ? 'startup' : 'elided', from, to, width },
+    );
   }
-  foldUpTo(startup);
   return columns;
 }
 
-/** Returns columns for the pinned indexes, the newest entry, and as many before it as fit. */
+export const totalWidth = (columns: readonly LogColumn[]): number =>
+  columns.reduce((sum, { width }) => sum + width, 0);
+
+/** Returns columns for the pinned indexes, the newest entry, and as many others as fit. */
 export function logColumns(
   members: readonly MemberView[],
   options: ColumnOptions,
+  { essential, others }: RankedIndexes = rankIndexes(members),
 ): readonly LogColumn[] {
-  const startup = startupEnd(members);
   const last = Math.max(0, ...members.map(({ lastIndex }) => lastIndex));
-  const shown = new Set([...options.pinned, ...(last > startup ? [last] : [])]);
-  const known = new Set(members.flatMap(({ log }) => log.cells.map(({ index }) => index)));
-  for (const index of [...known].filter((each) => each > startup).toSorted((a, b) => b - a)) {
-    const more = new Set([...shown, index]);
-    const width = columnsFor(more, startup, options).reduce((sum, each) => sum + each.width, 0);
-    if (more.size > shown.size && (width > options.room || more.size > ENTRIES_MAX)) break;
-    shown.add(index);
-  }
-  return columnsFor(shown, startup, options);
+  const required = [...options.pinned, ...(last > startupEnd(members) ? [last] : [])];
+  const wanted = [...essential, ...others];
+  const columnsWith = (count: number): readonly LogColumn[] =>
+    columnsFor(members, [...required, ...wanted.slice(0, count)], options);
+  // Showing more can take less room, because a folded range disappears. So count downward.
+  let count = Math.min(wanted.length, ENTRIES_MAX);
+  while (count > 0 && totalWidth(columnsWith(count)) > options.room) count -= 1;
+  return columnsWith(count);
 }

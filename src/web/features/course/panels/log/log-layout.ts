@@ -1,25 +1,58 @@
 /** Fits a lesson's log into the available width. All widths are in characters. */
 
 import type { LogCell, MemberView } from '#protocol/frame.ts';
-import { entryText, onlyKey } from '#web/features/course/panels/log/entry-text.ts';
-import { cellAt, logColumns, type LogColumn } from '#web/features/course/panels/log/log-columns.ts';
+import {
+  distinctKeys,
+  entryText,
+  onlyKey,
+  type EntryWords,
+} from '#web/features/course/panels/log/entry-text.ts';
+import {
+  cellAt,
+  logColumns,
+  rankIndexes,
+  totalWidth,
+  type ColumnOptions,
+  type LogColumn,
+} from '#web/features/course/panels/log/log-columns.ts';
 
-export interface LogLayout {
+/**
+ * How much a cell says. `brief` leaves out words that the reader can infer. `compact` also leaves
+ * out keys, check marks and the startup label. `terms` keeps the text of pinned entries only.
+ */
+type Density = 'full' | 'brief' | 'compact' | 'terms';
+
+interface Style {
+  readonly density: Density;
+  /** How highlighted rows show their commit index and last entry, if they do. */
+  readonly facts: 'full' | 'brief' | undefined;
+  /** Whether the callouts are beside the log instead of below it. */
+  readonly isCalloutBeside: boolean;
+}
+
+export interface LogLayout extends Style {
   readonly columns: readonly LogColumn[];
   readonly textOf: (cell: LogCell) => string;
-  /** False if the columns that must be shown have to be squeezed. */
-  readonly fits: boolean;
+  readonly isCompact: boolean;
 }
 
-interface LayoutOptions {
-  readonly room: number;
+export interface LayoutOptions {
+  readonly width: number;
   readonly pinned: readonly number[];
   readonly hasTerms: boolean;
-  readonly noOp: string;
+  readonly hasFacts: boolean;
+  readonly hasCallout: boolean;
+  readonly words: EntryWords;
 }
 
-/** Room for a cell's padding and check mark. */
-const CELL_MARGIN = 4;
+const WIDTH = { name: 8, facts: { full: 25, brief: 16 }, callout: 20, wide: 88 } as const;
+/** Room for a cell's padding and check mark, and for the first block with each of its labels. */
+const SPACING = {
+  full: { margin: 4, startup: 10, compacted: 16 },
+  brief: { margin: 4, startup: 8, compacted: 15 },
+  compact: { margin: 2, startup: 4, compacted: 14 },
+  terms: { margin: 2, startup: 4, compacted: 14 },
+} as const;
 const TEXT_MAX = 22;
 const EMPTY_TEXT = 4;
 /** With fewer entries than this in view, shorter text is preferable to hiding entries. */
@@ -28,31 +61,78 @@ const ENOUGH_ENTRIES = 6;
 /** Chinese characters are twice as wide. */
 const textWidth = (text: string): number => text.replace(/\p{Script=Han}/gu, '..').length;
 
-function layoutWith(
+function cellStyle(
   members: readonly MemberView[],
-  { room, pinned, hasTerms, noOp }: LayoutOptions,
-  isBrief: boolean,
-): LogLayout {
-  const impliedKey = onlyKey(members.flatMap(({ log }) => log.cells));
-  const textOf = (cell: LogCell): string => entryText(cell, { noOp, isBrief, impliedKey });
-  const widthOf = (index: number): number => {
+  { pinned, hasTerms, words }: LayoutOptions,
+  density: Density,
+): Pick<LogLayout, 'textOf' | 'isCompact'> & Pick<ColumnOptions, 'rangeWidth' | 'widthOf'> {
+  const cells = members.flatMap(({ log }) => log.cells);
+  const isCompact = density === 'compact' || density === 'terms';
+  const impliedKeys = isCompact ? distinctKeys(cells) : onlyKey(cells);
+  const textOf = (cell: LogCell): string =>
+    density === 'terms' && cell.kind !== 'empty' && !pinned.includes(cell.index)
+      ? ''
+      : entryText(cell, { words, isBrief: density !== 'full', impliedKeys });
+  const { margin, startup, compacted } = SPACING[density];
+  const measure = (index: number): number => {
     const widths = members
       .flatMap((member) => cellAt(member, index) ?? [])
-      .map((cell) => textWidth(textOf(cell)) + (hasTerms ? `t${cell.term} `.length : 0));
-    return (
-      CELL_MARGIN + (widths.length === 0 ? EMPTY_TEXT : Math.min(TEXT_MAX, Math.max(...widths)))
-    );
+      .map((cell) => textWidth(`${hasTerms ? `t${cell.term} ` : ''}${textOf(cell)}`.trimEnd()));
+    return margin + (widths.length === 0 ? EMPTY_TEXT : Math.min(TEXT_MAX, Math.max(...widths)));
   };
-  const hasSnapshot = members.some(({ log }) => log.compactedTo > 0);
-  const rangeWidth = (hasSnapshot ? 16 : 10) - (isBrief ? 2 : 0);
-  const columns = logColumns(members, { pinned, room, rangeWidth, widthOf });
-  return { columns, textOf, fits: columns.reduce((sum, { width }) => sum + width, 0) <= room };
+  const widths = new Map<number, number>();
+  const widthOf = (index: number): number => {
+    const width = widths.get(index) ?? measure(index);
+    widths.set(index, width);
+    return width;
+  };
+  const rangeWidth = members.some(({ log }) => log.compactedTo > 0) ? compacted : startup;
+  return { textOf, isCompact, rangeWidth, widthOf };
 }
 
+/** Returns the styles in which cells have their text and check marks, most detailed first. */
+function roomyStyles({ width, hasFacts, hasCallout }: LayoutOptions): readonly Style[] {
+  const isWide = width >= WIDTH.wide;
+  const factStyles = isWide ? (['full', 'brief'] as const) : (['brief'] as const);
+  const sides = isWide && hasCallout ? [true, false] : [isWide];
+  return [...(hasFacts ? factStyles : []), undefined].flatMap((facts) =>
+    (['full', 'brief'] as const).flatMap((density) =>
+      sides.map((isCalloutBeside) => ({ density, facts, isCalloutBeside })),
+    ),
+  );
+}
+
+const entriesIn = ({ columns }: LogLayout): readonly number[] =>
+  columns.filter(({ type }) => type === 'entry').map(({ from }) => from);
+
+/** Returns the most detailed layout that costs no entries that matter. */
 export function logLayout(members: readonly MemberView[], options: LayoutOptions): LogLayout {
-  const full = layoutWith(members, options, false);
-  const brief = layoutWith(members, options, true);
-  const entries = ({ columns }: LogLayout): number =>
-    Math.min(ENOUGH_ENTRIES, columns.filter(({ type }) => type === 'entry').length);
-  return full.fits && entries(full) >= entries(brief) ? full : brief;
+  const { width, pinned, hasCallout, hasTerms } = options;
+  const ranked = rankIndexes(members);
+  const roomIn = ({ facts, isCalloutBeside }: Style): number =>
+    width -
+    WIDTH.name -
+    (facts === undefined ? 0 : WIDTH.facts[facts]) -
+    (isCalloutBeside && hasCallout ? WIDTH.callout : 0);
+  const layoutIn = (style: Style): LogLayout => {
+    const { textOf, isCompact, ...widths } = cellStyle(members, options, style.density);
+    const columns = logColumns(members, { pinned, room: roomIn(style), ...widths }, ranked);
+    return { ...style, columns, textOf, isCompact };
+  };
+  const shows = (layout: LogLayout, indexes: readonly number[]): boolean =>
+    totalWidth(layout.columns) <= roomIn(layout) &&
+    indexes.every((index) => entriesIn(layout).includes(index));
+
+  const bare = { facts: undefined, isCalloutBeside: width >= WIDTH.wide && !hasCallout };
+  const compact = layoutIn({ ...bare, density: 'compact' });
+  if (!shows(compact, ranked.essential))
+    return hasTerms ? layoutIn({ ...bare, density: 'terms' }) : compact;
+  const recent = shows(compact, ranked.others)
+    ? ranked.others
+    : ranked.others.filter((index) => entriesIn(compact).includes(index)).slice(0, ENOUGH_ENTRIES);
+  for (const style of roomyStyles(options)) {
+    const layout = layoutIn(style);
+    if (shows(layout, [...ranked.essential, ...recent])) return layout;
+  }
+  return compact;
 }

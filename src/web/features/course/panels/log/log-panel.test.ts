@@ -3,11 +3,17 @@ import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import { entryText } from '#web/features/course/panels/log/entry-text.ts';
 import { logColumns } from '#web/features/course/panels/log/log-columns.ts';
-import { logLayout } from '#web/features/course/panels/log/log-layout.ts';
+import {
+  logLayout,
+  type LayoutOptions,
+  type LogLayout,
+} from '#web/features/course/panels/log/log-layout.ts';
 import {
   countCopies,
+  needsLegend,
   overwrittenEntries,
   rowParts,
+  stillOverwritten,
 } from '#web/features/course/panels/log/log-rows.ts';
 
 const cell = (
@@ -39,6 +45,31 @@ const member = (terms: readonly number[], log: Partial<MemberView['log']> = {}):
   },
 });
 
+const WORDS = { noOp: 'no-op', internal: 'etcd internal', briefInternal: 'internal' };
+const layoutOf = (
+  members: readonly MemberView[],
+  width: number,
+  more: Partial<LayoutOptions> = {},
+): LogLayout =>
+  logLayout(members, {
+    width,
+    pinned: [],
+    hasTerms: true,
+    hasFacts: false,
+    hasCallout: false,
+    words: WORDS,
+    ...more,
+  });
+const entriesOf = ({ columns }: LogLayout): readonly number[] =>
+  columns.filter(({ type }) => type === 'entry').map(({ from }) => from);
+const withCells = (...cells: readonly LogCell[]): MemberView =>
+  member(
+    cells.map(({ term }) => term),
+    { cells },
+  );
+const named = (...members: readonly MemberView[]): readonly MemberView[] =>
+  members.map((each, at) => ({ ...each, name: `etcd-${at + 1}` }));
+
 const LONG = Array.from({ length: 12 }, () => 2);
 const columnsOf = (members: readonly MemberView[], room: number, pinned: readonly number[] = []) =>
   logColumns(members, { room, pinned, rangeWidth: 1, widthOf: () => 1 });
@@ -58,7 +89,7 @@ describe('the columns', () => {
   });
 
   it('elide the oldest entries that do not fit', () => {
-    expect(shown([member(LONG)], 4)).toBe('elided:1-17 18 19 20');
+    expect(shown([member(LONG)], 8)).toBe('elided:1-17 18 19 20');
   });
 
   it('keep highlighted entries and the newest one, even without room', () => {
@@ -66,22 +97,65 @@ describe('the columns', () => {
   });
 
   it('include a highlighted startup entry and one that does not exist yet', () => {
-    expect(shown([member([2])], 9, [4, 10])).toBe('startup:1-3 4 startup:5-8 9 10');
+    expect(shown([member([2])], 11, [4, 10])).toBe('startup:1-3 4 startup:5-8 9 10');
   });
 
-  it('report when the highlighted entries do not fit', () => {
-    const options = { pinned: [10, 14], hasTerms: true, noOp: 'no-op' };
-    expect([40, 60].map((room) => logLayout([member(LONG)], { ...options, room }).fits)).toEqual([
-      false,
-      true,
+  it('prefer a conflict and an uncommitted entry to newer ones', () => {
+    const cells = LONG.map((term, at) => ({ ...cell(9 + at, term), committed: at !== 1 }));
+    expect(shown([withCells(...cells), member(LONG.with(0, 3))], 13)).toBe(
+      'startup:1-8 9 10 elided:11-19 20',
+    );
+  });
+});
+
+describe('the layout', () => {
+  const diverged = [
+    withCells(cell(9, 2, 'color=red'), cell(10, 2, 'size=large'), cell(11, 2, 'shape=round')),
+    withCells(cell(9, 3, '', 'empty'), cell(10, 3, 'color=green')),
+  ];
+
+  it.each([40, 58, 70, 90, 100, 150])(
+    'shows all of two diverged logs in %i characters',
+    (width) => {
+      expect(entriesOf(layoutOf(diverged, width, { hasFacts: true, hasCallout: true }))).toEqual([
+        9, 10, 11,
+      ]);
+    },
+  );
+
+  it('gives up the side callout, the facts, the keys and then the values', () => {
+    const styles = [150, 100, 80, 58, 30].map((width) => {
+      const layout = layoutOf(diverged, width, { hasFacts: true, hasCallout: true });
+      return [layout.isCalloutBeside, layout.facts, layout.textOf(cell(11, 2, 'shape=round'))];
+    });
+    expect(styles).toEqual([
+      [true, 'full', 'shape=round'],
+      [false, 'full', 'shape=round'],
+      [false, undefined, 'shape=round'],
+      [false, undefined, 'round'],
+      [false, undefined, ''],
     ]);
   });
 
-  it('leave out the only key when that makes room for more entries', () => {
-    const options = { pinned: [], hasTerms: true, noOp: 'no-op' };
-    const textIn = (room: number): string =>
-      logLayout([member([2, 2, 2])], { ...options, room }).textOf(cell(9, 2));
-    expect([textIn(100), textIn(45)]).toEqual(['color=blue', 'blue']);
+  it('keeps keys whose values are the same', () => {
+    const cells = [cell(9, 2, 'anna=1'), cell(10, 2, 'ben=1'), cell(11, 2, 'color=red')];
+    expect(cells.map(layoutOf([withCells(...cells)], 45).textOf)).toEqual([
+      'anna=1',
+      'ben=1',
+      'red',
+    ]);
+  });
+
+  it('shows every entry after startup if they fit in short form', () => {
+    expect(
+      entriesOf(layoutOf([member(LONG)], 90, { hasTerms: false, hasFacts: true })),
+    ).toHaveLength(12);
+  });
+
+  it('leaves out the only key when that makes room for more entries', () => {
+    const textIn = (width: number): string =>
+      layoutOf([member([2, 2, 2])], width).textOf(cell(9, 2));
+    expect([textIn(108), textIn(53)]).toEqual(['color=blue', 'blue']);
   });
 });
 
@@ -97,9 +171,50 @@ describe('a row', () => {
     ]);
   });
 
-  it('counts copies, including compacted ones, unless the terms differ', () => {
-    const members = [member([2, 3], { compactedTo: 9 }), member([2, 2]), member([])];
-    expect([9, 10, 11].map((index) => countCopies(members, index))).toEqual([2, 'conflict', 0]);
+  it.each([20, 58, 110])(
+    'has a block of exactly its compacted entries in %i characters',
+    (width) => {
+      const members = [
+        member([...LONG, 2, 2], { compactedTo: 20 }),
+        member([2, 2, 2, 2], { compactedTo: 9 }),
+      ];
+      const { columns } = layoutOf(members, width, { hasTerms: false });
+      expect(members.map((each) => rowParts(each, columns)[0])).toMatchObject([
+        { type: 'snapshot', from: 1, to: 20 },
+        { type: 'snapshot', from: 1, to: 9 },
+      ]);
+    },
+  );
+
+  it('counts copies, or compacted copies, unless the terms differ', () => {
+    const members = named(member([2, 3], { compactedTo: 9 }), member([2, 2]), member([]));
+    const voters = members.map(({ name }) => name);
+    expect([9, 10, 11].map((index) => countCopies(members, voters, index))).toMatchObject([
+      { type: 'compacted', count: 1 },
+      { type: 'conflict' },
+      { type: 'stored', count: 0 },
+    ]);
+  });
+
+  it('counts a voter that has not started, but not a learner', () => {
+    const members = named(member([2]), member([2]), member([]), member([2]));
+    const voters = ['etcd-1', 'etcd-2', 'etcd-3', 'b152d4e2f69c7f29'];
+    expect(countCopies(members, voters, 9)).toEqual({ type: 'stored', count: 2, total: 4 });
+  });
+
+  it('strikes out an overwritten entry only while the step plays', () => {
+    const before = { members: [member([2])], generation: 1, now: 0, isPlaying: true, entries: [] };
+    const after = { ...before, members: [member([3])], now: 1 };
+    const entries = stillOverwritten(before, after);
+    expect(entries).toHaveLength(1);
+    expect(stillOverwritten({ ...after, entries }, after)).toEqual(entries);
+    expect(stillOverwritten({ ...after, entries }, { ...after, isPlaying: false })).toEqual([]);
+  });
+
+  it('needs a legend only with terms or an entry that is not applied', () => {
+    expect(needsLegend([member([2])], false)).toBe(false);
+    expect(needsLegend([member([2])], true)).toBe(true);
+    expect(needsLegend([withCells({ ...cell(9, 2), applied: false })], false)).toBe(true);
   });
 
   it('reports replaced and truncated entries, but not compacted ones', () => {
@@ -113,10 +228,10 @@ it.each([
   ['normal', `photo=${'x'.repeat(23)}…`, 'photo'],
   ['normal', 'lease 694d7a1c3f2b8e01 10s', 'lease 10s'],
   ['empty', '', '∅ no-op'],
-  ['cluster', 'publish etcd-2', 'publish'],
+  ['cluster', 'publish etcd-2', 'etcd internal'],
   ['conf-change', '+etcd-4 learner', '+etcd-4 learner'],
   ['conf-change', '-8e9e05c52164694d', '-8e9e…'],
 ] as const)('labels the %s entry "%s" as "%s"', (kind, label, text) => {
-  const style = { noOp: 'no-op', isBrief: false, impliedKey: 'color' };
+  const style = { words: WORDS, isBrief: false, impliedKeys: ['color'] };
   expect(entryText(cell(9, 2, label, kind), style)).toBe(text);
 });

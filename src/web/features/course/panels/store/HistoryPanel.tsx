@@ -37,7 +37,10 @@ function Cells({ row }: { readonly row: HistoryRow }): JSX.Element {
         <>
           <th scope="row">{row.revision}</th>
           <td className="panel-remark" colSpan={3}>
-            {messages.absent[row.reason]}
+            {messages.absent[row.reason]}{' '}
+            {row.watchers.length > 0 && (
+              <span className="panel-watchers">{messages.waiting(row.watchers)}</span>
+            )}
           </td>
         </>
       );

@@ -61,13 +61,12 @@ export function StoreCard(props: StoreCardProps): JSX.Element {
       <strong>{messages.summary(response.revision, response.member)}</strong>
     </>
   );
-  const height = `calc(${rowLimit(guided)} * (var(--row) + var(--row-gap)) + 1.2em)`;
   return (
     <PanelCard guided={guided} title={title} note={note}>
       <div
         className="panel-grid panel-store"
         data-stacked={isStacked === true || undefined}
-        style={{ gridTemplateColumns: template, minHeight: height }}
+        style={{ gridTemplateColumns: template }}
       >
         <table>
           <TableHead columns={columns} />

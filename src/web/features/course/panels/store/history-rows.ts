@@ -13,7 +13,7 @@ export interface ChangeRow {
   readonly change: StoredChange;
   /** Whether compaction kept it because it was still the key's value. */
   readonly isKept: boolean;
-  /** The clients whose watches have been sent every event up to this row. */
+  /** The clients whose watches are waiting for this revision. */
   readonly watchers: readonly string[];
 }
 
@@ -23,8 +23,13 @@ export type HistoryRow =
   | ChangeRow
   /** The line above the oldest revision that can still be read. */
   | { readonly type: 'compaction'; readonly revision: number }
-  /** A highlighted revision or key that has no row of its own. */
-  | { readonly type: 'absent'; readonly revision: number; readonly reason: Absence }
+  /** A highlighted or awaited revision, or a highlighted key, that has no row of its own. */
+  | {
+      readonly type: 'absent';
+      readonly revision: number;
+      readonly reason: Absence;
+      readonly watchers: readonly string[];
+    }
   | { readonly type: 'unchanged'; readonly revision: number; readonly key: string };
 
 type History = Pick<ChangesQueryResult, 'changes' | 'revision' | 'compactRevision'>;
@@ -42,19 +47,39 @@ function retainedChanges({ changes, compactRevision }: History): readonly Stored
     .toReversed();
 }
 
-function changeRows(history: History, watchers: readonly WatcherView[]): readonly ChangeRow[] {
+interface WatchPosition {
+  readonly client: string;
+  readonly revision: number;
+}
+
+/** Returns the revision that each watcher is waiting for, where the history can tell. */
+function watchPositions(
+  history: History,
+  watchers: readonly WatcherView[],
+): readonly WatchPosition[] {
+  return watchers.flatMap(({ client, nextRevision }) => {
+    if (nextRevision < history.compactRevision) return [];
+    const revision =
+      nextRevision > history.revision
+        ? nextRevision
+        : history.changes.findLast(({ modRevision }) => modRevision >= nextRevision)?.modRevision;
+    return revision === undefined ? [] : { client: shownClientName(client), revision };
+  });
+}
+
+const clientsAt = (positions: readonly WatchPosition[], revision: number): readonly string[] => [
+  ...new Set(positions.filter((at) => at.revision === revision).map(({ client }) => client)),
+];
+
+function changeRows(history: History, positions: readonly WatchPosition[]): readonly ChangeRow[] {
   const changes = retainedChanges(history);
-  const positions = watchers.map(({ client, nextRevision }) => ({
-    client: shownClientName(client),
-    change: changes.findLast(({ modRevision }) => modRevision < nextRevision),
-  }));
   return changes.map((change) => ({
     type: 'change',
     revision: change.modRevision,
     key: showBytes(change.key),
     change,
     isKept: change.modRevision < history.compactRevision,
-    watchers: [...new Set(positions.flatMap((at) => (at.change === change ? at.client : [])))],
+    watchers: clientsAt(positions, change.modRevision),
   }));
 }
 
@@ -77,7 +102,8 @@ export function historyRows(
   highlights: readonly LessonHighlight[],
   limit: number,
 ): { readonly rows: readonly HistoryRow[]; readonly hidden: number } {
-  const changes = changeRows(history, watchers);
+  const positions = watchPositions(history, watchers);
+  const changes = changeRows(history, positions);
   const revisions = highlights.flatMap(({ kind, index }) =>
     kind === 'revision' ? (index ?? []) : [],
   );
@@ -86,10 +112,16 @@ export function historyRows(
       ? [{ type: 'compaction', revision: history.compactRevision } as const]
       : []),
     ...changes,
-    ...[...new Set(revisions)]
+    ...[...new Set([...revisions, ...positions.map(({ revision }) => revision)])]
       .filter((revision) => !changes.some((row) => row.revision === revision))
       .map(
-        (revision) => ({ type: 'absent', revision, reason: absenceOf(revision, history) }) as const,
+        (revision) =>
+          ({
+            type: 'absent',
+            revision,
+            reason: absenceOf(revision, history),
+            watchers: clientsAt(positions, revision),
+          }) as const,
       ),
     ...highlightedKeys(highlights)
       .filter((key) => !changes.some((row) => row.key === key))

@@ -51,8 +51,8 @@ describe('the history', () => {
     historyRows({ changes, revision: 7, compactRevision }, watchers, highlights, limit).rows.map(
       (row) => {
         if (row.type === 'unchanged') return `no ${row.key}`;
-        if (row.type !== 'change')
-          return `${row.revision} ${'reason' in row ? row.reason : row.type}`;
+        if (row.type === 'compaction') return `${row.revision} compaction`;
+        if (row.type === 'absent') return [row.revision, row.reason, ...row.watchers].join(' ');
         return [row.revision, row.key, ...(row.isKept ? ['kept'] : []), ...row.watchers].join(' ');
       },
     );
@@ -77,21 +77,29 @@ describe('the history', () => {
     expect(shown(-1, [revision(1)], 2)).toEqual(['1 initial', '7 a']);
   });
 
-  it('keeps the row that a lagging watcher has reached', () => {
-    const watcher: WatcherView = {
-      member: 'etcd-1',
-      client: 'anna_1',
-      line: '',
-      terminal: '',
-      call: 1,
-      watch: 0,
-      key: utf8('a'),
-      rangeEnd: utf8('z'),
-      state: 'unsynced',
-      since: 2,
-      nextRevision: 4,
-      revision: 7,
-    };
-    expect(shown(-1, [], 2, [watcher])).toEqual(['3 b anna', '7 a']);
-  });
+  it.each([
+    ['is lagging', 4, -1, ['4 c anna', '7 a']],
+    ['has caught up', 8, -1, ['7 a', '8 future anna']],
+    ['starts in the future', 12, -1, ['7 a', '12 future anna']],
+    ['needs a compacted revision', 4, 6, ['6 compaction', '7 a']],
+  ])(
+    'marks the awaited revision, if any, of a watcher that %s',
+    (_, nextRevision, compacted, rows) => {
+      const watcher: WatcherView = {
+        member: 'etcd-1',
+        client: 'anna_1',
+        line: '',
+        terminal: '',
+        call: 1,
+        watch: 0,
+        key: utf8('a'),
+        rangeEnd: utf8('z'),
+        state: 'unsynced',
+        since: 2,
+        nextRevision,
+        revision: 7,
+      };
+      expect(shown(compacted, [], 2, [watcher])).toEqual(rows);
+    },
+  );
 });
