@@ -13,6 +13,7 @@ export const englishLessonPanels = {
     startup: 'startup',
     internal: 'etcd internal',
     briefInternal: 'internal',
+    briefCompacted: 'compacted',
     compactedTo: (index: number): string => `compacted to ${index}`,
     upTo: (index: number): string => `to ${index}`,
     commit: 'commit',

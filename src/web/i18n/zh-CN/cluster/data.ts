@@ -293,7 +293,7 @@ export const chineseData: DataMessages = {
     alarm: (member, alarm) => `${member} 上的 ${alarm}`,
     noSpace: '集群不再接受写入：先压缩，再逐个整理成员的碎片，最后解除告警。',
     corrupt: '成员的数据不一致：集群不再接受任何修改。',
-    inUse: '使用中',
+    inUse: '已用',
     free: '文件里空闲',
     of: (used, size, quota) => `使用 ${used}，文件 ${size}，配额 ${quota}`,
     noQuota: '无',

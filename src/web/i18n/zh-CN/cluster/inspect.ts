@@ -118,7 +118,7 @@ export const chineseInspect: InspectMessages = {
     snapshot: '快照',
     snapshotText: (index) => (index === 0 ? '无' : `到条目 ${index}`),
     db: '数据库',
-    dbText: (total, used) => `${formatBinaryBytes(total)}，使用中 ${formatBinaryBytes(used)}`,
+    dbText: (total, used) => `${formatBinaryBytes(total)}，已用 ${formatBinaryBytes(used)}`,
     latency: '一次落盘需要',
     latencyText: (least, most) =>
       least === most

@@ -15,6 +15,7 @@ export const chineseLessonPanels: typeof englishLessonPanels = {
     startup: '启动',
     internal: 'etcd 内部',
     briefInternal: '内部',
+    briefCompacted: '已压缩',
     compactedTo: (index) => `已压缩到 ${index}`,
     upTo: (index) => `到 ${index}`,
     commit: '提交索引',

@@ -37,9 +37,14 @@ function Block({
 }: Pick<PartProps, 'part' | 'member' | 'layout'>): JSX.Element {
   const messages = usePanelMessages().log;
   const end = messages.upTo(member.lastIndex);
+  // A narrow block has no room for the index, which its column heading shows.
+  const compacted =
+    layout.isCompact && part.span === 1
+      ? messages.briefCompacted
+      : messages.compactedTo(member.log.compactedTo);
   const text =
     part.type === 'snapshot'
-      ? messages.compactedTo(member.log.compactedTo)
+      ? compacted
       : member.lastIndex < part.to
         ? end
         : part.type === 'startup' && !layout.isCompact

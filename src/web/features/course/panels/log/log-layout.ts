@@ -50,8 +50,8 @@ const WIDTH = { name: 8, facts: { full: 25, brief: 16 }, callout: 20, wide: 88 }
 const SPACING = {
   full: { margin: 4, startup: 10, compacted: 16 },
   brief: { margin: 4, startup: 8, compacted: 15 },
-  compact: { margin: 2, startup: 4, compacted: 14 },
-  terms: { margin: 2, startup: 4, compacted: 14 },
+  compact: { margin: 2, startup: 4, compacted: 12 },
+  terms: { margin: 2, startup: 4, compacted: 12 },
 } as const;
 const TEXT_MAX = 22;
 const EMPTY_TEXT = 4;
