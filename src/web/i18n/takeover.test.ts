@@ -133,3 +133,14 @@ describe.each([
     }
   });
 });
+
+it('gives the reason for following another member that fits its term', () => {
+  const reasonIn = (term: number): string =>
+    englishTakeover.because({ ...asked('other-leader'), term }, { does: 'step-down' });
+  expect(reasonIn(3)).toBe('Its term is higher than mine.');
+  expect(reasonIn(2)).toBe('It has already won this term.');
+});
+
+it('labels the vote with the term of the member, not of the request', () => {
+  expect(englishTakeover.self(asked('vote'))).toContainEqual(['Vote in term 2', 'not cast']);
+});

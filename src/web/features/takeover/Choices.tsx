@@ -46,6 +46,8 @@ export function Choices({ asked }: { readonly asked: DecisionPrompt }): JSX.Elem
   const messages = useTakeoverMessages();
   const { decide } = useActions();
   const isHelped = useAppState((state) => state.game.grade === 'help');
+  // In a guided lesson, a rationale would give the answer away. The verdict explains it afterward.
+  const isGuided = useAppState((state) => state.lesson?.guided !== undefined);
   if (asked.kind === 'commit' && !isHelped) return <CommitIndex asked={asked} />;
   return (
     <ol className="lesson-answers" aria-label={messages.choices}>
@@ -55,7 +57,7 @@ export function Choices({ asked }: { readonly asked: DecisionPrompt }): JSX.Elem
             <kbd aria-hidden>{i + 1}</kbd>
             <span>
               {messages.choice(asked, choice)}
-              {isHelped && (
+              {isHelped && !isGuided && (
                 <span className="lesson-verdict">{messages.because(asked, choice)}</span>
               )}
             </span>

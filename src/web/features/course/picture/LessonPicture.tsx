@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { PicturePanel } from '#web/features/course/panels/PicturePanel.tsx';
@@ -20,6 +21,8 @@ export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Eleme
   const words = usePictureWords();
   const isNarrow = useMedia(NARROW);
   const { hasCluster } = guided.picture;
+  // A phone has no room for the cluster above a takeover's facts and choices.
+  const isTakeover = useAppState((state) => state.takeover !== undefined);
   const caption = guided.caption !== undefined && (
     <p className="picture-caption">
       <Sentence text={guided.caption} />
@@ -27,7 +30,7 @@ export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Eleme
   );
   return (
     <section className="lesson-picture" aria-label={words.picture.title}>
-      {hasCluster ? (
+      {hasCluster && !(isNarrow && isTakeover) ? (
         <div className="card picture-cluster">
           {caption}
           <ClusterPicture lesson={lesson} guided={guided} />

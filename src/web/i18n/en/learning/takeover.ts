@@ -50,7 +50,7 @@ const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => st
   'timeout-now': ({ from }) => `${from} is transferring leadership to you.`,
 };
 
-const IGNORE = { text: 'Ignore', because: 'The sender will retry.' };
+const IGNORE = { text: 'Ignore', because: 'Raft tolerates lost messages.' };
 
 /** Choices for each prompt, each with a rationale that may be right or wrong. */
 const CHOICES: Readonly<
@@ -62,21 +62,24 @@ const CHOICES: Readonly<
   vote: {
     grant: {
       text: 'Grant vote',
-      because: 'I have not voted in this term, and its log is not behind mine.',
+      because: 'I have not voted in its term, and its log is not behind mine.',
     },
     refuse: {
       text: 'Reject',
-      because: 'I have already voted in this term, or my log is more up to date.',
+      because: 'I have already voted in its term, or my log is more up-to-date.',
     },
-    ignore: { text: 'Ignore', because: 'There is a leader, or the term is stale.' },
+    ignore: {
+      text: 'Ignore',
+      because: 'Its term is lower than mine, or CheckQuorum is on and my leader is active.',
+    },
   },
   'pre-vote': {
     grant: {
       text: 'Grant pre-vote',
       because: 'I have no active leader either, and its log is not behind mine.',
     },
-    refuse: { text: 'No', because: 'My log is more up to date.' },
-    ignore: { text: 'Ignore', because: 'There is a leader.' },
+    refuse: { text: 'No', because: 'My log is more up-to-date.' },
+    ignore: { text: 'Ignore', because: 'I heard from a leader a moment ago.' },
   },
   votes: {
     lead: { text: 'Proceed', because: 'A quorum voted for me.' },
@@ -102,7 +105,7 @@ const CHOICES: Readonly<
     ignore: { text: 'Ignore', because: 'Its term is stale.' },
   },
   'other-leader': {
-    'step-down': { text: 'Step down and follow', because: 'There cannot be two leaders.' },
+    'step-down': { text: 'Become a follower', because: 'Its term is higher than mine.' },
     lead: { text: 'Act as leader', because: 'I was there first.' },
     ignore: IGNORE,
   },
@@ -131,7 +134,7 @@ const CHOICES: Readonly<
   proposal: {
     append: {
       text: 'Append and replicate',
-      because: 'It is committed once a quorum has it.',
+      because: 'It is committed once a quorum has acknowledged it.',
     },
     commit: {
       text: 'Append and commit immediately',
@@ -153,8 +156,21 @@ const PROBE_CHOICES: (typeof CHOICES)['append'] = {
   ignore: IGNORE,
 };
 
-const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
-  kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+/** Choices for a candidate that hears from the winner of its own term. */
+const SAME_TERM_CHOICES: (typeof CHOICES)['append'] = {
+  ...CHOICES['other-leader'],
+  'step-down': { text: 'Become a follower', because: 'It has already won this term.' },
+};
+
+function choicesOf({
+  kind,
+  entries: sent,
+  term,
+  self,
+}: DecisionPrompt): (typeof CHOICES)['append'] {
+  if (kind === 'other-leader' && term === self.term) return SAME_TERM_CHOICES;
+  return kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+}
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, self } = asked;
@@ -175,10 +191,10 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
   'follows-a-leader': ({ self }) =>
     `${self.lead ?? 'Another member'} is already the leader in this term.`,
   'log-not-up-to-date': () =>
-    'Your log is more up to date. A leader must have every committed entry.',
+    'Your log is more up-to-date. A leader must have every committed entry.',
   'lower-term': ({ term }) => `Term ${term} is stale.`,
   'in-lease': ({ self }) =>
-    `You heard from ${self.lead ?? 'a leader'} a moment ago. Members reject vote requests while they have an active leader.`,
+    `You heard from ${self.lead ?? 'a leader'} a moment ago. Members ignore vote requests while they have an active leader.`,
   fits: () => 'Your log has the preceding entry.',
   conflict: () =>
     'Your log has the preceding entry. The conflicting entries after it were never committed and are overwritten.',
@@ -190,12 +206,14 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
   'old-term': ({ term, from }) =>
     `Term ${term} is stale, so its messages are rejected. Your response tells ${from} the current term.`,
   'higher-term': ({ term }) =>
-    `Term ${term} has begun. A leader from an earlier term must step down.`,
+    `Term ${term} is higher than yours, so you adopt it and become a follower.`,
   elected: ({ from }) => `A quorum has elected ${from} in this term.`,
   majority: ({ kind }) =>
     kind === 'votes' ? 'A quorum voted for you.' : 'A quorum has it on disk.',
   'no-majority': ({ kind }) =>
-    kind === 'votes' ? 'You do not have a quorum yet.' : 'No later entry has reached a quorum.',
+    kind === 'votes'
+      ? 'You do not have a quorum yet.'
+      : 'A quorum has not acknowledged any later entry.',
   lost: () => 'A quorum rejected you.',
   'older-term': () =>
     'A quorum has it, but it is from an earlier term: it is committed only along with an entry from your own term.',
@@ -265,8 +283,8 @@ export const englishTakeover = {
   down: (member: string): string => `${member} is not running, so it receives no messages.`,
   self: ({ self }: DecisionPrompt): readonly (readonly [string, string])[] => [
     ['Term', `${self.term}`],
-    ['Your vote', self.vote ?? 'not cast'],
-    ['Leader', self.lead ?? 'none'],
+    [`Vote in term ${self.term}`, self.vote ?? 'not cast'],
+    ['Last known leader', self.lead ?? 'none'],
     ['Last entry', `${self.last.index}, term ${self.last.term}`],
     ['Commit index', `${self.commit}`],
   ],
@@ -277,7 +295,7 @@ export const englishTakeover = {
   chosen: (asked: DecisionPrompt, chosen: ManualAction): string => `${choiceText(asked, chosen)}.`,
   because: (asked: DecisionPrompt, { does, index = 0 }: ManualAction): string =>
     asked.kind === 'commit'
-      ? `${holders(asked, index)} of ${asked.others.length + 1} have it.`
+      ? `${holders(asked, index)} of ${asked.others.length + 1} have acknowledged it.`
       : (choicesOf(asked)[does]?.because ?? ''),
   upTo: 'Commit up to entry',
   decide: 'Decide',

@@ -43,7 +43,7 @@ const QUESTIONS: Readonly<Record<ManualPromptKind, (asked: DecisionPrompt) => st
   'timeout-now': ({ from }) => `${from} 把领导权交给你。`,
 };
 
-const IGNORE = { text: '不响应', because: '它会再问的。' };
+const IGNORE = { text: '不响应', because: 'Raft 能容忍消息丢失。' };
 
 const CHOICES: Readonly<
   Record<
@@ -52,14 +52,17 @@ const CHOICES: Readonly<
   >
 > = {
   vote: {
-    grant: { text: '投它一票', because: '这个任期我还没投过票，而且它的日志不比我的旧。' },
-    refuse: { text: '拒绝', because: '这个任期的票已经投了，或者我的日志比它的新。' },
-    ignore: { text: '不响应', because: '已经有领导者，或者那个任期已经结束。' },
+    grant: { text: '投它一票', because: '我在它的任期还没投过票，而且它的日志不比我的旧。' },
+    refuse: { text: '拒绝', because: '我在它的任期已经投过票，或者我的日志比它的新。' },
+    ignore: {
+      text: '不响应',
+      because: '它的任期比我的低，或者开启了 CheckQuorum 且我的领导者仍然活跃。',
+    },
   },
   'pre-vote': {
     grant: { text: '会投它', because: '我也收不到领导者的消息，而且它的日志不比我的旧。' },
     refuse: { text: '不会', because: '我的日志比它的新。' },
-    ignore: { text: '不响应', because: '已经有领导者。' },
+    ignore: { text: '不响应', because: '我刚刚还收到过领导者的消息。' },
   },
   votes: {
     lead: { text: '开始', because: '多数派支持我。' },
@@ -67,19 +70,19 @@ const CHOICES: Readonly<
     'step-down': { text: '放弃', because: '多数派反对我。' },
   },
   append: {
-    append: { text: '保存发来的内容', because: '前一个条目我有。' },
+    append: { text: '追加这些条目', because: '前一个条目我有。' },
     refuse: { text: '拒绝', because: '前一个条目我没有。' },
-    acknowledge: { text: '说已保存，其实不存', because: '这样更快，以后再存也来得及。' },
+    acknowledge: { text: '只确认，不保存', because: '这样更快，以后再存也来得及。' },
     ignore: IGNORE,
   },
   'old-leader': {
     append: { text: '服从', because: '它是选出来的。' },
     refuse: { text: '告诉它新的任期', because: '它的任期已经结束，应该让它知道。' },
-    acknowledge: { text: '说已保存，其实不存', because: '这没有坏处。' },
+    acknowledge: { text: '只确认，不保存', because: '这没有坏处。' },
     ignore: { text: '不响应', because: '它的任期已经结束。' },
   },
   'other-leader': {
-    'step-down': { text: '退位，跟随它', because: '不能有两个领导者。' },
+    'step-down': { text: '转为跟随者', because: '它的任期比我的高。' },
     lead: { text: '当领导者', because: '是我先来的。' },
     ignore: IGNORE,
   },
@@ -100,7 +103,7 @@ const CHOICES: Readonly<
     ignore: IGNORE,
   },
   proposal: {
-    append: { text: '写入日志，发给所有成员', because: '多数派有了才算数。' },
+    append: { text: '写入日志，发给所有成员', because: '多数派确认之后才算提交。' },
     commit: { text: '写入日志，马上算作已提交', because: '我是领导者，我写的就是定论。' },
     ignore: { text: '丢弃', because: '客户端可以再试。' },
   },
@@ -117,8 +120,20 @@ const PROBE_CHOICES: (typeof CHOICES)['append'] = {
   ignore: IGNORE,
 };
 
-const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
-  kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+const SAME_TERM_CHOICES: (typeof CHOICES)['append'] = {
+  ...CHOICES['other-leader'],
+  'step-down': { text: '转为跟随者', because: '它已经赢得了这个任期。' },
+};
+
+function choicesOf({
+  kind,
+  entries: sent,
+  term,
+  self,
+}: DecisionPrompt): (typeof CHOICES)['append'] {
+  if (kind === 'other-leader' && term === self.term) return SAME_TERM_CHOICES;
+  return kind === 'append' && sent.length === 0 ? PROBE_CHOICES : CHOICES[kind];
+}
 
 function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, self } = asked;
@@ -140,7 +155,7 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
   'log-not-up-to-date': () => '你的日志比它的新。领导者必须拥有全部已提交的内容。',
   'lower-term': ({ term }) => `任期 ${term} 已经结束。`,
   'in-lease': ({ self }) =>
-    `你刚刚还收到${self.lead === undefined ? '领导者' : ` ${self.lead} `}的消息。有领导者时，不选别的。`,
+    `你刚刚还收到${self.lead === undefined ? '领导者' : ` ${self.lead} `}的消息。领导者仍然活跃时，成员会忽略投票请求。`,
   fits: () => '前一个条目在你的日志里。',
   conflict: () => '前一个条目在你的日志里。你原来写在后面的从未提交，会被替换。',
   'has-it-all': () => '这些你都有了，你也这样响应。',
@@ -148,11 +163,11 @@ const REASONS: Readonly<Record<DefaultDecisionReason, (asked: DecisionPrompt) =>
   gap: ({ self }) => `你的日志到 ${self.last.index} 结束。没有前一个条目，后面的就没有位置。`,
   'old-term': ({ term, from }) =>
     `任期 ${term} 已经结束，它的一切都不再算数。你的响应会让 ${from} 知道。`,
-  'higher-term': ({ term }) => `任期 ${term} 已经开始。更早任期的领导者要退位。`,
+  'higher-term': ({ term }) => `任期 ${term} 比你的高，所以你改用该任期并转为跟随者。`,
   elected: ({ from }) => `这个任期，多数派选了 ${from}。`,
   majority: ({ kind }) => (kind === 'votes' ? '多数派支持你。' : '多数派已把它落盘。'),
   'no-majority': ({ kind }) =>
-    kind === 'votes' ? '还没有得到多数派的选票。' : '没有多数派拥有更多。',
+    kind === 'votes' ? '还没有得到多数派的选票。' : '后面的条目还没有得到多数派的确认。',
   lost: () => '多数派反对你。',
   'older-term': () => '多数派有它，但它属于更早的任期：只能和你自己任期的条目一起提交。',
   'goes-back': () => '再往前总有一处日志一致。从那里起，它接收你的日志。',
@@ -213,19 +228,19 @@ export const chineseTakeover: TakeoverMessages = {
   down: (member) => `${member} 没有运行，所以收不到消息。`,
   self: ({ self }) => [
     ['任期', `${self.term}`],
-    ['你的票', self.vote ?? '还没投'],
-    ['领导者', self.lead ?? '没有'],
-    ['日志结尾', `${self.last.index}，任期 ${self.last.term}`],
-    ['已提交', `${self.commit}`],
+    [`任期 ${self.term} 的投票`, self.vote ?? '还没投'],
+    ['最近已知的领导者', self.lead ?? '没有'],
+    ['最后的条目', `${self.last.index}，任期 ${self.last.term}`],
+    ['提交索引', `${self.commit}`],
   ],
   question: (asked) => QUESTIONS[asked.kind](asked),
-  yours: '你的',
+  yours: '你的日志',
   choices: '你可以',
   choice: choiceText,
   chosen: (asked, chosen) => `${choiceText(asked, chosen)}。`,
   because: (asked, { does, index = 0 }) =>
     asked.kind === 'commit'
-      ? `${asked.others.length + 1} 个成员中有 ${holders(asked, index)} 个拥有它。`
+      ? `${asked.others.length + 1} 个成员中有 ${holders(asked, index)} 个已确认。`
       : (choicesOf(asked)[does]?.because ?? ''),
   upTo: '已提交到条目',
   decide: '决定',
