@@ -22,7 +22,7 @@ function TextWithTerms({ text, earlier }: TermsProps): JSX.Element {
   const find = (phrase: string) => findTerm(terms, phrase, lesson);
   return (
     <>
-      {glossarySpans(text, earlier, { common, find }).map((span, at) =>
+      {glossarySpans(text, earlier, { common, terms, find }).map((span, at) =>
         span.term === undefined ? (
           <Span key={at} span={span} />
         ) : (

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { english } from '#web/i18n/en/messages.ts';
+import { chineseGlossary } from '#web/i18n/zh-CN/learning/glossary.ts';
+import { translation } from '#web/i18n/zh-CN/translation.ts';
 import { glossarySpans } from '#web/features/course/card/glossary-spans.ts';
 import { courseTerms, findTerm } from '#web/features/course/glossary/course-terms.ts';
 
@@ -7,7 +9,7 @@ const terms = courseTerms(undefined);
 const find = (phrase: string) => findTerm(terms, phrase, 'leases');
 
 const termsIn = (text: string, ...earlier: string[]): readonly string[] =>
-  glossarySpans(text, earlier, { common: english.glossary.of, find }).flatMap((span) =>
+  glossarySpans(text, earlier, { common: english.glossary.of, terms, find }).flatMap((span) =>
     span.term === undefined ? [] : [`${span.type} ${span.term.id}`],
   );
 
@@ -26,4 +28,22 @@ it('defines a bold term that only the course has', () => {
 
 it('does not define a bold phrase by one of its words', () => {
   expect(termsIn('This is a **leader badge**.')).toEqual([]);
+});
+
+it('marks a longer term in place of the common term inside it', () => {
+  expect(termsIn('The write-ahead log stores the log.')).toEqual(['plain wal', 'plain log']);
+});
+
+it('marks a longer term in Chinese, which has no spaces between words', () => {
+  const chinese = courseTerms(translation);
+  const spans = glossarySpans('预写日志和监听缓存都不是日志。', [], {
+    common: chineseGlossary,
+    terms: chinese,
+    find: (phrase) => findTerm(chinese, phrase, 'leases'),
+  });
+  expect(spans.flatMap(({ text, term }) => (term === undefined ? [] : [text]))).toEqual([
+    '预写日志',
+    '监听缓存',
+    '日志',
+  ]);
 });

@@ -11,19 +11,38 @@ export interface GlossarySpan extends TextSpan {
 export interface TermSource {
   /** The most common terms, which are marked even if they are not bold. */
   readonly common: Glossary;
+  /** All terms of the course. One that contains a common term is marked in its place. */
+  readonly terms: readonly TaughtTerm[];
   /** Returns the term that a whole phrase names. */
   readonly find: (phrase: string) => TaughtTerm | undefined;
 }
 
-function spansOf(text: string, { common, find }: TermSource): readonly GlossarySpan[] {
+/** Splits text so that odd items are terms such as "write-ahead log", which contains "log". */
+function splitAtLongerTerms(text: string, { common, terms }: TermSource): readonly string[] {
+  const lower = text.toLowerCase();
+  const forms = terms
+    .flatMap(({ name, aliases }) => [name, ...aliases])
+    .filter((form) => lower.includes(form.toLowerCase()) && glossaryParts(form, common).length > 1)
+    .sort((a, b) => b.length - a.length)
+    .map((form) => form.replace(/[$()*+.?[\\\]^{|}]/gu, '\\$&'))
+    .map((form) => form.replace(/^\w/u, '\\b$&').replace(/\w$/u, '$&s?\\b'));
+  return forms.length === 0 ? [text] : text.split(new RegExp(`(${forms.join('|')})`, 'iu'));
+}
+
+function spansOf(text: string, source: TermSource): readonly GlossarySpan[] {
+  const { common, find } = source;
   return parseMarkup(text).flatMap((span): readonly GlossarySpan[] => {
     if (span.type === 'code') return [span];
     if (span.type === 'bold') return [{ ...span, term: find(span.text) }];
-    return glossaryParts(span.text, common).map(({ text: part, id }) => ({
-      type: 'plain',
-      text: part,
-      term: id && find(part),
-    }));
+    return splitAtLongerTerms(span.text, source).flatMap((piece, at): readonly GlossarySpan[] =>
+      at % 2 === 1
+        ? [{ type: 'plain', text: piece, term: find(piece) }]
+        : glossaryParts(piece, common).map(({ text: part, id }) => ({
+            type: 'plain',
+            text: part,
+            term: id && find(part),
+          })),
+    );
   });
 }
 

@@ -68,12 +68,12 @@ export const chineseGlossary: Glossary = {
   },
   empty: {
     name: 'no-op',
-    means: '空条目：新领导者最先写入它，它提交时，之前的条目也随之提交。',
+    means: '新领导者最先追加的、不含数据的条目。它提交时，之前的条目也随之提交。',
     found: 'no-op',
   },
   snapshot: {
     name: '快照 snapshot',
-    means: '截至某个条目的全部数据的副本；在它之前的日志可以丢弃。',
+    means: '键值存储的完整副本，记录了应用到某个日志索引时的全部数据。它涵盖的条目可以丢弃。',
     found: '快照',
   },
   revision: {

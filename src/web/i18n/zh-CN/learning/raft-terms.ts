@@ -27,7 +27,11 @@ export const chineseRaftTerms: typeof englishRaftTerms = {
       '多台服务器从相同的状态开始，按相同的顺序应用相同的日志，因而得到相同的结果。',
       '状态机',
     ),
-    majority: term('多数派', '超过半数的投票成员，例如 3 个中的 2 个、5 个中的 3 个。'),
+    majority: term(
+      '过半数',
+      '多于投票成员总数的一半，例如 3 个中的 2 个、5 个中的 3 个。这样的一组成员叫作多数派。',
+      '多数派',
+    ),
   },
   'terms-and-elections': {
     follower: term('跟随者', '复制领导者的日志并响应投票请求的成员。每个成员启动时都是跟随者。'),
