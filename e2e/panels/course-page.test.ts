@@ -1,6 +1,7 @@
 /** Browser tests for the Course page, its paths, saved progress and links to numbered lessons. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
 import { axeViolations } from '../support/accessibility.ts';
 import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
 import { expect, test } from '../support/playground.ts';
@@ -54,7 +55,10 @@ test('a phone lists the lessons of the path first, and the others on request', a
   const rows = page.getByRole('main').getByRole('listitem');
   await expect(rows).toHaveCount(6);
   await expect(rows.nth(1)).toBeInViewport();
+  const chapter = page.getByRole('region', { name: /Leader election/ });
+  await expect(chapter).toContainText('0 of 2 done', { useInnerText: true });
   await page.getByRole('button', { name: 'Show all 41 lessons' }).click();
+  await expect(chapter).toContainText('0 of 5 done', { useInnerText: true });
   await expect(rows).toHaveCount(lessons.length);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
@@ -70,6 +74,17 @@ test('the invitation starts the short path, and Next follows it', async ({ page,
   await lesson.isSeen();
   await lesson.next.click();
   await expect(page).toHaveURL(/\?lesson=replicating-a-write&beat=1$/, LESSON_PATIENCE);
+});
+
+test('the invitation is gone once the short path is done', async ({ page, playground }) => {
+  const lesson = new LessonCard(page);
+  for (const name of SHORT_PATH_LESSONS) {
+    await lesson.open(name, stepsOf(name));
+    await lesson.isSeen();
+  }
+  await playground.goTo('Playground');
+  await playground.waitForLeader();
+  await expect(page.getByRole('link', { name: /^New to Raft/ })).toBeHidden();
 });
 
 test('the end of the short path offers the full course', async ({ page, playground }) => {
