@@ -15,7 +15,7 @@ import {
   transcriptAt,
   txnParts,
 } from '#web/features/course/panels/transcript-view.ts';
-import { isUser } from '#web/i18n/user.ts';
+import { isGenericClient } from '#web/i18n/user.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/panels/panels.css';
 import '#web/features/course/panels/transcript.css';
@@ -56,7 +56,7 @@ function Command({ entry, isLatest }: CommandProps): JSX.Element {
     <li>
       <p className="transcript-line">
         <span className="transcript-client">
-          {isUser(entry.client) ? messages.client : entry.client}
+          {isGenericClient(entry.client) ? messages.client : entry.client}
           {entry.member !== undefined && ` → ${entry.member}`} ${' '}
         </span>
         {entry.line}

@@ -12,6 +12,12 @@ import { highlightProps } from '#web/features/course/highlight.ts';
 import { boxStyle } from '#web/features/course/picture/drawing/box-style.ts';
 import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
 import { labelLines, memberText } from '#web/features/course/picture/drawing/member-text.ts';
+import {
+  isDisputed,
+  quorumBanner,
+  withUnstarted,
+} from '#web/features/course/picture/drawing/membership.ts';
+import { isShown } from '#web/features/course/picture/drawing/message-text.ts';
 import { NetworkDrawing } from '#web/features/course/picture/NetworkDrawing.tsx';
 import { layOutPicture } from '#web/features/course/picture/drawing/picture-layout.ts';
 import { pictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
@@ -40,11 +46,15 @@ interface StageProps extends PictureProps {
 function Stage({ lesson, guided, frame, states, size }: StageProps): JSX.Element {
   const words = usePictureWords();
   const { picture, highlights } = guided;
-  const { members, links, partition } = frame;
+  const { links, partition } = frame;
+  const members = useMemo(() => withUnstarted(frame.members, states), [frame.members, states]);
   const isRoomy = size.width >= ROOMY.width && size.height >= ROOMY.height;
   const texts = useMemo(
-    () => members.map((member) => memberText(member, { members, picture, states, words, isRoomy })),
-    [members, picture, states, words, isRoomy],
+    () =>
+      members.map((member) =>
+        memberText(member, { members, picture, states, words, isRoomy, highlights }),
+      ),
+    [members, picture, states, words, isRoomy, highlights],
   );
   const clients = clientTexts(frame, guided, words);
   const lines = labelLines(
@@ -62,10 +72,19 @@ function Stage({ lesson, guided, frame, states, size }: StageProps): JSX.Element
       ),
     [members.length, clients.length, lines, hasValues, size],
   );
-  const voters = picture.details.includes('quorum') ? states?.voters : undefined;
+  // A side's share of the voters means nothing while the members count them differently.
+  const hasShares =
+    picture.details.includes('quorum') && states !== undefined && !isDisputed(members, states);
+  const voters = hasShares ? states.voters : undefined;
+  const { playing, messages, now } = frame;
+  const paused = useMemo(
+    () =>
+      playing ? undefined : { now, messages: messages.filter((each) => isShown(each, picture)) },
+    [playing, now, messages, picture],
+  );
   const scene = useMemo(
-    () => pictureScene(layout, { members, links, partition }, texts, voters, words),
-    [layout, members, links, partition, texts, voters, words],
+    () => pictureScene(layout, { members, links, partition, paused }, texts, voters, words),
+    [layout, members, links, partition, paused, texts, voters, words],
   );
   const { width, height, scale, isCompact } = layout;
   return (
@@ -107,16 +126,15 @@ function QuorumCount({
   states,
 }: Pick<StageProps, 'guided' | 'frame' | 'states'>): JSX.Element {
   const { picture } = usePictureWords();
-  const voters = states?.voters ?? [];
-  const running = frame.members.filter(({ name, life }) => life === 'up' && voters.includes(name));
+  const banner = states && quorumBanner(frame, states, picture);
   return (
     <p className="picture-quorum">
-      {states !== undefined && (
+      {banner !== undefined && (
         <span
-          data-enough={running.length >= states.quorum}
+          data-enough={banner.isEnough}
           {...highlightProps(guided.highlights, ({ kind }) => kind === 'quorum')}
         >
-          {picture.quorum(running.length, voters.length, states.quorum)}
+          {banner.text}
         </span>
       )}
     </p>
@@ -132,7 +150,11 @@ export function ClusterPicture({ lesson, guided }: PictureProps): JSX.Element {
       {frame !== undefined && guided.picture.details.includes('quorum') && (
         <QuorumCount guided={guided} frame={frame} states={states} />
       )}
-      <div ref={area} className="picture-area" data-members={frame?.members.length}>
+      <div
+        ref={area}
+        className="picture-area"
+        data-members={frame && withUnstarted(frame.members, states).length}
+      >
         {frame !== undefined && size.width > 0 && size.height > 0 && (
           <Stage lesson={lesson} guided={guided} frame={frame} states={states} size={size} />
         )}

@@ -77,6 +77,7 @@ export function PictureMemberDrawing(props: PictureMemberProps): JSX.Element {
       className={`picture-member ${termClass(term)} life-${member.life}`}
       transform={`translate(${place.x} ${place.y})`}
       data-member={member.name}
+      data-removed={text.isRemoved}
     >
       <circle className="picture-halo" r={radius + HALO - 1.5} {...marks('member')} />
       {details.includes('timers') && (

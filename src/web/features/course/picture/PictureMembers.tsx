@@ -7,6 +7,7 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { boxStyle } from '#web/features/course/picture/drawing/box-style.ts';
+import { fullRingMicros } from '#web/features/course/picture/drawing/full-ring.ts';
 import { isPartOf } from '#web/features/course/picture/drawing/member-text.ts';
 import { PictureMemberDrawing } from '#web/features/course/picture/PictureMemberDrawing.tsx';
 import type { PictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
@@ -25,8 +26,10 @@ export function MemberDiscs({ scene, guided }: MembersProps): JSX.Element {
   const { page } = usePictureWords();
   const { details } = guided.picture;
   const now = useNow(details.includes('timers'));
-  // A full ring is the longest possible timeout, so that a shorter timeout is a shorter arc.
-  const longest = 2 * useAppState((state) => state.frame?.run.electionMicros ?? 1);
+  const longest = fullRingMicros(
+    scene.members.map(({ member }) => member),
+    useAppState((state) => state.frame?.run.electionMicros ?? 1),
+  );
   return (
     <>
       {scene.members.map((shape) => {
@@ -64,6 +67,7 @@ export function MemberLabels({ scene, guided: { highlights } }: MembersProps): J
             className="picture-label"
             style={boxStyle(label)}
             data-anchor={anchor}
+            data-removed={text.isRemoved}
             data-beside={label.top < place.y}
             aria-hidden
           >

@@ -13,7 +13,11 @@ import { placeMessages, type MessageEnds } from '#web/features/cluster/drawing/m
 import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import type { ClientText } from '#web/features/course/picture/drawing/client-text.ts';
-import { isShown, placeLabels } from '#web/features/course/picture/drawing/message-text.ts';
+import {
+  isShown,
+  placeLabels,
+  type PictureLabel,
+} from '#web/features/course/picture/drawing/message-text.ts';
 import type { PictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
 
@@ -21,11 +25,13 @@ interface GlyphsProps {
   readonly ends: MessageEnds;
   readonly messages: readonly MessageView[];
   readonly guided: GuidedView;
+  readonly isPlaying: boolean;
 }
 
 /** Only this component renders on every animation frame. */
-function Glyphs({ ends, messages, guided }: GlyphsProps): JSX.Element | undefined {
-  const still = usePage().ticker.still();
+function Glyphs({ ends, messages, guided, isPlaying }: GlyphsProps): JSX.Element | undefined {
+  // Nothing moves in a paused frame, so it shows the true positions even with reduced motion.
+  const still = usePage().ticker.still() && isPlaying;
   const now = useNow(messages.length > 0);
   const { shapes, bundles } = placeMessages(ends, { messages, crowd: [] }, now, { still });
   const keys = distinctKeys(shapes.map(({ message }) => message.id));
@@ -53,6 +59,21 @@ function Glyphs({ ends, messages, guided }: GlyphsProps): JSX.Element | undefine
   );
 }
 
+/** Connects a label to its message. */
+function Pointer({ label }: { readonly label: PictureLabel }): JSX.Element | undefined {
+  const { dot, box, form } = label;
+  if (dot === undefined) return undefined;
+  // The line ends under the label, inside its rounded corners.
+  const inset = (box.bottom - box.top) / 2;
+  const x = Math.max(box.left + inset, Math.min(dot.x, box.right - inset));
+  return (
+    <path
+      className={`picture-pointer message-label form-${form}`}
+      d={`M${dot.x} ${dot.y}L${x} ${box.top + inset}`}
+    />
+  );
+}
+
 interface MessagesProps {
   readonly frame: Frame;
   readonly scene: PictureScene;
@@ -62,7 +83,6 @@ interface MessagesProps {
 
 export function PictureMessages({ frame, scene, clients, guided }: MessagesProps): JSX.Element {
   const words = usePictureWords();
-  const still = usePage().ticker.still();
   const { picture } = guided;
   const { layout, members, space } = scene;
   const messages = useMemo(
@@ -78,14 +98,26 @@ export function PictureMessages({ frame, scene, clients, guided }: MessagesProps
   };
   const playback = frame.playing ? { rate: frame.rate } : { pausedAt: frame.now };
   const repeats = !layout.isCompact && members.length <= 3;
-  const labels = placeLabels(messages, { ends, space, playback, still, repeats, picture, words });
+  const isHighlighted = guided.highlights.some(({ kind }) => kind === 'messages');
+  const labels = placeLabels(messages, {
+    ends,
+    space,
+    playback,
+    isHighlighted,
+    repeats,
+    picture,
+    words,
+  });
   const keys = distinctKeys(labels.map(({ id }) => id));
   return (
     <>
       {labels.map((label, at) => (
-        <MessageLabelDrawing key={keys[at]} label={label} />
+        <g key={keys[at]}>
+          <Pointer label={label} />
+          <MessageLabelDrawing label={label} />
+        </g>
       ))}
-      <Glyphs ends={ends} messages={messages} guided={guided} />
+      <Glyphs ends={ends} messages={messages} guided={guided} isPlaying={frame.playing} />
     </>
   );
 }

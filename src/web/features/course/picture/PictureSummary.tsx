@@ -4,8 +4,9 @@ import type { JSX } from 'react';
 import type { Frame } from '#protocol/frame.ts';
 import type { LessonPicture } from '#protocol/lesson-picture.ts';
 import { describeMember } from '#web/features/course/picture/drawing/member-text.ts';
+import { sidesOf } from '#web/features/course/picture/drawing/membership.ts';
 import { isShown, messageTexts } from '#web/features/course/picture/drawing/message-text.ts';
-import { sidesOf, type PictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
+import type { PictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
 
 const MESSAGES_MAX = 8;

@@ -4,6 +4,8 @@ export const englishPicture = {
   title: 'Picture',
   term: (term: number): string => `term ${term}`,
   removed: 'removed',
+  newMember: 'new member',
+  voters: (count: number): string => (count === 1 ? '1 voter' : `${count} voters`),
   empty: 'empty',
   noData: 'no data',
   timeLeft: (millis: number): string => `${millis} ms left`,
@@ -14,12 +16,16 @@ export const englishPicture = {
   refused: (name: string): string => `refused ${name}`,
   quorum: (running: number, voters: number, needed: number): string =>
     `${running} of ${voters} running, ${needed} needed`,
+  splitQuorum: (running: number, voters: number, needed: number): string =>
+    `${running} of ${voters} running, but no side has the ${needed} needed`,
+  disputed: 'Members disagree on the number of voters',
   side: (size: number, voters: number): string => `${size} of ${voters}`,
   message: {
-    commit: (index: number): string => `commit ${index}`,
+    commit: (index: number): string => `commit index ${index}`,
     last: (index: number, term: number): string => `last entry ${index} (term ${term})`,
     previous: (index: number, term: number): string => `after ${index} (term ${term})`,
     stored: (index: number): string => `has entry ${index}`,
+    appendRejected: 'AppendEntries rejected',
     rejected: 'rejected',
     voteRefused: 'vote refused',
     heartbeat: 'heartbeat',

@@ -7,7 +7,7 @@ import {
   type TranscriptEntry,
 } from '#protocol/lesson-picture.ts';
 import type { PictureMessages } from '#web/i18n/en/learning/picture.ts';
-import { isUser } from '#web/i18n/user.ts';
+import { isGenericClient } from '#web/i18n/user.ts';
 import { isEndpoint } from '#web/features/cluster/drawing/client-layout.ts';
 import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
 import { CLIENTS_MAX } from '#web/features/course/picture/drawing/picture-layout.ts';
@@ -77,7 +77,7 @@ function clientText(
   { now, clients, members }: ClientFrame,
   { page, picture: { client: words } }: PictureWords,
 ): ClientText {
-  const name = isUser(id) ? words.name : id;
+  const name = isGenericClient(id) ? words.name : id;
   const busy = clients.findLast((each) => shownClientName(each.name) === id && isBusy(each));
   const started = entries.filter(({ at }) => at <= now);
   // An earlier result would look like the response to a request that this step has yet to send.

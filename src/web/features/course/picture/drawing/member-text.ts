@@ -6,6 +6,7 @@ import type { LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts
 import type { PictureMessages } from '#web/i18n/en/learning/picture.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { formatMemberFaults, isDown, memberStatus } from '#web/i18n/member-status.ts';
+import { isDisputed, isRemoved } from '#web/features/course/picture/drawing/membership.ts';
 
 export interface PictureWords {
   readonly page: LocaleMessages;
@@ -16,6 +17,7 @@ export interface MemberText {
   readonly name: string;
   /** Such as `down` or `frozen`. Undefined while the member is running. */
   readonly status: string | undefined;
+  readonly isRemoved: boolean;
   readonly role: string | undefined;
   readonly term: string | undefined;
   readonly value:
@@ -23,8 +25,13 @@ export interface MemberText {
     | undefined;
   /** Whether the term goes below the role, because the two do not fit on one line. */
   readonly isTermBelow: boolean;
-  /** Votes and faults, most important first. */
-  readonly notes: readonly { readonly kind: 'vote' | 'fault'; readonly text: string }[];
+  /** Most important first. */
+  readonly notes: readonly MemberNote[];
+}
+
+interface MemberNote {
+  readonly kind: 'voters' | 'vote' | 'reason' | 'fault';
+  readonly text: string;
 }
 
 export interface TextContext {
@@ -35,7 +42,11 @@ export interface TextContext {
   readonly words: PictureWords;
   /** Whether a label has room for a candidate's refusals, which the voters' labels also show. */
   readonly isRoomy: boolean;
+  readonly highlights: readonly LessonHighlight[];
 }
+
+/** A crash reason with more characters than this wraps onto a second line. */
+const REASON_LINE = 16;
 
 /** etcd names a member `default` unless it is given a name. */
 export const shownMemberName = (name: string): string => (name === 'default' ? 'etcd' : name);
@@ -46,6 +57,17 @@ export const isPartOf =
   (highlight: LessonHighlight): boolean =>
     highlight.kind === kind && (highlight.name ?? name) === name;
 
+/** Returns whether a term's election is the newest one, and is still open or has its leader. */
+function isCurrentElection(term: number, members: readonly MemberView[]): boolean {
+  const running = members.filter((each) => !isDown(each));
+  if (running.some((each) => each.term > term)) return false;
+  const roles = running.filter((each) => each.term === term).map(({ role }) => role);
+  if (roles.includes('leader') || roles.includes('candidate')) return true;
+  // Only the winner of a term can create an entry in it.
+  const wasWon = members.some(({ lastTerm }) => lastTerm >= term);
+  return !wasWon && !running.some(({ role }) => role === 'pre-candidate');
+}
+
 function voteNotes(member: MemberView, context: TextContext): string[] {
   const { members, states, words, isRoomy } = context;
   const { tally, preTally, refusals, votedFor, refused } = words.picture;
@@ -55,14 +77,15 @@ function voteNotes(member: MemberView, context: TextContext): string[] {
       (member.role === 'pre-candidate' ? preTally : tally)(count('granted'), member.votes.length),
       ...(isRoomy && count('refused') > 0 ? [refusals(count('refused'))] : []),
     ];
+  const isCurrent = isCurrentElection(member.term, members);
   if (member.role === 'leader') {
     // A leader drops its tally, but each voter still has its vote.
     const votes = members.filter(({ term, vote }) => term === member.term && vote === member.name);
-    return states !== undefined && votes.length >= states.quorum
+    return isCurrent && states !== undefined && votes.length >= states.quorum
       ? [tally(votes.length, states.voters.length)]
       : [];
   }
-  if (member.vote !== undefined) return [votedFor(shownMemberName(member.vote))];
+  if (isCurrent && member.vote !== undefined) return [votedFor(shownMemberName(member.vote))];
   const candidate = members.find(
     (each) =>
       !isDown(each) &&
@@ -80,19 +103,61 @@ function valueOf(name: string, { picture, states, words }: TextContext): MemberT
   return { key, text: value === undefined ? '' : texts[value.type], isSet: false };
 }
 
+/** Returns the gist of a crash message, without the member's ID and the details at the end. */
+const shortReason = (crash: string): string =>
+  crash
+    .replace(/^member [\da-f]+ /, '')
+    .split(': ')
+    .slice(0, 2)
+    .join(': ');
+
+function notesOf(member: MemberView, context: TextContext): MemberNote[] {
+  const { members, picture, states, words, isRoomy, highlights } = context;
+  const notes: MemberNote[] = [];
+  if (!isDown(member)) {
+    const count = states?.voterCounts[member.name] ?? 0;
+    const showsCounts =
+      picture.details.includes('quorum') && states !== undefined && isDisputed(members, states);
+    if (showsCounts && count > 0) notes.push({ kind: 'voters', text: words.picture.voters(count) });
+    if (picture.details.includes('votes'))
+      for (const text of voteNotes(member, context)) notes.push({ kind: 'vote', text });
+  }
+  if (member.crash !== undefined && (isRoomy || highlights.some(isPartOf('member', member.name))))
+    notes.push({ kind: 'reason', text: shortReason(member.crash) });
+  const faults = formatMemberFaults(member, words.page);
+  if (faults !== '') notes.push({ kind: 'fault', text: faults });
+  return notes;
+}
+
+/** Describes a member that has never started. Its status is too long to go beside its name. */
+function unstartedText({ name, learner }: MemberView, context: TextContext): MemberText {
+  const { page, picture } = context.words;
+  return {
+    // The cluster knows only the ID of a member until it starts.
+    name: /^[\da-f]{12,16}$/.test(name) ? picture.newMember : shownMemberName(name),
+    status: undefined,
+    isRemoved: false,
+    role: learner ? page.stage.learner : undefined,
+    term: undefined,
+    value: undefined,
+    isTermBelow: false,
+    notes: [{ kind: 'fault', text: page.stage.notStarted }],
+  };
+}
+
 export function memberText(member: MemberView, context: TextContext): MemberText {
   const { picture, states, words } = context;
   const { details } = picture;
-  const isRemoved = member.ended === 'removed' || states?.removed.includes(member.name) === true;
-  const isGone = isDown(member) || isRemoved;
+  if (member.life === 'dead' && member.incarnation === 0) return unstartedText(member, context);
+  const removed = isRemoved(member, states);
+  const isGone = isDown(member) || removed;
   const status = member.life === 'up' ? undefined : memberStatus(member, words.page);
   const role = details.includes('roles') && !isGone ? words.page.roles[member.role] : undefined;
-  const votes = details.includes('votes') && !isGone ? voteNotes(member, context) : [];
-  const faults = formatMemberFaults(member, words.page);
   return {
     name: shownMemberName(member.name),
-    status: isRemoved ? words.picture.removed : status,
-    role: member.learner && !isRemoved ? words.page.stage.learner : role,
+    status: removed ? words.picture.removed : status,
+    isRemoved: removed,
+    role: member.learner && !removed ? words.page.stage.learner : role,
     term:
       details.includes('terms') && member.term > 0 ? words.picture.term(member.term) : undefined,
     value: valueOf(member.name, context),
@@ -101,10 +166,7 @@ export function memberText(member: MemberView, context: TextContext): MemberText
       role !== undefined &&
       details.includes('terms') &&
       picture.valueKey !== undefined,
-    notes: [
-      ...votes.map((text) => ({ kind: 'vote', text }) as const),
-      ...(faults === '' ? [] : [{ kind: 'fault', text: faults } as const]),
-    ],
+    notes: removed ? [] : notesOf(member, context),
   };
 }
 
@@ -118,11 +180,13 @@ export function labelLines(
     details.includes('roles') ||
     (details.includes('terms') && valueKey !== undefined) ||
     texts.some(({ role }) => role !== undefined);
-  const notes = Math.max(
-    details.includes('votes') ? 1 + Number(isRoomy) : 0,
-    ...texts.map((each) => each.notes.length + Number(each.isTermBelow)),
-  );
-  return 1 + Number(hasRoleLine) + notes + Number(showsTime);
+  const linesOf = ({ role, term, value, notes, isTermBelow }: MemberText): number =>
+    Number(role !== undefined || (term !== undefined && value !== undefined)) +
+    Number(isTermBelow) +
+    notes.length +
+    notes.filter(({ kind, text }) => kind === 'reason' && text.length > REASON_LINE).length;
+  const usual = Number(hasRoleLine) + (details.includes('votes') ? 1 + Number(isRoomy) : 0);
+  return 1 + Math.max(usual, ...texts.map(linesOf)) + Number(showsTime);
 }
 
 /** Describes a member for screen readers. */

@@ -1,7 +1,9 @@
 /** Chooses the messages of a lesson's picture, words their labels and finds room for them. */
 
+import { groups, sort } from 'd3';
 import type { MessageView } from '#protocol/frame.ts';
 import type { LessonPicture } from '#protocol/lesson-picture.ts';
+import { isDown } from '#web/i18n/member-status.ts';
 import { between, type Point } from '#web/shared/drawing/point.ts';
 import { discBox, occupy, type Space } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import {
@@ -19,7 +21,7 @@ import {
 } from '#web/features/cluster/drawing/message-place.ts';
 import { freeBoxNear } from '#web/features/course/picture/drawing/free-box.ts';
 import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
-import { centerOf } from '#web/features/course/picture/drawing/picture-scene.ts';
+import { centerOf, DOT_RADIUS } from '#web/features/course/picture/drawing/picture-scene.ts';
 
 const CLIENT_KINDS: ReadonlySet<MessageView['kind']> = new Set(['call', 'reply', 'watch-event']);
 /** With more labels than this, the learner cannot tell which one the text is about. */
@@ -52,7 +54,7 @@ function partsOf(
     case 'append-ack':
       return [words.stored(field('index'))];
     case 'append-nack':
-      return [words.rejected, ...ifTerms];
+      return [words.appendRejected, ...ifTerms];
     case 'vote':
       return ['RequestVote', picture.term(term), ...ifLog(words.last)];
     case 'pre-vote':
@@ -78,6 +80,7 @@ export function messageTexts(
 ): readonly string[] {
   const parts = partsOf(message, picture, words);
   const texts = parts.map((_, dropped) => parts.slice(0, parts.length - dropped).join(' · '));
+  if (message.kind === 'append-nack') return [...texts, words.picture.message.rejected];
   if (message.kind !== 'append') return texts;
   // The entry or the commit index says more than the name does.
   return [...texts.slice(0, -1), ...parts.slice(1, 2)];
@@ -87,7 +90,8 @@ export interface LabelContext {
   readonly ends: MessageEnds;
   readonly space: Space;
   readonly playback: Playback;
-  readonly still: boolean;
+  /** Whether the step highlights the messages, so that minor ones get labels too. */
+  readonly isHighlighted: boolean;
   /** Whether messages with the same text each get a label. */
   readonly repeats: boolean;
   readonly picture: LessonPicture;
@@ -104,7 +108,35 @@ function outward(
   return isCenterOnRight ? [b, a] : [a, b];
 }
 
-const isHeartbeat = ({ kind }: MessageView): number => Number(messageForm(kind) === 'heartbeat');
+/** How much a message matters, most significant first. */
+const RANK = { request: 0, response: 1, heartbeat: 2, minor: 3 } as const;
+
+function rankOf({ kind, entries, to, lost }: MessageView, { members }: MessageEnds): number {
+  const isUndeliverable =
+    lost !== undefined && members.some(({ member }) => member.name === to && isDown(member));
+  if (isUndeliverable || (kind === 'append' && entries === 0)) return RANK.minor;
+  const form = messageForm(kind);
+  if (form === 'heartbeat') return RANK.heartbeat;
+  return ['append', 'vote', 'snapshot'].includes(form) ? RANK.request : RANK.response;
+}
+
+/** Returns the most significant message of each link, most significant first. */
+function significant(
+  messages: readonly MessageView[],
+  { ends, isHighlighted }: LabelContext,
+): readonly MessageView[] {
+  const ranked = sort(messages, (each) => rankOf(each, ends));
+  const major = ranked.filter((each) => rankOf(each, ends) !== RANK.minor);
+  const wanted = isHighlighted || major.length === 0 ? ranked : major;
+  return groups(wanted, ({ from, to }) => [from, to].toSorted().join(' ')).flatMap(([, own]) =>
+    own.slice(0, 1),
+  );
+}
+
+export interface PictureLabel extends MessageLabel {
+  /** The position of the message, if time is paused. A line connects it to the label. */
+  readonly dot: Point | undefined;
+}
 
 /**
  * Returns the labels that fit. While time runs, a label stands still beside its message's path, so
@@ -112,30 +144,34 @@ const isHeartbeat = ({ kind }: MessageView): number => Number(messageForm(kind) 
  */
 export function placeLabels(
   messages: readonly MessageView[],
-  { ends, space: free, playback, still, repeats, picture, words }: LabelContext,
-): readonly MessageLabel[] {
+  context: LabelContext,
+): readonly PictureLabel[] {
+  const { ends, space: free, playback, repeats, picture, words } = context;
   const shapes =
     'pausedAt' in playback
-      ? placeMessages(ends, { messages, crowd: [] }, playback.pausedAt, { still }).shapes
+      ? placeMessages(ends, { messages, crowd: [] }, playback.pausedAt, { still: false }).shapes
       : [];
   let space = occupy(
     free,
-    shapes.map(({ place }) => discBox(place, 10)),
+    shapes.map(({ place }) => discBox(place, DOT_RADIUS)),
   );
-  const labels: MessageLabel[] = [];
+  const labels: PictureLabel[] = [];
   const used = new Set<string>();
-  for (const message of messages.toSorted((a, b) => isHeartbeat(a) - isHeartbeat(b))) {
+  const readable = messages.filter(
+    (message) =>
+      !CLIENT_KINDS.has(message.kind) &&
+      ('rate' in playback
+        ? message.arrivesAt - message.sentAt >= READABLE_MICROS * playback.rate
+        : shapes.some((each) => each.message === message)),
+  );
+  for (const message of significant(readable, context)) {
     const path = messagePath(ends, message);
     const shape = shapes.find((each) => each.message === message);
-    const isReadable =
-      'rate' in playback
-        ? message.arrivesAt - message.sentAt >= READABLE_MICROS * playback.rate
-        : shape !== undefined;
     const texts = messageTexts(message, picture, words).map((text) =>
       shape?.lost === true ? `${text} · ${words.picture.message.lost}` : text,
     );
     const [longest] = texts;
-    if (path === undefined || longest === undefined || !isReadable) continue;
+    if (path === undefined || longest === undefined) continue;
     if (used.has(longest) && !repeats) continue;
     const along = ALONG.map((share) => between(...path, share * (message.lost?.at ?? 1)));
     const spots = shape === undefined ? along : [shape.place];
@@ -146,7 +182,13 @@ export function placeLabels(
       // A second, shorter label would suggest a different message.
       if (box === undefined && used.has(longest)) break;
       if (box === undefined) continue;
-      labels.push({ id: message.id, form: messageForm(message.kind), text, box });
+      labels.push({
+        id: message.id,
+        form: messageForm(message.kind),
+        text,
+        box,
+        dot: shape?.place,
+      });
       space = occupy(space, [box]);
       break;
     }

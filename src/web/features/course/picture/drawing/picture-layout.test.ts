@@ -1,8 +1,11 @@
 import { cross, range } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { assertDefined, elementAt } from '#base/assert.ts';
+import type { MessageView } from '#protocol/frame.ts';
+import { between } from '#web/shared/drawing/point.ts';
 import { englishPicture } from '#web/i18n/en/learning/picture.ts';
 import { english } from '#web/i18n/en/messages.ts';
-import { sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
+import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
 import {
   crownBox,
   discBox,
@@ -90,7 +93,14 @@ describe.each(SIZES)('on %s', (_, width, height) => {
         height,
       );
       const texts = members.map((each) =>
-        memberText(each, { members, picture, states: undefined, words, isRoomy: false }),
+        memberText(each, {
+          members,
+          picture,
+          states: undefined,
+          words,
+          isRoomy: false,
+          highlights: [],
+        }),
       );
       const partition = [names.slice(0, 2), names.slice(2)];
       const split = pictureScene(layout, { members, links: [], partition }, texts, names, words);
@@ -129,7 +139,7 @@ describe.each(SIZES)('on %s', (_, width, height) => {
           ends,
           space: scene.space,
           playback,
-          still: false,
+          isHighlighted: false,
           repeats: false,
           picture,
           words,
@@ -174,4 +184,61 @@ it.each([1, 3, 5])('keeps %i members in place when a client appears', (members) 
       layOutPicture({ members, clients, lines: 2, hasValues: true }, width, height).slots;
     expect(slotsWith(1)).toEqual(slotsWith(0));
   }
+});
+
+it.each([3, 4])('keeps labels of %i lines apart among five members on a phone', (lines) => {
+  const { slots } = layOutPicture({ members: 5, clients: 0, lines, hasValues: false }, 376, 270);
+  const [upper, lower] = [elementAt(slots, 4).label, elementAt(slots, 3).label];
+  expect(lower.top - upper.bottom).toBeGreaterThanOrEqual(12);
+});
+
+describe('in a paused frame', () => {
+  const members = [...sampleMembers(3), sampleMember(4, { life: 'dead' })];
+  const layout = layOutPicture({ members: 4, clients: 0, lines: 2, hasValues: false }, 938, 560);
+  const context = { members, picture, states: undefined, words, isRoomy: true, highlights: [] };
+  const texts = members.map((each) => memberText(each, context));
+  const links = [{ from: 'etcd-1', to: 'etcd-2', cut: false, note: '200ms' }];
+  const fields = [
+    ['index', '8'],
+    ['logTerm', '2'],
+    ['commit', '8'],
+  ] as const;
+  const entry = sampleMessage({ id: 1, fields });
+  const commit = sampleMessage({ id: 2, fields, entries: 0 });
+  const ack = sampleMessage({ id: 3, fields, kind: 'append-ack', from: 'etcd-2', to: 'etcd-1' });
+  const otherCommit = { ...commit, id: 4, to: 'etcd-3' };
+  const lost = { ...entry, id: 5, to: 'etcd-4', lost: { at: 0.5, reason: 'dead' } } as const;
+  const draw = (messages: readonly MessageView[], now: number, isHighlighted = false) => {
+    const frame = { members, links, partition: [], paused: { messages, now } };
+    const scene = pictureScene(layout, frame, texts, undefined, words);
+    const labels = placeLabels(messages, {
+      ends: { members: scene.members, clients: [] },
+      space: scene.space,
+      playback: { pausedAt: now },
+      isHighlighted,
+      repeats: true,
+      picture,
+      words,
+    });
+    return { scene, labels, ids: labels.map(({ id }) => id) };
+  };
+
+  it('a link labels only its most significant message', () => {
+    expect(draw([commit, ack, entry], 3000, true).ids).toEqual([entry.id]);
+  });
+
+  it('minor messages get labels only if they are alone or highlighted', () => {
+    expect(draw([otherCommit, lost, entry], 3000).ids).toEqual([1]);
+    expect(draw([otherCommit, lost, entry], 3000, true).ids).toEqual([1, 4, 5]);
+    expect(draw([otherCommit], 3000).ids).toEqual([4]);
+  });
+
+  it.each([2000, 3000, 4000])('a message at %i µs is in place and clear of the latency', (now) => {
+    const { scene, labels } = draw([entry], now);
+    const dot = assertDefined(labels[0]?.dot, 'dot');
+    const { a, b } = elementAt(scene.links, 0);
+    const expected = between(a, b, (now - 1000) / 4000);
+    expect(Math.hypot(dot.x - expected.x, dot.y - expected.y)).toBeLessThan(7);
+    expect(scene.notes.map(({ box }) => touchesDisc(box, dot, 8))).toEqual([false]);
+  });
 });

@@ -10,6 +10,7 @@ import {
   boxAt,
   crownBox,
   isFree,
+  overlap,
   type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import {
@@ -84,6 +85,8 @@ const CROWN = 28;
 /** A single member would look lost at the usual size. */
 const LONE_RADIUS = 62;
 const LABEL_GAP = 4;
+/** Labels that are closer than this, one above the other, look like a single label. */
+const LABELS_APART = 12;
 /** The largest ring. Beyond this size, the eye has to travel too far. */
 const RING_MAX = { width: 480, height: 330 } as const;
 const SHRINK = 0.95;
@@ -163,7 +166,10 @@ function memberSlots(
     }
     const x = Math.max(area.left + beside, Math.min(toX(unit.x), area.right - beside));
     const left = side === 'left' ? x - beside : x + reach + LABEL_GAP;
-    const label = boxAt(left, y - labelHeight / 2, metrics.label, labelHeight);
+    // On a phone, the lowest labels move down, away from the labels of their neighbors.
+    const isLow = isCompact && members === 5 && unit.y > 0.5;
+    const drop = isLow ? Math.max(0, reach - labelHeight / 2) : 0;
+    const label = boxAt(left, y + drop - labelHeight / 2, metrics.label, labelHeight);
     return { place: rounded({ x, y }), radius, label, anchor: side === 'left' ? 'end' : 'start' };
   });
 }
@@ -194,8 +200,16 @@ function fits(layout: PictureLayout): boolean {
   );
   const isUpright =
     slots.length <= 2 || elementAt(slots, 0).place.y + 20 < elementAt(slots, 1).place.y;
+  const areLabelsApart = slots.every(({ label }) =>
+    slots.every(
+      (other) =>
+        other.label === label ||
+        !overlap({ ...label, bottom: label.bottom + LABELS_APART }, other.label),
+    ),
+  );
   return (
     isApart &&
+    areLabelsApart &&
     isUpright &&
     space.boxes.every((box, at) => isFree(box, { ...space, boxes: space.boxes.slice(at + 1) }))
   );

@@ -6,6 +6,8 @@ import type { Frame, MemberView } from '#protocol/frame.ts';
 import { between, offsetRight, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
 import {
   boxAt,
+  discBox,
+  isFree,
   occupy,
   textWidth,
   type Space,
@@ -13,8 +15,10 @@ import {
 import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { cutRuns } from '#web/features/cluster/drawing/cut-line.ts';
 import { linkShapes, type LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
+import { placeMessages } from '#web/features/cluster/drawing/message-place.ts';
 import { freeBoxNear } from '#web/features/course/picture/drawing/free-box.ts';
 import type { MemberText, PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
+import { sidesOf } from '#web/features/course/picture/drawing/membership.ts';
 import {
   spaceOf,
   type PictureLayout,
@@ -47,6 +51,15 @@ export interface PictureScene {
 /** How far a partition line extends beyond the ring, in pixels. */
 const OVERHANG = { wide: 44, compact: 16 } as const;
 const NOTE = { font: 13, height: 20, padding: 7 } as const;
+/** Where a link's note may go, as fractions of the link. */
+const NOTE_ALONG = [0.5, 0.38, 0.62, 0.26, 0.74];
+/** The room that a paused message needs around its center, in pixels. */
+export const DOT_RADIUS = 10;
+
+interface SceneFrame extends Pick<Frame, 'members' | 'links' | 'partition'> {
+  /** The messages that are drawn while time is paused. Notes keep clear of them. */
+  readonly paused?: Pick<Frame, 'messages' | 'now'> | undefined;
+}
 
 export const centerOf = (slots: readonly Pick<PictureSlot, 'place'>[]): Point => ({
   x: mean(slots, ({ place }) => place.x) ?? 0,
@@ -80,16 +93,6 @@ function cutPath(
   return `M${start}L${entry}C${firstControl} ${secondControl} ${exit}L${end}`;
 }
 
-/** Returns the members on each side of a partition. An unlisted member forms its own side. */
-export function sidesOf({ members, partition }: Pick<Frame, 'members' | 'partition'>): string[][] {
-  if (partition.length < 2) return [];
-  const names = members.map(({ name }) => name);
-  return [
-    ...partition.map((side) => names.filter((name) => side.includes(name))),
-    ...names.filter((name) => !partition.flat().includes(name)).map((name) => [name]),
-  ].filter((side) => side.length > 0);
-}
-
 /** Shortens a link's note: `→ 40ms ← 60ms` has no direction in a drawing. */
 const shortNote = (note: string): string =>
   note
@@ -101,7 +104,7 @@ const shortNote = (note: string): string =>
 /** @param voters if given, each side of a partition is labeled with its share of them */
 export function pictureScene(
   layout: PictureLayout,
-  frame: Pick<Frame, 'members' | 'links' | 'partition'>,
+  frame: SceneFrame,
   texts: readonly MemberText[],
   voters: readonly string[] | undefined,
   words: PictureWords,
@@ -111,16 +114,23 @@ export function pictureScene(
     member,
     text: elementAt(texts, at),
   }));
-  const inCluster = members.filter(({ text }) => text.status !== words.picture.removed);
+  const inCluster = members.filter(({ text }) => !text.isRemoved);
   const links = linkShapes(inCluster, frame);
   const names = frame.members.map(({ name }) => name);
   const cuts = cutRuns(names, frame.partition).map((run) => cutPath(layout, run.first, run.count));
 
-  let space = spaceOf(layout);
+  const { messages = [], now = 0 } = frame.paused ?? {};
+  const dots = placeMessages({ members, clients: [] }, { messages, crowd: [] }, now, {
+    still: false,
+  }).shapes.map(({ place }) => discBox(place, DOT_RADIUS));
+  let space = occupy(spaceOf(layout), dots);
   const notes: PictureNote[] = [];
-  const addNote = (kind: PictureNote['kind'], text: string, near: Point): void => {
+  const addNote = (kind: PictureNote['kind'], text: string, spots: readonly Point[]): void => {
     const size = { width: textWidth(text, NOTE.font) + 2 * NOTE.padding, height: NOTE.height };
-    const box = freeBoxNear(near, size, space);
+    const box =
+      spots
+        .map(({ x, y }) => boxAt(x - size.width / 2, y - size.height / 2, size.width, size.height))
+        .find((each) => isFree(each, space)) ?? freeBoxNear(elementAt(spots, 0), size, space);
     if (box === undefined) return;
     notes.push({ kind, text, box });
     space = occupy(space, [boxAt(box.left - 2, box.top - 2, size.width + 4, size.height + 4)]);
@@ -133,12 +143,18 @@ export function pictureScene(
       const isScattered =
         cutRuns(names, [side, names.filter((name) => !side.includes(name))]).length > 1;
       const near = centerOf(isScattered ? own.slice(0, 1) : own);
-      addNote('side', words.picture.side(size, voters.length), near);
+      addNote('side', words.picture.side(size, voters.length), [near]);
     }
   const slow = links.filter(({ note, severed }) => note !== '' && !severed);
   const common = slow[0]?.note ?? '';
   if (slow.length > 2 && links.every(({ note }) => note === common))
-    addNote('link', words.page.stage.everyLink(shortNote(common)), centerOf(members));
-  else for (const { note, a, b } of slow) addNote('link', shortNote(note), between(a, b, 0.5));
+    addNote('link', words.page.stage.everyLink(shortNote(common)), [centerOf(members)]);
+  else
+    for (const { note, a, b } of slow)
+      addNote(
+        'link',
+        shortNote(note),
+        NOTE_ALONG.map((share) => between(a, b, share)),
+      );
   return { layout, members, links, cuts, notes, space };
 }

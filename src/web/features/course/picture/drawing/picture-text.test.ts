@@ -6,7 +6,9 @@ import { englishPicture } from '#web/i18n/en/learning/picture.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
 import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
+import { fullRingMicros } from '#web/features/course/picture/drawing/full-ring.ts';
 import { describeMember, memberText } from '#web/features/course/picture/drawing/member-text.ts';
+import { quorumBanner, withUnstarted } from '#web/features/course/picture/drawing/membership.ts';
 import { isShown, messageTexts } from '#web/features/course/picture/drawing/message-text.ts';
 
 const words = { page: english, picture: englishPicture };
@@ -37,7 +39,9 @@ describe('a member', () => {
     states = known,
   ): string[] =>
     members.map((each) =>
-      describeMember(memberText(each, { members, picture, states, words, isRoomy: true })),
+      describeMember(
+        memberText(each, { members, picture, states, words, isRoomy: true, highlights: [] }),
+      ),
     );
 
   it('has only a name and a status unless the picture asks for more', () => {
@@ -107,6 +111,69 @@ describe('a member', () => {
     ];
     expect(described(members, pictureOf(['votes']))[0]).toBe('etcd-1, 2 of 3 votes');
   });
+
+  it.each([
+    ['its winner is down', { role: 'leader', life: 'dead', lastTerm: 2 }, 'etcd-2'],
+    ['a newer one has started', { role: 'candidate', term: 3 }, 'etcd-2'],
+    ['it is still open', { role: 'candidate', lastTerm: 1 }, 'etcd-2, voted for etcd-1'],
+    ['its winner is running', { role: 'leader', lastTerm: 2 }, 'etcd-2, voted for etcd-1'],
+  ] as const)('shows its vote only for a current election: %s', (_, first, expected) => {
+    const members = [sampleMember(1, first), sampleMember(2, { vote: 'etcd-1', lastTerm: 1 })];
+    expect(described(members, pictureOf(['votes']))[1]).toBe(expected);
+  });
+
+  it('is drawn once, from the moment that it is added', () => {
+    const id = 'b152d4e2f69c7f29';
+    const states = { ...known, voters: [...known.voters, id], learners: ['etcd-5'] };
+    const members = withUnstarted(sampleMembers(3), states);
+    expect(described(members, pictureOf(['roles']), states).slice(3)).toEqual([
+      'new member, not started',
+      'etcd-5, learner, not started',
+    ]);
+    expect(withUnstarted([...sampleMembers(3), sampleMember(4, { id })], states)).toHaveLength(5);
+  });
+
+  it.each([
+    ['walpb: crc mismatch: 0.wal at offset 8: stored 1, computed 2', 'walpb: crc mismatch'],
+    ['member 470f778210a711ed has already been bootstrapped', 'has already been bootstrapped'],
+  ])('shortens the crash reason %j, and drops it once it is removed', (crash, reason) => {
+    const members = [sampleMember(3, { life: 'crashed', crash })];
+    expect(described(members, pictureOf([]))).toEqual([`etcd-3, crashed, ${reason}`]);
+    expect(described(members, pictureOf([]), { ...known, removed: ['etcd-3'] })).toEqual([
+      'etcd-3, removed',
+    ]);
+  });
+
+  it('shows its own number of voters only while the members disagree', () => {
+    const members = sampleMembers(2);
+    const states = (count: number) => ({ ...known, voterCounts: { 'etcd-1': count, 'etcd-2': 3 } });
+    const quorum = pictureOf(['quorum']);
+    expect(described(members, quorum, states(5))).toEqual(['etcd-1, 5 voters', 'etcd-2, 3 voters']);
+    expect(described(members, quorum, states(3))).toEqual(['etcd-1', 'etcd-2']);
+    expect(quorumBanner({ members, partition: [] }, states(5), englishPicture).text).toBe(
+      'Members disagree on the number of voters',
+    );
+  });
+
+  it.each([
+    [2, { text: '4 of 4 running, but no side has the 3 needed', isEnough: false }],
+    [3, { text: '4 of 4 running, 3 needed', isEnough: true }],
+  ])('counts toward the quorum only on its side, with %i of 4 on one side', (size, banner) => {
+    const members = sampleMembers(4);
+    const voters = members.map(({ name }) => name);
+    const partition = [voters.slice(0, size), voters.slice(size)];
+    const states = { ...known, voters, quorum: 3 };
+    expect(quorumBanner({ members, partition }, states, englishPicture)).toEqual(banner);
+  });
+
+  it.each([
+    [150, 200],
+    [4000, 4000],
+    [20, 20],
+  ])('with a timeout of %i in a run with 100 has a full ring of %i', (timeout, full) => {
+    const timer = { startedAt: 500, firesAt: 500 + timeout, ticks: 10 };
+    expect(fullRingMicros([sampleMember(1, { timer }), sampleMember(2)], 100)).toBe(full);
+  });
 });
 
 describe('a message', () => {
@@ -121,9 +188,9 @@ describe('a message', () => {
   it.each([
     [{ kind: 'append' }, ['AppendEntries · entry 9', 'entry 9']],
     [{ kind: 'append', entries: 3 }, ['AppendEntries · entries 9–11', 'entries 9–11']],
-    [{ kind: 'append', entries: 0 }, ['AppendEntries · commit 7', 'commit 7']],
+    [{ kind: 'append', entries: 0 }, ['AppendEntries · commit index 7', 'commit index 7']],
     [{ kind: 'append-ack' }, ['has entry 8']],
-    [{ kind: 'append-nack' }, ['rejected']],
+    [{ kind: 'append-nack' }, ['AppendEntries rejected', 'rejected']],
     [{ kind: 'vote' }, ['RequestVote · term 3', 'RequestVote']],
     [{ kind: 'vote-grant' }, ['vote granted']],
     [{ kind: 'snapshot' }, ['snapshot']],
@@ -205,6 +272,16 @@ describe('a client', () => {
     ['member list', '+---+\n| ID |\n+---+\n', 'done'],
   ])('summarizes the output of %s, %j, as %s', (line, output, result) => {
     expect(shown(30, [entry(line, output)])).toEqual([`anna | ${line} | ${result} | etcd-2`]);
+  });
+
+  it.each(['you', 'client'])('has a translated name if it is called %s', (client) => {
+    const picture = { ...englishPicture, client: { ...englishPicture.client, name: '客户端' } };
+    const texts = clientTexts(
+      { now: 30, clients: [], members: [] },
+      { transcript: [entry('put a b', 'OK', { client })], highlights: [] },
+      { ...words, picture },
+    );
+    expect(texts.map(({ name }) => name)).toEqual(['客户端']);
   });
 
   it('is hidden if only an earlier step used it', () => {
