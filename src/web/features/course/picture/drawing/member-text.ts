@@ -81,7 +81,9 @@ function voteNotes(member: MemberView, context: TextContext): string[] {
   if (member.role === 'leader') {
     // A leader drops its tally, but each voter still has its vote.
     const votes = members.filter(({ term, vote }) => term === member.term && vote === member.name);
-    return isCurrent && states !== undefined && votes.length >= states.quorum
+    // While the configuration changes, the current voters are not those of its election.
+    const isSettled = states !== undefined && !isDisputed(members, states);
+    return isCurrent && isSettled && votes.length >= states.quorum
       ? [tally(votes.length, states.voters.length)]
       : [];
   }

@@ -151,9 +151,17 @@ export function placeLabels(
     'pausedAt' in playback
       ? placeMessages(ends, { messages, crowd: [] }, playback.pausedAt, { still: false }).shapes
       : [];
+  // With reduced motion, a running message waits at the middle of its path.
+  const dots =
+    'pausedAt' in playback
+      ? shapes.map(({ place }) => place)
+      : messages.flatMap((message) => {
+          const path = messagePath(ends, message);
+          return path === undefined ? [] : [between(...path, 0.5)];
+        });
   let space = occupy(
     free,
-    shapes.map(({ place }) => discBox(place, DOT_RADIUS)),
+    dots.map((place) => discBox(place, DOT_RADIUS)),
   );
   const labels: PictureLabel[] = [];
   const used = new Set<string>();
@@ -176,9 +184,12 @@ export function placeLabels(
     const along = ALONG.map((share) => between(...path, share * (message.lost?.at ?? 1)));
     const spots = shape === undefined ? along : [shape.place];
     for (const text of texts) {
+      // A moving message has no line to its label, so only one short label may leave its path.
+      const mayStray =
+        shape === undefined ? labels.length === 0 && text === texts.at(-1) : !used.has(longest);
       const box =
         findLabelBox(text, outward(path, ends), spots, space) ??
-        (used.has(longest) ? undefined : freeBoxNear(spots[0] ?? path[0], labelSize(text), space));
+        (mayStray ? freeBoxNear(spots[0] ?? path[0], labelSize(text), space) : undefined);
       // A second, shorter label would suggest a different message.
       if (box === undefined && used.has(longest)) break;
       if (box === undefined) continue;

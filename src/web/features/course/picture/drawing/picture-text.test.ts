@@ -110,6 +110,8 @@ describe('a member', () => {
       sampleMember(3, { vote: 'etcd-1', term: 1 }),
     ];
     expect(described(members, pictureOf(['votes']))[0]).toBe('etcd-1, 2 of 3 votes');
+    const disputed = { ...known, voterCounts: { 'etcd-1': 5, 'etcd-2': 3 } };
+    expect(described(members, pictureOf(['votes']), disputed)[0]).toBe('etcd-1');
   });
 
   it.each([
