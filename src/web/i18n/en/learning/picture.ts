@@ -38,6 +38,7 @@ export const englishPicture = {
     waiting: 'waiting…',
     watching: 'watching…',
     running: 'running…',
+    holdsLock: 'holds the lock',
     notFound: 'not found',
     done: 'done',
   },

@@ -39,6 +39,7 @@ export const chinesePicture: PictureMessages = {
     waiting: '等待中…',
     watching: '监听中…',
     running: '运行中…',
+    holdsLock: '持有锁',
     notFound: '不存在',
     done: '已完成',
   },

@@ -71,12 +71,35 @@ function resultOf(
 
 const isBusy = ({ activity, frozen }: ClientView): boolean => frozen || activity !== undefined;
 
+/** Returns the name of the lock that a command has acquired, even if it has since lost it. */
+function acquiredLock(entry: TranscriptEntry, { now, clients }: ClientFrame): string | undefined {
+  const [verb, name] = requestOf(entry.line)?.split(' ') ?? [];
+  if (verb !== 'lock' || entry.at > now) return undefined;
+  // Once it has the lock, `etcdctl lock` prints its key or starts the command that it was given.
+  const hasPrinted = entry.output.some(({ at, isError }) => at <= now && !isError);
+  const activity = clients.find((each) => each.name === entry.client)?.activity;
+  return hasPrinted || activity?.startsWith('lock ') === false ? name : undefined;
+}
+
+/** Returns whether a command has acquired a lock that no later command has taken over. */
+function holdsLock(
+  entry: TranscriptEntry,
+  requests: readonly TranscriptEntry[],
+  frame: ClientFrame,
+): boolean {
+  const name = acquiredLock(entry, frame);
+  const latest = requests.findLast((each) => acquiredLock(each, frame) === name);
+  return name !== undefined && latest === entry;
+}
+
 function clientText(
   id: string,
-  entries: readonly TranscriptEntry[],
-  { now, clients, members }: ClientFrame,
+  requests: readonly TranscriptEntry[],
+  frame: ClientFrame,
   { page, picture: { client: words } }: PictureWords,
 ): ClientText {
+  const { now, clients, members } = frame;
+  const entries = requests.filter(({ client }) => client === id);
   const name = isGenericClient(id) ? words.name : id;
   const busy = clients.findLast((each) => shownClientName(each.name) === id && isBusy(each));
   const started = entries.filter(({ at }) => at <= now);
@@ -89,11 +112,18 @@ function clientText(
   const base = { id, name, request, member };
   if (busy?.frozen === true) return { ...base, state: 'frozen', result: page.lives.frozen };
   if (result?.isError === true) return { ...base, state: 'failed', result: result.text };
-  if (busy !== undefined) {
+  // A client can stay busy with an earlier command after this request has its response.
+  const isAnswered = result !== undefined && /^(get|put|del|txn)\b/.test(request ?? '');
+  if (busy !== undefined && !isAnswered) {
+    if (entry !== undefined && holdsLock(entry, requests, frame))
+      return { ...base, state: 'idle', result: words.holdsLock };
     if (request?.startsWith('watch') === true)
       return { ...base, state: 'pending', result: result?.text ?? words.watching };
     const isBackground =
-      result !== undefined || entry === undefined || request?.includes('keep-alive') === true;
+      result !== undefined ||
+      entry === undefined ||
+      request?.includes('keep-alive') === true ||
+      acquiredLock(entry, frame) !== undefined;
     return { ...base, state: 'pending', result: isBackground ? words.running : words.waiting };
   }
   const isEmptyRead = entry !== undefined && entry.at < now && request?.startsWith('get ') === true;
@@ -116,15 +146,14 @@ export function clientTexts(
     ...requests.filter(({ isCurrent }) => isCurrent).map(({ client }) => client),
     ...frame.clients.filter(isBusy).map(({ name }) => shownClientName(name)),
   ]);
-  const entriesOf = (id: string): TranscriptEntry[] =>
-    requests.filter(({ client }) => client === id);
   // Members run clockwise, so the last ones are on the left. This order keeps links from crossing.
   const rank = (id: string): number => {
-    const at = frame.members.findIndex(({ name }) => name === entriesOf(id)[0]?.member);
+    const first = requests.find(({ client }) => client === id);
+    const at = frame.members.findIndex(({ name }) => name === first?.member);
     return at <= 0 ? frame.members.length / 2 : at;
   };
   return [...wanted]
     .slice(0, CLIENTS_MAX)
     .toSorted((a, b) => rank(b) - rank(a) || a.localeCompare(b))
-    .map((id) => clientText(id, entriesOf(id), frame, words));
+    .map((id) => clientText(id, requests, frame, words));
 }

@@ -286,6 +286,30 @@ describe('a client', () => {
     expect(texts.map(({ name }) => name)).toEqual(['客户端']);
   });
 
+  it.each([
+    ['sleep 3', 'lock mutex', 'holds the lock', 'waiting…'],
+    ['sleep 3', 'sleep 60', 'running…', 'holds the lock'],
+  ])('names one lock holder while two clients run %s and %s', (first, second, anna, ben) => {
+    const transcript = ['anna', 'ben'].map((client) =>
+      entry('lock mutex', '', { client, output: [] }),
+    );
+    const clients = [
+      { ...busy, name: 'anna', activity: first },
+      { ...busy, name: 'ben', activity: second },
+    ];
+    expect(shown(30, transcript, clients)).toEqual([
+      `anna | lock mutex | ${anna} | etcd-3`,
+      `ben | lock mutex | ${ben} | etcd-3`,
+    ]);
+  });
+
+  it('shows the response to a request while an earlier command keeps running', () => {
+    const transcript = [entry('lock mutex', 'mutex/1\n'), entry('txn', 'SUCCESS\n')];
+    expect(shown(30, transcript, [{ ...busy, activity: 'lock mutex' }])).toEqual([
+      'anna | txn | SUCCESS | etcd-3',
+    ]);
+  });
+
   it('is hidden if only an earlier step used it', () => {
     expect(shown(30, [entry('put a b', 'OK\n', { isCurrent: false })])).toEqual([]);
   });
