@@ -26,6 +26,7 @@ const COMPONENTS = {
   safety: DETAILS,
   terminal: '.terminal',
   request: '.client-panel',
+  picture: '.lesson-picture',
 } as const;
 
 export type Component = keyof typeof COMPONENTS;

@@ -8,9 +8,15 @@ import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
 import { isGuided, isQuiz, type Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
-import { COURSE_LESSONS, courseLesson } from '#node/cli/testing/course-files.ts';
+import {
+  chineseOf,
+  COURSE_LESSONS,
+  courseLesson,
+  englishOf,
+} from '#node/cli/testing/course-files.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { readTranslation } from '#protocol/lesson-text.ts';
 
 const ROOT = new URL('../../../', import.meta.url);
 const RELEASED = nonEmpty(readdirSync(new URL('testdata/lessons', ROOT)), 'released lessons');
@@ -60,6 +66,15 @@ describe('the course', () => {
       asksToExplain:
         beats.some(({ guide }) => guide?.sampleAnswer !== undefined) || !isQuiz(lesson),
     }).toEqual({ hasTask: true, hasReviews: true, asksToExplain: true });
+  });
+
+  it.each(COURSE_LESSONS)('%s has its Chinese in a file with no outdated entries', (name) => {
+    const english = englishOf(name);
+    expect(english).not.toMatch(/^\s*zh-CN:/m);
+    const stale = readTranslation(chineseOf(name)).filter(
+      ({ original }) => !english.includes(`: ${original}\n`),
+    );
+    expect(stale).toEqual([]);
   });
 
   it('cannot be passed by picking a position or the longest answer', () => {

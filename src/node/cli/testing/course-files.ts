@@ -1,6 +1,6 @@
 /** Reads the course's lessons for tests. */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { withTranslations } from '#protocol/lesson-text.ts';
@@ -18,9 +18,7 @@ export const englishOf = (name: string): string =>
   readFileSync(new URL(`${name}.play`, FOLDER), 'utf8');
 
 export const chineseOf = (name: string): string =>
-  existsSync(new URL(`zh-CN/${name}.txt`, FOLDER))
-    ? readFileSync(new URL(`zh-CN/${name}.txt`, FOLDER), 'utf8')
-    : '';
+  readFileSync(new URL(`zh-CN/${name}.txt`, FOLDER), 'utf8');
 
 /** Returns the text that the page loads. */
 export const courseText = (name: string): string =>

@@ -1,4 +1,4 @@
-/** Simplified Chinese. Its lessons are translated inline, in the `zh-CN:` lines of each file. */
+/** Simplified Chinese. Lessons are translated in content/lessons/zh-CN, and examples inline. */
 
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import type { Namespaces } from '#web/i18n/registry/namespaces.ts';
