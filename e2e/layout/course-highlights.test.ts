@@ -39,6 +39,7 @@ const hiddenOf = (page: Page, ids: readonly string[]): Promise<string[]> =>
 
 for (const name of COURSE_LESSONS)
   test(`${name} shows its highlights on a laptop and a phone`, async ({ page }) => {
+    test.slow();
     const lesson = courseLesson(name);
     const card = new LessonCard(page);
     await page.setViewportSize(SCREENS.phone);

@@ -55,7 +55,7 @@ test('five members, their logs and the text fit on a phone in both languages', a
       .all())
       await expect(part).toBeInViewport({ ratio: 0.99 });
     await expect(page.locator('.lesson-text')).toBeInViewport();
-    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(664);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(664);
   };
   await expectToFit();
   await page.getByRole('button', { name: 'Menu' }).click();

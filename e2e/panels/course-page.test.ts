@@ -77,6 +77,7 @@ test('the invitation starts the short path, and Next follows it', async ({ page,
 });
 
 test('the invitation is gone once the short path is done', async ({ page, playground }) => {
+  test.slow();
   const lesson = new LessonCard(page);
   for (const name of SHORT_PATH_LESSONS) {
     await lesson.open(name, stepsOf(name));

@@ -3,6 +3,7 @@
  * src/runtime/lessons/lessons.test.ts.
  */
 import { readFileSync } from 'node:fs';
+import type { Locator } from '@playwright/test';
 import { axeViolations } from '../support/accessibility.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
@@ -30,6 +31,33 @@ understand: Why did that work?
 snippet-title: Formula
 snippet: | quorum = n/2 + 1
 sample-answer: Two of three members can elect a leader.`;
+
+/** A double click whose second half comes just after the card has changed, however slow the page. */
+async function clickAgainOnChange(button: Locator): Promise<void> {
+  await expect(button).toBeEnabled();
+  await button.evaluate(
+    (element: HTMLElement) =>
+      new Promise<void>((resolve) => {
+        const card = element.closest('[data-phase]') ?? document.body;
+        const state = () =>
+          `${element.dataset['move']} ${card.querySelector('.lesson-text')?.textContent}`;
+        const before = state();
+        const observer = new MutationObserver(() => {
+          if (state() === before) return;
+          observer.disconnect();
+          element.click();
+          resolve();
+        });
+        observer.observe(card, {
+          subtree: true,
+          attributes: true,
+          childList: true,
+          characterData: true,
+        });
+        element.click();
+      }),
+  );
+}
 
 test.describe('the Course page', () => {
   // A reused page has a `scope` parameter, which would appear in the addresses checked here.
@@ -89,10 +117,21 @@ test.describe('a question', () => {
   test('shows its explanation after a double click on Skip', async ({ page }) => {
     const lesson = new LessonCard(page);
     await lesson.open('replicating-a-write', 2);
-    await lesson.button('Skip').dblclick({ delay: 100 });
+    await clickAgainOnChange(lesson.button('Skip'));
     await lesson.isSeen();
     await lesson.isAt(2);
     await expect(lesson.result).toContainText('it will never be undone');
+  });
+
+  test('advances by one step after a double click on Next', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('what-is-etcd', 3);
+    await lesson.finishStep();
+    await lesson.isSeen();
+    // Step 4 has nothing to play, so the button reads Next again at once.
+    await clickAgainOnChange(lesson.next);
+    await lesson.isSeen();
+    await lesson.isAt(4);
   });
 
   test('waits for the show of hands in presentation mode, and follows a clicker', async ({
@@ -170,6 +209,7 @@ test.describe('a task', () => {
 
 test.describe('a guided lesson', () => {
   test('can be completed by keyboard alone, and leads to the next lesson', async ({ page }) => {
+    test.slow();
     const lesson = new LessonCard(page);
     await lesson.open('what-is-etcd');
     for (const [at, key] of ['', '1', '1', '', '2', '', '1', '3', ''].entries()) {

@@ -58,6 +58,7 @@ export class LessonCard {
 
   async isAt(step: number): Promise<void> {
     await expect(this.text).toContainText(`Step ${step} of `, LESSON_PATIENCE);
+    await expect(this.card.locator('.lesson-body')).toHaveAttribute('aria-busy', 'false');
   }
 
   /** On a phone, this button replaces Skip and Next while part of the step is below the fold. */
@@ -67,11 +68,15 @@ export class LessonCard {
 
   /** Waits until the current step has finished playing, and scrolls to its end on a phone. */
   async isSeen(): Promise<void> {
-    await expect(async () => {
-      if (await this.more.isVisible()) await this.more.click({ timeout: 1_000 });
-      await expect(this.next).toBeVisible({ timeout: 1_000 });
-    }).toPass(LESSON_PATIENCE);
-    await expect(this.next).toBeEnabled(LESSON_PATIENCE);
+    // More and Next are one element, so it is checked and clicked in a single task.
+    const scrollOn = (): Promise<boolean> =>
+      this.card.locator('.lesson-next').evaluate(async (button: HTMLElement) => {
+        await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+        const { move } = button.dataset;
+        if (move === 'more') button.click();
+        return move === 'next' && button.ariaDisabled === 'false';
+      });
+    await expect.poll(scrollOn, { ...LESSON_PATIENCE, intervals: [100, 250] }).toBe(true);
   }
 
   /** Skips to the end of the current step, without waiting for the button's double-click guard. */
@@ -88,11 +93,8 @@ export class LessonCard {
 
   /** Goes to the next step, skipping the rest of this one. */
   async advanceTo(step: number): Promise<void> {
-    await expect(async () => {
-      if (await this.more.isVisible()) await this.more.click({ timeout: 1_000 });
-      else if (!(await this.next.isVisible())) await this.button('Skip').click({ timeout: 1_000 });
-      await expect(this.next).toBeVisible({ timeout: 1_000 });
-    }).toPass(LESSON_PATIENCE);
+    await this.finishStep();
+    await this.isSeen();
     await this.next.click();
     await this.isAt(step);
   }

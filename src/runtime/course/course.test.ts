@@ -65,5 +65,5 @@ describe.each(COURSE_LESSONS)('%s', (name) => {
     }
     expect(page.lesson).toBeUndefined();
     expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
-  }, 120_000);
+  });
 });

@@ -37,15 +37,11 @@ function expectValid(lesson: Lesson, played: PlayedLesson): void {
 }
 
 describe('the course', () => {
-  it.each(COURSE_LESSONS)(
-    '%s matches its run',
-    (name) => {
-      const lesson = courseLesson(name);
-      expectValid(lesson, run(name));
-      expect(checkGuided(lesson, run(name))).toEqual([]);
-    },
-    120_000,
-  );
+  it.each(COURSE_LESSONS)('%s matches its run', (name) => {
+    const lesson = courseLesson(name);
+    expectValid(lesson, run(name));
+    expect(checkGuided(lesson, run(name))).toEqual([]);
+  });
 
   it.each(COURSE_LESSONS)('%s is complete', (name) => {
     const lesson = courseLesson(name);
@@ -96,7 +92,7 @@ describe('the course', () => {
       };
       expect(share(isLongest), language).toBeLessThan(0.45);
     }
-  }, 300_000);
+  });
 });
 
 it.each([

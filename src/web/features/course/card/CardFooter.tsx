@@ -40,14 +40,15 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
   const stepMove =
     phase === 'standing' ? 'next' : phase === 'asking' && hasAudience ? 'reveal' : 'skip';
   const move: Move = hasMore ? 'more' : stepMove;
-  const [settled, setSettled] = useState(move);
+  const meaning = `${name} ${beat} ${move}`;
+  const [settled, setSettled] = useState(meaning);
   useEffect(() => {
-    const timer = window.setTimeout(() => setSettled(move), DOUBLE_CLICK_MILLIS);
+    const timer = window.setTimeout(() => setSettled(meaning), DOUBLE_CLICK_MILLIS);
     return () => window.clearTimeout(timer);
-  }, [move]);
-  // A click right after the label changes was meant for the previous one: it is the second half of
-  // a double click, or the step ended as the learner reached for Skip.
-  const isBlocked = isOpening || (settled !== move && !hasMore);
+  }, [meaning]);
+  // A click right after the label or step changes was meant for the previous one: it is the second
+  // half of a double click, or the step ended as the learner reached for Skip.
+  const isBlocked = isOpening || (settled !== meaning && !hasMore);
   const act = { reveal: revealAnswer, skip: skipStep, next: nextStep, more: below.scrollDown }[
     move
   ];
