@@ -107,10 +107,10 @@ test.describe('a question', () => {
     await expect(lesson.result).toContainText(
       /Not quite\..*one slow follower.*now committed.*Raft §5\.3/,
     );
-    await expect(lesson.result.getByText('Then one slow follower')).toBeInViewport();
+    await expect(lesson.result.getByText('If the leader waited for both')).toBeInViewport();
     await expect(lesson.next).toBeInViewport({ ratio: 1 });
     await lesson.card.getByText('Why the other answer is wrong').click();
-    await expect(lesson.card.getByText('Then the only copy would be')).toBeInViewport();
+    await expect(lesson.card.getByText('it would have the only copy')).toBeInViewport();
     expect(await axeViolations(page)).toEqual([]);
   });
 
@@ -294,7 +294,9 @@ test.describe('a guided lesson', () => {
       ...LESSON_PATIENCE,
     });
     await expect(answers).toHaveCount(2);
-    await expect(lesson.result.getByText('Then one slow follower')).toBeInViewport({ ratio: 1 });
+    await expect(lesson.result.getByText('If the leader waited for both')).toBeInViewport({
+      ratio: 1,
+    });
     await lesson.isSeen();
     await lesson.next.click();
     await lesson.isAt(3);

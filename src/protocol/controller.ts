@@ -369,8 +369,11 @@ export interface LessonControls {
    * outcome without choosing
    */
   answerLesson(choice: string): Promise<void>;
-  /** Advances to the next step, or finishes the lesson after the last one. */
-  nextStep(): Promise<void>;
+  /**
+   * Advances to the next step, or finishes the lesson after the last one.
+   * @param from the step that the user saw. The call is ignored if the lesson has since moved on.
+   */
+  nextStep(from?: number): Promise<void>;
   /** Goes to the start of a step, by index. Going to the current step replays it. */
   goToStep(step: number): Promise<void>;
   /** Jumps to the end of the current step, and reveals its answer or solution. */

@@ -40,9 +40,9 @@ export function lessonControls(session: Session): LessonControls {
       return { type: 'ok' };
     },
     answerLesson: (choice) => withGuide((open) => open.choose(choice)),
-    nextStep: () =>
+    nextStep: (from) =>
       withGuide(async (open) => {
-        if (!(await open.next())) return;
+        if (!(await open.next(from))) return;
         session.endLesson();
         if (session.run !== undefined) session.resume(session.run);
       }),

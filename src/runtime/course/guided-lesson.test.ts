@@ -114,6 +114,12 @@ describe('a guided step', () => {
     expect(page.frame.now).toBeGreaterThan(300 * SECOND);
   });
 
+  it('is not skipped by a second Next that was sent while it was loading', async () => {
+    const page = await open(`lesson: Three\n${CLUSTER}\nsee: A\npicture: roles\nsee: B\nsee: C`);
+    await Promise.all([page.controller.nextStep(0), page.controller.nextStep(0)]);
+    expect(page.lesson).toMatchObject({ beat: 1, phase: 'standing' });
+  });
+
   it('reaches the same frame by Skip, and by Back and Replay, as by watching', async () => {
     const page = await open(courseText('partitions'));
     const frames: unknown[] = [];

@@ -296,9 +296,8 @@ export class LessonGuide implements Guide {
   }
 
   /** Advances to the next lesson step. Returns true if the lesson is finished. */
-  async next(): Promise<boolean> {
-    if (this.#state.phase !== 'standing') return false;
-    const { beat } = this.#state;
+  async next(beat = this.#state.beat): Promise<boolean> {
+    if (this.#state.phase !== 'standing' || beat !== this.#state.beat) return false;
     if (beat + 1 >= this.#lesson.beats.length) return true;
     const run = this.#session.leavePast();
     const goesOn =

@@ -169,7 +169,7 @@ export function lessonActions(tools: ActionContext) {
       if (next !== undefined) openLesson(next, 0);
       else if (isLast && lesson.guided !== undefined && lesson.name !== '')
         store.setState({ route: { page: 'course' } });
-      else send(controller.nextStep());
+      else send(controller.nextStep(lesson.beat));
     },
     goToStep: (step: number) => send(controller.goToStep(step)),
     skipStep: () => send(controller.skipStep()),

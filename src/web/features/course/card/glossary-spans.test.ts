@@ -47,3 +47,11 @@ it('marks a longer term in Chinese, which has no spaces between words', () => {
     '日志',
   ]);
 });
+
+it.each([
+  'First come, first served applies only to some.',
+  'The member logs a warning.',
+  'The scheduler renews its Lease.',
+])('does not mark a word that has another sense in "%s"', (text) => {
+  expect(termsIn(text)).toEqual([]);
+});

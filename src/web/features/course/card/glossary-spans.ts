@@ -17,6 +17,9 @@ export interface TermSource {
   readonly find: (phrase: string) => TaughtTerm | undefined;
 }
 
+/** Words that look like common terms, but are not. A capitalized Lease is Kubernetes' object. */
+const OTHER_SENSE = /\b(applies (?:only )?to|logs an?|Leases?(?<=[a-z,] Leases?))\b/u;
+
 /** Splits text so that odd items are terms such as "write-ahead log", which contains "log". */
 function splitAtLongerTerms(text: string, { common, terms }: TermSource): readonly string[] {
   const lower = text.toLowerCase();
@@ -37,11 +40,16 @@ function spansOf(text: string, source: TermSource): readonly GlossarySpan[] {
     return splitAtLongerTerms(span.text, source).flatMap((piece, at): readonly GlossarySpan[] =>
       at % 2 === 1
         ? [{ type: 'plain', text: piece, term: find(piece) }]
-        : glossaryParts(piece, common).map(({ text: part, id }) => ({
-            type: 'plain',
-            text: part,
-            term: id && find(part),
-          })),
+        : piece
+            .split(OTHER_SENSE)
+            .flatMap((part, i) =>
+              i % 2 === 1 ? [{ text: part, id: undefined }] : glossaryParts(part, common),
+            )
+            .map(({ text: part, id }) => ({
+              type: 'plain',
+              text: part,
+              term: id && find(part),
+            })),
     );
   });
 }
