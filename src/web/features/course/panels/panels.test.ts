@@ -38,6 +38,15 @@ describe('the transcript', () => {
     expect([9, 22, 25].map((now) => lastChange(earlier, now))).toEqual([-1, 20, 25]);
   });
 
+  it.each([
+    ['\nreal\t0m0.414s\n', false],
+    ['{"level":"info","msg":"saved"}\n', false],
+    ['{"level":"info","msg":"fetching"}\nError: context deadline exceeded\n', true],
+  ])('marks %j on standard error as an error: %s', (text, isError) => {
+    const output = [{ at: 0, text, isError: true }];
+    expect(outputBlocks(command(0, { output }))).toMatchObject([{ isError }]);
+  });
+
   it('joins pieces of output, but keeps errors apart', () => {
     const output = ['a', 'b\n', 'Error'].map((text, at) => ({ at, text, isError: at === 2 }));
     expect(outputBlocks(command(0, { output })).map(({ text }) => text)).toEqual(['ab\n', 'Error']);

@@ -14,6 +14,9 @@ export const transcriptAt = (
     .filter(({ at }) => at <= now)
     .map((entry) => ({ ...entry, output: entry.output.filter(({ at }) => at <= now) }));
 
+/** Standard error also carries the report of `time` and informational logs. */
+const NOT_AN_ERROR = /^(?:\n?real\s|\{"level":"info"|\S+\tinfo\t)/;
+
 /** Joins consecutive pieces of the same stream, because a piece can end within a line or table. */
 export function outputBlocks({ output }: TranscriptEntry): readonly TranscriptOutput[] {
   const blocks: TranscriptOutput[] = [];
@@ -21,7 +24,10 @@ export function outputBlocks({ output }: TranscriptEntry): readonly TranscriptOu
     const last = blocks.at(-1)?.isError === piece.isError ? blocks.pop() : undefined;
     blocks.push({ ...piece, text: (last?.text ?? '') + piece.text });
   }
-  return blocks;
+  return blocks.map((block) => ({
+    ...block,
+    isError: block.isError && (!NOT_AN_ERROR.test(block.text) || block.text.includes('Error:')),
+  }));
 }
 
 /** Returns the latest time up to `now` at which a command started or printed, or -1. */

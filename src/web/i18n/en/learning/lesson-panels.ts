@@ -101,7 +101,7 @@ export const englishLessonPanels = {
   transcript: {
     title: 'Commands and output',
     client: 'client',
-    waiting: 'waiting for a reply…',
+    waiting: 'no output yet…',
     error: 'Error:',
     showEarlier: (count: number): string =>
       `Show ${count} earlier ${count === 1 ? 'command' : 'commands'}`,

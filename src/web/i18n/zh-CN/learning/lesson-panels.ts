@@ -101,7 +101,7 @@ export const chineseLessonPanels: typeof englishLessonPanels = {
   transcript: {
     title: '命令和输出',
     client: '客户端',
-    waiting: '等待响应…',
+    waiting: '暂无输出…',
     error: '错误：',
     showEarlier: (count) => `显示之前的 ${count} 条命令`,
     hideEarlier: '隐藏之前的命令',

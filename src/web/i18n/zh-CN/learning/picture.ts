@@ -16,9 +16,9 @@ export const chinesePicture: PictureMessages = {
   refusals: (count) => `${count} 票拒绝`,
   votedFor: (name) => `投给了 ${name}`,
   refused: (name) => `拒绝了 ${name}`,
-  quorum: (running, voters, needed) => `${voters} 个中有 ${running} 个在运行，需要 ${needed} 个`,
+  quorum: (running, voters, needed) => `运行中 ${running}/${voters}，至少需要 ${needed} 个`,
   splitQuorum: (running, voters, needed) =>
-    `${voters} 个中有 ${running} 个在运行，但每一侧都不足 ${needed} 个`,
+    `运行中 ${running}/${voters}，但每一侧都不足 ${needed} 个`,
   disputed: '各成员记录的投票成员数不一致',
   side: (size, voters) => `${voters} 个中的 ${size} 个`,
   message: {

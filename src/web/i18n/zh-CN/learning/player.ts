@@ -93,7 +93,7 @@ export const chinesePlayer: typeof englishPlayer = {
   score: (right, questions) =>
     right === questions
       ? `${questions} 题全部一次答对。`
-      : `${questions} 题中一次答对 ${right} 题。`,
+      : `共 ${questions} 题，首次作答答对 ${right} 题。`,
   known: '一次答对',
   lookAgain: '值得再看一看',
   unasked: '还没有回答',
