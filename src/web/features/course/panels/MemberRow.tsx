@@ -4,6 +4,7 @@ import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { isDown, isRowOf } from '#web/features/course/panels/members.ts';
 import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 interface MemberRowProps {
   readonly member: MemberView;
@@ -14,11 +15,13 @@ interface MemberRowProps {
 /** A table row that starts with a member's name. */
 export function MemberRow({ member, highlights, children }: MemberRowProps): JSX.Element {
   const messages = usePanelMessages();
+  // During a takeover a phone hides the cluster, so the row stands in for the member.
+  const isTakeover = useAppState((state) => state.takeover !== undefined);
+  const isShown = (highlight: LessonHighlight): boolean =>
+    isRowOf(highlight, member) ||
+    (isTakeover && highlight.kind === 'member' && highlight.name === member.name);
   return (
-    <tr
-      data-down={isDown(member) || undefined}
-      {...highlightProps(highlights, (highlight) => isRowOf(highlight, member))}
-    >
+    <tr data-down={isDown(member) || undefined} {...highlightProps(highlights, isShown)}>
       <th scope="row">
         {member.name}
         {isDown(member) && <span className="visually-hidden"> {messages.down}</span>}

@@ -70,7 +70,7 @@ const CHOICES: Readonly<
     },
     ignore: {
       text: 'Ignore',
-      because: 'Its term is lower than mine, or CheckQuorum is on and my leader is active.',
+      because: 'Its term is stale, or my leader is active (CheckQuorum).',
     },
   },
   'pre-vote': {
