@@ -37,6 +37,8 @@ it.each([
     if (beat > 0) await controller.nextStep();
     await controller.skipStep();
     expect(page.lesson).toMatchObject({ beat, phase: 'standing' });
+    // Ports are announced on a timer.
+    await page.tab.passExactly(SECOND / 5);
   }
   expect(page.frame.members[0]?.clientUrl).toMatch(/:2379$/);
   expect(ports.size).toBeGreaterThan(0);
