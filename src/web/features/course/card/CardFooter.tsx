@@ -42,6 +42,9 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
   const move: Move = hasMore ? 'more' : stepMove;
   const meaning = `${name} ${beat} ${move}`;
   const [settled, setSettled] = useState(meaning);
+  // The next step may have to be simulated first, which can take a moment.
+  const [pressed, setPressed] = useState<string>();
+  if (pressed !== undefined && pressed !== meaning) setPressed(undefined);
   useEffect(() => {
     const timer = window.setTimeout(() => setSettled(meaning), DOUBLE_CLICK_MILLIS);
     return () => window.clearTimeout(timer);
@@ -63,7 +66,12 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
       className={isStrong ? 'button button-strong lesson-next' : 'button lesson-next'}
       data-move={move}
       aria-disabled={isBlocked}
-      onClick={() => !isBlocked && act()}
+      data-busy={pressed === meaning || undefined}
+      onClick={() => {
+        if (isBlocked) return;
+        if (move !== 'more') setPressed(meaning);
+        act();
+      }}
     >
       {isOpening ? opening : label}
       {hasMore && <span aria-hidden>↓</span>}
