@@ -97,6 +97,9 @@ async function journey(playground: Playground, input: Input): Promise<void> {
   // Three members cannot survive a partition while one is down, so restart it first.
   await input.press(button(`Restart ${first.leader}`));
   await expect(values).toHaveText(['green', 'green', 'green']);
+  // The member serves no clients until this entry is committed, and a partition could discard it.
+  const published = new RegExp(`publish ${first.leader}, committed`);
+  await expect(log.getByRole('cell', { name: published }).first()).toBeAttached();
   await input.press(button('Partition the network'));
   await input.chooseInMenu(page.getByRole('menuitem', { name: 'Isolate the leader' }));
   await playground.waitForLeader({ after: second.term, timeout: 60_000 });

@@ -32,7 +32,7 @@ snippet-title: Formula
 snippet: | quorum = n/2 + 1
 sample-answer: Two of three members can elect a leader.`;
 
-/** A double click whose second half comes just after the card has changed, however slow the page. */
+/** Double-clicks, with the second click just after the card has changed. */
 async function clickAgainOnChange(button: Locator): Promise<void> {
   await expect(button).toBeEnabled();
   await button.evaluate(
