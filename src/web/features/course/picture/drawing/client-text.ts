@@ -61,7 +61,8 @@ function resultOf(
           .join(' ')
       : verb === 'txn'
         ? lines[0]
-        : lines.length === 1 || (verb === 'get' && lines.length === 2)
+        : lines.length === 1 ||
+            (verb === 'get' && lines.length === 2 && !line.includes('--keys-only'))
           ? lines.at(-1)
           : undefined;
   // Tables, JSON and bare counts make sense only in the transcript.
