@@ -20,10 +20,12 @@ function TextWithTerms({ text, earlier }: TermsProps): JSX.Element {
   const terms = useCourseTerms();
   const lesson = useAppState((state) => state.lesson?.name ?? '');
   const find = (phrase: string) => findTerm(terms, phrase, lesson);
+  // In Kubernetes, words such as leader, lease and log usually mean something else.
+  const marksOnlyBold = lesson.startsWith('kubernetes-');
   return (
     <>
       {glossarySpans(text, earlier, { common, terms, find }).map((span, at) =>
-        span.term === undefined ? (
+        span.term === undefined || (marksOnlyBold && span.type === 'plain') ? (
           <Span key={at} span={span} />
         ) : (
           <dfn

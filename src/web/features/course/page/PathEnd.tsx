@@ -50,9 +50,11 @@ export function PathEnd({ name }: { readonly name: string }): JSX.Element | unde
   const next = PATHS.find(({ id }) => id === end.path);
   return (
     <section className="path-end" aria-label={messages.whatNext}>
-      <p>
-        <strong>{messages.endOfPath(localize(title)[1])}</strong> <Sentence text={summary} />
-      </p>
+      {name === lessons.at(-1) && (
+        <p>
+          <strong>{messages.endOfPath(localize(title)[1])}</strong> <Sentence text={summary} />
+        </p>
+      )}
       {extra !== undefined && name === lessons.at(-1) && <Suggestion group={extra} />}
       {next !== undefined && <Suggestion group={next} path={next.id} />}
       {page === 'examples' && (
