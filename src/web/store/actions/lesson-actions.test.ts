@@ -61,7 +61,7 @@ describe('lesson actions', () => {
     });
     // This is the last lesson, so no other lesson follows.
     actions.nextStep();
-    expect(sent.at(-1)).toBe('nextStep');
+    expect(sent.at(-1)).toBe('nextStep 1');
     actions.receive(update({ lesson: 'none' }));
     expect(store.getState()).toMatchObject({ lesson: undefined, firstAnswers: {} });
   });
