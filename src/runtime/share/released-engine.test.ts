@@ -7,7 +7,9 @@ import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 
 const SECOND = 1_000_000;
-const FOLDER = new URL('../../../e2e/released/version-engine-15/', import.meta.url);
+const RECORDINGS = ['15', '16'].flatMap((engine) =>
+  PROFILES.map((profile) => ({ engine, profile })),
+);
 /** The time at which each run was recorded. */
 const RECORDED_AT = { '3.4.23': 4_141_000, '3.5': 4_144_000, '3.6': 4_146_000 };
 
@@ -20,8 +22,9 @@ async function answer(page: Page, line: string): Promise<string> {
   return page.output('second').slice(before);
 }
 
-describe.each(PROFILES)('a run of etcd %s from engine 15', (profile) => {
-  const read = (suffix: string): Buffer => readFileSync(new URL(profile + suffix, FOLDER));
+describe.each(RECORDINGS)('a run of etcd $profile from engine $engine', ({ engine, profile }) => {
+  const folder = new URL(`../../../e2e/released/version-engine-${engine}/`, import.meta.url);
+  const read = (suffix: string): Buffer => readFileSync(new URL(profile + suffix, folder));
   const now = RECORDED_AT[profile];
 
   /** Checks everything that tools/testing/record-engine.ts left in the run. */
@@ -59,14 +62,18 @@ describe.each(PROFILES)('a run of etcd %s from engine 15', (profile) => {
     const page = await new Page(new FakeStorage()).boot();
     await page.controller.openRun(read('.run.json').toString());
     expect(page.notices).toEqual([
-      { type: 'other-engine', made: '15', present: ENGINE_VERSION, isWhole: true },
+      { type: 'other-engine', made: engine, present: ENGINE_VERSION, isWhole: true },
     ]);
     await expectWhole(page);
   });
 
   it('is replayed from its link', async () => {
     const page = await new Page(new FakeStorage()).boot(read('.link.txt').toString());
-    expect(page.notices[0]).toEqual({ type: 'other-engine', made: '15', present: ENGINE_VERSION });
+    expect(page.notices[0]).toEqual({
+      type: 'other-engine',
+      made: engine,
+      present: ENGINE_VERSION,
+    });
     await page.controller.seek(now);
     await expectWhole(page);
   });
