@@ -3,4 +3,4 @@
  * version and the storage format. A run from another version can be continued with this one (see
  * `src/runtime/time-travel/older-past.ts`).
  */
-export const ENGINE_VERSION: string = '16';
+export const ENGINE_VERSION: string = '17';

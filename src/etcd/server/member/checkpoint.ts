@@ -62,7 +62,7 @@ import { PeerStats } from '#etcd/server/state/v2-stats.ts';
  * Oldest readable and current format versions. See docs/internals/storage.md before changing a
  * field.
  */
-const FORMAT_VERSIONS = { oldest: 10, newest: 16 };
+const FORMAT_VERSIONS = { oldest: 10, newest: 17 };
 /** First format with per-method call metrics. */
 const WITH_CALLS = 11;
 /** First format with mixed-version clusters. */
