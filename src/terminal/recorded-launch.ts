@@ -86,6 +86,9 @@ const FIELDS: ReadonlyMap<string, readonly [flag: string, kind: Kind]> = new Map
   ]),
 );
 
+/** Returns the name of the flag that sets a field of `LaunchFlags` or of its `settings`. */
+export const launchFlagOf = (field: string): string | undefined => FIELDS.get(field)?.[0];
+
 /** Returns the arguments that follow `play launch --`. */
 export function recordedLaunchWords(flags: LaunchFlags): readonly string[] {
   const { name, settings = {}, ...own } = flags;

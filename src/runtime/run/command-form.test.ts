@@ -139,15 +139,15 @@ describe('simulator commands', () => {
 
 describe('an invalid command', () => {
   const bad: readonly (readonly [SimCommand, RegExp])[] = [
-    [{ type: 'clock', nodes: ['etcd-1'], rate: 1000 }, /^rate: .*<=100 .*1000/],
-    [{ type: 'kill', nodes: ['no name'], powerLoss: false }, /^nodes\.0: not a name$/],
+    [{ type: 'clock', nodes: ['etcd-1'], rate: 1000 }, /^--rate: .* at most 100, not 1000$/],
+    [{ type: 'kill', nodes: ['no name'], powerLoss: false }, /^members: not a name: "no name"$/],
     [
       { type: 'link', from: 'etcd-1', to: 'etcd-2', both: true, settings: { loss: 2 } },
-      /^settings\.loss: .*<=1 /,
+      /^--loss: .* at most 1, not 2$/,
     ],
     [
       { type: 'start-member', node: 'etcd-3', changes: { heartbeatMicros: 1500 } },
-      /^changes\.heartbeatMicros: /,
+      /^--heartbeat: /,
     ],
     [
       {
@@ -159,7 +159,7 @@ describe('an invalid command', () => {
         stdin: undefined,
         columns: 0,
       },
-      /^env\.a b: not a name of a variable$/,
+      /^environment: not a name of a variable: "a b"$/,
     ],
   ];
 
@@ -169,7 +169,10 @@ describe('an invalid command', () => {
       const sim = played(() => undefined);
       const before = sim.save();
       const answer = sim.submit(command);
-      expect(answer).toEqual({ type: 'error', message: expect.stringMatching(words) as string });
+      expect(answer).toMatchObject({
+        type: 'error',
+        message: expect.stringMatching(words) as string,
+      });
       expect(sim.spec().commands).toEqual([]);
       expect(sim.save()).toEqual(before);
     },

@@ -7,7 +7,7 @@ import type { ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 import { millis, type EventId } from '#base/brand.ts';
 import type { ClientActor, Process } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
-import type { SimState } from '#sim/state/sim-state.ts';
+import { hasProcess, type SimState } from '#sim/state/sim-state.ts';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 
 const SPAWN_MICROS = millis(1);
@@ -56,8 +56,10 @@ export function spawnChild(
     client.between.push({ process: parent.name, event, cause });
     return;
   }
+  do parent.spawned++;
+  while (hasProcess(core, `${parent.name}.${parent.spawned}`));
   parent.children.set(spawn.child, {
-    name: `${parent.name}.${++parent.spawned}`,
+    name: `${parent.name}.${parent.spawned}`,
     waiting: { spawn, events: [] },
   });
   const at = toGrid(core.now + SPAWN_MICROS);

@@ -7,6 +7,7 @@
 import * as v from 'valibot';
 
 import type { SimCommand } from '#sim/commands/sim-command.ts';
+import { explainIssue } from '#sim/commands/explain-issue.ts';
 import { nodeRef } from '#sim/faults/definition.ts';
 import { FAULT_SCHEMAS } from '#sim/faults/registry.ts';
 import { launchChangesSchema, launchFlagsSchema } from '#sim/run/launch-schema.ts';
@@ -93,16 +94,22 @@ export const simCommandSchema = v.pipe(
   }),
 );
 
+export interface CommandError {
+  readonly type: 'error';
+  readonly message: string;
+  /** The schema's own message, which earlier releases printed and their scenarios may expect. */
+  readonly legacy?: string;
+}
+
 /** Returns a command's canonical form, or an error that names the invalid field. */
 export function canonicalCommand(
   command: SimCommand,
-):
-  | { readonly type: 'ok'; readonly command: SimCommand }
-  | { readonly type: 'error'; readonly message: string } {
+): { readonly type: 'ok'; readonly command: SimCommand } | CommandError {
   if (canonical.has(command)) return { type: 'ok', command };
   // Every request of an external client is a `stdin` command, which has nothing to normalize.
   const parsed = v.safeParse(command.type === 'stdin' ? stdin : simCommandSchema, command);
   if (parsed.success) return { type: 'ok', command: parsed.output };
   const [issue] = parsed.issues;
-  return { type: 'error', message: [v.getDotPath(issue) ?? 'command', issue.message].join(': ') };
+  const legacy = `${v.getDotPath(issue) ?? 'command'}: ${issue.message}`;
+  return { type: 'error', message: explainIssue(command.type, issue), legacy };
 }

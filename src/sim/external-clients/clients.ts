@@ -195,9 +195,11 @@ export class ExternalClients {
       if (connection.isClosed) return void this.#forget(connection);
       const { endpoint, agent, address } = connection;
       connection.client = this.#names.take(sim.core, agent);
-      // Keeps names unique even if the run already had external clients.
-      this.#begun = Math.max(this.#begun + 1, sim.commandCount);
-      connection.process = `${connection.client}#${this.#begun}`;
+      // Starting at the command count skips the names of the run's earlier external clients.
+      do {
+        this.#begun = Math.max(this.#begun + 1, sim.commandCount);
+        connection.process = `${connection.client}#${this.#begun}`;
+      } while (sim.isProcessNameTaken(connection.process));
       this.#byProcess.set(connection.process, connection);
       const argv = [EXTERNAL_PROGRAM, endpoint, agent, address];
       const refusal = give({

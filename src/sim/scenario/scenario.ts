@@ -1,23 +1,24 @@
 /**
  * Runs a scenario file line by line, as a generator of driver requests
- * (sim/hosts/driver-requests.ts). A failed `play` command ends the run unless an expectation
- * follows it. Other programs may fail freely.
+ * (sim/hosts/driver-requests.ts). A failed `play` command, or a command that the simulator refuses,
+ * ends the run unless an expectation follows it. Other programs may fail freely.
  */
 
 import { elementAt } from '#base/assert.ts';
 import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
-import type { RunOptionsInput } from '#terminal/sim-command.ts';
+import type { SimCommand } from '#sim/commands/sim-command.ts';
+import type { PlayCommand, RunOptionsInput } from '#terminal/sim-command.ts';
 import { simTime } from '#base/brand.ts';
-import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
+import { concatBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import type { ReachabilityOutput } from '#sim/shell/play-line.ts';
 import { driveSession, type NewRun } from '#sim/shell/drive.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { LINES_MAX } from '#sim/run/scenario-limits.ts';
 import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
-import { ShellSession, type RunningLine } from '#sim/shell/session.ts';
+import { ShellSession, type Refusal, type RunningLine } from '#sim/shell/session.ts';
 import {
   playBefore,
   playNext,
@@ -99,7 +100,17 @@ export function* playScenario(setup: ScenarioSetup): DriverGenerator<ScenarioEnd
 interface Finished {
   readonly output: string;
   readonly code: number;
+  readonly refusals: readonly Omit<Refusal, 'of'>[];
 }
+
+/** Returns a command's output as earlier releases worded it. */
+const legacyOutput = ({ output, refusals }: Finished): string =>
+  withLegacyWording(
+    refusals.reduce(
+      (text, { message, legacy }) => text.replace(message, () => legacy ?? message),
+      output,
+    ),
+  );
 
 /** Maximum command output visible to expectations, in bytes. */
 const OUTPUT_BYTES_MAX = 4 * 1024 * 1024;
@@ -130,9 +141,22 @@ interface Background {
 function isPlayNew(line: string): boolean {
   if (!/^play\s+new\b[^|&;<>()`$\n]*$/.test(line) || parseShell(line).type === 'incomplete')
     return false;
+  return playCommandOf(line)?.type === 'new';
+}
+
+/** Returns the command of a line that consists of one valid `play` command. */
+function playCommandOf(line: string): PlayCommand<SimCommand> | undefined {
   const words = playWords(line);
   const play = words === undefined || 'type' in words ? undefined : parsePlay(words);
-  return play?.type === 'ok' && play.command.type === 'new';
+  return play?.type === 'ok' ? play.command : undefined;
+}
+
+/** Returns the process that a `play exec` line names, if it is one. */
+function processStartedBy(line: string): readonly string[] {
+  const parsed = parseScenarioLine(line);
+  if (parsed.type === 'error' || parsed.body.type !== 'command' || parsed.body.open) return [];
+  const play = playCommandOf(parsed.body.line);
+  return play?.type === 'world' && play.command.type === 'start' ? [play.command.process] : [];
 }
 
 class Scenario {
@@ -146,6 +170,10 @@ class Scenario {
   /** The command that the current line is waiting for. */
   #awaited = '';
   #nextProcess = 1;
+  /** The process names that the file's own lines give. Collected on first use. */
+  #givenNames: ReadonlySet<string> | undefined;
+  /** The simulator's refusals during the current line. */
+  #refusals: Refusal[] = [];
   #last: Finished | undefined;
   /** Whether any line was a valid command, which indicates that the file is a scenario. */
   #isScenario = false;
@@ -160,7 +188,8 @@ class Scenario {
       sim: () => this.#present(),
       now: () => this.#sim?.now ?? 0,
       client,
-      nextProcess: () => `${client}#${this.#nextProcess++}`,
+      nextProcess: () => this.#nextName(`${client}#`),
+      onRefused: (refusal) => this.#refusals.push(refusal),
       columns: COLUMNS,
       env: {},
       interactive: false,
@@ -168,6 +197,15 @@ class Scenario {
       ...(violations === undefined ? {} : { violations }),
       ...(possible === undefined ? {} : { possible }),
     });
+  }
+
+  /** Leaves out the names that later lines take, so that lines can be inserted in a saved run. */
+  #nextName(prefix: string): string {
+    this.#givenNames ??= new Set(
+      this.#lines.flatMap((line) => (line.includes(prefix) ? processStartedBy(line) : [])),
+    );
+    while (this.#givenNames.has(`${prefix}${this.#nextProcess}`)) this.#nextProcess++;
+    return `${prefix}${this.#nextProcess++}`;
   }
 
   /** Returns undefined if the scenario has finished. */
@@ -261,15 +299,35 @@ class Scenario {
       const number = this.#at;
       this.#start = number;
       this.#awaited = '';
+      this.#refusals = [];
       const text = this.#lines[number] ?? '';
       const parsed = parseScenarioLine(text);
       const message =
         parsed.type === 'error'
           ? `${parsed.message} (at ${parsed.column})`
-          : yield* this.#line(text, parsed.atMicros, parsed.body);
+          : ((yield* this.#line(text, parsed.atMicros, parsed.body)) ?? this.#unexpectedRefusal());
       if (message !== undefined) return { line: number + 1, text: text.trim(), message };
     }
     return undefined;
+  }
+
+  /** Returns the message of a program that did not start, unless the file checks for that. */
+  #unexpectedRefusal(): string | undefined {
+    const refusal = this.#refusals.find(({ of }) => of === 'program');
+    if (refusal === undefined || this.#isExpected()) return undefined;
+    const isChecked = [...this.#background].some(
+      ([name, { said }]) => said.text.includes(refusal.message) && this.#isExpectedAfterWait(name),
+    );
+    return isChecked ? undefined : refusal.message;
+  }
+
+  /** Returns whether a command failed and reported a `play` command that the simulator refused. */
+  #failedOnRefusal({ task }: RunningLine, said: OutputBuffer): boolean {
+    return (
+      task.done &&
+      task.code !== 0 &&
+      this.#refusals.some(({ message }) => said.text.endsWith(`${message}\n`))
+    );
   }
 
   /** Runs one line. Returns an error message on failure. */
@@ -289,8 +347,7 @@ class Scenario {
         return 'input must follow a command';
       case 'expect':
         if (this.#last === undefined) return 'no command has finished yet';
-        return this.#last.output.includes(body.text) ||
-          withLegacyWording(this.#last.output).includes(body.text)
+        return this.#last.output.includes(body.text) || legacyOutput(this.#last).includes(body.text)
           ? undefined
           : `expected ${JSON.stringify(body.text)} in the output:\n${this.#last.output}`;
       case 'expect-exit':
@@ -316,15 +373,22 @@ class Scenario {
    * lines that have the same time. Other commands run as usual.
    */
   *#timed(text: string, atMicros: number, body: CommandBody): DriverGenerator<string | undefined> {
-    const words = body.open ? undefined : playWords(body.line);
-    const play = words === undefined || 'type' in words ? undefined : parsePlay(words);
-    if (play?.type !== 'ok' || play.command.type !== 'world')
-      return yield* this.#command(text, body);
+    const play = body.open ? undefined : playCommandOf(body.line);
+    if (play?.type !== 'world') return yield* this.#command(text, body);
     const sim = this.#present();
     this.#setup.print(`$ ${text.trim()}\n`);
-    const result = sim.submit(play.command.command);
+    // A run records a command that is refused behind another one of the same step. Its script must
+    // replay that, so the refusal is only reported.
+    const { client = 'client' } = this.#setup;
+    const where = `line ${this.#start + 1}`;
+    const result = sim.submit(play.command, (message) =>
+      this.#setup.output(client, true, utf8(`play: ${where} had no effect: ${message}\n`)),
+    );
     const output = result.type === 'error' ? `play: ${result.message}` : '';
-    this.#last = { output, code: result.type === 'error' ? 1 : 0 };
+    this.#last =
+      result.type === 'error'
+        ? { output, code: 1, refusals: [result] }
+        : { output, code: 0, refusals: [] };
     if (this.#nextTime() !== atMicros) yield* playNext(sim);
     return result.type === 'error' && !this.#isExpected() ? output : undefined;
   }
@@ -364,12 +428,13 @@ class Scenario {
     this.#awaited = line;
     const message = yield* this.#finish(run);
     if (message !== undefined) return message;
-    this.#last = { output: said.text, code: run.task.code };
+    this.#last = { output: said.text, code: run.task.code, refusals: this.#refusals };
     const isCommand = run.task.code !== NOT_FOUND && parseShell(line).type !== 'error';
     this.#isScenario ||= isCommand;
     // A failed etcdctl is a valid result, but a failed `play` command fails the scenario unless it
     // is expected. So does a file that does not start with a valid command.
-    const isDone = run.task.code === 0 || (this.#isScenario && !/^play\b/.test(line));
+    const isPlay = /^play\b/.test(line) || this.#failedOnRefusal(run, said);
+    const isDone = run.task.code === 0 || (this.#isScenario && !isPlay);
     return isDone || this.#isExpected() ? undefined : said.text.trimEnd();
   }
 
@@ -384,14 +449,23 @@ class Scenario {
   }
 
   /** Returns whether the next non-blank line is an expectation. */
-  #isExpected(): boolean {
-    for (let at = this.#at + 1; at < this.#lines.length; at++) {
+  #isExpected(after = this.#at): boolean {
+    for (let at = after + 1; at < this.#lines.length; at++) {
       const parsed = parseScenarioLine(elementAt(this.#lines, at));
       if (parsed.type === 'error') return false;
       if (parsed.body.type !== 'blank')
         return parsed.body.type === 'expect' || parsed.body.type === 'expect-exit';
     }
     return false;
+  }
+
+  /** Returns whether a later line waits for a background command and checks its result. */
+  #isExpectedAfterWait(name: string): boolean {
+    return this.#lines.some((line, at) => {
+      const parsed = at > this.#at ? parseScenarioLine(line) : undefined;
+      const body = parsed?.type === 'error' ? undefined : parsed?.body;
+      return body?.type === 'wait' && body.name === name && this.#isExpected(at);
+    });
   }
 
   #present(): Simulator {
@@ -429,6 +503,8 @@ class Scenario {
     const run = this.#session.run({ text, stdin: undefined, say, beside: name });
     this.#background.set(name, { run, said, text, line: this.#start + 1 });
     if (!run.task.done) yield* this.#applied();
+    if (this.#failedOnRefusal(run, said) && !this.#isExpectedAfterWait(name))
+      return said.text.trimEnd();
     if (input === undefined) return undefined;
     this.#session.input(run, input, false);
     yield* this.#applied();
@@ -474,7 +550,7 @@ class Scenario {
     this.#awaited = known.text;
     const message = yield* this.#finish(known.run);
     if (message !== undefined) return message;
-    this.#last = { output: known.said.text, code: known.run.task.code };
+    this.#last = { output: known.said.text, code: known.run.task.code, refusals: this.#refusals };
     return undefined;
   }
 }

@@ -7,8 +7,11 @@ import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { BreakAction, CertsSettings } from '#terminal/sim-command.ts';
+import type { BreakAction, CertsSettings, RunOptionsInput } from '#terminal/sim-command.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
+import type { CommandError } from '#sim/commands/command-schema.ts';
+import { explainOptions } from '#sim/commands/explain-issue.ts';
+import { optionsFromInput } from '#sim/run/options.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -52,6 +55,10 @@ export interface PlayEnvironment {
    * cannot reproduce it.
    */
   readonly isFromDisks?: (() => boolean) | undefined;
+  /** Whether a user is typing. Their runs are stored, so they must stay within the limits. */
+  readonly interactive?: boolean;
+  /** Called when the simulator refuses a command. */
+  readonly onRefused?: (error: CommandError) => void;
   /** Handles `play possible`, which runs its own cluster. */
   readonly possible?: ((file: Bytes) => ReachabilityOutput) | undefined;
 }
@@ -77,10 +84,9 @@ export function* playLine(words: readonly Word[], place: PlayEnvironment): Task<
   const { command } = parsed;
   switch (command.type) {
     case 'world':
-      return yield* submit(command.command, place);
+      return yield* submit([command.command], place);
     case 'new':
-      yield wait({ type: 'new', options: command.options });
-      return 0;
+      return yield* newRun(command.options, place);
     case 'run':
       yield wait({ type: 'time', at: simTime(place.sim().now + command.micros) });
       return 0;
@@ -112,14 +118,30 @@ export function* playLine(words: readonly Word[], place: PlayEnvironment): Task<
   }
 }
 
-function* submit(command: SimCommand, place: PlayEnvironment): Task<number, JobWait> {
-  const result = place.sim().submit(command);
-  if (result.type === 'error') {
-    yield* place.say(true, `play: ${result.message}\n`);
-    return FAILED;
+function* newRun(options: RunOptionsInput, place: PlayEnvironment): Task<number, JobWait> {
+  const problem =
+    place.interactive === true ? explainOptions(optionsFromInput(options).options) : undefined;
+  if (problem !== undefined) return yield* refuse({ type: 'error', message: problem }, place);
+  yield wait({ type: 'new', options });
+  return 0;
+}
+
+/** Submits commands for the same step, and waits until they are applied or refused. */
+function* submit(commands: readonly SimCommand[], place: PlayEnvironment): Task<number, JobWait> {
+  const refusals: string[] = [];
+  for (const command of commands) {
+    const result = place.sim().submit(command, (message) => refusals.push(message));
+    if (result.type === 'error') return yield* refuse(result, place);
   }
   yield wait({ type: 'applied' });
-  return 0;
+  const [refusal] = refusals;
+  return refusal === undefined ? 0 : yield* refuse({ type: 'error', message: refusal }, place);
+}
+
+function* refuse(error: CommandError, place: PlayEnvironment): Task<number, JobWait> {
+  place.onRefused?.(error);
+  yield* place.say(true, `play: ${error.message}\n`);
+  return FAILED;
 }
 
 function* script(place: PlayEnvironment): Task<number, JobWait> {
@@ -194,21 +216,13 @@ function* certs(settings: CertsSettings, place: PlayEnvironment): Task<number, J
   return result.type === 'ok' ? 0 : FAILED;
 }
 
-/** Submits all commands together, so that a load's clients start in the same step. */
 function* traffic(load: LoadSettings | undefined, place: PlayEnvironment): Task<number, JobWait> {
   const commands = loadCommands(place.sim(), load);
   if (commands.length === 0) {
     yield* place.say(true, 'play: no traffic is running\n');
     return FAILED;
   }
-  for (const command of commands) {
-    const result = place.sim().submit(command);
-    if (result.type === 'ok') continue;
-    yield* place.say(true, `play: ${result.message}\n`);
-    return FAILED;
-  }
-  yield wait({ type: 'applied' });
-  return 0;
+  return yield* submit(commands, place);
 }
 
 function* runUntil(

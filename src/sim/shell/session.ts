@@ -29,6 +29,7 @@ import { encodeLossless, EMPTY_BYTES, decodeLossless, type Bytes } from '#base/b
 import { simTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { withMemberEndpoint } from '#sim/shell/member-prefix.ts';
+import type { CommandError } from '#sim/commands/command-schema.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { withAbsolutePaths } from '#sim/files/process-files.ts';
 import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
@@ -38,6 +39,7 @@ import { ServerJobs } from '#sim/shell/server/server-jobs.ts';
 import { sessionFile } from '#sim/shell/session-files.ts';
 import { readsStdinFirst, readsInput } from '#sim/shell/standard-input.ts';
 import { newestRelease } from '#sim/state/releases.ts';
+import { processExists } from '#sim/simulator/apply-command.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
 
@@ -52,7 +54,7 @@ export interface ShellSessionOptions {
   readonly now: () => number;
   /** The client that runs the session's processes. */
   readonly client: string;
-  /** Returns a name for the next process, unique within the run. */
+  /** Proposes a new name for the next process. Names that are in use are skipped. */
   readonly nextProcess: () => string;
   /** Terminal width, or 0 without a terminal. */
   readonly columns: number;
@@ -70,6 +72,12 @@ export interface ShellSessionOptions {
   readonly isFromDisks?: () => boolean;
   /** Handles `play possible`. */
   readonly possible?: (file: Bytes) => ReachabilityOutput;
+  /** Called when the simulator refuses to start a program or to apply a `play` command. */
+  readonly onRefused?: (refusal: Refusal) => void;
+}
+
+export interface Refusal extends Omit<CommandError, 'type'> {
+  readonly of: 'program' | 'play';
 }
 
 /** A running command line. */
@@ -97,6 +105,8 @@ interface AttachedProcess {
   readonly chunks: { readonly stderr: boolean; readonly data: Bytes }[];
   /** Receives output that can bypass the shell. */
   readonly direct: ((stderr: boolean, data: Bytes) => void) | undefined;
+  /** Why the simulator did not start the process after all. */
+  refusal?: string;
 }
 
 /** Mutable; owned by the simulator's driver. */
@@ -300,8 +310,20 @@ export class ShellSession {
     const file = (request: PlainFileRequest): Task<FileResponse, JobWait> =>
       sessionFile(this.#setting.sim(), withAbsolutePaths(request, this.folder));
     const read = (path: string): Task<FileResponse, JobWait> => file({ type: 'read', path });
-    const { sim, violations, isFromDisks, possible } = this.#setting;
-    return playLine(words, { sim, say, read, file, violations, isFromDisks, possible });
+    const { sim, violations, isFromDisks, possible, interactive } = this.#setting;
+    const onRefused = (error: CommandError): void =>
+      this.#setting.onRefused?.({ ...error, of: 'play' });
+    return playLine(words, {
+      sim,
+      say,
+      read,
+      file,
+      violations,
+      isFromDisks,
+      possible,
+      interactive,
+      onRefused,
+    });
   }
 
   #write(sink: Sink, data: Bytes): Task<void, JobWait> {
@@ -330,6 +352,19 @@ export class ShellSession {
     return pipe;
   }
 
+  #unusedProcessName(): string {
+    for (;;) {
+      const name = this.#setting.nextProcess();
+      if (!this.#setting.sim().isProcessNameTaken(name)) return name;
+    }
+  }
+
+  *#notStarted(error: Omit<Refusal, 'of'>, stderr: Sink): Task<number, JobWait> {
+    this.#setting.onRefused?.({ ...error, of: 'program' });
+    yield* this.#write(stderr, encodeLossless(`${error.message}\n`));
+    return NOT_STARTED;
+  }
+
   *#runProcess(command: ExternalCommand, group: TaskGroup): Task<number, JobWait> {
     const { sim, client } = this.#setting;
     const { streams } = command;
@@ -340,7 +375,11 @@ export class ShellSession {
     }
     yield { type: 'idle' }; // Let earlier pipeline stages write all the output they have ready.
     const name = this.#names.get(group);
-    const process = name ?? this.#setting.nextProcess();
+    if (name !== undefined && sim().isProcessNameTaken(name)) {
+      this.#names.delete(group);
+      return yield* this.#notStarted({ message: processExists(name) }, streams.stderr);
+    }
+    const process = name ?? this.#unusedProcessName();
     this.#names.delete(group);
     const { stdout, stderr } = streams;
     const isDirect = stdout.type === 'direct' && stderr.type === 'direct';
@@ -348,7 +387,7 @@ export class ShellSession {
       if (stdout.type === 'direct' && stderr.type === 'direct')
         (isError ? stderr : stdout).write(data);
     };
-    this.#attached.set(process, { chunks: [], direct: isDirect ? direct : undefined });
+    const attached: AttachedProcess = { chunks: [], direct: isDirect ? direct : undefined };
     const columns = stdout.type === 'direct' && stdout.terminal ? this.#setting.columns : 0;
     const env = command.node === undefined ? command.env : withoutEndpoints(command.env);
     // Unread input is left for the next reader, as in `while read k; do etcdctl put $k v; done`.
@@ -357,20 +396,12 @@ export class ShellSession {
       streams.stdin.isAtEnd &&
       (input.length === 0 || readsStdinFirst(sim().core, { argv, env, columns }));
     const stdin = whole ? decodeLossless(input) : undefined;
-    const started = sim().submit({
-      type: 'start',
-      process,
-      client: name ?? client,
-      argv,
-      env,
-      stdin,
-      columns,
-    });
-    if (started.type === 'error') {
-      this.#attached.delete(process);
-      yield* this.#write(stderr, encodeLossless(`${started.message}\n`));
-      return NOT_STARTED;
-    }
+    const started = sim().submit(
+      { type: 'start', process, client: name ?? client, argv, env, stdin, columns },
+      (message) => void (attached.refusal = message),
+    );
+    if (started.type === 'error') return yield* this.#notStarted(started, stderr);
+    this.#attached.set(process, attached);
     group.processes.set(
       process,
       (signal) => void sim().submit({ type: 'signal', process, signal }),
@@ -396,9 +427,14 @@ export class ShellSession {
     const isUnheard = (): boolean =>
       hasSaid && streams.stdout.type === 'pipe' && streams.stdout.pipe.isBroken;
     const isReady = (): boolean =>
-      (attached?.chunks.length ?? 0) > 0 || isUnheard() || sim().core.exits.has(process);
+      (attached?.chunks.length ?? 0) > 0 ||
+      attached?.refusal !== undefined ||
+      isUnheard() ||
+      sim().core.exits.has(process);
     for (;;) {
       if (!isReady()) yield { type: 'host', wait: { type: 'process', process, isReady } };
+      if (attached?.refusal !== undefined)
+        return yield* this.#notStarted({ message: attached.refusal }, streams.stderr);
       if (isUnheard() && !sim().core.exits.has(process)) {
         sim().submit({ type: 'signal', process, signal: 'KILL' });
         throw new Interrupted(BROKEN_PIPE);

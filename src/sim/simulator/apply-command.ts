@@ -11,7 +11,7 @@ import { refuseClient } from '#sim/faults/targets.ts';
 import { planFile } from '#sim/files/file-command.ts';
 import { planLaunch, planStart } from '#sim/faults/launch.ts';
 import { ok, planError, type Plan } from '#sim/state/plan.ts';
-import { clientOfProcess, nowOf, type SimState } from '#sim/state/sim-state.ts';
+import { clientOfProcess, hasProcess, nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 /**
  * Returns the reason a command cannot be applied now, or undefined if it can. Has no side effects.
@@ -45,20 +45,22 @@ function planCommand(core: SimState, command: SimCommand): Plan {
   }
 }
 
+export const processExists = (name: string): string =>
+  `there is a process ${JSON.stringify(name)} already`;
+
 function planProcess(
   core: SimState,
   command: Extract<SimCommand, { readonly type: 'start' | 'stdin' | 'signal' }>,
 ): Plan {
-  const owner = clientOfProcess(core, command.process);
   if (command.type === 'start') {
     const [program = ''] = command.argv;
-    if (owner !== undefined || core.exits.has(command.process))
-      return planError(`there is a process ${JSON.stringify(command.process)} already`);
+    if (hasProcess(core, command.process)) return planError(processExists(command.process));
     if (!Object.hasOwn(core.programs, program)) return planError(`${program}: command not found`);
     const refusal = refuseClient(core, command.client);
     if (refusal !== undefined) return planError(refusal);
     return ok((cause) => startProcess(core, command, cause));
   }
+  const owner = clientOfProcess(core, command.process);
   if (owner === undefined)
     return planError(`no process ${JSON.stringify(command.process)} is running`);
   if (command.type === 'signal') {

@@ -14,14 +14,14 @@
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { StepOutput } from '#etcd/server/contract/step.ts';
-import { assert } from '#base/assert.ts';
+import { assert, elementAt } from '#base/assert.ts';
 import { NO_EVENT, NO_NODE, simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
 import { applyCommand, checkCommand } from '#sim/simulator/apply-command.ts';
 import { deliver } from '#sim/clients/delivery.ts';
 import { haltMember, startMember } from '#sim/faults/process-control.ts';
-import { canonicalCommand } from '#sim/commands/command-schema.ts';
+import { canonicalCommand, type CommandError } from '#sim/commands/command-schema.ts';
 import { toGrid } from '#sim/state/links.ts';
 import {
   memberTime,
@@ -42,6 +42,7 @@ import {
   createCore,
   flushEvents,
   flushSimulatorEvents,
+  hasProcess,
   nowOf,
   type SimState,
   type SimListener,
@@ -66,9 +67,7 @@ export interface StepBatch {
 }
 
 /** The virtual time (µs) at which an accepted command is applied, or the reason it was rejected. */
-export type SubmitResult =
-  | { readonly type: 'ok'; readonly at: SimTime }
-  | { readonly type: 'error'; readonly message: string };
+export type SubmitResult = { readonly type: 'ok'; readonly at: SimTime } | CommandError;
 
 export interface SimSetup {
   readonly spec: RunSpec;
@@ -117,6 +116,8 @@ export class Simulator {
   #applied = 0;
   /** See {@link Simulator.scheduleTentative}. */
   #tentative: readonly TimedCommand[] = [];
+  /** The callbacks given to {@link Simulator.submit}. */
+  readonly #onRefused = new WeakMap<TimedCommand, (message: string) => void>();
   /** Time of the last step, or -1 before the first. */
   #playedAt = -1;
   #awaiting: readonly MemberWork[] | undefined;
@@ -248,6 +249,16 @@ export class Simulator {
     return this.#core;
   }
 
+  /** Returns whether a process submitted now would be refused because its name is in use. */
+  isProcessNameTaken(name: string): boolean {
+    const time = this.#commandTime();
+    for (let i = this.#applied; (this.#commands[i]?.at ?? Infinity) <= time; i++) {
+      const { command } = elementAt(this.#commands, i);
+      if (command.type === 'start' && command.process === name) return true;
+    }
+    return hasProcess(this.#core, name);
+  }
+
   /**
    * Submits a command for the next step, which is now, or 1 µs later if the current step has
    * already run. The command is recorded and applied in canonical form, and rejected if it violates
@@ -255,8 +266,10 @@ export class Simulator {
    *
    * Submitting in the past starts a new branch: the spec's future commands are dropped and the
    * listener is notified.
+   * @param onRefused called if the command is accepted now, but refused when its step runs. It
+   *   stays in the run.
    */
-  submit(given: SimCommand): SubmitResult {
+  submit(given: SimCommand, onRefused?: (message: string) => void): SubmitResult {
     assert(this.#awaiting === undefined, 'cannot submit a command during a step');
     const canonical = canonicalCommand(given);
     if (canonical.type === 'error') return canonical;
@@ -282,7 +295,9 @@ export class Simulator {
     }
     this.#tentative = [];
     const at = this.#commandTime();
-    this.#commands.push({ at, command });
+    const timed = { at, command };
+    this.#commands.push(timed);
+    if (onRefused !== undefined) this.#onRefused.set(timed, onRefused);
     this.#listener.submitted?.(command);
     return { type: 'ok', at: simTime(at) };
   }
@@ -292,11 +307,19 @@ export class Simulator {
    * Submitting any command cancels the remaining ones.
    */
   scheduleTentative(commands: readonly TimedCommand[]): void {
-    assert(
-      this.#applied === this.#commands.length,
-      'scheduled commands must follow all applied commands',
-    );
+    assert(!this.hasFutureCommands, 'cannot schedule commands before recorded ones');
     this.#tentative = commands.map(canonicalTimed);
+  }
+
+  /** Makes the remaining tentative commands part of the run. */
+  confirmTentative(): void {
+    this.#commands.push(...this.#tentative);
+    this.#tentative = [];
+  }
+
+  /** Whether the run has commands beyond those of the next step, as it does after a rewind. */
+  get hasFutureCommands(): boolean {
+    return (this.#commands.at(-1)?.at ?? 0) > this.#commandTime();
   }
 
   /**
@@ -387,7 +410,10 @@ export class Simulator {
       const event = core.events.emit('command', nowOf(core), NO_EVENT, { command: bytes });
       const refusal = checkCommand(core, command);
       if (refusal === undefined) applyCommand(core, command, event);
-      else core.listener.refused?.(nowOf(core), refusal);
+      else {
+        core.listener.refused?.(nowOf(core), refusal);
+        this.#onRefused.get(next)?.(refusal);
+      }
     }
     if (
       this.#applied > 0 &&

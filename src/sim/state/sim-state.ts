@@ -166,6 +166,10 @@ export function clientOfProcess(core: SimState, process: string): ClientActor | 
   return undefined;
 }
 
+/** Returns whether a running process, or one whose exit is still known, has this name. */
+export const hasProcess = (core: SimState, process: string): boolean =>
+  core.exits.has(process) || clientOfProcess(core, process) !== undefined;
+
 export function rememberExit(core: SimState, process: string, end: ProcessEnd): void {
   core.exits.set(process, end);
   if (core.exits.size <= EXITS_MAX) return;

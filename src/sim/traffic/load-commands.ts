@@ -43,14 +43,17 @@ export function loadCommands(
   const starts = sim
     .spec()
     .commands.filter(({ command }) => command.type === 'start' && command.client === LOAD_CLIENT);
-  const round = 1 + sim.discardedStarts(LOAD_PROGRAM) + starts.length;
+  let round = 1 + sim.discardedStarts(LOAD_PROGRAM) + starts.length;
+  const names = (): readonly string[] =>
+    Array.from({ length: load.clients }, (_, i) => `${LOAD_CLIENT}-${round}-${i + 1}`);
+  while (names().some((name) => sim.isProcessNameTaken(name))) round++;
   return [
     ...running.map(({ name }): SimCommand => ({ type: 'signal', process: name, signal: 'KILL' })),
-    ...Array.from({ length: load.clients }, (_, i): SimCommand => {
+    ...names().map((process, i): SimCommand => {
       const first = i % Math.max(1, all.length);
       return {
         type: 'start',
-        process: `${LOAD_CLIENT}-${round}-${i + 1}`,
+        process,
         client: LOAD_CLIENT,
         argv: loadArgv(load, i + 1, [...all.slice(first), ...all.slice(0, first)], round),
         env: {},

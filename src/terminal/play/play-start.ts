@@ -15,18 +15,23 @@ import {
 } from '#terminal/play/play-flags.ts';
 import type { PlayCommand } from '#terminal/sim-command.ts';
 
-export const START_FLAGS: Readonly<Record<string, FlagKind>> = {
-  'force-new-cluster': 'switch',
-  'snapshot-count': 'count',
-  'catch-up-entries': 'count',
-  heartbeat: 'time',
-  'election-timeout': 'time',
-  prevote: 'switch',
-  'quota-backend-bytes': 'count',
-  'max-txn-ops': 'count',
-  'max-request-bytes': 'count',
-  'strict-reconfig-check': 'switch',
-};
+/** The flag of each setting that the command can change. */
+export const START_FIELDS = {
+  forceNewCluster: ['force-new-cluster', 'switch'],
+  snapshotCount: ['snapshot-count', 'count'],
+  snapshotCatchUpEntries: ['catch-up-entries', 'count'],
+  heartbeatMicros: ['heartbeat', 'time'],
+  electionMicros: ['election-timeout', 'time'],
+  preVote: ['prevote', 'switch'],
+  quotaBackendBytes: ['quota-backend-bytes', 'count'],
+  maxTxnOps: ['max-txn-ops', 'count'],
+  maxRequestBytes: ['max-request-bytes', 'count'],
+  strictReconfigCheck: ['strict-reconfig-check', 'switch'],
+} as const satisfies Readonly<Record<string, readonly [string, FlagKind]>>;
+
+export const START_FLAGS: Readonly<Record<string, FlagKind>> = Object.fromEntries(
+  Object.values(START_FIELDS),
+);
 
 const problem = (message: string, column: number): LineSyntaxError => ({
   type: 'error',
@@ -50,16 +55,16 @@ export function readStart(
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(node.text))
     return problem(`${goQuote(node.text)} is not a valid name for a member`, node.column);
   const changes = omitUndefined({
-    forceNewCluster: flagBoolean(flags, 'force-new-cluster'),
-    snapshotCount: flagNumber(flags, 'snapshot-count'),
-    snapshotCatchUpEntries: flagNumber(flags, 'catch-up-entries'),
-    heartbeatMicros: flagNumber(flags, 'heartbeat'),
-    electionMicros: flagNumber(flags, 'election-timeout'),
-    preVote: flagBoolean(flags, 'prevote'),
-    quotaBackendBytes: flagNumber(flags, 'quota-backend-bytes'),
-    maxTxnOps: flagNumber(flags, 'max-txn-ops'),
-    maxRequestBytes: flagNumber(flags, 'max-request-bytes'),
-    strictReconfigCheck: flagBoolean(flags, 'strict-reconfig-check'),
+    forceNewCluster: flagBoolean(flags, START_FIELDS.forceNewCluster[0]),
+    snapshotCount: flagNumber(flags, START_FIELDS.snapshotCount[0]),
+    snapshotCatchUpEntries: flagNumber(flags, START_FIELDS.snapshotCatchUpEntries[0]),
+    heartbeatMicros: flagNumber(flags, START_FIELDS.heartbeatMicros[0]),
+    electionMicros: flagNumber(flags, START_FIELDS.electionMicros[0]),
+    preVote: flagBoolean(flags, START_FIELDS.preVote[0]),
+    quotaBackendBytes: flagNumber(flags, START_FIELDS.quotaBackendBytes[0]),
+    maxTxnOps: flagNumber(flags, START_FIELDS.maxTxnOps[0]),
+    maxRequestBytes: flagNumber(flags, START_FIELDS.maxRequestBytes[0]),
+    strictReconfigCheck: flagBoolean(flags, START_FIELDS.strictReconfigCheck[0]),
   });
   return {
     type: 'ok',

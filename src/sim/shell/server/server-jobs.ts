@@ -21,6 +21,7 @@ import { newestRelease } from '#sim/state/releases.ts';
 import { findPortError } from '#sim/faults/launch.ts';
 import { checkCommand } from '#sim/simulator/apply-command.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
+import { explainIssue } from '#sim/commands/explain-issue.ts';
 import { launchFlagsSchema } from '#sim/run/launch-schema.ts';
 import { dataDirectory, filesOf } from '#sim/files/member-files.ts';
 import { isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
@@ -136,7 +137,7 @@ export class ServerJobs {
     const shape = v.safeParse(launchFlagsSchema, flags);
     if (!shape.success) {
       const [issue] = shape.issues;
-      yield* this.#writeStderr(streams, `etcd: --${flagOf(issue)}: ${issue.message}\n`);
+      yield* this.#writeStderr(streams, `etcd: ${explainIssue('launch', issue)}\n`);
       return 1;
     }
     const unreadable = findPortError(this.#sim().core, flags);
@@ -464,21 +465,3 @@ const memberLogFields = (
   'advertise-peer-urls': member.peerUrls ?? [],
   'advertise-client-urls': member.clientUrls ?? [],
 });
-
-/** Returns the name of the etcd flag that an invalid launch value came from. */
-function flagOf(issue: v.BaseIssue<unknown>): string {
-  const [key = ''] = (issue.path ?? [])
-    .filter((step) => step.key !== 'settings')
-    .map((step) => String(step.key));
-  const names: Readonly<Record<string, string>> = {
-    peerUrls: 'initial-advertise-peer-urls',
-    clientUrls: 'advertise-client-urls',
-    heartbeatMicros: 'heartbeat-interval',
-    electionMicros: 'election-timeout',
-    quotaBackendBytes: 'quota-backend-bytes',
-  };
-  return (
-    names[key] ??
-    key.replace(/(?:Micros|Bytes)$/, '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
-  );
-}
