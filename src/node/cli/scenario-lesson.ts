@@ -1,6 +1,7 @@
 /**
  * Runs a lesson from the command line. Follows the lesson's own solution and checks every answer
  * and goal against the outcome. Questions that name a rule are rerun with that rule broken.
+ * Finally, the lesson is played as the page plays it.
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
@@ -9,10 +10,15 @@ import { checkRules, playLessonSync, correctAnswersOf } from '#runtime/lessons/c
 import type { LessonError } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
+import { rehearseLesson } from '#runtime/course/rehearse-lesson.ts';
 import { readTranslations } from '#node/cli/lesson-translations.ts';
 
 /** Runs a lesson file, prints the results and returns the exit code. */
-export function reportLesson(file: string, text: string, broken: readonly BrokenRule[]): number {
+export async function reportLesson(
+  file: string,
+  text: string,
+  broken: readonly BrokenRule[],
+): Promise<number> {
   const read = readLesson(text, readTranslations(file));
   if (read.type === 'error') return reportErrors(file, [read]);
   const { lesson } = read;
@@ -34,7 +40,11 @@ export function reportLesson(file: string, text: string, broken: readonly Broken
   if (broken.length > 0) return 0;
   for (const { line, message } of lintLesson(lesson, played))
     console.log(`${file}:${line}: suggestion: ${message}`);
-  return reportErrors(file, [...checkRules(lesson, played), ...checkGuided(lesson, played)]);
+  return reportErrors(file, [
+    ...checkRules(lesson, played),
+    ...checkGuided(lesson, played),
+    ...(await rehearseLesson(lesson)),
+  ]);
 }
 
 function reportErrors(file: string, problems: readonly LessonError[]): number {

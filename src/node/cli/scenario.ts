@@ -100,7 +100,7 @@ function readScenario(file: string): string | undefined {
   }
 }
 
-function main(args: readonly string[]): number {
+async function main(args: readonly string[]): Promise<number> {
   const read = readArguments(args);
   if (typeof read === 'string') {
     console.error(`${read}\n${USAGE}`);
@@ -175,4 +175,4 @@ function play(
   return { violations: [], failure, hash: sim.traceHash().hash };
 }
 
-process.exitCode = main(process.argv.slice(2));
+process.exitCode = await main(process.argv.slice(2));

@@ -142,6 +142,12 @@ export abstract class LessonGuide implements Guide {
   protected async play(after?: PlayedStep): Promise<void> {
     const { spec, before, to } = this.playedStep;
     const { playback } = this.session;
+    // After a rewind, the learner's later commands would be in the way.
+    if (this.#run?.sim.hasFutureCommands === true) {
+      this.#isAnew = true;
+      if (after === undefined) await this.#openAtStart();
+      else this.#run = await this.session.openAt(after.spec, after.to);
+    }
     this.#run?.sim.scheduleTentative(spec.commands.slice(after?.spec.commands.length ?? before));
     playback.until = to;
     if (this.#run !== undefined) this.session.resume(this.#run);
@@ -161,6 +167,8 @@ export abstract class LessonGuide implements Guide {
       return;
     if ((run.sim.nextStepAt() ?? Infinity) <= playback.until) return;
     playback.until = undefined;
+    // A background script may have submitted its next command just as the step ended.
+    run.sim.confirmTentative();
     this.session.halt(run);
     run.savePosition();
     if (this.#hasDiverged(run, this.playedStep) && !(await this.mergeLearnerActions(run)))

@@ -5,7 +5,7 @@ import { GuidedLessonGuide } from '#runtime/course/guided-lesson-guide.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { LessonPlanner, planLesson } from '#runtime/course/plan-lesson.ts';
 import { UnguidedLessonGuide } from '#runtime/course/unguided-lesson-guide.ts';
-import { isGuided, isQuiz, type LessonError } from '#runtime/lessons/lesson.ts';
+import { isGuided, isQuiz, type Lesson, type LessonError } from '#runtime/lessons/lesson.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import type { LessonSummary, LessonSheet } from '#protocol/lesson.ts';
@@ -25,9 +25,13 @@ export async function openLesson(
   const played = await planner.through(
     name !== '' && isGuided(lesson) ? Math.max(0, step) : Infinity,
   );
-  const Guide = isGuided(lesson) ? GuidedLessonGuide : UnguidedLessonGuide;
-  return played.problem ?? { type: 'ok', guide: new Guide(session, name, lesson, planner) };
+  return (
+    played.problem ?? { type: 'ok', guide: new (guideOf(lesson))(session, name, lesson, planner) }
+  );
 }
+
+export const guideOf = (lesson: Lesson): typeof GuidedLessonGuide | typeof UnguidedLessonGuide =>
+  isGuided(lesson) ? GuidedLessonGuide : UnguidedLessonGuide;
 
 /** See `lessonSheet` in protocol/controller.ts. */
 export async function sheetFor(
