@@ -35,6 +35,7 @@ export const BROKEN_RULES = [
   'revision-regression',
   'ack-alone',
   'watch-skip-slow',
+  'stale-read-retry',
   // Client guarantees, broken to prove that each one is checked
   // (src/analysis/checker/guarantees/injected-bugs.test.ts)
   'watch-no-filter',

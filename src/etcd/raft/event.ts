@@ -257,7 +257,7 @@ export const RAFT_EVENTS = {
     fields: { uncommittedBytes: 'n', proposedBytes: 'n' },
   },
   'snapshot-for-non-follower': { id: 62, level: 'WARN', fields: {} },
-  'snapshot-without-self': { id: 63, level: 'WARN', fields: { index: 'n' } },
+  'snapshot-without-self': { id: 63, level: 'WARN', fields: { index: 'n', config: 'config' } },
   'snapshot-unavailable': { id: 64, level: 'DEBUG', fields: { peer: 'id' } },
 
   // Events that etcd does not log but that help explain a run.

@@ -41,12 +41,10 @@ export function appendProposals(
   }
   role.uncommittedSize += size;
   const first = raft.log.lastIndex() + 1;
-  const entries: Entry[] = proposals.map(({ type, data }, i) => ({
-    type,
-    term: raft.term,
-    index: logIndex(first + i),
-    data,
-  }));
+  const entries: Entry[] = proposals.map(({ type, data, replacesChange }, i) => {
+    const entry = { type, term: raft.term, index: logIndex(first + i), data };
+    return replacesChange === true ? { ...entry, replacesChange } : entry;
+  });
   const last = raft.log.append(entries);
   raft.emit({ type: 'entries-appended', first, last, term: raft.term, proposed: true });
   // The leader's own acknowledgment counts only once the entries are durable locally (dissertation
@@ -118,7 +116,7 @@ function checkConfChange(
     pendingIndex: role.pendingConfIndex,
     applied: raft.log.applied,
   });
-  return { type: 'EntryNormal', data: EMPTY_BYTES };
+  return { type: 'EntryNormal', data: EMPTY_BYTES, replacesChange: true };
 }
 
 /**

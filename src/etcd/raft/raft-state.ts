@@ -34,6 +34,8 @@ export interface BrokenRules {
   readonly skipLogMatching?: boolean;
   /** Serve reads without confirming leadership with a quorum (violates dissertation §6.4). */
   readonly readWithoutQuorum?: boolean;
+  /** Identify a read by its context, which a retry repeats, instead of by number (etcd #20418). */
+  readonly confirmReadsByContext?: boolean;
   /** Keep entries that conflict with the leader's, but still acknowledge (violates paper §5.3). */
   readonly keepConflicting?: boolean;
   /** Remain leader after adopting a message's higher term (violates paper §5.1). */
@@ -112,8 +114,6 @@ export interface LeaderRole {
   /** One entry per node in the configuration, including this one. */
   readonly progress: Map<NodeId, Progress>;
   readonly reads: ReadQueue;
-  /** Reads received before this leader committed an entry in its term (paper §8). */
-  postponedReads: ReadRequest[];
   /** Target of the current leadership transfer, or NO_NODE. */
   transferee: NodeId;
   /** No configuration change may be proposed until this index is applied. Never decreases. */
@@ -153,6 +153,11 @@ export interface RaftState {
   /** The election timeout chosen at the last reset. */
   randomizedElectionTimeout: number;
   readStates: ReadState[];
+  /**
+   * Reads that a leader received before it committed an entry in its term (paper §8). They outlive
+   * the term, as in etcd-io/raft. That is safe, because a read gets its index only when it starts.
+   */
+  postponedReads: ReadRequest[];
   /** Messages that can be sent immediately. */
   messages: Message[];
   /**
@@ -180,6 +185,7 @@ export const createRaftState = (from: RaftState): RaftState => ({
   electionElapsed: from.electionElapsed,
   randomizedElectionTimeout: from.randomizedElectionTimeout,
   readStates: from.readStates,
+  postponedReads: from.postponedReads,
   messages: from.messages,
   messagesAfterAppend: from.messagesAfterAppend,
 });

@@ -87,7 +87,6 @@ export function becomeLeader(raft: RaftState): LeaderRole {
     type: 'leader',
     progress,
     reads: new ReadQueue(),
-    postponedReads: [],
     transferee: NO_NODE,
     // Any unapplied entry could be a configuration change, so block new ones until all are applied.
     pendingConfIndex: last,

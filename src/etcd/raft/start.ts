@@ -99,6 +99,7 @@ export function startCore(settings: RaftSettings): RaftState {
     electionElapsed: 0,
     randomizedElectionTimeout: 0,
     readStates: [],
+    postponedReads: [],
     messages: [],
     messagesAfterAppend: [],
   });

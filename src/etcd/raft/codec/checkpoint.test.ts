@@ -143,7 +143,7 @@ describe('a node restored from its checkpoint', () => {
       const { settings, emit: _emit, log, ...rest } = core;
       const { unstable, committed, applying, applied, applyingSize, applyingPaused } = log;
       const { snapshot, snapshotInProgress, entries, offset, offsetInProgress } = unstable;
-      const reads = core.role.type === 'leader' ? core.role.reads.items() : [];
+      const reads = core.role.type === 'leader' ? core.role.reads.state() : [];
       const inflights =
         core.role.type === 'leader'
           ? [...core.role.progress.values()].map(({ flow }) =>
@@ -198,7 +198,7 @@ describe('a node restored from its checkpoint', () => {
     const node = new TestNode({ log: [1, 1] });
     const bytes = saveState(node.node, node.storage);
     expect(() => restoreState(bytes.subarray(0, bytes.length - 1), CONFIG)).toThrow(DecodeError);
-    expect(() => restoreState(Uint8Array.of(9), CONFIG)).toThrow('checkpoint format 9, expected 1');
+    expect(() => restoreState(Uint8Array.of(9), CONFIG)).toThrow('checkpoint format 9, expected 3');
     expect(() => restoreState(bytes, { ...CONFIG, id: id(2) })).toThrow(
       'checkpoint of node 1, expected 2',
     );

@@ -25,14 +25,15 @@ import { readMessage, writeMessage } from '#etcd/raft/codec/message-codec.ts';
 import type { Flow, Progress } from '#etcd/raft/replication/progress.ts';
 import { RaftLog } from '#etcd/raft/log/raft-log.ts';
 import { RawNode } from '#etcd/raft/raw-node.ts';
-import { ReadQueue, type ReadRequest } from '#etcd/raft/reads/read-only.ts';
+import { ReadQueue, type PendingRead, type ReadRequest } from '#etcd/raft/reads/read-only.ts';
 import { settingsOf, type RaftConfig } from '#etcd/raft/start.ts';
 import type { ReadState, RoleType, SoftState } from '#etcd/raft/state.ts';
 import * as codec from '#etcd/raft/codec/state-codec.ts';
 
-const FORMAT = 1;
-/** Format that stores most entries in separate blocks. */
-const FORMAT_BLOCKS = 2;
+/** Format numbers, depending on whether most entries are stored in separate blocks. */
+const FORMATS = { inline: 3, blocks: 4 };
+/** The formats of engine 16 and earlier, which identified reads by their contexts. */
+const UNNUMBERED_FORMATS = { inline: 1, blocks: 2 };
 /** An entry's data shares memory with the block that it was decoded from. */
 const ENTRIES = new BlockCodec<Entry>(
   32,
@@ -119,37 +120,64 @@ function writeRequest(w: Writer, request: ReadRequest): void {
 }
 const readRequest = (r: Reader): ReadRequest => ({ from: codec.readId(r), context: r.copy() });
 
-function writeLeader(w: Writer, role: LeaderRole): void {
-  codec.writeList(w, [...role.progress], writeProgress);
-  codec.writeList(w, role.reads.items(), (out, { request, index, acks }) => {
+const readPending = (r: Reader): PendingRead => ({
+  request: readRequest(r),
+  index: codec.readIndex(r),
+});
+
+function writeReads(w: Writer, reads: ReadQueue): void {
+  const { confirmed, pending, acks } = reads.state();
+  w.varint(confirmed);
+  codec.writeList(w, pending, (out, { request, index }) => {
     writeRequest(out, request);
     out.varint(index);
-    codec.writeIds(out, acks);
   });
-  codec.writeList(w, role.postponedReads, writeRequest);
+  codec.writeList(w, [...acks], (out, [id, number]) => out.u64(id).varint(number));
+}
+
+/** Decodes a leader's reads, whose layout depends on the format. */
+type ReadsDecoder = (r: Reader) => ReadQueue;
+
+const readReads: ReadsDecoder = (r) =>
+  new ReadQueue({
+    confirmed: r.varint(),
+    pending: codec.readList(r, readPending),
+    acks: new Map(codec.readList(r, (inner) => [codec.readId(inner), inner.varint()])),
+  });
+
+/**
+ * Numbers the reads of an older checkpoint. Their acknowledgments may be the late ones that caused
+ * stale reads, so only the leader's own is kept, and the next heartbeat collects the others again.
+ * @param postponed receives the postponed reads, which these formats stored with the leader
+ */
+const unnumberedReads =
+  (self: NodeId, postponed: ReadRequest[]): ReadsDecoder =>
+  (r) => {
+    const pending = codec.readList(r, (inner) => {
+      const read = readPending(inner);
+      codec.readIds(inner);
+      return read;
+    });
+    postponed.push(...codec.readList(r, readRequest));
+    const reads = new ReadQueue({ confirmed: 0, pending, acks: new Map() });
+    reads.acknowledge(self, reads.newest);
+    return reads;
+  };
+
+function writeLeader(w: Writer, role: LeaderRole): void {
+  codec.writeList(w, [...role.progress], writeProgress);
+  writeReads(w, role.reads);
   w.u64(role.transferee)
     .varint(role.pendingConfIndex)
     .varint(role.uncommittedSize)
     .varint(role.heartbeatElapsed);
 }
 
-function readLeader(r: Reader, limits: InflightLimits): LeaderRole {
-  const progress = new Map(codec.readList(r, (inner) => readProgress(inner, limits)));
-  const reads = new ReadQueue();
-  const waiting = codec.readList(r, (inner) => ({
-    request: readRequest(inner),
-    index: codec.readIndex(inner),
-    acks: codec.readIds(inner),
-  }));
-  for (const { request, index, acks } of waiting) {
-    reads.add(request, index);
-    for (const id of acks) reads.acknowledge(id, request.context);
-  }
+function readLeader(r: Reader, limits: InflightLimits, decodeReads: ReadsDecoder): LeaderRole {
   return {
     type: 'leader',
-    progress,
-    reads,
-    postponedReads: codec.readList(r, readRequest),
+    progress: new Map(codec.readList(r, (inner) => readProgress(inner, limits))),
+    reads: decodeReads(r),
     transferee: codec.readId(r),
     pendingConfIndex: codec.readIndex(r),
     uncommittedSize: r.varint(),
@@ -164,10 +192,10 @@ function writeRole(w: Writer, role: Role): void {
     codec.writeList(w, [...role.votes], (out, [id, granted]) => out.u64(id).bool(granted));
 }
 
-function readRole(r: Reader, limits: InflightLimits): Role {
+function readRole(r: Reader, limits: InflightLimits, decodeReads: ReadsDecoder): Role {
   const type = codec.readEnumValue(r, ROLES, 'role');
   if (type === 'follower') return { type };
-  if (type === 'leader') return readLeader(r, limits);
+  if (type === 'leader') return readLeader(r, limits, decodeReads);
   const votes: CandidateRole['votes'] = new Map(
     codec.readList(r, (inner) => [codec.readId(inner), inner.bool()]),
   );
@@ -220,6 +248,7 @@ function writeCore(w: Writer, raft: RaftState): void {
   codec.writeList(w, raft.readStates, (out, { index, context }) =>
     out.varint(index).bytes(context),
   );
+  codec.writeList(w, raft.postponedReads, writeRequest);
   codec.writeList(w, raft.messages, writeMessage);
   codec.writeList(w, raft.messagesAfterAppend, writeMessage);
 }
@@ -234,7 +263,7 @@ export function saveState(node: RawNode, storage: MemoryStorage, blocks?: Bytes[
   const { core, marks, stepsOnAdvance } = node.state();
   assert(core.settings.storage === storage, 'a node must be saved with its original storage');
   const w = new Writer(4096);
-  w.u8(blocks === undefined ? FORMAT : FORMAT_BLOCKS);
+  w.u8(blocks === undefined ? FORMATS.inline : FORMATS.blocks);
   writeStorage(w, storage.state(), blocks);
   writeCore(w, core);
   writeSoftState(w, marks.softState);
@@ -260,9 +289,10 @@ export function restoreState(
 ): RestoredNode {
   const r = new Reader(bytes);
   const format = r.u8();
-  const expected = blocks === undefined ? FORMAT : FORMAT_BLOCKS;
-  if (format !== expected)
-    throw new DecodeError(`checkpoint format ${format}, expected ${expected}`);
+  const layout = blocks === undefined ? 'inline' : 'blocks';
+  const isNumbered = format === FORMATS[layout];
+  if (!isNumbered && format !== UNNUMBERED_FORMATS[layout])
+    throw new DecodeError(`checkpoint format ${format}, expected ${FORMATS[layout]}`);
   const storage = MemoryStorage.from(readStorage(r, blocks));
   const prng = restorePrng([r.u32(), r.u32(), r.u32(), r.u32()]);
   const settings = settingsOf({ ...config, storage, prng });
@@ -277,6 +307,7 @@ export function restoreState(
     index: codec.readIndex(inner),
     context: inner.copy(),
   });
+  const postponed: ReadRequest[] = [];
   const raft = createRaftState({
     settings,
     id,
@@ -287,10 +318,11 @@ export function restoreState(
     lead: codec.readId(r),
     electionElapsed: r.varint(),
     randomizedElectionTimeout: r.varint(),
-    role: readRole(r, inflightLimits),
+    role: readRole(r, inflightLimits, isNumbered ? readReads : unnumberedReads(id, postponed)),
     config: readConfiguration(r),
     log: readLog(r, settings),
     readStates: codec.readList(r, readState),
+    postponedReads: isNumbered ? codec.readList(r, readRequest) : postponed,
     messages: codec.readList(r, readMessage),
     messagesAfterAppend: codec.readList(r, readMessage),
   });

@@ -167,8 +167,8 @@ describe('the Raft codecs', () => {
     expect(() => codec.decodeWith(codec.readEntry, more(encodeWith(codec.writeEntry, of)))).toThrow(
       '1 bytes after the value',
     );
-    expect(() => codec.decodeWith(codec.readEntry, Uint8Array.of(3, 2, 3, 0))).toThrow(
-      'unknown entry type 3 at offset 0',
+    expect(() => codec.decodeWith(codec.readEntry, Uint8Array.of(4, 2, 3, 0))).toThrow(
+      'unknown entry type 4 at offset 0',
     );
     expect(() => codec.decodeWith(codec.readEntry, Uint8Array.of(2, 2, 3, 4))).toThrow(
       'need 4 bytes at offset 4, have 0',

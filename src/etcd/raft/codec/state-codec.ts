@@ -64,25 +64,30 @@ export const writeEntryType = (w: Writer, type: EntryType): Writer =>
   w.u8(ENTRY_TYPES.indexOf(type));
 export const readEntryType = (r: Reader): EntryType => readEnumValue(r, ENTRY_TYPES, 'entry type');
 
+/** The types of logged entries. The last one is a normal entry with `replacesChange`. */
+const STORED_TYPES = [...ENTRY_TYPES, 'replacement'] as const;
+
 export function writeEntry(w: Writer, entry: Entry): void {
-  writeEntryType(w, entry.type).varint(entry.term).varint(entry.index).bytes(entry.data);
+  w.u8(STORED_TYPES.indexOf(entry.replacesChange === true ? 'replacement' : entry.type));
+  w.varint(entry.term).varint(entry.index).bytes(entry.data);
+}
+
+function readEntryWith(r: Reader, copiesData: boolean): Entry {
+  const type = readEnumValue(r, STORED_TYPES, 'entry type');
+  const entry: Entry = {
+    type: type === 'replacement' ? 'EntryNormal' : type,
+    term: readTerm(r),
+    index: readIndex(r),
+    data: copiesData ? r.copy() : r.bytes(),
+  };
+  return type === 'replacement' ? { ...entry, replacesChange: true } : entry;
 }
 
 /** Copies the data, because entries outlive the input buffer. */
-export const readEntry = (r: Reader): Entry => ({
-  type: readEntryType(r),
-  term: readTerm(r),
-  index: readIndex(r),
-  data: r.copy(),
-});
+export const readEntry = (r: Reader): Entry => readEntryWith(r, true);
 
 /** Reads an entry without copying its data, for callers that retain the buffer. */
-export const readEntryInPlace = (r: Reader): Entry => ({
-  type: readEntryType(r),
-  term: readTerm(r),
-  index: readIndex(r),
-  data: r.bytes(),
-});
+export const readEntryInPlace = (r: Reader): Entry => readEntryWith(r, false);
 
 export function writeHardState(w: Writer, state: HardState): void {
   w.varint(state.term).u64(state.vote).varint(state.commit);

@@ -18,10 +18,15 @@ export interface Entry {
   readonly index: LogIndex;
   /** Empty for the entry that a leader appends at the start of its term. */
   readonly data: Bytes;
+  /**
+   * Marks the empty entry that replaces a refused configuration change. etcd-io/raft sets its type
+   * explicitly, so the type counts toward its size.
+   */
+  readonly replacesChange?: true;
 }
 
 /** A proposed entry, before the leader assigns its term and index. */
-export type Proposal = Pick<Entry, 'type' | 'data'>;
+export type Proposal = Pick<Entry, 'type' | 'data' | 'replacesChange'>;
 
 /** The term and index that uniquely identify an entry (paper §5.3, Log Matching). */
 export interface EntryId {
@@ -41,7 +46,7 @@ function varintSize(value: number): number {
 /** Returns an entry's protobuf size in bytes. */
 export function entrySize(entry: Entry): number {
   const { length } = entry.data;
-  const type = entry.type === 'EntryNormal' ? 0 : 2;
+  const type = entry.type === 'EntryNormal' && entry.replacesChange !== true ? 0 : 2;
   const data = length === 0 ? 0 : 1 + varintSize(length) + length;
   return type + 1 + varintSize(entry.term) + 1 + varintSize(entry.index) + data;
 }

@@ -25,8 +25,8 @@ export interface ConfChangeSingle {
 /** A V1 change, which has exactly one operation. */
 export interface ConfChangeV1 {
   readonly version: 1;
-  /** An application-defined ID that the core passes through. */
-  readonly id: bigint;
+  /** An application-defined ID that the core passes through. If absent, it is not encoded. */
+  readonly id?: bigint;
   readonly change: ConfChangeSingle;
   readonly context: Bytes;
 }
@@ -93,9 +93,8 @@ export const confChangeEntryType = (change: ConfChange): EntryType =>
 export function encodeConfChange(change: ConfChange): Bytes {
   const w = new ProtoWriter();
   if (change.version === 1) {
-    w.uint64(1, change.id)
-      .uint64(2, BigInt(TYPES.indexOf(change.change.type)))
-      .uint64(3, change.change.nodeId);
+    if (change.id !== undefined) w.uint64(1, change.id);
+    w.uint64(2, BigInt(TYPES.indexOf(change.change.type))).uint64(3, change.change.nodeId);
     if (change.context.length > 0) w.bytes(4, change.context);
     return w.finish();
   }
@@ -126,7 +125,7 @@ export function decodeConfChange(
 
 function decodeV1(data: Bytes): ConfChangeV1 {
   const r = new ProtoReader(data);
-  let id = 0n;
+  let id: bigint | undefined;
   let type: ConfChangeType = 'add-node';
   let node = 0n;
   let context = EMPTY_BYTES;
@@ -137,7 +136,8 @@ function decodeV1(data: Bytes): ConfChangeV1 {
     else if (r.field === 4) context = r.bytes();
     else r.skip();
   }
-  return { version: 1, id, change: { type, nodeId: nodeId(node) }, context };
+  const change = { type, nodeId: nodeId(node) };
+  return { version: 1, ...(id === undefined ? {} : { id }), change, context };
 }
 
 function decodeV2(data: Bytes): ConfChangeV2 {

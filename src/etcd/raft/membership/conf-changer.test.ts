@@ -324,6 +324,7 @@ describe('a configuration change', () => {
     expect(decodeConfChange('EntryConfChangeV2', inner)).toEqual({ ...v2, context: EMPTY_BYTES });
     expect(decodeConfChange('EntryConfChange', EMPTY_BYTES)).toEqual({
       ...v1,
+      id: undefined,
       change: { type: 'add-node', nodeId: id(0) },
     });
   });

@@ -1,11 +1,14 @@
 /** Linearizable reads in every role (dissertation §6.4). */
 
 import { describe, expect, it } from 'vitest';
-import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { ReadQueue } from '#etcd/raft/reads/read-only.ts';
 import { logIndex, NO_NODE } from '#base/brand.ts';
 import { TestNode, msgAppResp } from '#etcd/raft/testing/build.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
+
+/** Returns the heartbeat context for a read number below 256. */
+const numbered = (n: number): Uint8Array => Uint8Array.of(n, 0, 0, 0, 0, 0, 0, 0);
 
 const answers = (net: Network, n: number): string[] =>
   net.peer(n).reads.map(({ index, context }) => `${fromUtf8(context)}@${index}`);
@@ -78,7 +81,7 @@ describe('ReadIndex', () => {
     expect(lone.flush()).toEqual([]);
   });
 
-  it('recovers from lost heartbeats, because the next ones carry the latest context', () => {
+  it('recovers from lost heartbeats, because the next ones carry the newest number', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     net.isolate(1);
@@ -86,23 +89,23 @@ describe('ReadIndex', () => {
     net.settle();
     net.heal();
     expect(answers(net, 1)).toEqual([]);
-    const contexts: string[] = [];
+    const contexts: Uint8Array[] = [];
     net.filter = (message) => {
-      if (message.type === 'MsgHeartbeat') contexts.push(fromUtf8(message.context));
+      if (message.type === 'MsgHeartbeat') contexts.push(message.context);
       return true;
     };
     net.tick(1, 1);
-    expect(contexts).toEqual(['b', 'b']);
+    expect(contexts).toEqual([numbered(2), numbered(2)]);
     expect(answers(net, 1).map((answer) => answer[0])).toEqual(['a', 'b']);
     net.tick(1, 1);
-    expect(contexts.slice(2)).toEqual(['', '']);
+    expect(contexts.slice(2)).toEqual([EMPTY_BYTES, EMPTY_BYTES]);
   });
 
   it('confirms earlier requests, in order, along with a later one', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
     for (const name of ['a', 'b', 'c']) net.node(1).readIndex(utf8(name));
-    net.filter = (message) => message.type !== 'MsgHeartbeat' || fromUtf8(message.context) === 'c';
+    net.filter = (message) => message.type !== 'MsgHeartbeat' || message.context[0] === 3;
     net.settle();
     expect(answers(net, 1).map((answer) => answer[0])).toEqual(['a', 'b', 'c']);
   });
@@ -134,7 +137,7 @@ describe('ReadIndex', () => {
           from: id(from),
           to: id(1),
           term: lone.status.term,
-          context: utf8('r'),
+          context: numbered(1),
         }) as const;
       const reads = (): number => lone.eventsOf('read-confirmed').length;
       lone.step(answer(first));
@@ -203,6 +206,27 @@ describe('ReadIndex', () => {
     expect(net.peer(1).reads[0]?.index).toBeLessThan(net.node(2).basicStatus().commit);
   });
 
+  it.each([
+    ['does not confirm', false, []],
+    ['confirms, if reads are identified by their contexts,', true, ['later']],
+  ])('a late response to a retried read %s a read that started after it', (_, isBroken, served) => {
+    const broken = { confirmReadsByContext: isBroken };
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { broken } }).lead();
+    lone.step(msgAppResp({ from: 2, term: 2 }, 2));
+    lone.flush();
+    const envelope = (from: number) => ({ from: id(from), to: id(1), term: lone.status.term });
+    const request = { type: 'MsgReadIndex', ...envelope(2), context: utf8('first') } as const;
+    lone.node.step(request);
+    const heartbeat = lone.flush().find((message) => message.type === 'MsgHeartbeat');
+    const context = heartbeat?.context ?? EMPTY_BYTES;
+    lone.step({ type: 'MsgHeartbeatResp', ...envelope(3), context });
+    expect(lone.eventsOf('read-confirmed')).toHaveLength(1);
+    lone.node.readIndex(utf8('later'));
+    lone.node.step(request);
+    lone.node.step({ type: 'MsgHeartbeatResp', ...envelope(2), context });
+    expect(lone.node.peekReady().readStates.map((read) => fromUtf8(read.context))).toEqual(served);
+  });
+
   it('is dropped when leadership is lost', () => {
     const net = new Network([1, 2, 3]);
     net.elect(1);
@@ -218,31 +242,40 @@ describe('ReadIndex', () => {
 });
 
 describe('ReadQueue', () => {
-  it('ignores a duplicate context and confirms requests up to a given one', () => {
+  const THREE = { voters: [id(1), id(2), id(3)], outgoing: [] };
+  function queueOf(...names: string[]): ReadQueue {
     const queue = new ReadQueue();
-    const request = (name: string) => ({ from: NO_NODE, context: utf8(name) });
-    queue.add(request('a'), logIndex(1));
-    queue.add(request('a'), logIndex(9));
-    queue.add(request('b'), logIndex(2));
-    expect(queue.lastContext()).toEqual(utf8('b'));
-    expect(queue.acknowledge(id(1), utf8('z'))).toBeUndefined();
-    expect(queue.acknowledge(id(1), utf8('b'))?.size).toBe(1);
-    expect(queue.confirm(utf8('z'))).toEqual([]);
-    expect(queue.confirm(utf8('b')).map(({ index }) => index)).toEqual([1, 2]);
-    expect(queue.lastContext()).toBeUndefined();
-    expect(queue.confirm(utf8('a'))).toEqual([]);
+    for (const [i, name] of names.entries())
+      queue.add({ from: NO_NODE, context: utf8(name) }, logIndex(i + 1));
+    queue.acknowledge(id(1), queue.newest);
+    return queue;
+  }
+  const confirm = (queue: ReadQueue) => queue.confirm(THREE).map(({ index }) => index);
+
+  it('treats requests with equal contexts as separate reads', () => {
+    const queue = queueOf('a', 'a', 'b');
+    expect(confirm(queue)).toEqual([]);
+    queue.acknowledge(id(2), 1);
+    expect(confirm(queue)).toEqual([1]);
+    queue.acknowledge(id(3), 3);
+    expect(confirm(queue)).toEqual([2, 3]);
+    expect(confirm(queue)).toEqual([]);
   });
 
-  it('keeps later requests and their acknowledgments', () => {
-    const queue = new ReadQueue();
-    for (const [i, name] of ['a', 'b', 'c'].entries())
-      queue.add({ from: id(2), context: utf8(name) }, logIndex(i + 1));
-    queue.acknowledge(id(1), utf8('c'));
-    queue.acknowledge(id(3), utf8('c'));
-    expect(queue.confirm(utf8('a')).map(({ index }) => index)).toEqual([1]);
-    expect(queue.items()).toEqual([
-      { request: { from: id(2), context: utf8('b') }, index: 2, acks: [] },
-      { request: { from: id(2), context: utf8('c') }, index: 3, acks: [id(1), id(3)] },
+  it('keeps each node’s highest number, and reports who acknowledged each read', () => {
+    const queue = queueOf('a', 'b');
+    queue.acknowledge(id(3), 2);
+    queue.acknowledge(id(3), 1);
+    queue.acknowledge(id(2), 1);
+    expect(queue.confirm(THREE).map(({ acks }) => acks)).toEqual([
+      [id(1), id(2), id(3)],
+      [id(1), id(3)],
     ]);
+  });
+
+  it('ignores a number that it has not issued', () => {
+    const queue = queueOf('a');
+    queue.acknowledge(id(2), 2);
+    expect(confirm(queue)).toEqual([]);
   });
 });

@@ -1,12 +1,14 @@
 /** Linearizable reads without a log entry (dissertation §6.4). */
 
 import { NO_NODE, type LogIndex, type NodeId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
 import { hasCommittedInTerm } from '#etcd/raft/replication/commit.ts';
 import { isJoint } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
 import type { MsgReadIndex } from '#etcd/raft/message.ts';
 import type { ReadRequest } from '#etcd/raft/reads/read-only.ts';
-import { broadcastHeartbeatWith } from '#etcd/raft/replication/replicate.ts';
+import { readNumberOf } from '#etcd/raft/reads/heartbeat-context.ts';
+import { broadcastHeartbeat } from '#etcd/raft/replication/replicate.ts';
 import { send } from '#etcd/raft/send.ts';
 
 /** Delivers the read index to the local application or the requesting node. */
@@ -44,7 +46,7 @@ export function handleReadIndex(raft: RaftState, role: LeaderRole, message: MsgR
   } else {
     // A new leader's commit index may lag behind its predecessor's.
     raft.emit({ type: 'read-postponed', term: raft.term });
-    role.postponedReads.push(request);
+    raft.postponedReads.push(request);
   }
 }
 
@@ -53,15 +55,33 @@ function startRead(raft: RaftState, role: LeaderRole, request: ReadRequest): voi
     respondToRead(raft, request, raft.log.committed, []);
     return;
   }
-  role.reads.add(request, raft.log.committed);
-  role.reads.acknowledge(raft.id, request.context);
-  broadcastHeartbeatWith(raft, role, request.context);
+  // The bug merges a retry with its first attempt, but only while that is still pending.
+  const isMerged =
+    raft.settings.broken.confirmReadsByContext === true &&
+    readNumberOf(raft, role, request.context) > 0;
+  if (!isMerged) role.reads.add(request, raft.log.committed);
+  role.reads.acknowledge(raft.id, role.reads.newest);
+  broadcastHeartbeat(raft, role);
+}
+
+/** Counts a heartbeat response, and answers the reads that a quorum has now acknowledged. */
+export function acknowledgeReads(
+  raft: RaftState,
+  role: LeaderRole,
+  peer: NodeId,
+  context: Bytes,
+): void {
+  // No read was pending when the heartbeat was sent, or reads are lease-based.
+  if (context.length === 0) return;
+  role.reads.acknowledge(peer, readNumberOf(raft, role, context));
+  for (const { request, index, acks } of role.reads.confirm(raft.config))
+    respondToRead(raft, request, index, acks);
 }
 
 /** Starts the reads that were waiting for this leader's first commit. */
 export function releasePostponedReads(raft: RaftState, role: LeaderRole): void {
-  if (role.postponedReads.length === 0 || !hasCommittedInTerm(raft)) return;
-  const requests = role.postponedReads;
-  role.postponedReads = [];
+  if (raft.postponedReads.length === 0 || !hasCommittedInTerm(raft)) return;
+  const requests = raft.postponedReads;
+  raft.postponedReads = [];
   for (const request of requests) startRead(raft, role, request);
 }

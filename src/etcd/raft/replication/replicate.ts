@@ -2,7 +2,6 @@
 
 import { assert } from '#base/assert.ts';
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
-import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { compareIds, isLearner } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
 import { payloadsSize, type Entry } from '#etcd/raft/log/entry.ts';
@@ -14,6 +13,7 @@ import {
   type Progress,
   type ProgressView,
 } from '#etcd/raft/replication/progress.ts';
+import { heartbeatContext } from '#etcd/raft/reads/heartbeat-context.ts';
 import { send } from '#etcd/raft/send.ts';
 
 /** Returns a view of a peer's progress, for events and status. */
@@ -108,13 +108,9 @@ export function broadcastAppend(raft: RaftState, role: LeaderRole): void {
   for (const id of peersOf(raft, role)) maybeSendAppend(raft, role, id, 'send');
 }
 
-/** Sends a heartbeat to every peer, with the latest pending read's context. */
+/** Sends a heartbeat to every peer. Its responses confirm the reads that are pending now. */
 export function broadcastHeartbeat(raft: RaftState, role: LeaderRole): void {
-  broadcastHeartbeatWith(raft, role, role.reads.lastContext() ?? EMPTY_BYTES);
-}
-
-/** Like {@link broadcastHeartbeat}, but with an explicit read context. */
-export function broadcastHeartbeatWith(raft: RaftState, role: LeaderRole, context: Bytes): void {
+  const context = heartbeatContext(raft, role);
   for (const to of peersOf(raft, role)) {
     const progress = role.progress.get(to);
     if (progress === undefined) continue;

@@ -20,15 +20,13 @@ import {
   raiseMatch,
   type Progress,
 } from '#etcd/raft/replication/progress.ts';
-import { jointVote } from '#etcd/raft/membership/quorum.ts';
-import { respondToRead, releasePostponedReads } from '#etcd/raft/reads/reads.ts';
+import { acknowledgeReads, releasePostponedReads } from '#etcd/raft/reads/reads.ts';
 import {
   broadcastAppend,
   maybeSendAppend,
   peerProgressView,
 } from '#etcd/raft/replication/replicate.ts';
 import { continueTransfer } from '#etcd/raft/elections/transfer.ts';
-import { compareIds } from '#etcd/raft/membership/configuration.ts';
 
 /** Handles an append acknowledgment or rejection. */
 export function handleAppendResponse(
@@ -141,13 +139,7 @@ export function handleHeartbeatResponse(
   unpause(progress);
   if (progress.match < raft.log.lastIndex() || progress.flow.type === 'probe')
     maybeSendAppend(raft, role, peer, 'send');
-  // The context is empty, and matches nothing, if no read is pending or reads are lease-based.
-  const acks = role.reads.acknowledge(peer, context);
-  if (acks === undefined || jointVote(raft.config.voters, raft.config.outgoing, acks) !== 'won')
-    return;
-  const ids = [...acks.keys()].sort(compareIds);
-  for (const { request, index } of role.reads.confirm(context))
-    respondToRead(raft, request, index, ids);
+  acknowledgeReads(raft, role, peer, context);
 }
 
 /** Handles the application's report on a snapshot transfer. */

@@ -45,7 +45,7 @@ function restore(raft: RaftState, snapshot: Snapshot): boolean {
     confState.votersOutgoing.includes(raft.id);
   if (!isMember) {
     // Installing it would make this node believe that it was never a member.
-    raft.emit({ type: 'snapshot-without-self', index });
+    raft.emit({ type: 'snapshot-without-self', index, config: restoreConfiguration(confState) });
     return false;
   }
   if (log.matches({ term: snapshotTerm, index })) {

@@ -52,6 +52,16 @@ const list = (ids: readonly NodeId[]): string => `[${ids.join(' ')}]`;
 export const describeConfState = (state: ConfState): string =>
   `Voters:${list(state.voters)} VotersOutgoing:${list(state.votersOutgoing)} Learners:${list(state.learners)} LearnersNext:${list(state.learnersNext)} AutoLeave:${state.autoLeave}`;
 
+/** Formats a configuration as the text form of its protobuf message. */
+export const describeConfigurationFields = (config: Configuration): string =>
+  [
+    ...config.voters.map((id) => `voters:${id}`),
+    ...config.learners.map((id) => `learners:${id}`),
+    ...config.outgoing.map((id) => `voters_outgoing:${id}`),
+    ...config.learnersNext.map((id) => `learners_next:${id}`),
+    `auto_leave:${config.autoLeave}`,
+  ].join(' ');
+
 export const describeSnapshot = (snapshot: Snapshot): string =>
   `Index:${snapshot.index} Term:${snapshot.term} ConfState:${describeConfState(snapshot.confState)}`;
 

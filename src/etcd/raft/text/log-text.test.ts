@@ -312,8 +312,18 @@ const LINES: readonly (readonly [RaftEvent, string])[] = [
     'WARN a attempted to restore snapshot as leader; should never happen',
   ],
   [
-    { type: 'snapshot-without-self', index: 20 },
-    'WARN a attempted to restore snapshot but it is not in the ConfState; should never happen',
+    {
+      type: 'snapshot-without-self',
+      index: 20,
+      config: {
+        voters: [id(1), id(2)],
+        outgoing: [id(3)],
+        learners: [id(4)],
+        learnersNext: [id(3)],
+        autoLeave: true,
+      },
+    },
+    'WARN a attempted to restore snapshot but it is not in the ConfState voters:1 voters:2 learners:4 voters_outgoing:3 learners_next:3 auto_leave:true; should never happen',
   ],
   [
     { type: 'snapshot-unavailable', peer },

@@ -7,6 +7,7 @@ import type { NodeId } from '#base/brand.ts';
 import {
   describeConfChange,
   describeConfiguration,
+  describeConfigurationFields,
   describeProgress,
   describeRole,
   hexId,
@@ -215,6 +216,6 @@ function snapshotText(event: SnapshotEvent, r: string): string | undefined {
     case 'snapshot-for-non-follower':
       return `${r} attempted to restore snapshot as leader; should never happen`;
     case 'snapshot-without-self':
-      return `${r} attempted to restore snapshot but it is not in the ConfState; should never happen`;
+      return `${r} attempted to restore snapshot but it is not in the ConfState ${describeConfigurationFields(event.config)}; should never happen`;
   }
 }

@@ -62,7 +62,7 @@ export function applyConfEntry(
   server.machine.confState = server.raft.applyConfChange(
     refusal === undefined ? change : noopConfChange(),
   );
-  const request = change.version === 1 ? change.id : 0n;
+  const request = change.version === 1 ? (change.id ?? 0n) : 0n;
   const what = single === undefined ? 'leave-joint' : TRACE_LABELS[single.type];
   const revision = server.machine.kv.currentRevision;
   const event = server.out.emit(

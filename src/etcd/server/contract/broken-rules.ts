@@ -28,6 +28,7 @@ export function coreBroken({ broken }: Breakable): CoreBroken {
     commitWithoutMajority: has('commit-without-majority'),
     skipLogMatching: has('skip-log-matching'),
     readWithoutQuorum: has('read-without-quorum'),
+    confirmReadsByContext: has('stale-read-retry'),
     keepConflicting: has('keep-conflicting'),
     leadIntoHigherTerm: has('lead-into-higher-term'),
     countLearners: has('count-learners'),

@@ -24,18 +24,30 @@ function idsOf(directive: Directive, key: string): NodeId[] {
   );
 }
 
+/** The numeric settings, by their names in scripts. */
+const LIMITS = {
+  inflight: 'maxInflightMessages',
+  'max-committed-size-per-ready': 'maxCommittedSizePerReady',
+  'max-size-per-msg': 'maxSizePerMessage',
+  'max-inflight-bytes': 'maxInflightBytes',
+  'max-uncommitted-size': 'maxUncommittedSize',
+} as const;
+
 function optionsOf(directive: Directive, readOnly: ReadOnlyOption): NodeOptions {
-  const inflight = numberOf(directive, 'inflight');
-  const page = numberOf(directive, 'max-committed-size-per-ready');
+  const limits: Partial<Record<(typeof LIMITS)[keyof typeof LIMITS], number>> = {};
+  for (const [key, setting] of Object.entries(LIMITS)) {
+    const value = numberOf(directive, key);
+    if (value !== undefined) limits[setting] = value;
+  }
   return {
     asyncStorageWrites: flagOf(directive, 'async-storage-writes'),
     preVote: flagOf(directive, 'prevote'),
     checkQuorum: flagOf(directive, 'checkquorum'),
     disableConfChangeValidation: flagOf(directive, 'disable-conf-change-validation'),
     stepDownOnRemoval: flagOf(directive, 'step-down-on-removal'),
+    disableProposalForwarding: flagOf(directive, 'disable-proposal-forwarding'),
     readOnly,
-    ...(inflight === undefined ? {} : { maxInflightMessages: inflight }),
-    ...(page === undefined ? {} : { maxCommittedSizePerReady: page }),
+    ...limits,
   };
 }
 
@@ -64,6 +76,7 @@ export const addNodes: DirectiveHandler = (env, directive) => {
         data: utf8(valueOf(directive, 'content') ?? ''),
       }
     : EMPTY_SNAPSHOT;
-  for (let i = 0; i < count; i++) env.addNode(optionsOf(directive, readOnly), snapshot);
+  for (let i = 0; i < count; i++)
+    env.addNode(optionsOf(directive, readOnly), snapshot, flagOf(directive, 'record-snapshots'));
   return undefined;
 };

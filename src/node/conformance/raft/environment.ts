@@ -3,11 +3,17 @@
  * a log level.
  */
 
+import { elementAt } from '#base/assert.ts';
 import { nodeId } from '#base/brand.ts';
 import { createPrng } from '#base/prng.ts';
 import { logLine } from '#etcd/raft/text/log-text.ts';
 import { MemoryStorage } from '#etcd/raft/log/memory-storage.ts';
-import type { Message, MsgStorageAppend, MsgStorageApply } from '#etcd/raft/message.ts';
+import {
+  isStorageThread,
+  type Message,
+  type MsgStorageAppend,
+  type MsgStorageApply,
+} from '#etcd/raft/message.ts';
 import { RawNode } from '#etcd/raft/raw-node.ts';
 import type { RaftConfig } from '#etcd/raft/start.ts';
 import { EMPTY_SNAPSHOT, type Snapshot } from '#etcd/raft/state.ts';
@@ -17,14 +23,25 @@ import { ScriptError, type Directive } from '#node/conformance/raft/script.ts';
 export const LEVELS = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE'] as const;
 export type Level = (typeof LEVELS)[number];
 
-export interface ScriptNode {
-  readonly raw: RawNode;
+/** The part of a node that survives a restart. */
+interface DurableState {
+  readonly options: NodeOptions;
   readonly storage: MemoryStorage;
-  readonly appendWork: MsgStorageAppend[];
-  readonly applyWork: MsgStorageApply[];
   /** One snapshot per applied entry. The node sends the last one. */
   readonly history: Snapshot[];
+  /** Whether received snapshots are added to the history. */
+  readonly recordsSnapshots: boolean;
 }
+
+export interface ScriptNode extends DurableState {
+  readonly raw: RawNode;
+  readonly appendWork: MsgStorageAppend[];
+  readonly applyWork: MsgStorageApply[];
+}
+
+/** Returns whether a message stays within one node. */
+export const isLocal = ({ from, to }: Message): boolean =>
+  from === to || isStorageThread(from) || isStorageThread(to);
 
 /** Node configuration, except for the fields that the environment supplies. */
 export type NodeOptions = Partial<Omit<RaftConfig, 'id' | 'storage' | 'prng' | 'onEvent'>>;
@@ -82,16 +99,27 @@ export class Environment {
   }
 
   /** Adds a node that starts from the snapshot, or with no state if the snapshot is empty. */
-  addNode(options: NodeOptions, snapshot: Snapshot): void {
-    const id = nodeId(BigInt(this.nodes.length + 1));
+  addNode(options: NodeOptions, snapshot: Snapshot, recordsSnapshots: boolean): void {
     const storage = new MemoryStorage();
-    const history = [snapshot];
     if (snapshot !== EMPTY_SNAPSHOT) storage.applySnapshot(snapshot);
+    const saved = { options, storage, history: [snapshot], recordsSnapshots };
+    this.nodes.push(this.#start(this.nodes.length + 1, saved));
+  }
+
+  /** Starts a node again from its storage. Its pending work and its local messages are lost. */
+  restartNode(id: number): void {
+    this.nodes[id - 1] = this.#start(id, this.node(id));
+    this.messages = this.messages.filter((each) => !isLocal(each) || each.to !== BigInt(id));
+  }
+
+  #start(number: number, saved: DurableState): ScriptNode {
+    const { options, storage, history } = saved;
+    const id = nodeId(BigInt(number));
     const raw = RawNode.start({
       electionTicks: 3,
       heartbeatTicks: 1,
       ...options,
-      applied: snapshot.index,
+      applied: lastApplied(history).index,
       id,
       storage: withHistory(storage, history),
       prng: createPrng(1, `election/${id}`),
@@ -100,14 +128,17 @@ export class Environment {
         if (line !== undefined) this.#log(line.level, line.text);
       },
     });
-    this.nodes.push({ raw, storage, appendWork: [], applyWork: [], history });
+    return { ...saved, raw, appendWork: [], applyWork: [] };
   }
 }
 
-/** Wraps the storage so that `snapshot()` returns the snapshot at the last applied entry. */
+const lastApplied = (history: readonly Snapshot[]): Snapshot =>
+  elementAt(history, history.length - 1);
+
+/** Wraps the storage so that its snapshot and configuration are those at the last applied entry. */
 function withHistory(storage: MemoryStorage, history: readonly Snapshot[]): Storage {
   return {
-    initialState: () => storage.initialState(),
+    initialState: () => ({ ...storage.initialState(), confState: lastApplied(history).confState }),
     entries: (lo, hi, sizeMax) => storage.entries(lo, hi, sizeMax),
     term: (index) => storage.term(index),
     firstIndex: () => storage.firstIndex(),

@@ -27,6 +27,8 @@ import {
 } from '#node/conformance/raft/environment.ts';
 import {
   deliver,
+  deliverOne,
+  dropOne,
   isOwnVoter,
   processAppendThread,
   processApplyThread,
@@ -94,6 +96,14 @@ const deliverMessages: DirectiveHandler = (env, directive) => {
   if (deliver(env, recipients, type) === 0) env.write('no messages\n');
   return undefined;
 };
+
+/** Returns the queued message at a 1-based position, and removes it unless it is kept. */
+function takeMessage(env: Environment, position: number, isKept: boolean): Message {
+  const message = env.messages[position - 1];
+  if (message === undefined) throw new ScriptError(`there is no message ${position}`);
+  if (!isKept) env.messages.splice(position - 1, 1);
+  return message;
+}
 
 /**
  * Creates a command that runs on each listed node. With several nodes, each one's output is
@@ -202,7 +212,7 @@ function confChangeOf(directive: Directive): ConfChange {
   if (change === undefined || changes.length > 1 || transition !== 'auto') {
     throw new ScriptError('v1 conf change can only have one operation and no transition');
   }
-  return { version: 1, id: 0n, change, context: EMPTY_BYTES };
+  return { version: 1, change, context: EMPTY_BYTES };
 }
 
 /** Creates a command that acts on the node in its first argument and prints nothing itself. */
@@ -259,6 +269,25 @@ const COMMANDS: Readonly<Record<string, DirectiveHandler>> = {
     const peer = numbersOf(directive)[1];
     env.node(id).raw.reportUnreachable(peer === undefined ? NO_NODE : toId(peer));
   }),
+  // These commands extend the library's format. See testdata/raft/README.md.
+  'read-index': onNode((env, id, directive) => {
+    const context = positionals(directive)[1];
+    if (context === undefined) throw new ScriptError('read-index needs a node and a context');
+    env.node(id).raw.readIndex(utf8(context));
+  }),
+  'report-snapshot': onNode((env, id, directive) => {
+    const peer = toId(parseNumber(positionals(directive)[1], directive.command));
+    env.node(id).raw.reportSnapshot(peer, flagOf(directive, 'failed') ? 'failure' : 'finish');
+  }),
+  'deliver-msg': (env, directive) => {
+    deliverOne(env, takeMessage(env, firstNumber(directive), flagOf(directive, 'keep')));
+    return undefined;
+  },
+  'drop-msg': (env, directive) => {
+    dropOne(env, takeMessage(env, firstNumber(directive), false));
+    return undefined;
+  },
+  restart: onNode((env, id) => env.restartNode(id)),
 };
 
 /** Allowed `key=value` arguments by command. */
@@ -276,7 +305,14 @@ const KEYS: Readonly<Record<string, readonly string[]>> = {
     'disable-conf-change-validation',
     'read-only',
     'step-down-on-removal',
+    'max-size-per-msg',
+    'max-inflight-bytes',
+    'max-uncommitted-size',
+    'disable-proposal-forwarding',
+    'record-snapshots',
   ],
+  'deliver-msg': ['keep'],
+  'report-snapshot': ['failed'],
   'deliver-msgs': ['drop', 'type'],
   'set-randomized-election-timeout': ['timeout'],
   stabilize: ['log-level'],

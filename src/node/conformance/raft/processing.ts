@@ -8,9 +8,9 @@ import { decodeConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import { describeMessage, describeReady } from '#etcd/raft/text/describe.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { formatRaftError } from '#etcd/raft/error.ts';
-import { isStorageThread, type Message, type MessageType } from '#etcd/raft/message.ts';
+import type { Message, MessageType } from '#etcd/raft/message.ts';
 import { isEmptyHardState, type HardState, type Snapshot } from '#etcd/raft/state.ts';
-import type { Environment, ScriptNode } from '#node/conformance/raft/environment.ts';
+import { isLocal, type Environment, type ScriptNode } from '#node/conformance/raft/environment.ts';
 import { ScriptError } from '#node/conformance/raft/script.ts';
 
 /** Number of rounds after which {@link stabilize} assumes an infinite loop. */
@@ -50,6 +50,7 @@ function save(
     throw new ScriptError(`a snapshot and ${entries.length} entries at the same time`);
   const error = node.storage.applySnapshot(snapshot);
   if (error !== undefined) throw new ScriptError(`snapshot ${snapshot.index}: ${error}`);
+  if (node.recordsSnapshots) node.history.push(snapshot);
 }
 
 function apply(node: ScriptNode, entries: readonly Entry[]): void {
@@ -102,14 +103,21 @@ export interface Recipient {
   readonly isDropping: boolean;
 }
 
-const isLocal = ({ from, to }: Message): boolean =>
-  from === to || isStorageThread(from) || isStorageThread(to);
-
 /** Returns whether a message matches the recipient and type. */
 function isFor(message: Message, recipient: Recipient, type: MessageType | undefined): boolean {
   if (message.to !== BigInt(recipient.id) || (type !== undefined && message.type !== type))
     return false;
   return !(recipient.isDropping && isLocal(message));
+}
+
+export function deliverOne(env: Environment, message: Message): void {
+  env.write(`${describeMessage(message)}\n`);
+  const error = env.node(Number(message.to)).raw.step(message);
+  if (error !== undefined) env.write(`${formatRaftError(error)}\n`);
+}
+
+export function dropOne(env: Environment, message: Message): void {
+  env.write(`dropped: ${describeMessage(message)}\n`);
 }
 
 /** Delivers or drops queued messages and returns their count. */
@@ -123,12 +131,7 @@ export function deliver(
     const taken = env.messages.filter((message) => isFor(message, recipient, type));
     env.messages = env.messages.filter((message) => !isFor(message, recipient, type));
     count += taken.length;
-    for (const message of taken) {
-      env.write(`${recipient.isDropping ? 'dropped: ' : ''}${describeMessage(message)}\n`);
-      if (recipient.isDropping) continue;
-      const error = env.node(recipient.id).raw.step(message);
-      if (error !== undefined) env.write(`${formatRaftError(error)}\n`);
-    }
+    for (const message of taken) (recipient.isDropping ? dropOne : deliverOne)(env, message);
   }
   return count;
 }

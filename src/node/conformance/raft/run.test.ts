@@ -65,6 +65,10 @@ describe('Raft conformance scripts', () => {
     expect(passed).toBeGreaterThanOrEqual(9);
   });
 
+  it('passes the scripts recorded from etcd-io/raft', () => {
+    expect(lines(['testdata/raft'])).toEqual({ out: [], passed: 49, failed: 0 });
+  });
+
   it("covers every command and argument in this project's scripts", () => {
     const used = new Set<string>();
     for (const name of readdirSync(OWN)) {
@@ -151,6 +155,11 @@ describe('script errors', () => {
       'ScriptError: unbalanced parentheses in: add-nodes 1 voters=(1',
     ],
     ['a node that does not exist', 'campaign 3\n----\nok\n', '+ScriptError: there is no node 3'],
+    [
+      'a message that does not exist',
+      'drop-msg 1\n----\nok\n',
+      '+ScriptError: there is no message 1',
+    ],
     ['no number', 'campaign x\n----\nok\n', '+ScriptError: campaign: "x" is not a number'],
     [
       'bad bootstrap',
