@@ -25,6 +25,7 @@ const LIKELY_SEEDS: Partial<Record<BrokenRule, number>> = {
   'compact-too-far': 5,
   'watch-back-in-time': 7,
   'revision-regression': 3,
+  'stale-read-retry': 4,
 };
 
 describe('each broken rule is detected, and a correct cluster passes under the same faults', () => {

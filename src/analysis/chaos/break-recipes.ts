@@ -177,6 +177,10 @@ export const BREAK_RECIPES: Readonly<Partial<Record<BrokenRule, BreakRecipe>>> =
     writers: 0,
     seen: ['watch-reliable', 'watch-resumable'],
   }),
+  'stale-read-retry': recipe(
+    'a read is confirmed only by heartbeats that were sent after it arrived',
+    { issue: 20418, mix: 'late', seen: ['linearizability'] },
+  ),
   'revision-regression': recipe(
     'the revision does not decrease when the latest change is compacted',
     {

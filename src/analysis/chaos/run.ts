@@ -18,7 +18,7 @@ import { removeCorruptedMember } from '#analysis/chaos/fault-plans/machines.ts';
 import { startAdded } from '#analysis/chaos/fault-plans/membership.ts';
 import type { GuidedPlan } from '#analysis/chaos/fault-plans/guided-faults.ts';
 import { checkStores, type AcknowledgedPut } from '#analysis/chaos/durability.ts';
-import { trafficCommands, type TrafficPlan } from '#analysis/chaos/traffic-plan.ts';
+import { readerCommands, trafficCommands, type TrafficPlan } from '#analysis/chaos/traffic-plan.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -192,6 +192,8 @@ class ChaosRun {
     const { traffic, seed } = this.#plan;
     if (traffic !== undefined)
       for (const command of trafficCommands(traffic, endpoints, seed)) this.#submit(command);
+    if (this.#plan.mix.hasReaders)
+      for (const command of readerCommands(endpoints, seed)) this.#submit(command);
     for (let i = 0; i < this.#plan.writers; i++) {
       const own = [
         ...endpoints.slice(i % endpoints.length),

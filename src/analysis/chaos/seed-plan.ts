@@ -4,6 +4,7 @@ import { chaosOptions, variedOptions } from '#analysis/chaos/clusters.ts';
 import type { ChaosPlan } from '#analysis/chaos/run.ts';
 import {
   EVERY_FAULT,
+  LATE_MESSAGES,
   POINTS_MIX,
   RARE_FAULTS,
   type FaultMix,
@@ -20,10 +21,14 @@ const POINTS_TRAFFIC = { compactMs: 500, requireLeader: true } as const;
 
 /**
  * Returns a seed's default fault mix: rare faults for one seed in four, crash points for one in
- * eight, and all faults at random otherwise.
+ * eight, late messages for one in eight, and all faults at random otherwise.
  */
-export const mixOfSeed = (seed: number): FaultMix =>
-  seed % 4 === 0 ? RARE_FAULTS : seed % 8 === 6 ? POINTS_MIX : EVERY_FAULT;
+export function mixOfSeed(seed: number): FaultMix {
+  if (seed % 4 === 0) return RARE_FAULTS;
+  if (seed % 8 === 6) return POINTS_MIX;
+  // One odd and one even seed in 16, because the etcd version alternates.
+  return seed % 16 === 2 || seed % 16 === 13 ? LATE_MESSAGES : EVERY_FAULT;
+}
 
 /** @param micros duration of fault injection, in virtual time */
 export function seedPlan(

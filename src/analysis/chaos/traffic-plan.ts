@@ -77,6 +77,39 @@ export function variedTraffic(seed: number): TrafficPlan {
   };
 }
 
+const startClient = (
+  name: string,
+  program: string,
+  endpoints: string,
+  flags: readonly string[],
+): Command => ({
+  type: 'start',
+  process: name,
+  client: name,
+  argv: [program, '--name', name, '--endpoints', endpoints, ...flags],
+  env: {},
+  stdin: undefined,
+  columns: 0,
+});
+
+/**
+ * Returns the commands that start a patient reader on each member. The other clients leave a member
+ * as soon as it is slow, so their reads are seldom retried.
+ */
+export const readerCommands = (endpoints: readonly string[], seed: number): readonly Command[] =>
+  endpoints.map((endpoint, i) =>
+    startClient(`reader${i}`, 'traffic', endpoint, [
+      '--seed',
+      `${seed}`,
+      '--mix',
+      'read',
+      '--pause-ms',
+      '300',
+      '--timeout-ms',
+      '7000',
+    ]),
+  );
+
 /**
  * Returns the commands that start the clients.
  * @param endpoints the endpoints of all members
@@ -90,20 +123,8 @@ export function trafficCommands(
     [...endpoints.slice(by % endpoints.length), ...endpoints.slice(0, by % endpoints.length)].join(
       ',',
     );
-  const start = (
-    name: string,
-    program: string,
-    by: number,
-    ...flags: readonly string[]
-  ): Command => ({
-    type: 'start',
-    process: name,
-    client: name,
-    argv: [program, '--name', name, '--endpoints', rotated(by), ...flags],
-    env: {},
-    stdin: undefined,
-    columns: 0,
-  });
+  const start = (name: string, program: string, by: number, ...flags: readonly string[]): Command =>
+    startClient(name, program, rotated(by), flags);
   const traffic = (mix: string, pauseMs: number): readonly string[] => [
     '--seed',
     `${seed}`,

@@ -71,6 +71,7 @@ export const TRAFFIC_MIXES: Readonly<Record<string, Weights>> = {
     put: 40,
   },
   delete: { put: 50, delete: 50 },
+  read: { get: 1, list: 1 },
   large: { 'large-put': 1 },
   kubernetes: { list: 10, 'guarded-update': 90, 'guarded-delete': 5, 'guarded-create': 5 },
   // Occasional reads track the current revision, which a rejected compaction does not report.

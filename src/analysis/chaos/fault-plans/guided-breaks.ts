@@ -3,6 +3,7 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import {
   between,
+  healUntilLeader,
   pause,
   until,
   SECOND,
@@ -16,8 +17,6 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 
-const healUntilLeader = (sim: Simulator): GuidedStep =>
-  until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
 const alone = (slot: SimMember, slots: readonly SimMember[]): Command => ({
   type: 'partition',
   sides: [[slot.name], slots.filter((s) => s !== slot).map((s) => s.name)],

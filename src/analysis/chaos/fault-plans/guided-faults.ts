@@ -37,6 +37,8 @@ export const until = (
   micros: number,
   ...commands: readonly Command[]
 ): GuidedStep => ({ commands, holds, micros });
+export const healUntilLeader = (sim: Simulator): GuidedStep =>
+  until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
 export const between = (random: Prng, low: number, high: number): number =>
   low + random.nextBelow(high - low + 1);
 
@@ -63,7 +65,7 @@ const commitOf = (slot: SimMember): number => slot.status?.commit ?? 0;
 export function* figureEight(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   const { slots } = sim.core;
   for (;;) {
-    yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
+    yield healUntilLeader(sim);
     yield pause(between(random, 200_000, 1_500_000));
     const old = leaderSimMember(sim.core);
     if (old === undefined) continue;
@@ -104,7 +106,7 @@ export function* doubleVote(sim: Simulator, random: Prng): Generator<GuidedStep,
     settings: { cut: true },
   });
   for (;;) {
-    yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
+    yield healUntilLeader(sim);
     yield pause(between(random, 1_000_000, 2_000_000));
     const leader = leaderSimMember(sim.core);
     const shuffled = shuffle(slots, random);

@@ -16,6 +16,7 @@ import {
   figureEight,
   type GuidedPlan,
 } from '#analysis/chaos/fault-plans/guided-faults.ts';
+import { lateMessages } from '#analysis/chaos/fault-plans/late-messages.ts';
 import {
   clientFault,
   clock,
@@ -88,6 +89,8 @@ export interface FaultMix {
   readonly valueBytes: number;
   /** A writer's delay between puts. */
   readonly pauseMs: number;
+  /** Whether each member has a client that only reads from it, and never fails over. */
+  readonly hasReaders: boolean;
   /** A guided plan that replaces random fault selection. */
   readonly plan: GuidedPlan | undefined;
   /** Whether a returning member is the only thing that can disrupt the leader (see liveness.ts). */
@@ -127,6 +130,7 @@ const NONE: FaultMix = {
   clockRateMax: 1,
   valueBytes: 32,
   pauseMs: 100,
+  hasReaders: false,
   plan: undefined,
   disruption: false,
 };
@@ -197,11 +201,20 @@ export const POINTS_MIX: FaultMix = {
   plan: crashPointsPlan,
 };
 
+/** Long one-way delays, retried reads, and leaders that are replaced without noticing. */
+export const LATE_MESSAGES: FaultMix = {
+  ...NONE,
+  name: 'late',
+  hasReaders: true,
+  plan: lateMessages,
+};
+
 export const FAULT_MIXES: Readonly<Record<string, FaultMix>> = {
   default: DEFAULT_MIX,
   every: EVERY_FAULT,
   seldom: RARE_FAULTS,
   points: POINTS_MIX,
+  late: LATE_MESSAGES,
   /** Constant elections, with members restarting right after they vote. */
   votes: {
     ...NONE,
