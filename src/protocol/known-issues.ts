@@ -4,7 +4,13 @@
  */
 
 /** Fixed bugs that are deliberately reintroduced. Their files are in a separate folder. */
-const FIXED_ISSUE_IDS = ['issue-14370', 'issue-17780', 'issue-18089', 'issue-15271'] as const;
+const FIXED_ISSUE_IDS = [
+  'issue-14370',
+  'issue-17780',
+  'issue-18089',
+  'issue-15271',
+  'issue-20418',
+] as const;
 
 /** Display order: current behavior first, then fixed bugs. */
 export const KNOWN_ISSUE_IDS = [

@@ -17,6 +17,7 @@ const PLANTED: Readonly<Record<string, string>> = {
   'issue-15271': '"type":"isolate"',
   'issue-17780': '"type":"kill"',
   'issue-18089': '"etcdctl","compact","3"',
+  'issue-20418': '"type":"link"',
 };
 
 /**

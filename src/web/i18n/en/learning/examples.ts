@@ -50,6 +50,7 @@ const SUMMARIES: Readonly<Record<ExampleId, string>> = {
   'issue-17780': 'A member restarts after a compaction and reports an older revision.',
   'issue-18089': 'Compacting at the revision of a deletion hides it from watchers.',
   'issue-15271': 'After a snapshot, a watch receives events older than the revision it requested.',
+  'issue-20418': 'A late heartbeat response lets a replaced leader serve a stale read.',
   'rule-broken': 'Several candidates collect a majority, so one term has more than one leader.',
   'break-forget-vote-on-restart':
     'A member restarts, votes again in the same term, and elects a second leader.',

@@ -53,6 +53,7 @@ export const chineseExamples: typeof englishExamples = {
     'issue-17780': '成员在压缩之后重启，报告了一个更早的修订版本。',
     'issue-18089': '恰好在删除所在的修订版本压缩，监听者就看不到这次删除。',
     'issue-15271': '安装快照后，监听收到了比所请求的修订版本更早的事件。',
+    'issue-20418': '一个迟到的心跳响应，让已被取代的领导者返回了旧值。',
     'rule-broken': '多个候选者都得到多数派的选票，一个任期里不止一个领导者。',
     'break-forget-vote-on-restart': '成员重启后在同一任期再次投票，选出了第二个领导者。',
     'break-vote-for-outdated-log': '错过了已提交写入的成员当上了领导者。',
