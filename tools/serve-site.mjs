@@ -24,11 +24,11 @@ const MEDIA_TYPES = {
 
 /**
  * Returns a request listener that serves a folder's files.
- * @param {{ dir: string, base: string }} options `base` is the URL prefix, with leading and
- * trailing slashes
+ * @param {{ dir: string, base: string, cachesAll?: boolean }} options `base` is the URL prefix,
+ * with leading and trailing slashes. `cachesAll` lets browsers cache pages too, like GitHub Pages.
  * @returns {import('node:http').RequestListener}
  */
-export function filesOf({ dir, base }) {
+export function filesOf({ dir, base, cachesAll = false }) {
   return (request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://site');
     const file = fileFor(dir, base, decodeURIComponent(pathname));
@@ -40,7 +40,8 @@ export function filesOf({ dir, base }) {
       'content-type': MEDIA_TYPES[extname(file)] ?? 'application/octet-stream',
       'content-length': statSync(file).size,
       // Cache content-hashed files for as long as GitHub Pages does.
-      'cache-control': pathname.startsWith(`${base}assets/`) ? 'max-age=600' : 'no-cache',
+      'cache-control':
+        cachesAll || pathname.startsWith(`${base}assets/`) ? 'max-age=600' : 'no-cache',
     });
     if (request.method === 'HEAD') response.end();
     else createReadStream(file).pipe(response);
@@ -49,12 +50,12 @@ export function filesOf({ dir, base }) {
 
 /**
  * Serves a folder on 127.0.0.1 and resolves once the server is listening.
- * @param {{ dir: string, base: string, port: number }} options as for {@link filesOf}. Port 0 picks
- * a free port.
+ * @param {{ dir: string, base: string, port: number, cachesAll?: boolean }} options as for
+ * {@link filesOf}. Port 0 picks a free port.
  * @returns {Promise<import('node:http').Server>}
  */
-export function serveSite({ dir, base, port }) {
-  const server = createServer(filesOf({ dir, base }));
+export function serveSite({ port, ...site }) {
+  const server = createServer(filesOf(site));
   return new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen(port, '127.0.0.1', () => resolve(server));

@@ -11,11 +11,14 @@ test.use({ serviceWorkers: 'allow' });
 test('a cached site picks up an update and then works offline again', async ({ page }) => {
   const dir = mkdtempSync(join(tmpdir(), 'site-'));
   cpSync('dist', dir, { recursive: true });
-  const server = await serveSite({ dir, base: '/moved/here/', port: 0 });
+  const server = await serveSite({ dir, base: '/moved/here/', port: 0, cachesAll: true });
   try {
     const address = server.address();
     if (address === null || typeof address === 'string')
       throw new Error('the server listens on no port');
+    // This leaves the old page in the HTTP cache, under an address that no update refreshes.
+    const course = `http://127.0.0.1:${address.port}/moved/here/?page=course`;
+    await page.goto(course);
     await page.goto(`http://127.0.0.1:${address.port}/moved/here/`);
     const description = page.locator('meta[name=description]');
     await expect(description).not.toHaveAttribute('content', 'newer');
@@ -58,6 +61,9 @@ test('a cached site picks up an update and then works offline again', async ({ p
         'etcd-playground-0123456789abcdef',
       ]);
     }).toPass({ timeout: 40_000 });
+    await page.goto(course);
+    await expect(description).toHaveAttribute('content', 'newer');
+    await page.goto(`http://127.0.0.1:${address.port}/moved/here/`);
     await new Playground(page).goOffline();
     await page.reload();
     await expect(description).toHaveAttribute('content', 'newer');

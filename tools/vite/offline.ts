@@ -138,7 +138,8 @@ addEventListener('fetch', (event) => {
   const stored = () => caches.match(request, { cacheName: CACHE, ignoreSearch: true });
   if (request.mode === 'navigate') {
     const page = () => stored().then((found) => found ?? caches.match('./', { cacheName: CACHE }));
-    event.respondWith(fetch(request).catch(() => page().then((found) => found ?? Response.error())));
+    // The HTTP cache may hold an older page, whose files are gone.
+    event.respondWith(fetch(request, { cache: 'no-cache' }).catch(() => page().then((found) => found ?? Response.error())));
   } else {
     event.respondWith(stored().then((found) => found ?? fetch(request)));
   }
