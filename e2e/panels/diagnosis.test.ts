@@ -47,6 +47,7 @@ test('a pasted log gets a cause that can be watched, and Back returns to it', as
 
   await cause.getByRole('button', { name: 'Watch it happen in the playground' }).click();
   await expect(playground.runLine).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('status').filter({ hasText: 'Watch requests wait' })).toBeVisible();
   await expect(page.locator('.member-faults')).toContainText(/disk/i, { timeout: 60_000 });
   await page.goBack();
   await expect(cause).toBeVisible();
@@ -83,6 +84,7 @@ test('a configuration opens as a running cluster after a confirmation', async ({
   await dialog.getByRole('button', { name: 'Replace cluster' }).click();
   await expect(playground.member('solo')).toBeVisible({ timeout: 60_000 });
   expect((await playground.waitForLeader()).leader).toBe('solo');
+  await expect(playground.member('default')).toHaveCount(0);
 });
 
 test('markup in a log stays text, and the report can mask addresses', async ({ page }) => {

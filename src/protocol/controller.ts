@@ -67,6 +67,8 @@ export type Notice =
   /** Browser storage is unavailable or no longer accepts writes. */
   | { readonly type: 'no-storage'; readonly detail: string }
   | { readonly type: 'second-tab' }
+  /** What to look for in the scenario that was just opened, in the user's language. */
+  | { readonly type: 'look-for'; readonly text: string }
   /**
    * The saved run was restored at its saved time. `older` is set if a different engine version
    * produced it, and says whether the current version continues from its state or replayed its
@@ -295,12 +297,14 @@ export interface RunControls {
    * @param name file name for messages
    * @param terminal terminal for a scenario's output
    * @param toEnd whether to run a scenario to its end and pause there
+   * @param lookFor shown as a notice once the file is open
    */
   openFile(
     name: string,
     file: Uint8Array,
     terminal: string,
     toEnd?: boolean,
+    lookFor?: string,
   ): Promise<OpenFileResult>;
   /**
    * Begins a cluster with keys of a real one, and plays it until they are all there.

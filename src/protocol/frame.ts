@@ -224,7 +224,8 @@ export type QuorumRemedy =
 
 /** Facts for the headline. The page supplies the wording. */
 export type Headline =
-  | { readonly type: 'booting' }
+  /** `isEmpty` means that no member has been started. */
+  | { readonly type: 'booting'; readonly isEmpty?: true }
   | {
       readonly type: 'no-leader';
       readonly electing: readonly string[];
@@ -252,6 +253,7 @@ export interface RunView {
   readonly engine: string;
   readonly profile: string;
   readonly seed: number;
+  /** The initial number of members. For a run that began empty, the number started so far. */
   readonly nodes: number;
   /** Increments with each new run in this tab. */
   readonly generation: number;

@@ -3,21 +3,32 @@
 import type { Cause } from '#analysis/findings/cause.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { clusterFor } from '#analysis/findings/reproduce/cluster.ts';
-import { FAULTS_BY_CAUSE } from '#analysis/findings/reproduce/faults.ts';
+import { FAULTS_BY_CAUSE, type Sign } from '#analysis/findings/reproduce/faults.ts';
 import { FAULTS_BY_RULE } from '#analysis/findings/reproduce/variants.ts';
 
+export interface Reproduction {
+  readonly scenario: string;
+  readonly sign: Sign;
+  /** The simulated member that gets the fault. Empty for a configured cluster. */
+  readonly member: string;
+}
+
 /** Returns a scenario that injects the finding's fault, if the simulator can produce it. */
-export function reproduceFinding(finding: Finding, diagnosis: Diagnosis): string | undefined {
+export function reproductionOf(finding: Finding, diagnosis: Diagnosis): Reproduction | undefined {
   const isAboutConfiguration =
     finding.evidence.length > 0 &&
     finding.evidence.every(({ file }) => diagnosis.files[file]?.kinds.join() === 'config');
   if (isAboutConfiguration && diagnosis.configuredCluster !== undefined)
-    return diagnosis.configuredCluster;
+    return { scenario: diagnosis.configuredCluster, sign: 'configured', member: '' };
   const fault = FAULTS_BY_RULE[finding.rule] ?? FAULTS_BY_CAUSE[finding.cause];
   if (fault === undefined) return undefined;
   const cluster = clusterFor(finding, diagnosis, fault.sizeMin ?? 1);
-  return `${fault.lines(cluster, finding.values).join('\n')}\n`;
+  const scenario = `${fault.lines(cluster, finding.values).join('\n')}\n`;
+  return { scenario, sign: fault.sign, member: cluster.target.name };
 }
+
+export const reproduceFinding = (finding: Finding, diagnosis: Diagnosis): string | undefined =>
+  reproductionOf(finding, diagnosis)?.scenario;
 
 const LESSONS: Readonly<Partial<Record<Cause, string>>> = {
   'disk-full': 'persistence',

@@ -73,7 +73,7 @@ export function runControls(session: Session): RunControls {
       requireCommandsLead();
       return traceJson(environment, run.sim.spec(), Math.floor(run.playhead));
     },
-    openFile: async (name, file, terminal, toEnd = false) => {
+    openFile: async (name, file, terminal, toEnd = false, lookFor) => {
       const read = readImportedFile(name, file, environment.programs);
       if (read.type === 'error' || read.type === 'lesson') return read;
       const opened = session.replace(() => {
@@ -92,6 +92,8 @@ export function runControls(session: Session): RunControls {
             })
           : undefined;
       await Promise.all([opened, ended]);
+      if (lookFor !== undefined)
+        await session.turn(() => session.updates.tell({ type: 'look-for', text: lookFor }));
       return { type: 'ok' };
     },
     openCopy: (text) => openCopy(session, text),

@@ -104,7 +104,7 @@ function runView({ options, seed, core }: Simulator, facts: RunMetadata): RunVie
     ...facts,
     profile: releasesOf(core).join(' + '),
     seed,
-    nodes: options.nodes,
+    nodes: options.nodes === 0 ? core.slots.length : options.nodes,
     heartbeatMicros: options.heartbeatMicros,
     electionMicros: options.electionMicros,
   };
@@ -156,6 +156,7 @@ export const BOOTSTRAP_TERM = 1;
 
 function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
   const { slots } = sim.core;
+  if (slots.length === 0) return { type: 'booting', isEmpty: true };
   const leaders = slots.filter((s) => s.life === 'up' && s.status?.role === 'leader');
   const working = leaders
     .filter((s) => s.status !== undefined && hasQuorumSupport(s.status, slots))

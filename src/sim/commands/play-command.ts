@@ -101,6 +101,7 @@ const COMMANDS: Readonly<Record<string, CommandEntry>> = {
       'client-port': 'count',
       storage: 'text',
       break: 'text',
+      empty: 'switch',
     },
     read: readNew,
   },
@@ -171,6 +172,9 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
       `--nodes: the value must be from 1 to ${NODES_MAX}, not ${nodes}`,
       head.column,
     );
+  const isEmpty = flagBoolean(flags, 'empty') === true;
+  if (isEmpty && nodes !== undefined)
+    return syntaxError('--empty starts no members, so remove --nodes', head.column);
   const profile = flagText(flags, 'profile');
   if (profile !== undefined && profileOf(profile) === undefined)
     return syntaxError(
@@ -211,7 +215,7 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
       head.column,
     );
   const options: RunOptionsInput = omitUndefined({
-    nodes,
+    nodes: isEmpty ? 0 : nodes,
     seed: flagNumber(flags, 'seed'),
     profile,
     preVote: flagBoolean(flags, 'prevote'),

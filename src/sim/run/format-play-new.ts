@@ -69,7 +69,7 @@ export function formatPlayNew(seed: number, options: RunOptions): string {
   add('broken', (rules) => rules.join(','));
   return [
     'play new',
-    `--nodes ${options.nodes}`,
+    options.nodes === 0 ? '--empty' : `--nodes ${options.nodes}`,
     `--seed ${seed}`,
     `--profile ${options.profile}`,
     ...flags,

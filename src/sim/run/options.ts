@@ -19,7 +19,7 @@ import {
 
 export interface RunOptions {
   readonly profile: EtcdVersion;
-  /** Initial number of members, from 1 to 9. */
+  /** Initial number of members, up to 9. With 0, members come only from later commands. */
   readonly nodes: number;
   /** Unix milliseconds at virtual time 0. */
   readonly epochMillis: number;
@@ -123,7 +123,7 @@ export const latencySchema = v.pipe(
 export const runOptionsSchema = v.pipe(
   v.strictObject({
     profile: v.picklist(PROFILES),
-    nodes: whole(1, 9),
+    nodes: whole(0, 9),
     epochMillis: whole(0, 4_102_444_800_000),
     preVote: v.boolean(),
     checkQuorum: v.boolean(),

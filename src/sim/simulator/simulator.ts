@@ -340,6 +340,8 @@ export class Simulator {
   /** Returns the time (µs) of the next step, or undefined if nothing is left to happen. */
   nextStepAt(): SimTime | undefined {
     const core = this.#core;
+    // The first step records the start of the run, even if it has no members.
+    if (this.#playedAt < 0) return nowOf(core);
     let next = Math.min(
       this.#commands[this.#applied]?.at ?? Infinity,
       this.#tentative[0]?.at ?? Infinity,

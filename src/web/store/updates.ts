@@ -114,7 +114,8 @@ const isOfBranches = ({ type }: Notice): boolean =>
   type === 'branched' || type === 'undone' || type === 'replaced';
 
 /** Returns true for notices that become obsolete when the run changes. */
-const isOfRun = (notice: Notice): boolean => notice.type === 'restored' || isOfBranches(notice);
+const isOfRun = (notice: Notice): boolean =>
+  notice.type === 'restored' || notice.type === 'look-for' || isOfBranches(notice);
 
 /**
  * Appends notices, keeping only the newest branch notices. Older ones are redundant because the

@@ -31,6 +31,7 @@ function play(text: string | undefined) {
     createEtcdHost(),
   );
   expect(failure).toBeUndefined();
+  expect(sim.core.slots.map(({ name }) => name)).not.toContain('default');
   return { printed, running: sim.core.slots.filter(isRunning) };
 }
 

@@ -13,8 +13,8 @@ import {
 } from '#analysis/diagnose/config/scenario/plan-members.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 
-/** The simulator has nine machines, and the cluster that a run begins with takes one. */
-const MEMBERS_MAX = 8;
+/** The simulator has nine machines. */
+const MEMBERS_MAX = 9;
 
 type Member = PlannedMember & SimulatedFlags;
 
@@ -140,9 +140,7 @@ export function configurationToScenario(
     ...(planned.length > MEMBERS_MAX
       ? [`# Only the first ${MEMBERS_MAX} members are started.`]
       : []),
-    `play new --nodes 1 --profile ${profile}`,
-    'play kill all',
-    'play wipe all',
+    `play new --empty --profile ${profile}`,
     ...certificateLines(members),
     ...failing.filter(({ collides }) => !collides).flatMap(failure),
     ...running.flatMap((member) => [

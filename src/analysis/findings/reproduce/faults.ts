@@ -6,6 +6,7 @@ import { clamp, millisOf, type Cluster } from '#analysis/findings/reproduce/clus
 import {
   bootstrap,
   elect,
+  emptyRun,
   failToStart,
   healthy,
   initialCluster,
@@ -19,7 +20,27 @@ import {
   wipe,
 } from '#analysis/findings/reproduce/steps.ts';
 
+/** What a user should look for while a scenario plays. */
+export type Sign =
+  | 'configured'
+  | 'disk-fails'
+  | 'start-fails'
+  | 'restart-fails'
+  | 'removed'
+  | 'left-out'
+  | 'many-leaders'
+  | 'corrupt-alarm'
+  | 'quota-alarm'
+  | 'stalled'
+  | 'slow-leader'
+  | 'slow-member'
+  | 'isolated'
+  | 'no-quorum'
+  | 'wrong-date'
+  | 'rejected-requests';
+
 export interface Fault {
+  readonly sign: Sign;
   /** The fewest members that it needs. The default is 1. */
   readonly sizeMin?: number;
   readonly lines: (cluster: Cluster, values: Values) => readonly string[];
@@ -34,9 +55,10 @@ const worst = (values: Values, fallback: number, min: number): number =>
 
 /** Gives one member a peer certificate that `play certs` makes with these flags. */
 export const peerCertificate = (flags: string): Fault => ({
+  sign: 'left-out',
   sizeMin: 3,
   lines: (c) => [
-    newCluster(c),
+    emptyRun(c),
     'play certs peer',
     `play certs faulty ${flags}`,
     ...bootstrap(c, (member) => {
@@ -55,6 +77,7 @@ export const peerCertificate = (flags: string): Fault => ({
 });
 
 export const clockJump = (sign: '' | '-'): Fault => ({
+  sign: 'wrong-date',
   sizeMin: 2,
   lines: (c, { drift }) => [
     ...healthy(c),
@@ -69,6 +92,7 @@ export const clockJump = (sign: '' | '-'): Fault => ({
 
 /** Enables authentication, and repeats a request that it rejects. */
 export const rejectedRequest = (request: (endpoint: string) => string): Fault => ({
+  sign: 'rejected-requests',
   lines: (c) => [
     newCluster(c),
     ...elect(c.other),
@@ -82,11 +106,16 @@ export const rejectedRequest = (request: (endpoint: string) => string): Fault =>
 
 /** The simulator has no file permissions and no bbolt pages, so some causes are missing. */
 export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
-  'disk-full': { lines: (c) => [...healthy(c), `play disk ${c.target.name} --full`, run(3000)] },
+  'disk-full': {
+    sign: 'disk-fails',
+    lines: (c) => [...healthy(c), `play disk ${c.target.name} --full`, run(3000)],
+  },
   'disk-failing': {
+    sign: 'disk-fails',
     lines: (c) => [...healthy(c), `play disk ${c.target.name} --fail-fsync`, run(3000)],
   },
   'port-in-use': {
+    sign: 'start-fails',
     sizeMin: 2,
     lines: (c) => [
       ...healthy(c),
@@ -96,6 +125,7 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     ],
   },
   'version-mismatch': {
+    sign: 'restart-fails',
     // The finding's version is that of the binary, so the cluster is one release ahead.
     lines: (c) => [
       ...healthy({ ...c, profile: c.profile === '3.4.23' ? '3.5' : '3.6' }),
@@ -104,6 +134,7 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     ],
   },
   'wal-damaged': {
+    sign: 'restart-fails',
     lines: (c) => [
       ...healthy(c),
       `play kill ${c.target.name}`,
@@ -114,6 +145,7 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     ],
   },
   'member-removed': {
+    sign: 'removed',
     sizeMin: 2,
     lines: (c) => [
       ...healthy(c),
@@ -127,13 +159,15 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     ],
   },
   'data-lost': {
+    sign: 'restart-fails',
     sizeMin: 3,
     lines: (c) => [...healthy(c), ...wipe(c.target), `play restart ${c.target.name}`, run(3000)],
   },
   'cluster-id-mismatch': {
+    sign: 'left-out',
     sizeMin: 3,
     lines: (c) => [
-      newCluster(c),
+      emptyRun(c),
       ...bootstrap(c, ({ name }) => ({
         'initial-cluster-token': name === c.target.name ? 'other-cluster' : 'etcd-cluster',
       })),
@@ -142,9 +176,10 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     ],
   },
   'separate-clusters': {
+    sign: 'many-leaders',
     sizeMin: 2,
     lines: (c) => [
-      newCluster(c),
+      emptyRun(c),
       ...bootstrap(c, (member) => ({ 'initial-cluster': initialCluster([member]) })),
       run(2 * c.election),
       `at ${c.other.name}: etcdctl put greeting hello`,
@@ -154,10 +189,11 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
   },
   tls: peerCertificate('--ca other'),
   'data-inconsistent': {
+    sign: 'corrupt-alarm',
     sizeMin: 3,
     lines: (c) => [
       // This planted bug always damages etcd-2.
-      newCluster(c, '--break rot-history'),
+      emptyRun(c, '--break rot-history'),
       ...bootstrap(c, () => ({ 'experimental-corrupt-check-time': '5s' })),
       ...elect({ ...c.other, name: 'etcd-1' }),
       'play traffic start --clients 3 --rate 20 --keys 5 --mix put:100',
@@ -165,6 +201,7 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     ],
   },
   'quota-full': {
+    sign: 'quota-alarm',
     lines: (c) => [
       newCluster(c, '--quota-backend-bytes 131072'),
       ...elect(c.target),
@@ -174,6 +211,7 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     ],
   },
   'member-stalled': {
+    sign: 'stalled',
     sizeMin: 2,
     lines: (c, values) => [
       ...healthy(c, c.target),
@@ -188,6 +226,7 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     ],
   },
   'disk-slow': {
+    sign: 'slow-leader',
     lines: (c, values) => {
       const latency = worst(values, 1500, 10);
       return [
@@ -198,10 +237,12 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
     },
   },
   network: {
+    sign: 'isolated',
     sizeMin: 3,
     lines: (c) => [...healthy(c), `play isolate ${c.target.name}`, watch(c), run(3000)],
   },
   'no-quorum': {
+    sign: 'no-quorum',
     sizeMin: 2,
     lines: (c, { down }) => {
       const size = c.members.length;
@@ -218,6 +259,7 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
   'clock-drift': clockJump('-'),
   auth: rejectedRequest(() => 'etcdctl --user root:wrong get greeting'),
   'requests-slow': {
+    sign: 'slow-member',
     lines: (c, values) => {
       const latency = worst(values, 400, 150);
       return [

@@ -15,13 +15,20 @@ export const watch = ({ election }: Cluster): string => run(Math.max(7000, 3 * e
 export const repeat = (command: string): string =>
   `for i in 1 2 3 4 5; do ${command}; sleep 1; done`;
 
-export const newCluster = (cluster: Cluster, ...flags: readonly string[]): string =>
+const newRun = (size: string, cluster: Cluster, flags: readonly string[]): string =>
   [
-    `play new --nodes ${cluster.members.length} --seed 7 --profile ${cluster.profile}`,
+    `play new ${size} --seed 7 --profile ${cluster.profile}`,
     `--heartbeat ${cluster.heartbeat}ms --election-timeout ${cluster.election}ms`,
     ...(cluster.preVote === undefined ? [] : [`--prevote=${cluster.preVote}`]),
     ...flags,
   ].join(' ');
+
+export const newCluster = (cluster: Cluster, ...flags: readonly string[]): string =>
+  newRun(`--nodes ${cluster.members.length}`, cluster, flags);
+
+/** Starts a run without members, for a cluster whose members need flags of their own. */
+export const emptyRun = (cluster: Cluster, ...flags: readonly string[]): string =>
+  newRun('--empty', cluster, flags);
 
 export const elect = ({ name }: Member): string[] => [
   `play timeout ${name}`,
@@ -58,7 +65,7 @@ const flagsOf = (cluster: Cluster, member: Member, changes: Flags): string =>
     .flatMap(([name, value]) => (value === undefined ? [] : `--${name}=${value}`))
     .join(' ');
 
-/** Starts a stopped member with some flags changed. */
+/** Starts a new or stopped member with some flags changed. */
 export const launch = (cluster: Cluster, member: Member, changes: Flags): string =>
   `play launch -- ${member.name} ${flagsOf(cluster, member, changes)}`;
 
@@ -68,8 +75,6 @@ export const failToStart = (cluster: Cluster, changes: Flags): string =>
 
 export const wipe = ({ name }: Member): string[] => [`play wipe ${name}`, run(300)];
 
-/** Replaces the new cluster's members before they have formed it. */
-export const bootstrap = (cluster: Cluster, changes: (member: Member) => Flags): string[] => [
-  'play wipe all',
-  ...cluster.members.map((member) => launch(cluster, member, changes(member))),
-];
+/** Starts the members of an empty run. */
+export const bootstrap = (cluster: Cluster, changes: (member: Member) => Flags): string[] =>
+  cluster.members.map((member) => launch(cluster, member, changes(member)));

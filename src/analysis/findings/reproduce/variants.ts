@@ -11,11 +11,11 @@ import {
   bootstrap,
   clientFlags,
   elect,
+  emptyRun,
   failToStart,
   healthy,
   initialCluster,
   launch,
-  newCluster,
   peerFlags,
   repeat,
   run,
@@ -29,10 +29,11 @@ const JOINING = { 'initial-cluster-state': 'existing' };
 
 /** Starts a member for the first time, with a mistake in its flags. */
 const misconfigured = (changes: (cluster: Cluster) => Flags, sizeMin = 1): Fault => ({
+  sign: 'start-fails',
   sizeMin,
   lines: (c) => [
-    newCluster(c),
-    `play wipe ${c.target.name}`,
+    emptyRun(c),
+    ...others(c).map((member) => launch(c, member, {})),
     run(2 * c.election),
     failToStart(c, changes(c)),
     run(2000),
@@ -40,6 +41,7 @@ const misconfigured = (changes: (cluster: Cluster) => Flags, sizeMin = 1): Fault
 });
 
 const withEnvironment = (variable: string): Fault => ({
+  sign: 'start-fails',
   lines: (c, values) =>
     misconfigured(() => ({}))
       .lines(c, values)
@@ -48,8 +50,9 @@ const withEnvironment = (variable: string): Fault => ({
 
 /** Serves clients over TLS, and repeats a request with these etcdctl flags. */
 const clientHandshake = (scheme: string, flags: string): Fault => ({
+  sign: 'rejected-requests',
   lines: (c) => [
-    newCluster(c),
+    emptyRun(c),
     'play certs',
     ...bootstrap(c, (member) => ({
       ...clientFlags(member, 'https'),
@@ -68,10 +71,12 @@ const others = ({ members, target }: Cluster) => members.filter(({ name }) => na
 
 export const FAULTS_BY_RULE: Readonly<Record<string, Fault>> = {
   'data-dir-empty': {
+    sign: 'restart-fails',
     sizeMin: 3,
     lines: (c) => [...healthy(c), ...wipe(c.target), launch(c, c.target, JOINING), run(3000)],
   },
   'data-dir-older': {
+    sign: 'restart-fails',
     sizeMin: 3,
     lines: (c) => {
       const { name } = c.target;
@@ -125,7 +130,8 @@ export const FAULTS_BY_RULE: Readonly<Record<string, Fault>> = {
     3,
   ),
   'start-no-cluster-to-join': {
-    lines: (c) => [newCluster(c), 'play wipe all', failToStart(c, JOINING), run(2000)],
+    sign: 'start-fails',
+    lines: (c) => [emptyRun(c), failToStart(c, JOINING), run(2000)],
   },
   'start-bootstrap-method': misconfigured(() => ({ 'discovery-srv': 'example.com' })),
   'start-election-timeout': misconfigured((c) => ({

@@ -57,7 +57,8 @@ export function scenarioLogs(text: string): { readonly logs: Logs; readonly term
   );
   if (failure !== undefined) throw new Error(`${failure.text}: ${failure.message}`);
   const logs = logsOf(sim, blocks);
-  for (const [member, output] of Object.entries(printed)) logs[`${member}.log`] += output;
+  for (const [member, output] of Object.entries(printed))
+    logs[`${member}.log`] = `${logs[`${member}.log`] ?? ''}${output}`;
   return { logs, terminal };
 }
 

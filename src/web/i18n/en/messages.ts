@@ -456,6 +456,8 @@ export const english = {
             : `You acted before ${notice.pending === 1 ? 'a command' : `${notice.pending} commands`} in this run had executed, so this is a new branch. The original run is kept as branch ${notice.left}.`;
         case 'undone':
           return `${englishControls.undone(notice.line)} The original run is kept as branch ${notice.left}.`;
+        case 'look-for':
+          return notice.text;
         case 'replaced':
           return notice.back
             ? 'The previous cluster was restored. Time is paused.'

@@ -389,6 +389,8 @@ export const chinese: LocaleMessages = {
             : `你在本次运行的 ${notice.pending} 条命令执行之前做了改动，因此新建了分支。带有这些命令的运行保留为分支 ${notice.left}。`;
         case 'undone':
           return `${chineseControls.undone(notice.line)}原来的运行保留为分支 ${notice.left}。`;
+        case 'look-for':
+          return notice.text;
         case 'replaced':
           return notice.back
             ? '先前的集群已恢复到你离开时的样子；时间静止。'

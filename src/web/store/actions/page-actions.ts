@@ -94,6 +94,7 @@ export function pageActions(tools: ActionContext) {
     name: string,
     scenarios: Iterable<string>,
     atEnd?: { readonly bookmarks: readonly Pick<BookmarkView, 'at' | 'name'>[] },
+    lookFor?: string,
   ): Promise<string | undefined> => {
     let failure: string | undefined;
     for (const text of scenarios) {
@@ -103,6 +104,7 @@ export function pageActions(tools: ActionContext) {
         new TextEncoder().encode(text),
         active,
         atEnd !== undefined,
+        lookFor,
       );
       if (answer.type === 'ok') {
         store.setState(SHOW_RUN);

@@ -37,10 +37,12 @@ export const urlOf = (scheme: string, host: string, port: string): Url => ({
   text: `${scheme}://${host}:${port}`,
 });
 
-/** Returns a name that the simulator accepts, which reserves numbers and roles. */
+/** Returns a name that the simulator accepts, which reserves numbers, roles and clients. */
 export function simulatedName(name: string): string {
   const plain = name.replaceAll(/[^\w.-]/g, '_').slice(0, 56);
-  return /^(?:\d+|all|leader|followers|client|)$|^[._-]/.test(plain) ? `member-${plain}` : plain;
+  return /^(?:\d+|all|leader|followers|client|you|load|)$|^[._-]/.test(plain)
+    ? `member-${plain}`
+    : plain;
 }
 
 /** Returns the scheme of a flag's first URL, which may be known even if its host is not. */

@@ -142,7 +142,7 @@ export function NewClusterDialog(): JSX.Element {
   const messages = useMessages();
   const { newRun } = useActions();
   const run = useAppState((state) => state.frame?.run);
-  const [nodes, setNodes] = useState<number>(run?.nodes ?? 3);
+  const [nodes, setNodes] = useState<number>(run === undefined || run.nodes === 0 ? 3 : run.nodes);
   const [seed, setSeed] = useState(String(run?.seed ?? 1));
   const [more, setMore] = useState(DEFAULTS);
   const change = (part: Partial<AdvancedOptions>): void => setMore({ ...more, ...part });

@@ -3,7 +3,7 @@
 import { useMemo, useState, type JSX, type ReactNode } from 'react';
 import { describeFinding, type Description } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
-import { lessonFor, reproduceFinding } from '#analysis/findings/reproduce.ts';
+import { lessonFor, reproductionOf } from '#analysis/findings/reproduce.ts';
 import { localizeLessonText } from '#web/i18n/registry/lesson-text.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { useActions, useAppState, useTranslation } from '#web/shared/hooks/playground-context.ts';
@@ -28,19 +28,26 @@ function Actions({
   const { playFirst, setSpeed } = useActions();
   const language = useAppState((state) => state.language);
   const translations = useTranslation()?.lessons;
-  const scenario = useMemo(() => reproduceFinding(finding, diagnosis), [finding, diagnosis]);
+  const reproduction = useMemo(() => reproductionOf(finding, diagnosis), [finding, diagnosis]);
   const lessonName = lessonFor(finding);
   const [lesson] = lessonsNamed(lessonName === undefined ? [] : [lessonName]);
   return (
     <div className="tool-actions finding-actions">
-      {scenario !== undefined && (
+      {reproduction !== undefined && (
         <OpenClusterButton
           label={messages.watch}
           busyText={replace.opening}
           isPrimary={finding === diagnosis.findings[0]}
-          alwaysAsks={scenario === diagnosis.configuredCluster}
+          alwaysAsks={reproduction.sign === 'configured'}
           open={async () => {
-            const failure = await playFirst(`${finding.cause}.play`, [scenario]);
+            const { scenario, sign, member } = reproduction;
+            const lookFor = messages.lookFor[sign](member);
+            const failure = await playFirst(
+              `${finding.cause}.play`,
+              [scenario],
+              undefined,
+              lookFor,
+            );
             if (failure !== undefined) return replace.failed(failure);
             // At the automatic speed, the healthy start alone would take 20 seconds or more.
             setSpeed({ type: 'fixed', rate: 1 });

@@ -69,6 +69,40 @@ export const englishDiagnosis = {
     hideLines: 'Hide lines',
     showSteps: 'Show checks and fixes',
     watch: 'Watch it happen in the playground',
+    lookFor: {
+      configured: (_member: string): string =>
+        'Watch which members start and whether they agree on one leader. The terminal shows their errors.',
+      'disk-fails': (member: string): string =>
+        `After a healthy start, the disk of ${member} stops accepting writes. Watch ${member} exit.`,
+      'start-fails': (member: string): string =>
+        `${member} fails to start. Look for its error in the terminal.`,
+      'restart-fails': (member: string): string =>
+        `After a healthy start, ${member} is restarted with this fault. Watch it exit again, and look for the reason in the events.`,
+      removed: (member: string): string =>
+        `After about six seconds, ${member} is removed from the cluster. Watch it exit, and exit again when it is restarted.`,
+      'left-out': (member: string): string =>
+        `${member} runs, but the other members reject its connections. Watch them elect a leader without it.`,
+      'many-leaders': (_member: string): string =>
+        'Watch each member become the leader of its own cluster. In the terminal, a key written to one member is missing on another.',
+      'corrupt-alarm': (_member: string): string =>
+        'One member’s data silently diverges. Look for the CORRUPT alarm in the events after the next periodic check.',
+      'quota-alarm': (_member: string): string =>
+        'Clients write until the database reaches its quota. Look for the NOSPACE alarm in the events, after which writes fail.',
+      stalled: (member: string): string =>
+        `After a healthy start, the leader ${member} freezes. Watch its heartbeats stop, and whether the others elect a new leader before it resumes.`,
+      'slow-leader': (member: string): string =>
+        `After a healthy start, the disk of the leader ${member} slows down. Watch requests wait for it, and whether it stays the leader.`,
+      'slow-member': (member: string): string =>
+        `After a healthy start, database commits on ${member} slow down. Watch the requests that it serves take longer.`,
+      isolated: (member: string): string =>
+        `After a healthy start, ${member} is cut off from the other members. Watch its log fall behind while they keep committing.`,
+      'no-quorum': (member: string): string =>
+        `After a healthy start, too many members stop. Watch the leader ${member} step down, and writes time out.`,
+      'wrong-date': (member: string): string =>
+        `The clock of ${member} jumps, but the cluster keeps working. Compare the two dates in the terminal.`,
+      'rejected-requests': (member: string): string =>
+        `The cluster is healthy, but ${member} rejects a client’s requests. Look for the errors in the terminal.`,
+    },
     lesson: (title: string): string => `Lesson: ${title}`,
     sentenceGap: ' ',
   },

@@ -60,7 +60,9 @@ function clusterStatus(situation: ClusterSummary): RichText {
   const { headline } = situation;
   switch (headline.type) {
     case 'booting':
-      return richText`The members are starting.`;
+      return headline.isEmpty
+        ? richText`No member has started.`
+        : richText`The members are starting.`;
     case 'no-leader': {
       if (!headline.quorumPossible)
         return joinRichText(

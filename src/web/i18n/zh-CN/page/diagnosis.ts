@@ -66,6 +66,38 @@ export const chineseDiagnosis: typeof englishDiagnosis = {
     hideLines: '隐藏相关行',
     showSteps: '显示检查和修复步骤',
     watch: '在演练场中观看故障过程',
+    lookFor: {
+      configured: () =>
+        '观察哪些成员能启动，以及它们能否选出同一个领导者。终端中显示了它们的错误。',
+      'disk-fails': (member) =>
+        `集群正常启动后，${member} 的磁盘将无法写入。观察 ${member} 如何退出。`,
+      'start-fails': (member) => `${member} 无法启动。请在终端中查看它的错误。`,
+      'restart-fails': (member) =>
+        `集群正常启动后，${member} 将带着这个故障重启。观察它再次退出，并在事件中查看原因。`,
+      removed: (member) => `大约 6 秒后，${member} 将被移出集群。观察它退出，并在重启后再次退出。`,
+      'left-out': (member) =>
+        `${member} 在运行，但其他成员拒绝它的连接。观察它们如何在没有它的情况下选出领导者。`,
+      'many-leaders': () =>
+        '观察每个成员各自成为一个集群的领导者。在终端中可以看到，写入一个成员的键在另一个成员上并不存在。',
+      'corrupt-alarm': () =>
+        '一个成员的数据会悄悄变得不一致。下一次定期检查后，请在事件中查看 CORRUPT 告警。',
+      'quota-alarm': () =>
+        '客户端持续写入，直到数据库达到配额。请在事件中查看 NOSPACE 告警，此后写入都会失败。',
+      stalled: (member) =>
+        `集群正常启动后，领导者 ${member} 将被冻结。观察它的心跳停止，以及其他成员是否在它恢复之前选出新的领导者。`,
+      'slow-leader': (member) =>
+        `集群正常启动后，领导者 ${member} 的磁盘将变慢。观察请求如何等待磁盘，以及它能否保持领导者身份。`,
+      'slow-member': (member) =>
+        `集群正常启动后，${member} 的数据库提交将变慢。观察它处理的请求耗时变长。`,
+      isolated: (member) =>
+        `集群正常启动后，${member} 将与其他成员断开。观察其他成员继续提交，而它的日志逐渐落后。`,
+      'no-quorum': (member) =>
+        `集群正常启动后，过多的成员将停止运行。观察领导者 ${member} 退位，以及写入超时。`,
+      'wrong-date': (member) =>
+        `${member} 的时钟会跳变，但集群仍正常工作。请比较终端中的两个日期。`,
+      'rejected-requests': (member) =>
+        `集群是健康的，但 ${member} 会拒绝客户端的请求。请在终端中查看错误。`,
+    },
     lesson: (title) => `课程：${title}`,
     sentenceGap: '',
   },

@@ -40,7 +40,7 @@ function clusterStatus(situation: ClusterSummary): RichText {
   const { headline } = situation;
   switch (headline.type) {
     case 'booting':
-      return richText`成员正在启动。`;
+      return headline.isEmpty ? richText`还没有成员启动。` : richText`成员正在启动。`;
     case 'no-leader': {
       if (!headline.quorumPossible)
         return joinRichText(
