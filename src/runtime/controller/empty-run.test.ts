@@ -28,7 +28,7 @@ describe('a run that starts empty', () => {
     expect(page.frame.run.nodes).toBe(1);
     expect(page.feed.length).toBeGreaterThan(0);
     expect(
-      JSON.stringify(page.feed, (_, value) => (typeof value === 'bigint' ? 0 : value)),
+      JSON.stringify(page.feed, (_, value: unknown) => (typeof value === 'bigint' ? 0 : value)),
     ).not.toMatch(/kill|wipe/);
   });
 
