@@ -137,6 +137,7 @@ test('a failure names changed top-level variables and new fields', async ({ page
   const body = 'arguments[0].volatile.extra.votes = []; arguments[1].setTimer(`${starts++}`, 9);';
   await enterCode(page, `let starts = 0;\n${withOnStart(body)}`);
   await button(page, 'Run tests').click();
+  await expect(testsOf(page)).toContainText('Pure handlers');
   await expect(testsOf(page)).toContainText('which all members share: starts.');
   await expect(testsOf(page)).toContainText('answered the same calls differently');
   await page.getByRole('slider', { name: 'Timeline position' }).press('Home');

@@ -19,6 +19,7 @@ execFileSync(
     'etcd-playground',
     'src/node/api/cluster-worker.ts',
     'src/node/cli/check-raft/pipe-worker.ts',
+    'src/node/cli/check-raft/sandbox-worker.ts',
   ],
   { cwd: ROOT, stdio: 'inherit' },
 );

@@ -1,8 +1,10 @@
 /**
- * `npm run false-alarms [-- NAME…] [--seeds N] [--from SEED] [--test ID]`: runs every Build Raft
- * test on the correct solutions whose file names contain a NAME, and exits with 1 if any run fails.
+ * `npm run false-alarms [-- NAME…] [--seeds N] [--from SEED] [--test ID,…]`: runs every Build
+ * Raft test on the correct solutions whose file names contain a NAME, and checks the purity of
+ * every run. Exits with 1 if any run fails.
  */
 import { parseArgs } from 'node:util';
+import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { runTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { SOLUTIONS } from './raft-solutions.ts';
@@ -20,7 +22,7 @@ const from = Number(values.from);
 const chosen = SOLUTIONS.filter(
   ({ name }) => positionals.length === 0 || positionals.some((word) => name.includes(word)),
 );
-const tests = TESTS.filter(({ id }) => id === (values.test ?? id));
+const tests = TESTS.filter(({ id }) => values.test?.split(',').includes(id) ?? true);
 
 let totalRuns = 0;
 let alarms = 0;
@@ -35,9 +37,10 @@ for (const { name, step, program } of chosen) {
       events += cluster.events.length;
       for (const { state } of cluster.members)
         longestLog = Math.max(longestLog, state.persistent.log.length - 1);
-      if (cluster.violation === undefined) continue;
+      const violation = cluster.violation ?? checkPurity(cluster)?.violation;
+      if (violation === undefined) continue;
       alarms++;
-      console.log(`${name} failed ${test.id}, seed ${seed}: ${JSON.stringify(cluster.violation)}`);
+      console.log(`${name} failed ${test.id}, seed ${seed}: ${JSON.stringify(violation)}`);
     }
   }
   totalRuns += runs;

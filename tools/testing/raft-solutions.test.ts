@@ -1,5 +1,6 @@
 /** A small sample of `npm run false-alarms`. */
 import { describe, expect, it } from 'vitest';
+import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { Clients } from '#analysis/build-raft/suite/clients.ts';
 import { isLeader } from '#analysis/build-raft/suite/public-state.ts';
 import { runTest, type RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
@@ -34,12 +35,14 @@ describe.each(nonEmpty(SOLUTIONS, 'solutions'))('$name', (solution) => {
       expect(runTest(program, test, 1).cluster.violation, test.id).toBeUndefined();
   });
 
-  it('behaves the same in the sandbox as in the native program', async () => {
+  it('behaves the same in the sandbox as in the native program, and is pure', async () => {
     const loaded = await loadProgram(source);
     if (loaded.type === 'error') throw new Error(loaded.error.detail);
     try {
       const { events } = runTest(program, shortTest(step), 1).cluster;
-      expect(runTest(loaded.program, shortTest(step), 1).cluster.events).toEqual(events);
+      const { cluster } = runTest(loaded.program, shortTest(step), 1);
+      expect(cluster.events).toEqual(events);
+      expect(checkPurity(cluster)).toBeUndefined();
     } finally {
       loaded.dispose();
     }

@@ -70,6 +70,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/controller/earlier-runs.test.ts',
   'src/node/cli/check-raft/external-program.test.ts',
   'src/node/cli/check-raft/run-check-raft.test.ts',
+  'src/runtime/build-raft/purity.test.ts',
   'src/analysis/chaos/replay.test.ts',
   'src/etcd/server/lease/checkpoint.test.ts',
 ];

@@ -1,5 +1,6 @@
 /** Runs the suite on a solution, and shrinks the first failure. */
 
+import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { shrinkFailure } from '#analysis/build-raft/shrink/shrink.ts';
 import { runTest, type RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
@@ -17,6 +18,8 @@ interface PlannedRun {
   readonly seed: number;
   /** False for the run that is tried first, which is in addition to the planned ones. */
   readonly isCounted: boolean;
+  /** Whether its calls are repeated even if it passes, to check `pure-handlers`. */
+  readonly isRepeated: boolean;
 }
 
 /** Round 0 uses the base seed itself, so any run's seed repeats that run as a base seed. */
@@ -29,12 +32,19 @@ function* planRuns(
   { first, seeds, baseSeed }: CheckOptions,
 ): Generator<PlannedRun> {
   for (const test of tests)
-    if (test.id === first?.test) yield { test, seed: first.seed, isCounted: false };
+    if (test.id === first?.test)
+      yield { test, seed: first.seed, isCounted: false, isRepeated: true };
   for (const step of new Set(tests.map((test) => test.step))) {
     for (let round = 0; ; round++) {
       const due = tests.filter((test) => test.step === step && round < (seeds ?? test.seeds));
       if (due.length === 0) break;
-      for (const test of due) yield { test, seed: seedOf(baseSeed, test, round), isCounted: true };
+      for (const test of due)
+        yield {
+          test,
+          seed: seedOf(baseSeed, test, round),
+          isCounted: true,
+          isRepeated: round === 0,
+        };
     }
   }
 }
@@ -53,10 +63,14 @@ export function* checkSolution(
     return { test: id, step, passed: 0, planned: options.seeds ?? seeds };
   });
   yield { phase: 'testing', tests };
-  for (const { test, seed, isCounted } of planRuns(selected, options)) {
+  for (const { test, seed, isCounted, isRepeated } of planRuns(selected, options)) {
     const run = runTest(program, test, seed);
-    if (run.cluster.violation !== undefined) {
-      const shrunk = yield* shrinkFailure(run, seed, { phase: 'shrinking', tests } as const);
+    const hasFailed = run.cluster.violation !== undefined;
+    // Data outside the state is the likely cause of any other failure, so it is reported instead.
+    const impure = isRepeated || hasFailed ? checkPurity(run.cluster) : undefined;
+    if (hasFailed || impure !== undefined) {
+      const shrunk =
+        impure ?? (yield* shrinkFailure(run, seed, { phase: 'shrinking', tests } as const));
       const eventsBeforeShrinking = run.cluster.events.length;
       const failure = { step: test.step, test: test.id, seed, eventsBeforeShrinking, ...shrunk };
       return { tests, failure };

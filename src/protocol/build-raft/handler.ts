@@ -107,6 +107,8 @@ export interface Program {
    * if every such call takes seconds.
    */
   runawayCost?(): number;
+  /** Starts over with a fresh module instance or process. Without it, purity is not checked. */
+  reload?(): void;
 }
 
 /** Why a solution cannot be loaded. */

@@ -11,6 +11,7 @@ export const RULE_STEPS = {
   'election-liveness': 1,
   'invalid-behavior': 1,
   'resource-limit': 1,
+  'pure-handlers': 1,
   'leader-append-only': 2,
   'log-matching': 2,
   'state-machine-safety': 2,

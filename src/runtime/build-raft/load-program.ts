@@ -16,7 +16,7 @@ export type LoadResult =
   | {
       readonly type: 'ok';
       readonly program: Program;
-      /** Returns the top-level variables that handlers have changed, against the contract. */
+      /** Returns the top-level variables that handlers have changed. */
       readonly changedVariables: () => readonly string[];
       /** Releases the sandbox's memory. The program cannot be called afterward. */
       readonly dispose: () => void;
@@ -69,10 +69,13 @@ function evaluate(guest: Guest, { original, code, names }: PreparedSource): Load
   }
 }
 
-export async function loadProgram(source: string): Promise<LoadResult> {
+/** @param onReady called once QuickJS has loaded, before any work on the solution */
+export async function loadProgram(source: string, onReady?: () => void): Promise<LoadResult> {
+  const machine = await Machine.create();
+  onReady?.();
   const prepared = prepareSource(source);
   if (prepared.type === 'error') return prepared;
-  const guest = new Guest(await Machine.create(), prepared.original);
+  const guest = new Guest(machine, prepared.original);
   const program = new SandboxedProgram(guest);
   const error = evaluate(guest, prepared);
   if (error !== undefined) return { type: 'error', error };
@@ -91,6 +94,7 @@ function disposable(program: SandboxedProgram | undefined): LoadResult {
     program: {
       call: (call, isTraced) => current().call(call, isTraced),
       runawayCost: () => current().runawayCost(),
+      reload: () => current().reload(),
     },
     changedVariables: () => current().changedVariables(),
     dispose: () => {

@@ -76,7 +76,12 @@ export class SandboxedProgram implements Program {
     return CALLS_PER_INTERRUPT * (USUAL_INTERRUPTS + this.#reducedLimit());
   }
 
-  /** Returns the top-level variables that handlers were seen to change, against the contract. */
+  reload(): void {
+    this.changedVariables();
+    this.#reset();
+  }
+
+  /** Returns the top-level variables that handlers were seen to change. */
   changedVariables(): readonly string[] {
     const { guest } = this;
     try {

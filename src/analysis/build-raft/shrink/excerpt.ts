@@ -23,7 +23,7 @@ const isStart = (event: RunEvent): boolean =>
   event.type === 'handler' && event.event.type === 'start';
 
 /** Describes what happened, regardless of the member, the term and the index. */
-function patternOf(event: RunEvent): string {
+export function patternOf(event: RunEvent): string {
   if (event.type === 'response') return `response ${event.reply.ok}`;
   if (event.type !== 'handler') return event.type;
   const { event: input, before, after, effects } = event;

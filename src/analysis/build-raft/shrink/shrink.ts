@@ -24,10 +24,10 @@ import type { Failure, Violation } from '#protocol/build-raft/verdict.ts';
 const BUDGET = 40_000;
 const PROGRESS_INTERVAL = 2000;
 
-type Shrunk = Pick<Failure, 'violation' | 'run' | 'omittedEvents' | 'isUnrepeatable'>;
+export type Shrunk = Pick<Failure, 'violation' | 'run' | 'omittedEvents' | 'isUnrepeatable'>;
 
-interface FailingRun {
-  readonly cluster: Cluster;
+interface FailingRun<Run = Cluster> {
+  readonly cluster: Run;
   /** For a liveness failure, the number of events before the group became healthy. */
   readonly stalledFrom?: number | undefined;
 }
@@ -113,7 +113,10 @@ function* search<Progress>(
   return shortest;
 }
 
-function report({ cluster, stalledFrom }: FailingRun, violation: Violation): Shrunk {
+export function reportRun(
+  { cluster, stalledFrom }: FailingRun<Pick<Cluster, 'ids' | 'events'>>,
+  violation: Violation,
+): Shrunk {
   const events = excerpt(cluster.events, violation, stalledFrom);
   const omittedEvents = cluster.events.length - events.length;
   const gaps = omittedEvents > 0 && { gapsAfter: gapsIn(events, cluster.events) };
@@ -127,9 +130,11 @@ function trace(program: Program, { cluster: run, stalledFrom }: FailingRun): Shr
   const events = new Set(excerpt(run.events, violation, stalledFrom));
   const actions = dependsOnTime ? run.actions : retime(movesOf(run), run.ids.length);
   const traced = perform(run, recordedProgram(run, { program, events }), actions);
-  if (failsLike(traced, violation)) return report({ cluster: traced }, violationOf(traced));
+  if (failsLike(traced, violation)) return reportRun({ cluster: traced }, violationOf(traced));
   const isSame = traced.violation === undefined && traced.events.length === run.events.length;
-  return dependsOnTime && isSame ? report({ cluster: traced, stalledFrom }, violation) : undefined;
+  return dependsOnTime && isSame
+    ? reportRun({ cluster: traced, stalledFrom }, violation)
+    : undefined;
 }
 
 /** Yields `progress` now and then, so that the caller can cancel. */
@@ -147,5 +152,5 @@ export function* shrinkFailure<Progress>(
   const traced =
     trace(program, shortest) ??
     (repeatsRunaways(program, violation) ? trace(program, { cluster: original }) : undefined);
-  return traced ?? { ...report({ cluster: original }, violation), isUnrepeatable: true };
+  return traced ?? { ...reportRun({ cluster: original }, violation), isUnrepeatable: true };
 }

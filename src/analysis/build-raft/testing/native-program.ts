@@ -117,10 +117,16 @@ export function nativeProgram(source: string): Program {
     transforms: ['typescript', 'imports'],
     disableESTransforms: true,
   });
-  const handlers: Handlers = {};
   // oxlint-disable-next-line no-new-func, no-implied-eval -- The source is one of our own fixtures.
-  Reflect.apply(new Function('exports', code), undefined, [handlers]);
+  const module = new Function('exports', code);
+  let handlers: Handlers;
+  const reload = (): void => {
+    handlers = {};
+    Reflect.apply(module, undefined, [handlers]);
+  };
+  reload();
   return {
+    reload,
     call(call) {
       const state = copy(call.state);
       const effects: Effect[] = [];

@@ -9,9 +9,10 @@ import type {
   LoadError,
   Program,
 } from '#protocol/build-raft/handler.ts';
+import { CALL_SECONDS } from '#protocol/build-raft/limits.ts';
 import { validateAnswer } from '#runtime/build-raft/validate-answer.ts';
 
-const TIMEOUT_MILLIS = 10_000;
+const TIMEOUT_MILLIS = 1000 * CALL_SECONDS;
 const HANDSHAKE = '{"protocol":1}';
 const STDERR_LINES = 20;
 const QUOTED_CHARACTERS = 100;
@@ -73,6 +74,11 @@ export class ExternalProgram implements Program {
     // After these, the next line of output may not be the answer to the next call.
     if (answer === undefined || result.problem.kind === 'invalid-answer') this.#stop();
     return result;
+  }
+
+  /** The next call starts a new process. */
+  reload(): void {
+    this.#stop();
   }
 
   dispose(): void {

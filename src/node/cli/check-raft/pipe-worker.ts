@@ -56,7 +56,9 @@ class Child {
   #isStopping = false;
 
   constructor([program = '', ...args]: readonly string[]) {
-    const child = spawn(program, args, { env: { ...process.env, [this.#marker]: '1' } });
+    // Otherwise, each Python process orders a set of strings differently, and would seem impure.
+    const env = { PYTHONHASHSEED: '0', ...process.env, [this.#marker]: '1' };
+    const child = spawn(program, args, { env });
     this.#process = child;
     this.#closed = new Promise((resolve) => {
       child.on('close', () => resolve());

@@ -1,11 +1,10 @@
 /** A blocking connection to the worker thread that owns an external program. */
 
 import { once } from 'node:events';
-import { createRequire } from 'node:module';
-import { fileURLToPath } from 'node:url';
-import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { MessageChannel, receiveMessageOnPort } from 'node:worker_threads';
 
 import type { PipeRequest, PipeResponse, PipeSetup } from '#node/cli/check-raft/pipe-worker.ts';
+import { startWorker } from '#node/cli/check-raft/start-worker.ts';
 
 /** The worker reports timeouts itself. This margin only guards against its own failure. */
 const WORKER_MARGIN_MILLIS = 60_000;
@@ -15,21 +14,11 @@ export interface Pipe {
   close(): void;
 }
 
-function startWorker(workerData: PipeSetup): Worker {
-  const options = { workerData, transferList: [workerData.port], execArgv: [] };
-  const isBundled = !import.meta.url.endsWith('.ts');
-  const entry = new URL(`./pipe-worker.${isBundled ? 'mjs' : 'ts'}`, import.meta.url);
-  if (isBundled) return new Worker(entry, options);
-  // A worker thread in Node 20 does not inherit the TypeScript loader.
-  const loader = JSON.stringify(createRequire(import.meta.url).resolve('tsx/cjs'));
-  const script = `require(${loader}); require(${JSON.stringify(fileURLToPath(entry))});`;
-  return new Worker(script, { ...options, eval: true });
-}
-
 export async function openPipe(command: readonly string[], timeoutMillis: number): Promise<Pipe> {
   const { port1: port, port2: remote } = new MessageChannel();
   const signal = new Int32Array(new SharedArrayBuffer(4));
-  const worker = startWorker({ command, timeoutMillis, port: remote, signal });
+  const workerData: PipeSetup = { command, timeoutMillis, port: remote, signal };
+  const worker = startWorker('pipe-worker', { workerData, transferList: [remote] });
   await once(worker, 'message');
   return {
     request(request) {

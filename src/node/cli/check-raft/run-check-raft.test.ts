@@ -45,18 +45,14 @@ export function onMessage() {}
 it.each([
   ['spins', ''],
   ['allocates', 'all.push(new Array(50).fill(0))'],
-])(
-  'shrinks the run before an endless loop that %s',
-  async (_, body) => {
-    const loop = `if (raft.persistent.currentTerm > 2) for (const all = []; ; ) ${body};`;
-    const source = CORRECT.replace(/function becomeLeader.*/, `$& ${loop}`);
-    const { json } = await runJson('--test', 'random-elections', file('loop.ts', source));
-    expect(json).toMatchObject({ rule: 'resource-limit', repeatable: true });
-    // The shape was checked just above.
-    expect((json as Failed).events.length).toBeLessThan(16);
-  },
-  30_000,
-);
+])('shrinks the run before an endless loop that %s', async (_, body) => {
+  const loop = `if (raft.persistent.currentTerm > 2) for (const all = []; ; ) ${body};`;
+  const source = CORRECT.replace(/function becomeLeader.*/, `$& ${loop}`);
+  const { json } = await runJson('--test', 'random-elections', file('loop.ts', source));
+  expect(json).toMatchObject({ rule: 'resource-limit', repeatable: true });
+  // The shape was checked just above.
+  expect((json as Failed).events.length).toBeLessThan(16);
+});
 
 it('prints the shrunk run with debug output, the explanation and a command to repeat it', async () => {
   const { status, stdout } = await run(file('usurper.js', USURPER));
@@ -116,6 +112,37 @@ it('grades a folder into one object, whatever its files contain', async () => {
         return { file: path, ...fields };
       }),
     },
+  });
+});
+
+it('stops a file that hangs in a built-in function, and grades the others', async () => {
+  const search = 'const seen = []; seen[4e9] = 1; for (;;) seen.lastIndexOf(7);';
+  file('slow/a.js', USURPER);
+  file('slow/b.js', USURPER.replace("ctx.setTimer('go', 100);", search));
+  file('slow/c.ts', CORRECT);
+  expect(await runJson(join(folder, 'slow'), '--step', '1', '--seeds', '1')).toMatchObject({
+    status: 1,
+    json: {
+      results: [
+        { rule: 'election-safety' },
+        { rule: 'resource-limit', events: [{ text: 's1 starts' }] },
+        { status: 'passed' },
+      ],
+    },
+  });
+});
+
+it('fails a command whose answers depend on anything but the call', async () => {
+  const script = `console.log('{"protocol":1}');
+    require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { state } = JSON.parse(line);
+      state.volatile.extra = { pid: process.pid };
+      console.log(JSON.stringify({ state, effects: [] }));
+    });`;
+  const explanation: unknown = expect.stringMatching(/extra\.pid ended up as \d+\. .* was \d+/);
+  expect(await runJson('--', process.execPath, '-e', script)).toMatchObject({
+    status: 1,
+    json: { rule: 'pure-handlers', stepsPassed: 0, repeatable: false, explanation },
   });
 });
 

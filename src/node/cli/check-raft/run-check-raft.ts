@@ -7,6 +7,7 @@ import { printable } from '#analysis/findings/report/lines.ts';
 import { HELP, readArguments, type CheckArguments } from '#node/cli/check-raft/arguments.ts';
 import { ExternalProgram } from '#node/cli/check-raft/external-program.ts';
 import { LABELS } from '#node/cli/check-raft/labels.ts';
+import { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
 import { isFolder, readSolutions, type SolutionFile } from '#node/cli/check-raft/solution-files.ts';
 import { fullReport, progressLine, shortReport } from '#node/cli/check-raft/text-output.ts';
 import {
@@ -18,8 +19,8 @@ import {
 } from '#node/cli/check-raft/verdict.ts';
 import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
+import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 import type { CheckResult } from '#protocol/build-raft/verdict.ts';
-import { loadProgram } from '#runtime/build-raft/load-program.ts';
 
 const EXIT_CODES = { passed: 0, failed: 1, error: 2 } as const;
 const CLEAR_LINE = '\r\u001b[K';
@@ -50,20 +51,32 @@ async function check(program: Program, args: CheckArguments): Promise<CheckResul
   }
 }
 
-async function checkFile(solution: SolutionFile, args: CheckArguments): Promise<Verdict> {
+async function checkFile(
+  sandbox: SandboxThread,
+  solution: SolutionFile,
+  args: CheckArguments,
+): Promise<Verdict> {
   const setting = settingOf({ file: solution.file }, args);
   if ('error' in solution) return errorVerdict({ detail: solution.error }, setting);
-  try {
-    const loaded = await loadProgram(solution.source);
-    if (loaded.type === 'error') return errorVerdict(loaded.error, setting);
-    const result = await check(loaded.program, args);
-    const variables = result.failure === undefined ? [] : loaded.changedVariables();
-    loaded.dispose();
-    return checkedVerdict(result, variables, setting);
-  } catch (error) {
-    // One submission must not end the grading of the others, or be failed for a bug of ours.
+  // One submission must not end the grading of the others, or be failed for a bug of ours.
+  const internalError = (error: unknown): Verdict => {
     console.error(error);
-    return errorVerdict({ detail: `internal error in the checker: ${String(error)}` }, setting);
+    const [summary] = String(error).split('\n');
+    return errorVerdict({ detail: `internal error in the checker: ${summary}` }, setting);
+  };
+  try {
+    const outcome = await sandbox.check(solution.source, args.options, (progress) =>
+      showProgress(progressLine(progress, setting.labels)),
+    );
+    if (outcome.type === 'checked')
+      return checkedVerdict(outcome.result, outcome.changedVariables, setting);
+    if (outcome.type === 'load-error') return errorVerdict(outcome.error, setting);
+    if (outcome.reason === 'died') return internalError(outcome.detail);
+    return errorVerdict({ detail: LIMIT_DETAILS.deadline }, setting);
+  } catch (error) {
+    return internalError(error);
+  } finally {
+    showProgress('');
   }
 }
 
@@ -93,11 +106,15 @@ function reportOne(verdict: Verdict, { isJson, language }: CheckArguments): numb
   return EXIT_CODES[verdict.status];
 }
 
-async function grade(solutions: readonly SolutionFile[], args: CheckArguments): Promise<number> {
+async function grade(
+  sandbox: SandboxThread,
+  solutions: readonly SolutionFile[],
+  args: CheckArguments,
+): Promise<number> {
   const labels = LABELS[args.language];
   const results: Verdict[] = [];
   for (const solution of solutions) {
-    const verdict = await checkFile(solution, args);
+    const verdict = await checkFile(sandbox, solution, args);
     results.push(verdict);
     if (!args.isJson) console.log(`${shortReport(solution.file, verdict, labels)}\n`);
   }
@@ -125,6 +142,12 @@ export async function runCheckRaft(words: readonly string[]): Promise<number> {
   const solutions = readSolutions(args.paths);
   const [first] = solutions;
   if (first === undefined) return reportOne(await checkCommand(args), args);
-  if (args.paths.length > 1 || args.paths.some(isFolder)) return grade(solutions, args);
-  return reportOne(await checkFile(first, args), args);
+  const sandbox = new SandboxThread();
+  try {
+    if (args.paths.length > 1 || args.paths.some(isFolder))
+      return await grade(sandbox, solutions, args);
+    return reportOne(await checkFile(sandbox, first, args), args);
+  } finally {
+    sandbox.close();
+  }
 }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { SolutionHost } from '#runtime/browser/build-raft/solution-host.ts';
-import { SILENT_TICKS_MAX } from '#runtime/browser/build-raft/watchdog.ts';
+import { SILENT_TICKS_MAX, STARTUP_TICKS_MAX } from '#runtime/build-raft/deadline/watchdog.ts';
 
 const terminate = vi.fn<() => void>();
 const never = (): Promise<never> => new Promise(() => undefined);
@@ -38,9 +38,22 @@ it('terminates a worker that stops reporting, but not one that is only slow', as
   expect(terminate).toHaveBeenCalledOnce();
 });
 
+it('gives a worker longer to start than to answer a later call', async () => {
+  const host = new SolutionHost();
+  const started = host.call((_, onProgress) => {
+    vi.advanceTimersByTime(1000 * (STARTUP_TICKS_MAX - 1));
+    onProgress();
+    return Promise.resolve('started');
+  });
+  expect(await started).toBe('started');
+  const answer = host.call(never);
+  vi.advanceTimersByTime(LIMIT);
+  expect(await answer).toMatchObject({ reason: 'hung' });
+});
+
 it('does not count the time for which the computer slept', () => {
   void new SolutionHost().call(never);
-  vi.setSystemTime(Date.now() + 10 * LIMIT);
+  vi.setSystemTime(Date.now() + 100 * LIMIT);
   vi.advanceTimersByTime(1000);
   expect(terminate).not.toHaveBeenCalled();
 });

@@ -3,7 +3,7 @@
 import { wrap, type Remote } from 'comlink';
 import type { WorkerFailure } from '#protocol/build-raft/job.ts';
 import type { SolutionApi } from '#runtime/browser/build-raft/solution-worker.ts';
-import { startWatchdog } from '#runtime/browser/build-raft/watchdog.ts';
+import { startWatchdog, type Watchdog } from '#runtime/build-raft/deadline/watchdog.ts';
 
 export class SolutionHost {
   readonly #worker = new Worker(new URL('./solution-worker.ts', import.meta.url), {
@@ -11,7 +11,8 @@ export class SolutionHost {
   });
   readonly #api = wrap<SolutionApi>(this.#worker);
   /** Settles each pending call, or abandons it if there is no failure. */
-  readonly #pending = new Set<(failure?: WorkerFailure) => void>();
+  readonly #pending = new Map<(failure?: WorkerFailure) => void, Watchdog>();
+  #hasReported = false;
   #failure: WorkerFailure | undefined;
   #isClosed = false;
 
@@ -20,7 +21,8 @@ export class SolutionHost {
   }
 
   /**
-   * Makes a call under the watchdog, which `onProgress` resets. A failure ends the worker. The
+   * Makes a call under a watchdog. `onProgress` resets those of this call and of later ones.
+   * A failure ends the worker. The
    * promise never rejects, and never settles after `close`.
    */
   call<T>(
@@ -34,8 +36,9 @@ export class SolutionHost {
         watchdog.stop();
         if (this.#pending.delete(settle) && result !== undefined) resolve(result);
       };
-      this.#pending.add(settle);
-      request(this.#api, watchdog.reset).then(settle, (error: unknown) =>
+      this.#pending.set(settle, watchdog);
+      if (this.#hasReported) watchdog.reset();
+      request(this.#api, () => this.#onProgress()).then(settle, (error: unknown) =>
         this.#fail('died', error instanceof Error ? error.message : String(error)),
       );
     });
@@ -48,7 +51,12 @@ export class SolutionHost {
   close(): void {
     this.#isClosed = true;
     this.#worker.terminate();
-    for (const settle of this.#pending) settle(this.#failure);
+    for (const settle of this.#pending.keys()) settle(this.#failure);
+  }
+
+  #onProgress(): void {
+    this.#hasReported = true;
+    for (const watchdog of this.#pending.values()) watchdog.reset();
   }
 
   #fail(reason: WorkerFailure['reason'], detail: string): void {

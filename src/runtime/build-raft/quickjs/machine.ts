@@ -5,7 +5,7 @@
 
 import loadModule from '@jitl/quickjs-wasmfile-release-sync/emscripten-module';
 import { assertDefined, elementAt } from '#base/assert.ts';
-import { MEMORY_MIB } from '#protocol/build-raft/limits.ts';
+import { CALL_SECONDS, MEMORY_MIB } from '#protocol/build-raft/limits.ts';
 import { DataReader } from '#runtime/build-raft/quickjs/data-reader.ts';
 import { Heap, TAG, VALUE_SIZE } from '#runtime/build-raft/quickjs/heap.ts';
 
@@ -22,11 +22,6 @@ const PAGES_PER_MIB = 16;
 const INITIAL_MIB = 16;
 /** Allows at most 750 calls. The stack of a Chromium worker runs out after about 820. */
 const STACK_BYTES = 128 * 1024;
-/**
- * A watchdog for loops around slow built-in functions, whose work QuickJS does not count. It is the
- * time that an external program has for an answer.
- */
-const WATCHDOG_MS = 10_000;
 const MAX_ARGUMENTS = 4;
 const EVAL_AS_MODULE = 1;
 const PROMISE_FULFILLED = 1;
@@ -242,7 +237,8 @@ export class Machine {
   }
 
   #shouldInterrupt(): boolean {
-    if (++this.interrupts === 1) this.#deadline = performance.now() + WATCHDOG_MS;
+    // The deadline is for loops around slow built-in functions, whose work QuickJS does not count.
+    if (++this.interrupts === 1) this.#deadline = performance.now() + 1000 * CALL_SECONDS;
     else if (performance.now() > this.#deadline) this.#maxInterrupts = 0;
     return this.isInterrupted || this.isFull;
   }

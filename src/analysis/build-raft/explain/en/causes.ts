@@ -19,6 +19,23 @@ export const CAUSES = {
       'onStart also runs after a crash. Which parts of the state must it leave as it finds them?',
   },
 
+  // A repeated call
+  'state-differs': {
+    text: 'The first time, {field} ended up as {first}. The second time, it was {second}.',
+  },
+  'effect-differs': {
+    text: 'The first time, the call had the effect {first}. The second time, it had {second}.',
+  },
+  'effect-missing': {
+    text: 'The call had the effect {first} the first time, but not the second.',
+  },
+  'effect-added': {
+    text: 'The call had the effect {second} the second time, but not the first.',
+  },
+  'repeat-failed': {
+    text: 'The first time, the call succeeded. The second time, it failed: {detail}',
+  },
+
   // Votes
   'vote-cast': {
     text: '{member} had voted for {candidate} earlier in term {term}.',
@@ -231,6 +248,11 @@ export const CAUSES = {
   'read-from-non-leader': {
     text: '{member} was not a leader when it answered.',
     question: 'How can a member know that its state machine has every acknowledged write?',
+  },
+  'read-after-waiting': {
+    text: '{member} was not a leader. It held the read, and answered when its lastApplied was {lastApplied}.',
+    question:
+      'Which index did {member} wait for? Where did that index come from, and did it cover every write that had finished when this read began?',
   },
   'read-from-old-leader': {
     text: '{member} answered as the leader of term {term}, but {leader} had already won term {laterTerm}.',

@@ -35,6 +35,12 @@ export const RULES: Readonly<Record<Rule, RuleWording>> = {
     statement: 'Handlers use a bounded amount of time, memory and messages',
     question: 'Which loop runs in this call, and what makes it end?',
   },
+  'pure-handlers': {
+    name: 'Pure handlers',
+    statement: 'The same state, event and random numbers always give the same result',
+    question:
+      'What does this call read besides its arguments? Look for global variables, clocks, and random numbers that do not come from ctx.random.',
+  },
   'leader-append-only': {
     name: 'Leader Append-Only',
     statement: 'A leader never changes or removes its own entries',

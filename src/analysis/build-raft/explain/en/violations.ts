@@ -44,6 +44,10 @@ export const VIOLATIONS = {
     headline: ['{member} ', 'is flooding the network.'],
     question: 'Which of your messages cause more messages, and what ends that exchange?',
   },
+  'answers-differ': {
+    text: 'A call on {member} was repeated on a freshly loaded copy of your code, and gave a different result.',
+    headline: ['{member} ', 'depends on data outside its state.'],
+  },
 
   // Elections
   'two-leaders': {

@@ -18,6 +18,23 @@ export const CAUSES = {
     question: 'onStart 在崩溃之后也会执行。状态中的哪些部分必须保持原样？',
   },
 
+  // A repeated call
+  'state-differs': {
+    text: '第一次调用后，{field} 是 {first}；第二次调用后是 {second}。',
+  },
+  'effect-differs': {
+    text: '第一次调用执行了操作 {first}，第二次执行的是 {second}。',
+  },
+  'effect-missing': {
+    text: '第一次调用执行了操作 {first}，第二次没有。',
+  },
+  'effect-added': {
+    text: '第二次调用执行了操作 {second}，第一次没有。',
+  },
+  'repeat-failed': {
+    text: '第一次调用成功了，第二次却失败了：{detail}',
+  },
+
   // Votes
   'vote-cast': {
     text: '{member} 此前已在任期 {term} 投票给 {candidate}。',
@@ -214,6 +231,11 @@ export const CAUSES = {
   'read-from-non-leader': {
     text: '{member} 响应时并不是领导者。',
     question: '成员怎样才能知道自己的状态机包含全部已确认的写入？',
+  },
+  'read-after-waiting': {
+    text: '{member} 不是领导者。它暂缓了这次读取，在 lastApplied 为 {lastApplied} 时作出了响应。',
+    question:
+      '{member} 等待的是哪个索引？这个索引从何而来？它是否涵盖了这次读取开始前已完成的所有写入？',
   },
   'read-from-old-leader': {
     text: '{member} 以任期 {term} 的领导者身份作出响应，但 {leader} 此前已赢得任期 {laterTerm}。',

@@ -33,6 +33,12 @@ export const RULES: Readonly<Record<Rule, RuleWording>> = {
     statement: '处理函数使用的时间、内存和消息都有上限',
     question: '这次调用执行了哪个循环？它靠什么结束？',
   },
+  'pure-handlers': {
+    name: '处理函数是纯函数',
+    statement: '相同的状态、事件和随机数总是得到相同的结果',
+    question:
+      '除了参数，这次调用还读取了什么？请检查全局变量、时钟，以及不是来自 ctx.random 的随机数。',
+  },
   'leader-append-only': {
     name: '领导者只追加',
     statement: '领导者从不修改或删除自己的条目',

@@ -43,6 +43,10 @@ export const VIOLATIONS = {
     headline: ['{member} ', '发送的消息过多。'],
     question: '你的哪些消息会引发更多消息？这种往返靠什么结束？',
   },
+  'answers-differ': {
+    text: '重新加载你的代码后，重复 {member} 上的一次调用，得到了不同的结果。',
+    headline: ['{member} ', '依赖状态之外的数据。'],
+  },
 
   // Elections
   'two-leaders': {

@@ -1,6 +1,6 @@
 /** Chinese messages for the Build Raft page's toolbar, editor and Tests panel. */
 
-import { MEMORY_MIB } from '#protocol/build-raft/limits.ts';
+import { CALL_SECONDS, MEMORY_MIB } from '#protocol/build-raft/limits.ts';
 import type { WorkbenchMessages } from '#web/i18n/en/build-raft/workbench.ts';
 import { chineseApiDocs } from '#web/i18n/zh-CN/build-raft/api-docs.ts';
 
@@ -95,6 +95,8 @@ export const chineseWorkbench: WorkbenchMessages = {
   },
   limits: {
     time: '代码中可能有死循环。',
+    deadline: `代码运行了超过 ${CALL_SECONDS} 秒。请检查是否有很慢的操作，例如搜索一个巨大的数组。`,
+    budget: '处理函数的总耗时远远超过 Raft 所需。请检查是否有在许多次调用中重复的耗时操作。',
     memory: `内存上限是 ${MEMORY_MIB} MiB。请检查是否有不断增长的数据。`,
     stack: '栈溢出。请检查是否有无限递归。',
     size: '一次调用的状态或消息太大。',

@@ -1,0 +1,61 @@
+/** Checks solutions in a worker thread, which is replaced if one of them hangs or crashes it. */
+
+import type { Worker } from 'node:worker_threads';
+
+import type { SandboxReport } from '#node/cli/check-raft/sandbox-worker.ts';
+import { startWorker } from '#node/cli/check-raft/start-worker.ts';
+import type { CheckOutcome, WorkerFailure } from '#protocol/build-raft/job.ts';
+import type { CheckOptions, CheckProgress } from '#protocol/build-raft/verdict.ts';
+import type { CheckRequest } from '#runtime/build-raft/check-source.ts';
+import { superviseCheck } from '#runtime/build-raft/deadline/supervise-check.ts';
+import { startWatchdog } from '#runtime/build-raft/deadline/watchdog.ts';
+import type { Heartbeat } from '#runtime/build-raft/deadline/watched-program.ts';
+
+export class SandboxThread {
+  #worker: Worker | undefined;
+
+  /** Wait for the outcome before checking the next solution. */
+  check(
+    source: string,
+    options: CheckOptions,
+    onProgress: (progress: CheckProgress) => void,
+  ): Promise<CheckOutcome> {
+    return superviseCheck((hang, onHeartbeat) =>
+      this.#attempt({ source, options, hang }, onProgress, onHeartbeat),
+    );
+  }
+
+  close(): void {
+    void this.#worker?.terminate();
+    this.#worker = undefined;
+  }
+
+  #attempt(
+    request: CheckRequest,
+    onProgress: (progress: CheckProgress) => void,
+    onHeartbeat: (heartbeat: Heartbeat) => void,
+  ): Promise<CheckOutcome> {
+    const worker = (this.#worker ??= startWorker('sandbox-worker'));
+    return new Promise((resolve) => {
+      const finish = (outcome: CheckOutcome): void => {
+        watchdog.stop();
+        worker.off('message', onReport).off('error', onError);
+        resolve(outcome);
+      };
+      const fail = (reason: WorkerFailure['reason'], detail: string): void => {
+        this.close();
+        finish({ type: 'worker-failed', reason, detail });
+      };
+      const onError = (error: Error): void => fail('died', error.stack ?? String(error));
+      const onReport = (report: SandboxReport): void => {
+        watchdog.reset();
+        if (report.type === 'progress') onProgress(report.progress);
+        else if (report.type === 'heartbeat') onHeartbeat(report.heartbeat);
+        else finish(report.outcome);
+      };
+      const watchdog = startWatchdog(() => fail('hung', ''));
+      // oxlint-disable-next-line unicorn/require-post-message-target-origin -- This is not a window.
+      worker.on('message', onReport).on('error', onError).postMessage(request);
+    });
+  }
+}
