@@ -65,6 +65,42 @@ it('points to a message of any type that won an election without a recorded vote
   );
 });
 
+describe('a call with several transitions', () => {
+  it('may campaign and win', () => {
+    const run = new ScriptedCluster(5);
+    run.call('s1', { term: 1, role: 'candidate', votedFor: 's1' });
+    const vote = send('s1', { type: 'RequestVoteReply', voteGranted: true });
+    run.deliver('s1', run.call('s2', { term: 1, votedFor: 's1', effects: [vote] }), {
+      role: 'follower',
+    });
+    run.elect('s3', 2, ['s2']);
+    run.call('s1', { term: 2, role: 'leader', votedFor: 's1' });
+    expect(causesOf(run)).toEqual(['elected-alone', 'earlier-vote']);
+  });
+
+  it('does not campaign by learning of a term', () => {
+    const run = ledByS1();
+    run.elect('s3', 2, ['s2']);
+    run.deliver('s1', run.call('s3', { effects: [send('s1')] }), { term: 2 });
+    expect(causesOf(run)).toEqual(['kept-leading']);
+  });
+
+  it('may commit as a leader and then resign', () => {
+    const run = ledByS1();
+    const reply = run.call('s2', { effects: [send('s1')] });
+    run.call('s1', { log: [A] });
+    run.deliver('s1', reply, { matchIndex: { s2: 1 }, commitIndex: 1, role: 'follower' });
+    expect(causesOf(run)).toEqual(['counted-wrongly']);
+  });
+
+  it('may send entries as a leader and then resign', () => {
+    const run = ledByS1();
+    const sent = run.call('s1', { log: [A], role: 'follower', effects: [send('s2')] });
+    run.deliver('s2', sent, { log: [B], commitIndex: 1 });
+    expect(causesOf(run)).toEqual(['stored-elsewhere']);
+  });
+});
+
 it('blames a follower that obeys a deposed leader, not the voters', () => {
   const run = ledByS1();
   run.elect('s3', 2, ['s2']);
@@ -84,6 +120,7 @@ it('notices a reply for an entry that was overwritten', () => {
 
 it.each([
   ['read-from-old-leader', 's1', {}],
+  ['read-from-old-leader', 's1', { term: 3, role: 'follower' as const }],
   ['read-before-catching-up', 's3', {}],
   ['read-before-applying', 's3', { commitIndex: 1 }],
   ['read-despite-applying', 's3', { commitIndex: 1, lastApplied: 1, apply: [1] }],

@@ -1,6 +1,7 @@
 /** Finds the mistake behind a commit. */
 
 import {
+  actsAsLeader,
   callsUpTo,
   firstOf,
   holdersAt,
@@ -63,7 +64,7 @@ function keptConflict(run: RunSoFar, { call: last, index, entry }: Commit): Fact
 function faultyFollowerCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
   const { call, index, entry } = commit;
   const sent = senderOf(run, call);
-  if (sent?.after.volatile.role !== 'leader')
+  if (sent === undefined || !actsAsLeader(sent))
     return [
       ...trigger(run, call),
       fact('committed-without-leader', call, { member: call.member, index }),
@@ -125,6 +126,4 @@ function faultyLeaderCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
 
 /** Returns no facts if the commit looks right. */
 export const faultyCommit = (run: RunSoFar, commit: Commit): readonly Fact[] =>
-  commit.call.after.volatile.role === 'leader'
-    ? faultyLeaderCommit(run, commit)
-    : faultyFollowerCommit(run, commit);
+  actsAsLeader(commit.call) ? faultyLeaderCommit(run, commit) : faultyFollowerCommit(run, commit);

@@ -34,6 +34,12 @@ export function callWithId({ events }: RunSoFar, id: number | undefined): Handle
 export const senderOf = (run: RunSoFar, call: HandlerRan): HandlerRan | undefined =>
   call.event.type === 'message' ? callWithId(run, call.cause) : undefined;
 
+/** Whether the member led its final term during a call. It may have resigned at the end. */
+export const actsAsLeader = ({ before, after }: HandlerRan): boolean =>
+  after.volatile.role === 'leader' ||
+  (before.volatile.role === 'leader' &&
+    before.persistent.currentTerm === after.persistent.currentTerm);
+
 export const lastCrashBefore = (run: RunSoFar, call: HandlerRan): RunEvent | undefined =>
   eventsUpTo(run, call).findLast((event) => event.type === 'crash' && event.member === call.member);
 

@@ -9,7 +9,6 @@ import {
 import { commandText, isSameRequest, requestKey } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import {
-  termAfter,
   type Commit,
   type Milestones,
   type Response,
@@ -51,11 +50,20 @@ export function earlyReply(run: RunSoFar, response: Response): Fact {
 }
 
 /** Says why the member that answered a read did not have a committed write. */
-function staleReader(past: Milestones, run: RunSoFar, call: HandlerRan, missed?: Commit): Fact[] {
+function staleReader(past: Milestones, run: RunSoFar, response: Response, missed?: Commit): Fact[] {
+  const call = replyCall(run, response);
   const { member } = call;
-  const term = termAfter(call);
-  const { role, commitIndex, lastApplied } = call.after.volatile;
-  if (role !== 'leader') return [fact('read-from-non-leader', call, { member })];
+  const { commitIndex, lastApplied } = call.after.volatile;
+  // A leader may answer and step down in one call.
+  const leading = [call.after, call.before].find(({ volatile }) => volatile.role === 'leader');
+  if (leading === undefined) {
+    const receives = ({ event }: HandlerRan): boolean =>
+      event.type === 'request' && isSameRequest(event.request, response.request);
+    return !receives(call) && callsUpTo(run, call, member).some(receives)
+      ? [fact('read-after-waiting', call, { member, lastApplied })]
+      : [fact('read-from-non-leader', call, { member })];
+  }
+  const term = leading.persistent.currentTerm;
   if (missed === undefined) return [];
   const { index } = missed;
   const successor = past.elections.get(missed.term);
@@ -111,7 +119,7 @@ export function wrongResult(
   const unseen = writes.slice(position);
   const write = finished.findLast((one) => unseen.some((commit) => commit === commitOf(one)));
   const missed = (write && commitOf(write)) ?? unseen[0];
-  const reader = staleReader(past, run, call, missed);
+  const reader = staleReader(past, run, response, missed);
   if (write !== undefined && missed !== undefined) {
     const { request: written } = write.response;
     const about = { client: written.clientId, command: commandText(written), index: missed.index };

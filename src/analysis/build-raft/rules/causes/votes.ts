@@ -105,13 +105,24 @@ function unbackedMessage(
   });
 }
 
+/** Whether a call began a new term itself, as opposed to learning of one. */
+function beginsTerm(run: RunSoFar, call: HandlerRan): boolean {
+  const sent = senderOf(run, call);
+  const term = termAfter(call);
+  return (
+    term > call.before.persistent.currentTerm && (sent === undefined || termAfter(sent) < term)
+  );
+}
+
 /** Returns no facts if a majority voted for the winner. */
 export function missingVotes(run: RunSoFar, election: HandlerRan): readonly Fact[] {
   const { member: leader, before } = election;
   const term = termAfter(election);
   if (before.volatile.role === 'leader')
     return [fact('kept-leading', election, { leader, term, from: before.persistent.currentTerm })];
-  if (election.event.type === 'start')
+  // A member can campaign and win in one call, so it was a candidate without ever showing it.
+  const hasCampaigned = beginsTerm(run, election);
+  if (election.event.type === 'start' && !hasCampaigned)
     return [fact('started-as-leader', election, { leader, term })];
   const votes = votesFor(run, election);
   if (votes.length >= majorityOf(run)) return [];
@@ -121,7 +132,7 @@ export function missingVotes(run: RunSoFar, election: HandlerRan): readonly Fact
       ? fact('elected-alone', election, tally)
       : fact('elected-by-minority', election, { ...tally, voters: namesOf(votes) });
   const miscounted =
-    before.volatile.role === 'follower'
+    before.volatile.role === 'follower' && !hasCampaigned
       ? fact('won-as-follower', election, { leader })
       : (miscountedVote(run, election, votes) ?? unbackedMessage(run, election, votes));
   return miscounted === undefined ? [minority] : [minority, miscounted];

@@ -1,6 +1,7 @@
 /** Finds the mistake behind a change to a log. */
 
 import {
+  actsAsLeader,
   callsUpTo,
   lastChange,
   lastCrashBefore,
@@ -21,7 +22,7 @@ function faultyCopy(call: HandlerRan, sent: HandlerRan, index: number): Fact | u
   if (senderTerm < term) return fact('obeyed-old-term', call, { ...values, term, senderTerm });
   // A leader's change on a follower's message is its own doing, such as a forwarded request.
   if (call.after.volatile.role === 'leader') return undefined;
-  if (sent.after.volatile.role !== 'leader') return fact('obeyed-non-leader', call, values);
+  if (!actsAsLeader(sent)) return fact('obeyed-non-leader', call, values);
   const [old, log, theirs] = [call.before.persistent.log, logAfter(call), logAfter(sent)];
   const entry = log[index];
   if (entry === undefined) {
@@ -54,7 +55,7 @@ function faultyOwnChange(run: RunSoFar, call: HandlerRan, index: number): Fact |
   }
   const term = termAfter(call);
   const values = { member, index, term, entry: entryText(entry) };
-  if (call.after.volatile.role !== 'leader') return fact('created-by-non-leader', call, values);
+  if (!actsAsLeader(call)) return fact('created-by-non-leader', call, values);
   return entry.term === term ? undefined : fact('created-with-other-term', call, values);
 }
 
