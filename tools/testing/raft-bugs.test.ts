@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { checkSolution } from '#analysis/build-raft/check.ts';
 import { runTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
+import { assertDefined } from '#base/assert.ts';
 import { BUGS, detect, editedExample, loadStyles } from './raft-bugs.ts';
 
 const DEFAULT_BASE_SEED = 1;
@@ -10,6 +12,22 @@ describe('the Build Raft tests', () => {
   it.each(BUGS)('catch $name with the default seed', ({ program, step }) => {
     const tests = TESTS.filter((test) => test.step === step);
     expect(detect(program, DEFAULT_BASE_SEED, tests).isCaught).toBe(true);
+  });
+
+  it.each([
+    ['step1-keeps-old-votes', ['elected-alone', 'earlier-vote']],
+    ['step1-follower-wins', ['elected-alone', 'won-as-follower']],
+    ['step5-follower-read-before-no-op', ['missed-write', 'read-after-waiting']],
+  ])('explain the cause of %s', (name, causes) => {
+    const { program, step } = assertDefined(
+      BUGS.find((bug) => bug.name === name),
+      name,
+    );
+    const tests = TESTS.filter((test) => test.step === step);
+    const check = checkSolution(program, { step: 5, baseSeed: DEFAULT_BASE_SEED }, tests);
+    let next = check.next();
+    while (next.done !== true) next = check.next();
+    expect(next.value.failure?.violation.facts.slice(1).map(({ kind }) => kind)).toEqual(causes);
   });
 
   it.each(STYLES)('pass the style $name, so that it is not the bug', ({ name, edits }) => {

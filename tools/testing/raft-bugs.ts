@@ -15,7 +15,11 @@ export interface KnownBug {
 }
 
 const FOLDER = new URL('../../testdata/build-raft/', import.meta.url);
-const LISTS = ['example-bugs.mjs', ...[1, 2, 3, 4, 5].map((step) => `bugs/step${step}.mjs`)];
+const LISTS = [
+  'example-bugs.mjs',
+  'bugs/library-style.mjs',
+  ...[1, 2, 3, 4, 5].map((step) => `bugs/step${step}.mjs`),
+];
 
 /** Returns a correct solution with the edits, each of which must match exactly once. */
 export function editedExample(name: string, edits: Edits, base = 'example.ts'): Program {

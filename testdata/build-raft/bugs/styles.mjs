@@ -20,6 +20,12 @@ export const EMPTY_HEARTBEATS = [
   ['  } else if (nextIndex[from] >', '    if (nextIndex[from] < raft.persistent.log.length) sendEntries(raft, ctx, from);\n  } else if (nextIndex[from] >'],
 ];
 
+/**
+ * Every higher term resets the election timer, even if the vote is refused. An outdated member with a fast clock can then
+ * prevent elections, but the contract requires progress only with accurate clocks.
+ */
+export const ANY_TERM_RESETS_TIMER = [["  if (volatile.role === 'leader') {\n    ctx.cancelTimer('heartbeat');", "  {\n    ctx.cancelTimer('heartbeat');"]];
+
 /** Reads go through the log, like writes. */
 export const LOGGED_READS = [["  if (request.operation.type === 'get') {", '  if (false) {']];
 

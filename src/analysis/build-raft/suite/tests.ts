@@ -11,7 +11,18 @@ import {
   rivalCandidates,
   splitVote,
 } from '#analysis/build-raft/suite/steps/elections.ts';
+import {
+  readFromLaggingFollower,
+  readsInOldTerm,
+  readUnderNewLeader,
+} from '#analysis/build-raft/suite/steps/follower-reads.ts';
 import { randomFaults } from '#analysis/build-raft/suite/steps/random-faults.ts';
+import {
+  anyMajority,
+  longerLogLowerTerm,
+  openRequests,
+  returningCandidate,
+} from '#analysis/build-raft/suite/steps/recovery.ts';
 import {
   conflictingLogs,
   laggingFollower,
@@ -30,6 +41,7 @@ import {
   figure8,
   oneEligibleCandidate,
   outdatedCandidate,
+  overtakenCandidate,
 } from '#analysis/build-raft/suite/steps/safety.ts';
 import { shortLeaderships } from '#analysis/build-raft/suite/steps/short-leaderships.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
@@ -73,6 +85,9 @@ export const TESTS: readonly RaftTest[] = [
   test(3, 'outdated-candidate', 50, [3, 3, 4, 5], directed(outdatedCandidate)),
   test(3, 'figure-8', 70, [3, 3, 5], directed(figure8)),
   test(3, 'one-eligible-candidate', 2, [3], directed(oneEligibleCandidate)),
+  test(3, 'overtaken-candidate', 6, [3, 3, 5], directed(overtakenCandidate)),
+  test(3, 'longer-log-lower-term', 8, [3], directed(longerLogLowerTerm)),
+  test(3, 'returning-candidate', 2, [3], directed(returningCandidate)),
   test(3, 'figure-7', 60, [3, 3, 4, 5], directed(shortLeaderships)),
   test(3, 'random-partitions', 3, ANY_SIZE, randomFaults),
 
@@ -81,13 +96,20 @@ export const TESTS: readonly RaftTest[] = [
   test(4, 'restart-before-election', 15, [3, 3, 5], directed(outdatedCandidate)),
   test(4, 'power-outage', 2, ANY_SIZE, directed(powerOutage)),
   test(4, 'crashing-leaders', 50, [3, 3, 4, 5], directed(shortLeaderships)),
+  test(4, 'restart-in-lower-term', 3, [3, 3, 5], directed(longerLogLowerTerm)),
+  test(4, 'any-majority', 16, [3, 3, 3, 4, 5], directed(anyMajority)),
   test(4, 'random-crashes', 4, ANY_SIZE, randomFaults),
 
   test(5, 'duplicate-requests', 60, [3], directed(duplicateRequests)),
   test(5, 'stale-leader', 50, [3, 4, 5, 5], directed(staleLeader)),
   test(5, 'read-from-new-leader', 50, [3, 3, 5], directed(readFromNewLeader)),
+  test(5, 'read-from-lagging-follower', 60, [3, 3, 3, 5], directed(readFromLaggingFollower)),
+  test(5, 'read-under-new-leader', 15, [3, 3, 5], directed(readUnderNewLeader)),
+  test(5, 'reads-in-old-term', 40, [3, 5], directed(readsInOldTerm)),
   test(5, 'read-without-writes', 2, [3], directed(readWithoutWrites)),
   test(5, 'lost-reply', 2, [3], directed(lostReply)),
   test(5, 'reads-and-retries', 70, [3, 3, 4, 5], directed(shortLeaderships)),
+  test(5, 'open-requests', 36, [3, 3, 3, 3, 3, 5], directed(openRequests)),
+  test(5, 'requests-at-any-majority', 8, [3, 3, 3, 4, 5], directed(anyMajority)),
   test(5, 'random-requests', 4, ANY_SIZE, randomFaults),
 ];

@@ -9,6 +9,9 @@ import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 /** A length that even one entry per heartbeat repairs within the liveness bounds. */
 const SHORT_LOG = 25;
 
+export const hasShortLogs = ({ members }: Director): boolean =>
+  members.every((member) => lastIndexOf(member) <= SHORT_LOG);
+
 /** Returns the group that must make progress afterward, or nothing to check safety only. */
 export type Scenario = (director: Director) => readonly Member[] | void;
 
@@ -21,7 +24,6 @@ export const directed =
     director.clients.pending();
     if (director.hasMissedGoal) onMissedGoal();
     // Only the liveness check can tell a stalled repair from a slow one.
-    const isSuspect =
-      director.hasStalled && director.members.every((member) => lastIndexOf(member) <= SHORT_LOG);
+    const isSuspect = director.hasStalled && hasShortLogs(director);
     return (group ?? (isSuspect ? director.members : undefined))?.map(({ id }) => id);
   };

@@ -87,6 +87,19 @@ export class Director {
     this.#timeoutMs = Math.max(this.#timeoutMs, this.simulation.now - now);
   }
 
+  /** Runs the members' clocks just long enough for work that they have put off. */
+  flush(members: readonly Member[]): void {
+    runClocks(this.simulation, members, FLUSH_MS);
+  }
+
+  /** Lets a member time out alone. A leader that checks for a quorum steps down. */
+  isolate(member: Member): void {
+    if (isLeader(member))
+      runClocks(this.simulation, [member], LONGEST_SILENCE_MS, () => !isLeader(member));
+    else this.wake(member);
+    this.links.setAside(oneWay([member], this.members));
+  }
+
   restart(members: readonly Member[]): void {
     for (const { id } of members) this.simulation.perform({ type: 'crash', member: id });
     this.simulation.run(1);
@@ -180,7 +193,7 @@ export class Director {
     const limit = heartbeats ?? 4 + 2 * lastIndexOf(leader);
     for (let beat = 0; !this.links.deliver(route, goal); beat++) {
       if (beat >= limit || !isLeader(leader) || this.links.isExhausted) return false;
-      if (beat > 0) runClocks(this.simulation, followers, FLUSH_MS);
+      if (beat > 0) this.flush(followers);
       if (!this.links.deliver(route, goal)) this.wake(leader);
     }
     return true;
@@ -227,7 +240,7 @@ export class Director {
     for (let beat = 0; beat < 3; beat++) {
       this.links.deliver(bothWays(leader, followers));
       if (isAnswered() || !isLeader(leader)) break;
-      if (beat > 0) runClocks(this.simulation, followers, FLUSH_MS);
+      if (beat > 0) this.flush(followers);
       this.wake(leader);
     }
     return isAnswered();

@@ -87,8 +87,8 @@ export class HeldLinks {
   }
 
   /** Delivers up to `limit` of a route's past messages, late or again, in random order. */
-  replay(route: Route, limit = 12, before = this.bookmark): void {
-    const packets = this.#past.slice(0, before).filter(route);
+  replay(route: Route, limit = 12, before = this.bookmark, since = 0): void {
+    const packets = this.#past.slice(since, before).filter(route);
     for (const packet of this.dice.shuffle(packets).slice(0, limit)) this.#hand(packet);
   }
 

@@ -7,7 +7,7 @@ import type { Ticket } from '#analysis/build-raft/suite/director/scripted-client
 import { establish } from '#analysis/build-raft/suite/steps/replication.ts';
 
 /** Has a leader complete a write, so that every later read must see it. */
-function completeWrite(director: Director, leader: Member, followers: Member[]): void {
+export function completeWrite(director: Director, leader: Member, followers: Member[]): void {
   const ticket = director.write(leader);
   director.commit(leader, followers);
   director.expect(director.serve(leader, followers, ticket));
@@ -113,8 +113,11 @@ export function staleLeader(director: Director): void {
   director.catchUp(successor, [stale]);
 }
 
-/** A new leader receives a read before it knows that its predecessor's last write is committed. */
-export function readFromNewLeader(director: Director): void {
+/**
+ * Has the first member complete a write as leader, without telling anyone that it is committed.
+ * @returns that leader, followed by the other members that have the write
+ */
+export function hideLastCommit(director: Director): Member[] {
   const { dice, links } = director;
   const old = director.member(0);
   const followers = dice.chance(0.8) ? director.votersExcept(old) : director.except(old);
@@ -124,15 +127,22 @@ export function readFromNewLeader(director: Director): void {
   director.commit(old, followers);
   links.setAside();
   director.expect(director.serve(old, [], write));
+  return [old, ...followers];
+}
 
-  const leader = dice.pick([old, ...followers]);
+/** A new leader receives a read before it knows that its predecessor's last write is committed. */
+export function readFromNewLeader(director: Director): void {
+  const { dice, links } = director;
+  const old = director.member(0);
+  const holders = hideLastCommit(director);
+  const leader = dice.pick(holders);
   if (leader === old) director.restart([old]);
   else if (dice.chance(0.3)) director.read(leader);
   director.elect(leader);
   if (dice.chance(0.5)) links.setAside();
   const read = director.read(leader);
   // Followers that lack the write confirm the leadership without helping to commit anything.
-  const lagging = director.except(old, ...followers);
+  const lagging = director.except(...holders);
   director.serve(
     leader,
     [...lagging, ...director.except(leader, ...lagging)].slice(0, director.votesNeeded),

@@ -2,7 +2,7 @@
 
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import type { Director } from '#analysis/build-raft/suite/director/director.ts';
-import { bothWays } from '#analysis/build-raft/suite/director/held-links.ts';
+import { bothWays, oneWay } from '#analysis/build-raft/suite/director/held-links.ts';
 import { commitIndexOf, lastIndexOf } from '#analysis/build-raft/suite/public-state.ts';
 import { establish } from '#analysis/build-raft/suite/steps/replication.ts';
 
@@ -62,4 +62,19 @@ export function figure8(director: Director): void {
   director.acknowledge(first, others);
   if (commitIndexOf(first) < oldest) director.wake(first);
   director.tryToElect(rival, others);
+}
+
+/** A candidate's log is up to date when it passes any pre-vote, but not when it asks for votes. */
+export function overtakenCandidate(director: Director): void {
+  const { dice, links } = director;
+  const [leader, candidate] = [director.member(0), director.member(1)];
+  const voters = director.except(leader, candidate);
+  establish(director, leader, 1);
+  director.campaign(candidate, voters);
+  director.writeAlone(leader, dice.between(1, 2));
+  director.commit(leader, voters);
+  // A voter may ignore the request for as long as it trusts the leader.
+  if (dice.chance(0.5)) for (const voter of voters) director.wake(voter);
+  links.deliver(bothWays(candidate, voters));
+  links.replay(oneWay(voters, [candidate]));
 }

@@ -111,13 +111,13 @@ function repairLogs(director: Director): void {
   director.commit(leader);
 }
 
-export function shortLeaderships(director: Director): void {
+export function changeLeaders(director: Director, leaderships: number): void {
   const { dice, members, simulation } = director;
   const { step, events } = simulation.cluster;
   const moves = MOVES.filter((move) => move.step <= step).flatMap((move) =>
     Array.from({ length: move.weight }, () => move),
   );
-  for (let count = 0; count < LEADERSHIPS && events.length < EVENTS_MAX; count++) {
+  for (let count = 0; count < leaderships && events.length < EVENTS_MAX; count++) {
     // An outdated leader would end a run of step 2 without a verdict.
     const isAnyone = step >= 3 && dice.chance(0.25);
     const leader = dice.pick(members.filter((member) => isAnyone || director.isEligible(member)));
@@ -130,6 +130,11 @@ export function shortLeaderships(director: Director): void {
       dice.pick(moves).play(director, leader, peers);
     }
   }
+}
+
+export function shortLeaderships(director: Director): void {
+  const { step } = director.simulation.cluster;
+  changeLeaders(director, LEADERSHIPS);
   if (step === 2 || step === 3) repairLogs(director);
   // No situation is planned here, so a move that gets nowhere does not count.
   director.hasMissedGoal = false;
