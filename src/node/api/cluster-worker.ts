@@ -16,6 +16,7 @@ import { openControlPort, type ControlPort } from '#node/server/control/control-
 import { HeadlessCluster } from '#node/server/headless.ts';
 import { reservePorts } from '#node/server/ports/reserved-ports.ts';
 import { loadTls } from '#node/server/tls/load.ts';
+import { createWarner } from '#node/server/warnings.ts';
 
 /** A URL cannot be sent to a worker, so the scenario is a string by now. */
 type WorkerOptions = ClusterOptions & { readonly scenario: string | undefined };
@@ -67,6 +68,7 @@ async function launch(options: WorkerOptions, attempt = 1): Promise<ControlActio
     fast,
     tls,
     print: () => undefined,
+    warn: createWarner(),
   });
   const run = cluster.play(() => undefined);
   const ended = whyFailed(name, text, run).then(async (failure) => {

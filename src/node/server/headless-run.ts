@@ -30,6 +30,8 @@ const RECORDED_BYTES_DEFAULT = 16 * 1024 * 1024;
 /** The logs are checked for trimming each time the trace has grown by this much. */
 const TRIM_CHECK_BYTES = 256 * 1024;
 const SKIPPING: ClockMode = { isSkipping: true, wakeAt: Infinity };
+const TOO_SLOW =
+  'the simulation cannot keep up with real time, so leases and tokens last longer than their TTL';
 
 /** Runs the simulator indefinitely. */
 function* runForever(sim: Simulator): DriverGenerator<never> {
@@ -79,10 +81,12 @@ export class HeadlessRun {
       this.#host,
       {
         react: (sim) => this.#react(sim),
-        submitPending: (sim) => this.#submitPending(sim),
+        submitPending: (sim, isBehind) => this.#submitPending(sim, isBehind),
         mode: (sim) => (this.#isSettingUp ? SKIPPING : this.#tasks.mode(sim.now)),
+        fellBehind: () => setup.warn?.(TOO_SLOW),
       },
       { begun: (sim) => this.#begin(sim), over: (step, sim) => this.#afterStep(step, sim) },
+      setup.realMillis,
     );
   }
 
@@ -238,14 +242,15 @@ export class HeadlessRun {
     return this.#submitted > before;
   }
 
-  #submitPending(sim: Simulator): boolean {
+  #submitPending(sim: Simulator, isBehind: boolean): boolean {
     if (this.#isSettingUp) return false;
+    if (!isBehind) this.#tasks.admit();
     if (this.#react(sim)) return true;
     const { print, beforeStep } = this.#setup;
     const { clients } = this.#bridge;
     const before = this.#submitted;
     beforeStep?.(sim);
-    if (!clients.isWaiting) return this.#submitted > before;
+    if (isBehind || !clients.isWaiting) return this.#submitted > before;
     for (const refusal of clients.submit(sim)) print(`a client was refused: ${refusal}\n`);
     if (this.#submitted === before) return false;
     // Only input from outside leads to trimming, so a scenario without clients always produces

@@ -26,6 +26,10 @@ export interface HeadlessServerSetup {
   readonly tls?: ServerTls | undefined;
   /** Receives terminal output. */
   readonly print: (text: string) => void;
+  /** Receives problems that a client cannot explain, such as a rejected handshake. */
+  readonly warn?: (message: string) => void;
+  /** Reads the machine's monotonic clock, in milliseconds. Tests replace it. */
+  readonly realMillis?: () => number;
   readonly trace?: TraceSink;
   /** Bytes of commands that are recorded for replay. The default is 16 MiB. */
   readonly recordedBytesMax?: number;

@@ -5,11 +5,10 @@ import { handleDriverRequest, type ScenarioWatcher } from '#sim/scenario/driver.
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { LagPolicy } from '#node/server/lag.ts';
 
 /** Node's timer resolution. Events due within this window run immediately. */
 const EARLY_MICROS = 1000;
-/** A longer lag is dropped instead of caught up, so virtual time slows down on a slow machine. */
-const LATE_MICROS_MAX = 100_000;
 /** Sockets are served at least this often. */
 const SLICE_MILLIS = 5;
 const WAIT_MILLIS_MAX = 1000;
@@ -26,9 +25,14 @@ export interface ClockMode {
 export interface ClockInput {
   /** Reacts to the last step before time moves on. Returns whether that submitted a command. */
   react(sim: Simulator): boolean;
-  /** Submits pending input and returns whether there was any. */
-  submitPending(sim: Simulator): boolean;
+  /**
+   * Submits pending input and returns whether there was any.
+   * @param isBehind whether time is catching up, so that input from the real world has to wait
+   */
+  submitPending(sim: Simulator, isBehind: boolean): boolean;
   mode(sim: Simulator): ClockMode;
+  /** Called when real time is dropped because the simulation cannot keep up. */
+  fellBehind(): void;
 }
 
 /** Mutable; drives one run at a time. */
@@ -36,14 +40,24 @@ export class WallClock {
   readonly #host: SyncNodeHost;
   readonly #input: ClockInput;
   readonly #watcher: ScenarioWatcher;
+  readonly #realMillis: () => number;
+  #lag = new LagPolicy();
   /** Process clock reading at virtual time 0, in milliseconds. */
-  #zero = performance.now();
-  #yielded = performance.now();
+  #zero: number;
+  #yielded: number;
+  #slices = 0;
   #wake: (() => void) | undefined;
   #isWaking = false;
   #stopped = false;
 
-  constructor(host: SyncNodeHost, input: ClockInput, watcher: ScenarioWatcher) {
+  constructor(
+    host: SyncNodeHost,
+    input: ClockInput,
+    watcher: ScenarioWatcher,
+    realMillis = (): number => performance.now(),
+  ) {
+    this.#realMillis = realMillis;
+    this.#zero = this.#yielded = realMillis();
     this.#host = host;
     this.#input = input;
     this.#watcher = watcher;
@@ -70,7 +84,10 @@ export class WallClock {
     for (let next = steps.next(); ;) {
       if (next.done === true) return next.value;
       const demand = next.value;
-      if (demand.type === 'reset') this.#zero = performance.now();
+      if (demand.type === 'reset') {
+        this.#zero = this.#realMillis();
+        this.#lag = new LagPolicy();
+      }
       if (demand.type !== 'pass') {
         next = steps.next(handleDriverRequest(demand, this.#host, this.#watcher));
         continue;
@@ -88,19 +105,22 @@ export class WallClock {
   async #pass(sim: Simulator, until: SimTime): Promise<boolean> {
     if (this.#stopped || this.#input.react(sim)) return false;
     for (;;) {
-      if (performance.now() - this.#yielded > SLICE_MILLIS) await this.#wait(0);
+      if (this.#realMillis() - this.#yielded > SLICE_MILLIS) await this.#wait(0);
       if (this.#stopped) return false;
       const { isSkipping, wakeAt } = this.#input.mode(sim);
       const target = Math.min(until, wakeAt);
       let now = this.#now();
-      if (isSkipping || now - target > LATE_MICROS_MAX) {
+      const isSkipped = isSkipping && !this.#lag.isCatchingUp;
+      const verdict = isSkipped ? 'on-time' : this.#lag.judge(target, now, this.#slices);
+      if (verdict === 'drop') this.#input.fellBehind();
+      if (isSkipped || verdict === 'drop') {
         this.#zero += (now - target) / 1000;
         now = target;
       }
       const next = sim.nextStepAt() ?? Infinity;
       const present = Math.floor(Math.min(target, next, Math.max(now, sim.now)));
       if (present > sim.now) sim.advanceTo(simTime(present));
-      if (this.#input.submitPending(sim)) return false;
+      if (this.#input.submitPending(sim, verdict === 'catch-up')) return false;
       if (now + EARLY_MICROS >= until) return true;
       // The input may have changed the mode.
       const mode = this.#input.mode(sim);
@@ -111,7 +131,7 @@ export class WallClock {
   }
 
   #now(): number {
-    return (performance.now() - this.#zero) * 1000;
+    return (this.#realMillis() - this.#zero) * 1000;
   }
 
   /** Yields to the event loop for this long, or until {@link WallClock.wake}. */
@@ -119,7 +139,8 @@ export class WallClock {
     return new Promise((resolve) => {
       const done = (): void => {
         this.#wake = undefined;
-        this.#yielded = performance.now();
+        this.#yielded = this.#realMillis();
+        this.#slices++;
         clearTimeout(timer);
         clearImmediate(soon);
         resolve();

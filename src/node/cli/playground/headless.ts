@@ -37,6 +37,7 @@ import {
   type HeadlessServerSetup,
 } from '#node/server/headless.ts';
 import { loadTls } from '#node/server/tls/load.ts';
+import { createWarner } from '#node/server/warnings.ts';
 
 const CTRL_C_MILLIS = 2000;
 
@@ -131,6 +132,7 @@ export async function runHeadless(given: HeadlessArguments, hooks?: RunHooks): P
     ...tls,
     fast: given.fast,
     print,
+    warn: createWarner(),
     // `play script` prints the recording.
     ...(given.save !== undefined || /\bplay\s+script\b/.test(text)
       ? { recordedBytesMax: FILE_BYTES_MAX }

@@ -17,9 +17,10 @@ interface Running {
 
 /** Mutable; one per cluster. */
 export class ControlTasks {
+  readonly #queued: Running[] = [];
   readonly #running = new Set<Running>();
 
-  /** Schedules a task. It starts at the next {@link ControlTasks.poll}. */
+  /** Queues a task until the next {@link ControlTasks.admit}. */
   add<T>(task: ControlTask<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const running: Running = {
@@ -32,8 +33,13 @@ export class ControlTasks {
           return next.done === true;
         },
       };
-      this.#running.add(running);
+      this.#queued.push(running);
     });
+  }
+
+  /** Lets the queued tasks start at the next {@link ControlTasks.poll}. */
+  admit(): void {
+    if (this.#queued.length > 0) for (const task of this.#queued.splice(0)) this.#running.add(task);
   }
 
   /** Resumes each task, in the order of the calls. */
@@ -62,6 +68,7 @@ export class ControlTasks {
   }
 
   rejectAll(message: string): void {
+    this.admit();
     for (const { reject } of this.#running) reject(new ControlError(message));
     this.#running.clear();
   }

@@ -25,7 +25,7 @@ export interface TestCluster {
 export async function testCluster(
   text = '',
   cluster: RunOptionsInput = {},
-  setup: Pick<HeadlessServerSetup, 'tls'> = {},
+  setup: Pick<HeadlessServerSetup, 'tls' | 'warn' | 'realMillis' | 'fast'> = {},
 ): Promise<TestCluster> {
   const nodes = cluster.nodes ?? 3;
   const ports = await reservePorts();
