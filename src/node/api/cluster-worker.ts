@@ -55,7 +55,7 @@ function readScenario(scenario: string | undefined): { name: string; text: strin
 async function launch(options: WorkerOptions, attempt = 1): Promise<ControlActions> {
   const { nodes, seed, profile, fast = true } = options;
   const { name, text } = readScenario(options.scenario);
-  const tls = options.tls && loadTls(options.tls);
+  const tls = options.tls && loadTls(options.tls, (option) => `tls.${option}`);
   const ports = await reservePorts();
   const cluster = new HeadlessCluster({
     text,
@@ -65,6 +65,7 @@ async function launch(options: WorkerOptions, attempt = 1): Promise<ControlActio
       ...(profile === undefined ? {} : { profile }),
     },
     hostPort: ports.first,
+    portAdvice: 'Stop the program that uses this port, or start a new cluster to get free ports.',
     fast,
     tls,
     print: () => undefined,

@@ -1,6 +1,8 @@
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -90,6 +92,18 @@ describe('startCluster', () => {
     expect(endpoints).toEqual([expect.stringMatching(/^https:/)]);
   });
 
+  it("names no flag when another program has taken a stopped member's port", async () => {
+    const cluster = await start({ nodes: 1 });
+    await cluster.kill('all');
+    const { port } = new URL(cluster.endpoints.join());
+    const other = createServer().listen(Number(port), '127.0.0.1');
+    onTestFinished(() => void other.close());
+    await once(other, 'listening');
+    await expect(cluster.restart('all')).rejects.toThrow(
+      `127.0.0.1:${port}. Stop the program that uses this port`,
+    );
+  });
+
   it('rejects if the setup fails', async () => {
     await expect(
       startCluster({ nodes: 1, scenario: 'play kill nobody\nplay ready\n' }),
@@ -111,6 +125,9 @@ describe('startCluster', () => {
     [{ nodes: 10 }, 'nodes must be an integer between 1 and 9, got 10'],
     [{ profile: 3.5 }, "profile must be one of '3.4.23', '3.5', '3.6', got 3.5"],
     [{ tls: { cert: 'a.pem' } }, "unknown option 'tls.cert'"],
+    [{ tls: { certFile: 'a' } }, 'TLS needs both tls.certFile and tls.keyFile, or tls.autoTls'],
+    [{ tls: { certFile: 'a', keyFile: 'b' } }, 'cannot read tls.certFile a'],
+    [{ tls: { autoTls: true, cipherSuites: ['a'] } }, 'tls.cipherSuites: "a" is not supported'],
     [{ scenario: 'missing.play' }, 'cannot read the scenario: ENOENT'],
   ])('rejects the options %j', async (options, message) => {
     await expect(startCluster(options as ClusterOptions)).rejects.toThrow(message);

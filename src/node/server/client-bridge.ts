@@ -1,7 +1,11 @@
 /** Passes the calls on this machine's ports to the current simulator, and its responses back. */
 
 import { ExternalClients } from '#sim/external-clients/clients.ts';
-import { addressesOf, memberPortsOf } from '#sim/external-clients/member-ports.ts';
+import {
+  addressesOf,
+  memberPortsOf,
+  terminatedProcessesOf,
+} from '#sim/external-clients/member-ports.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Backend, BackendListener } from '#node/server/connection.ts';
@@ -12,6 +16,7 @@ import type { ServerTls } from '#node/server/tls/load.ts';
 export interface ClientBridgeSetup {
   readonly hostPort: number | undefined;
   readonly tls: ServerTls | undefined;
+  readonly warn: Backend['warn'];
   /** Called when there is input to submit. */
   readonly wake: () => void;
   /** Called when a port cannot be opened. */
@@ -28,7 +33,7 @@ export class ClientBridge {
   /** The run that the ports reflect. During a reset, this is still the previous one. */
   #sim: Simulator | undefined;
   /** The state that the ports reflect. It is compared after every step, and rarely changes. */
-  #members: readonly Pick<SimMember, 'life' | 'config'>[] = [];
+  #members: readonly Pick<SimMember, 'life' | 'config' | 'terminatedAs'>[] = [];
 
   constructor(setup: ClientBridgeSetup) {
     this.#setup = setup;
@@ -59,13 +64,19 @@ export class ClientBridge {
       sim === this.#sim &&
       slots.length === this.#members.length &&
       slots.every(
-        ({ life, config }, i) =>
-          life === this.#members[i]?.life && config === this.#members[i].config,
+        ({ life, config, terminatedAs }, i) =>
+          life === this.#members[i]?.life &&
+          config === this.#members[i].config &&
+          terminatedAs === this.#members[i].terminatedAs,
       );
     if (isSame) return this.ports.flush();
     this.#sim = sim;
-    this.#members = slots.map(({ life, config }) => ({ life, config }));
-    this.ports.update(memberPortsOf(sim, this.#setup.hostPort));
+    this.#members = slots.map(({ life, config, terminatedAs = 0 }) => ({
+      life,
+      config,
+      terminatedAs,
+    }));
+    this.ports.update(memberPortsOf(sim, this.#setup.hostPort), terminatedProcessesOf(sim));
   }
 
   /** Closes all ports and connections, because a different cluster is starting. */
@@ -84,8 +95,9 @@ export class ClientBridge {
   }
 
   #backend(): Backend {
-    const { wake } = this.#setup;
+    const { wake, warn } = this.#setup;
     return {
+      warn,
       connect: (about, listener) => {
         const line = this.#clients.connect(about, listener);
         this.#listeners.add(listener);

@@ -15,6 +15,8 @@ export interface Backend {
   connect(about: ExternalConnection, listener: BackendListener): BackendConnection;
   /** Maximum request size that a member accepts, in bytes. */
   readonly requestBytesMax: () => number;
+  /** Reports a connection that never reaches the cluster. */
+  readonly warn?: ((message: string) => void) | undefined;
 }
 
 export interface BackendListener extends ExternalListener {
@@ -76,6 +78,7 @@ export class Connection {
   #upstream: BackendConnection | undefined;
   #refusal: string | undefined;
   #closeTimer: NodeJS.Timeout | undefined;
+  #isClosed = false;
   #next = 1;
   readonly #calls = new Map<number, (event: CallEvent) => void>();
 
@@ -103,6 +106,7 @@ export class Connection {
     input: WithoutCall<Extract<ExternalInput, { do: 'call' | 'http' }>>,
     receive: (event: CallEvent) => void,
   ): CallHandle {
+    if (this.#isClosed) return REFUSED_CALL;
     const refusal =
       this.#refusal ??
       (this.#calls.size >= CALLS_MAX
@@ -177,10 +181,12 @@ export class Connection {
     },
   };
 
-  /** Cleans up after the TCP connection has closed. */
+  /** Abandons the open calls and ignores new ones, because the TCP connection is closing. */
   close(): void {
+    this.#isClosed = true;
     clearTimeout(this.#closeTimer);
     this.#calls.clear();
     this.#upstream?.close();
+    this.#upstream = undefined;
   }
 }

@@ -20,6 +20,8 @@ export interface HeadlessServerSetup {
    * The host port of the first member. Without it, the ports that the members advertise are opened.
    */
   readonly hostPort?: number | undefined;
+  /** Replaces the advice to use `--client-port` when a port cannot be opened. */
+  readonly portAdvice?: string;
   /** Answers requests as fast as possible, without simulated network or disk latency. */
   readonly fast?: boolean | undefined;
   /** Makes the host's ports accept only TLS. See `loadTls`. */

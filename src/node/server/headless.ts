@@ -16,6 +16,7 @@ import type { HeadlessResult, HeadlessServerSetup } from '#node/server/headless-
 export type { HeadlessResult, HeadlessServerSetup };
 
 const STOPPED = 'the cluster has stopped';
+const PORT_ADVICE = 'Use --client-port to choose different ports.';
 
 /** Mutable. {@link HeadlessCluster.play} runs until {@link HeadlessCluster.stop} is called. */
 export class HeadlessCluster {
@@ -25,6 +26,7 @@ export class HeadlessCluster {
   readonly #bridge: ClientBridge;
   #run: HeadlessRun;
   #portFailure: Error | undefined;
+  #drained: Promise<void> | undefined;
   /** The error for control calls once the cluster has stopped. */
   #stopReason: string | undefined;
 
@@ -34,10 +36,11 @@ export class HeadlessCluster {
     this.#bridge = new ClientBridge({
       hostPort: setup.hostPort,
       tls: setup.tls,
+      warn: setup.warn,
       wake: () => this.#run.wake(),
       failed: (port, error) => {
         this.#portFailure ??= new Error(
-          `cannot listen on 127.0.0.1:${port}: ${error.message}. Use --client-port to choose different ports.`,
+          `cannot listen on 127.0.0.1:${port}: ${error.message}. ${setup.portAdvice ?? PORT_ADVICE}`,
         );
         this.#stop(`${STOPPED}: ${this.#portFailure.message}`);
       },
@@ -97,6 +100,7 @@ export class HeadlessCluster {
       }
     } finally {
       this.stop();
+      await this.#drained;
       await this.#bridge.ports.close();
     }
     if (this.#portFailure !== undefined) throw this.#portFailure;
@@ -122,6 +126,12 @@ export class HeadlessCluster {
 
   stop(): void {
     this.#stop(STOPPED);
+  }
+
+  /** Stops the cluster. To its clients, it looks as if every member had received SIGTERM. */
+  shutDown(): void {
+    this.#drained ??= this.#bridge.ports.shutDown();
+    this.stop();
   }
 
   #stop(reason: string): void {

@@ -92,6 +92,16 @@ async function watching() {
   return { page, told, post, watched };
 }
 
+it('reports a graceful shutdown before the calls that it breaks', async () => {
+  const { page, told } = await watching();
+  await page.run('play kill etcd-1 --term');
+  const broken = () => told.findIndex((one) => one.tell === 'call' && one.event.type === 'broken');
+  await page.until(() => broken() !== -1, 10 * SECOND);
+  expect(told.slice(0, broken()).findLast(({ tell }) => tell === 'members')).toMatchObject({
+    terminated: [1],
+  });
+});
+
 it('closes streams on rewind and serves reconnecting clients in the present', async () => {
   const { page, told, post, watched } = await watching();
   await page.controller.pause();

@@ -9,7 +9,11 @@ import type { LiveRun } from '#runtime/run/live-run.ts';
 import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
 import { ExternalClients, type ExternalConnectionHandle } from '#sim/external-clients/clients.ts';
 import { readExternalInput } from '#sim/external-clients/input.ts';
-import { addressesOf, memberPortsOf } from '#sim/external-clients/member-ports.ts';
+import {
+  addressesOf,
+  memberPortsOf,
+  terminatedProcessesOf,
+} from '#sim/external-clients/member-ports.ts';
 import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 import { readToTab, textFromTab, type FromTab, type ToTab } from '#sim/external-clients/wire.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -92,8 +96,11 @@ class RelayedClients {
         this.#lines.delete(connection);
         this.#say({ tell: 'ended', connection, refusal });
       };
-      const call = (number: number, event: Extract<FromTab, { tell: 'call' }>['event']): void =>
+      const call = (number: number, event: Extract<FromTab, { tell: 'call' }>['event']): void => {
+        // The server must know whether the member shut down gracefully before it ends the call.
+        if (event.type === 'broken' && this.#sim !== undefined) this.#reportPorts(this.#sim);
         this.#say({ tell: 'call', connection, call: number, event });
+      };
       this.#lines.set(connection, this.#clients.connect(message, { call, ended }));
     } else if (message.do === 'close') {
       this.#lines.get(connection)?.close();
@@ -172,13 +179,21 @@ class RelayedClients {
       this.#isWaitReported = true;
       void session.turn(() => session.updates.tell({ type: 'clients-wait' }));
     }
+    this.#reportPorts(run.sim);
+  }
+
+  #reportPorts(sim: Simulator): void {
     const silent = Array.from(this.#lines).flatMap(([connection, line]) =>
-      line.isSilent(run.sim) ? [connection] : [],
+      line.isSilent(sim) ? [connection] : [],
     );
-    const requestBytesMax = run.sim.options.maxRequestBytes;
-    const places = memberPortsOf(run.sim, this.#clientPort);
-    const addresses = addressesOf(run.sim, this.#clientPort);
-    const members = { tell: 'members', places, addresses, silent, requestBytesMax } as const;
+    const members: FromTab = {
+      tell: 'members',
+      places: memberPortsOf(sim, this.#clientPort),
+      addresses: addressesOf(sim, this.#clientPort),
+      terminated: terminatedProcessesOf(sim),
+      silent,
+      requestBytesMax: sim.options.maxRequestBytes,
+    };
     const text = JSON.stringify(members);
     if (text !== this.#told) this.#say(members);
     this.#told = text;

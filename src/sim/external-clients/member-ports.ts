@@ -1,5 +1,7 @@
 /** A local port on which a member listens for clients. */
 
+import type { GatewayRelease } from '#etcd/api/json/gateway.ts';
+import { gatewayOf } from '#etcd/server/contract/versions.ts';
 import { hostPortOf } from '#base/text/host-ports.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -9,6 +11,15 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
 export interface MemberPlace {
   readonly port: number;
   readonly isFrozen: boolean;
+  /** Missing if it comes from the cached page of an earlier release. */
+  readonly process?: PortProcess;
+}
+
+/** The process that listens on a port. */
+export interface PortProcess {
+  /** Unique within a run. */
+  readonly id: number;
+  readonly gateway: GatewayRelease;
 }
 
 /** A client URL inside the simulation, and the host port that leads to it. */
@@ -47,13 +58,22 @@ export function hostPortsOf({ actor, config }: SimMember, first?: number): reado
     : [];
 }
 
-/** Returns the {@link hostPortsOf} the members that have a process. */
+/**
+ * Returns the {@link hostPortsOf} the members that have a process. etcd closes its client ports as
+ * soon as it gets SIGTERM, before it transfers leadership.
+ */
 export function memberPortsOf(sim: Simulator, first?: number): readonly MemberPlace[] {
   const places = new Map<number, MemberPlace>();
   for (const slot of sim.core.slots) {
     if (slot.life !== 'up' && slot.life !== 'frozen') continue;
+    if (slot.terminatedAs === slot.startedAs) continue;
+    const process = { id: slot.startedAs, gateway: gatewayOf(slot.config) };
     for (const port of hostPortsOf(slot, first))
-      places.set(port, { port, isFrozen: slot.life === 'frozen' });
+      places.set(port, { port, isFrozen: slot.life === 'frozen', process });
   }
   return [...places.values()];
 }
+
+/** Returns the ID of each member's last process that began a graceful shutdown. */
+export const terminatedProcessesOf = ({ core }: Simulator): readonly number[] =>
+  core.slots.flatMap(({ terminatedAs = 0 }) => (terminatedAs === 0 ? [] : [terminatedAs]));

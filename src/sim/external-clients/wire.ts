@@ -5,6 +5,7 @@
 
 import * as v from 'valibot';
 
+import { GATEWAY_RELEASES } from '#etcd/api/json/gateway.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -40,6 +41,8 @@ export type FromTab =
        * ports.
        */
       readonly addresses?: readonly MemberAddress[];
+      /** See `terminatedProcessesOf`. Also missing from a page of an earlier release. */
+      readonly terminated?: readonly number[];
       readonly silent: readonly number[];
       readonly requestBytesMax: number;
     };
@@ -81,13 +84,18 @@ const event = v.variant('type', [
   v.object({ type: v.literal('http-body'), body, last: v.boolean() }),
 ]) satisfies v.GenericSchema<unknown, CallEvent>;
 
+const portProcess = v.object({ id: count, gateway: v.picklist(GATEWAY_RELEASES) });
+
 const fromTab = v.array(
   v.variant('tell', [
     v.object({ tell: v.literal('call'), connection: count, call: count, event }),
     v.object({ tell: v.literal('ended'), connection: count, refusal: v.optional(v.string()) }),
     v.object({
       tell: v.literal('members'),
-      places: v.array(v.object({ port, isFrozen: v.boolean() })),
+      places: v.array(
+        v.object({ port, isFrozen: v.boolean(), process: v.exactOptional(portProcess) }),
+      ),
+      terminated: v.exactOptional(v.array(count)),
       addresses: v.exactOptional(v.array(v.object({ url: v.string(), port }))),
       silent: v.array(count),
       requestBytesMax: count,

@@ -99,6 +99,12 @@ export function killMember(
   endMember(core, slot, 'dead', event);
 }
 
+/** Sends SIGTERM to a member's process. */
+export function terminateMember(slot: SimMember, cause: EventId): void {
+  slot.terminatedAs = slot.startedAs;
+  slot.inbox.push({ type: 'terminate', cause });
+}
+
 /** Arms a crash point, so that the member dies the next time it gets there. */
 export function armMember(
   core: SimState,

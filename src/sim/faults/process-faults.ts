@@ -30,6 +30,7 @@ import {
   freezeClient,
   freezeMember,
   killMember,
+  terminateMember,
   thawClient,
   thawMember,
 } from '#sim/faults/process-control.ts';
@@ -114,7 +115,7 @@ const kill = defineFault({
     if (at === undefined)
       return planEach(core, refs, 'kill', isRunning, 'is not running', (target, cause) => {
         if (target.type === 'client') killClient(core, target.client, cause);
-        else if (term === true) target.slot.inbox.push({ type: 'terminate', cause });
+        else if (term === true) terminateMember(target.slot, cause);
         else killMember(core, target.slot, powerLoss, cause);
       });
     if (!isCrashPoint(at))
@@ -191,6 +192,8 @@ const restart = defineFault({
       'restart',
       (slot) => checkRestart(slot, command.etcd),
       (slot, cause) => {
+        // To real clients, an upgrade is a graceful stop.
+        if (slot.life === 'up') slot.terminatedAs = slot.startedAs;
         if (slot.life === 'up' || slot.life === 'frozen') killMember(core, slot, false, cause);
         restartSimMember(core, slot, cause, command.etcd);
       },

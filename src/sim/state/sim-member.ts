@@ -93,6 +93,11 @@ export interface SimMember {
   restores?: number;
   /** The simulator's start count at this member's last start, or 0 if it never started. */
   startedAs: number;
+  /**
+   * The `startedAs` of its last process that began a graceful shutdown, or 0. Only the real client
+   * ports depend on it. Absent in older checkpoints.
+   */
+  terminatedAs?: number;
   /** The cluster membership last reported by the process. */
   cluster: RemoteCluster | undefined;
   life: MemberLife;
@@ -146,6 +151,7 @@ const simMemberFrom = (from: SimMember): SimMember => ({
   databases: from.databases ?? {},
   restores: from.restores ?? 0,
   startedAs: from.startedAs,
+  terminatedAs: from.terminatedAs ?? 0,
   cluster: from.cluster,
   life: from.life,
   crash: from.crash,

@@ -86,7 +86,8 @@ type Status = Pick<ApiError, 'code' | 'message'>;
  * The gateway variant. 3.4 and 3.5 use grpc-gateway v1, and 3.6 uses v2. Debian builds 3.5 with an
  * early v2, whose JSON has a space after each comma (the library's spacing depends on the build).
  */
-export type GatewayRelease = '3.4' | '3.5' | '3.5 of Debian' | '3.6';
+export const GATEWAY_RELEASES = ['3.4', '3.5', '3.5 of Debian', '3.6'] as const;
+export type GatewayRelease = (typeof GATEWAY_RELEASES)[number];
 
 /** Returns whether the release uses grpc-gateway v2. */
 export const isGateway2 = (gateway: GatewayRelease): boolean =>

@@ -30,7 +30,7 @@ export function httpDate(millis: number): string {
 }
 
 /** Headers added to every response on the client port. */
-const CORS: readonly Header[] = [
+export const CORS: readonly Header[] = [
   ['Access-Control-Allow-Headers', 'accept, content-type, authorization'],
   ['Access-Control-Allow-Methods', 'POST, GET, OPTIONS, PUT, DELETE'],
   ['Access-Control-Allow-Origin', '*'],

@@ -105,7 +105,7 @@ export class PutClient {
   #receive({ type, flags, streamId, payload }: Frame): void {
     if (this.#socket.destroyed) return;
     if (type === FrameType.Headers) {
-      const status = this.#decoder.decode(payload).get('grpc-status');
+      const status = new Map(this.#decoder.decode(payload)).get('grpc-status');
       if ((flags & Flag.EndStream) !== 0)
         this.#done(status === '0' ? undefined : new Error(`a put ended with status ${status}`));
     } else if (type === FrameType.Settings || type === FrameType.Ping) {

@@ -142,7 +142,7 @@ export async function runHeadless(given: HeadlessArguments, hooks?: RunHooks): P
       : { trace: { block: (bytes: Uint8Array) => writeFileSync(descriptor, bytes) } }),
     ...hooks?.setup,
   });
-  const interruption = onInterruption(() => cluster.stop());
+  const interruption = onInterruption(() => cluster.shutDown());
   const run = cluster.play(() => {
     if (given.file !== undefined)
       announce(

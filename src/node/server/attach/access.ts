@@ -11,6 +11,8 @@ export interface Access {
   readonly ca?: Buffer | undefined;
   readonly cert?: Buffer | undefined;
   readonly key?: Buffer | undefined;
+  /** As in Go, any certificate in `ca` is a trust anchor, and not only a self-signed root. */
+  readonly allowPartialTrustChain?: true;
 }
 
 const PEM_CERTIFICATE = /-----BEGIN (?:TRUSTED |X509 )?CERTIFICATE-----/;
@@ -26,7 +28,12 @@ export function readAccess({ ca, cert, key }: Pick<AttachQuery, 'ca' | 'cert' | 
   if (ca !== '' && !PEM_CERTIFICATE.test(ca))
     throw new Error('the CA file contains no certificate in PEM format');
   const pem = (text: string): Buffer | undefined => (text === '' ? undefined : Buffer.from(text));
-  const access = { ca: pem(ca), cert: pem(cert), key: pem(key) };
+  const access = {
+    ca: pem(ca),
+    cert: pem(cert),
+    key: pem(key),
+    allowPartialTrustChain: true,
+  } as const;
   createSecureContext(access);
   return access;
 }

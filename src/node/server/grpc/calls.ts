@@ -15,7 +15,8 @@ import {
   validateGrpcHeaders,
   timeoutMillis,
 } from '#node/server/grpc/headers.ts';
-import { encodeHeaders, type Headers } from '#node/server/http2/hpack.ts';
+import { encodeHeaders } from '#node/server/http2/hpack.ts';
+import type { Headers } from '#node/server/http2/request-headers.ts';
 import type { Http2Stream, StreamListener } from '#node/server/http2/stream.ts';
 
 /** Number of bytes by which etcd lets a gRPC message exceed `--max-request-bytes`. */
@@ -114,8 +115,11 @@ export class GrpcCall implements StreamListener {
   end(): void {
     if (this.#isOver || this.#isRequestComplete) return;
     if (this.#frames.hasPartialMessage) this.#end(Code.Unknown, 'unexpected EOF');
-    else if (this.#call === undefined) this.#open(EMPTY_BYTES, false);
-    else this.#call.halfClose();
+    else if (this.#call !== undefined) this.#call.halfClose();
+    // The handler of an existing method fails to read its request.
+    else if (this.#isUnary && methodByPath(this.#method) !== undefined)
+      this.#end(Code.Unknown, 'EOF');
+    else this.#open(EMPTY_BYTES, false);
   }
 
   #compressed(body: Buffer, max: number): void {

@@ -3,7 +3,7 @@
 import { goQuote } from '#base/text/go-quote.ts';
 import { Code } from '#etcd/api/errors.ts';
 import { CERTIFICATE_MARK } from '#etcd/server/contract/step.ts';
-import type { Headers } from '#node/server/http2/hpack.ts';
+import type { Headers } from '#node/server/http2/request-headers.ts';
 
 const HOUR = 3_600_000;
 const UNIT_MILLIS: Readonly<Record<string, number>> = {

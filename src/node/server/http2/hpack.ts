@@ -4,10 +4,7 @@ import { ConnectionError, ErrorCode } from '#node/server/http2/frame.ts';
 import { STATIC_TABLE } from '#node/server/http2/hpack-tables.ts';
 import { decodeHuffman } from '#node/server/http2/huffman.ts';
 
-type Field = readonly [name: string, value: string];
-
-/** Header values by name. A repeated header keeps its first value. */
-export type Headers = ReadonlyMap<string, string>;
+export type Field = readonly [name: string, value: string];
 
 /** The limit of Go's gRPC server. */
 export const HEADERS_BYTES_MAX = 16 * 1024 * 1024;
@@ -29,8 +26,8 @@ export class HeaderDecoder {
   #at = 0;
 
   /** @throws ConnectionError if the block is malformed or too long */
-  decode(block: Buffer): Headers {
-    const headers = new Map<string, string>();
+  decode(block: Buffer): readonly Field[] {
+    const fields: Field[] = [];
     let bytes = 0;
     this.#at = 0;
     while (this.#at < block.length) {
@@ -38,9 +35,9 @@ export class HeaderDecoder {
       if (field === undefined) continue;
       bytes += sizeOf(field);
       if (bytes > HEADERS_BYTES_MAX) throw malformed('the headers are too long');
-      if (!headers.has(field[0])) headers.set(field[0], field[1]);
+      fields.push(field);
     }
-    return headers;
+    return fields;
   }
 
   /** Reads one representation (section 6). Returns undefined for a table size update. */

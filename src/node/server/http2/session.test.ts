@@ -97,6 +97,16 @@ describe('HTTP/2 server', () => {
     expect(String(await buffer(stream))).toBe('abc');
   });
 
+  it('resets a malformed request, and serves the next one', async () => {
+    const malformed = encodeFrame(FrameType.Headers, Flag.EndHeaders, 1, encodeHeaders({ A: 'b' }));
+    const next = encodeFrame(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, 3);
+    const frames = await exchange([PREFACE, SETTINGS, malformed, dataFrame('x'), next]);
+    expect(frames.filter(({ streamId }) => streamId === 1)).toEqual([
+      { type: FrameType.Reset, flags: 0, streamId: 1, payload: uint32(ErrorCode.Protocol) },
+    ]);
+    expect(frames.at(-1)).toMatchObject({ type: FrameType.Headers, streamId: 3 });
+  });
+
   it('transfers long headers with every printable character', async () => {
     const session = dial(await listen(), { settings: { headerTableSize: 0 } });
     // The padding makes Huffman coding worthwhile for the client.

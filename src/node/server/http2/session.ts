@@ -8,6 +8,7 @@
  */
 
 import type { Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
 
 import {
   ConnectionError,
@@ -23,14 +24,10 @@ import {
   uint32,
   type Frame,
 } from '#node/server/http2/frame.ts';
-import {
-  HEADERS_BYTES_MAX,
-  HeaderDecoder,
-  NO_DYNAMIC_TABLE,
-  type Headers,
-} from '#node/server/http2/hpack.ts';
+import { HEADERS_BYTES_MAX, HeaderDecoder, NO_DYNAMIC_TABLE } from '#node/server/http2/hpack.ts';
 import { Output } from '#node/server/http2/output.ts';
 import { PingLimit } from '#node/server/http2/pings.ts';
+import { readRequestHeaders, type Headers } from '#node/server/http2/request-headers.ts';
 import { Http2Stream, type StreamListener, type StreamOwner } from '#node/server/http2/stream.ts';
 import type { Gate } from '#node/server/http2/gate.ts';
 
@@ -76,6 +73,7 @@ export class Http2Session implements StreamOwner {
   readonly blocked = new Set<Http2Stream>();
   readonly #output: Output;
   readonly #accept: Accept;
+  readonly #isSecure: boolean;
   readonly #frames = new FrameSplitter(PREFACE, (frame) => this.#receive(frame));
   readonly #decoder = new HeaderDecoder();
   readonly #pings = new PingLimit();
@@ -87,11 +85,13 @@ export class Http2Session implements StreamOwner {
   #partialBlock: PartialBlock | undefined;
   #hasSentHeaders = false;
   #hasFailed = false;
+  #isGoingAway = false;
 
   /** @param accept called for each request */
   constructor(socket: Socket, gate: Gate, accept: Accept) {
     this.#output = new Output(socket, gate);
     this.#accept = accept;
+    this.#isSecure = socket instanceof TLSSocket;
     this.#output.add(encodeFrame(FrameType.Settings, 0, 0, SETTINGS));
     this.#growWindow(0, WINDOW_BYTES - DEFAULT_WINDOW_BYTES);
     socket.on('data', (data) => this.read(data));
@@ -109,10 +109,26 @@ export class Http2Session implements StreamOwner {
     } catch (error) {
       if (!(error instanceof ConnectionError)) throw error;
       this.#hasFailed = true;
-      const reason = [uint32(this.#lastStreamId), uint32(error.code), Buffer.from(error.message)];
-      this.#output.add(encodeFrame(FrameType.GoAway, 0, 0, Buffer.concat(reason)));
-      this.#output.close();
+      this.#sendGoAway(error.code, error.message);
+      this.close();
     }
+  }
+
+  /** Ends the open streams, and tells the client that new ones will be ignored (section 6.8). */
+  goAway(): void {
+    this.#isGoingAway = true;
+    for (const stream of this.#streams.values()) stream.cutShort();
+    this.#sendGoAway(ErrorCode.None, '');
+  }
+
+  /** Closes the connection after the output so far. */
+  close(): void {
+    this.#output.close();
+  }
+
+  #sendGoAway(code: number, message: string): void {
+    const payload = [uint32(this.#lastStreamId), uint32(code), Buffer.from(message)];
+    this.#output.add(encodeFrame(FrameType.GoAway, 0, 0, Buffer.concat(payload)));
   }
 
   /** Sends the output that was held back, or holds it again if the connection is still silent. */
@@ -206,7 +222,7 @@ export class Http2Session implements StreamOwner {
   #receiveHeaders(frame: Frame, block: Buffer): void {
     const { streamId } = frame;
     check(streamId % 2 === 1, ErrorCode.Protocol, "a client's stream ID must be odd");
-    const headers = this.#decoder.decode(block);
+    const fields = this.#decoder.decode(block);
     const isLast = (frame.flags & Flag.EndStream) !== 0;
     if (streamId <= this.#lastStreamId) {
       // A second block holds trailers, which gRPC requests do not use. Only their flag matters.
@@ -214,6 +230,12 @@ export class Http2Session implements StreamOwner {
       return;
     }
     this.#lastStreamId = streamId;
+    if (this.#isGoingAway) return;
+    const headers = readRequestHeaders(fields, this.#isSecure);
+    if (headers === undefined)
+      return this.#output.add(
+        encodeFrame(FrameType.Reset, 0, streamId, uint32(ErrorCode.Protocol)),
+      );
     const stream = new Http2Stream(streamId, this.#initialSendWindow, this);
     this.#streams.set(streamId, stream);
     stream.isRequestComplete = isLast;

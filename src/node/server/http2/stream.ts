@@ -8,6 +8,10 @@ import {
   encodeFrame,
   uint32,
 } from '#node/server/http2/frame.ts';
+import { encodeHeaders } from '#node/server/http2/hpack.ts';
+
+const EMPTY_RESPONSE = encodeHeaders({ ':status': 200, 'content-length': 0 });
+const NO_TRAILERS = Buffer.alloc(0);
 
 /** Receives the events of a request. */
 export interface StreamListener {
@@ -47,6 +51,7 @@ export class Http2Stream {
   isRequestComplete = false;
   readonly #unsent: Unsent[] = [];
   #trailers: Buffer | undefined;
+  #hasResponded = false;
 
   constructor(id: number, sendWindow: number, owner: StreamOwner) {
     this.id = id;
@@ -56,6 +61,7 @@ export class Http2Stream {
 
   /** Sends the response's encoded headers. */
   respond(headers: Buffer): void {
+    this.#hasResponded = true;
     this.#owner.sendHeaders(this.id, headers, 0);
   }
 
@@ -69,6 +75,13 @@ export class Http2Stream {
   end(trailers: Buffer): void {
     this.#trailers = trailers;
     this.resume();
+  }
+
+  /** Ends the response as Go's HTTP server does when a handler returns: without trailers. */
+  cutShort(): void {
+    if (this.#trailers !== undefined) return;
+    this.listener?.abort();
+    this.end(this.#hasResponded ? NO_TRAILERS : EMPTY_RESPONSE);
   }
 
   /** Sends as much as the windows allow. */
@@ -90,7 +103,9 @@ export class Http2Stream {
     }
     owner.blocked.delete(this);
     if (this.#trailers === undefined) return;
-    owner.sendHeaders(this.id, this.#trailers, Flag.EndStream);
+    if (this.#trailers === NO_TRAILERS)
+      owner.send(encodeFrame(FrameType.Data, Flag.EndStream, this.id));
+    else owner.sendHeaders(this.id, this.#trailers, Flag.EndStream);
     // As in Go's server, this tells the client to stop sending (section 8.1).
     if (!this.isRequestComplete)
       owner.send(encodeFrame(FrameType.Reset, 0, this.id, uint32(ErrorCode.None)));

@@ -121,12 +121,15 @@ export class PageConnection {
         this.#silent = new Set(message.silent);
         this.#requestBytesMax = message.requestBytesMax;
         this.#addresses = message.addresses ?? [];
-        this.#update(message.places);
+        this.#update(message.places, message.terminated);
     }
   }
 
-  #update(places: readonly MemberPlace[]): void {
-    this.#ports.update(places.filter(({ port }) => this.#allowed.includes(port)));
+  #update(places: readonly MemberPlace[], terminated?: readonly number[]): void {
+    this.#ports.update(
+      places.filter(({ port }) => this.#allowed.includes(port)),
+      terminated,
+    );
     const ports = places.map(({ port }) => port);
     if (ports.join() === this.#reported) return;
     this.#reported = ports.join();

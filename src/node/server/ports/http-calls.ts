@@ -6,8 +6,17 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
 import { Code } from '#etcd/api/errors.ts';
+import {
+  errorBody,
+  gatewayMethod,
+  gatewayStatus,
+  streamErrorLine,
+  type GatewayRelease,
+} from '#etcd/api/json/gateway.ts';
+import { CORS } from '#etcd/server/responses/http-head.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import type { CallHandle, Connection } from '#node/server/connection.ts';
+import { shutdownError } from '#node/server/ports/gateway-shutdown.ts';
 import { processMetrics } from '#node/server/ports/process-metrics.ts';
 
 /** Allowance for base64 and field names. */
@@ -19,7 +28,8 @@ const TRAILER = 'Grpc-Trailer-Content-Type';
 /** A request target may be an absolute URL, as in proxy requests. */
 const AUTHORITY = /^https?:\/\/[^/?]*/i;
 
-const METRICS_PATH = /^\/metrics(\?|$)/;
+const pathOf = ({ url = '' }: IncomingMessage): string =>
+  url.replace(AUTHORITY, '').split('?', 1).join();
 
 /** Converts Node's flat list of raw headers to name-value pairs. */
 const pairsOf = (raw: readonly string[]): readonly (readonly [string, string])[] =>
@@ -71,7 +81,7 @@ export function serveHttp(
 
 /** The page is too long for a `Content-Length`, so text can be appended to it. */
 const isMetricsPage = ({ req, statusCode }: ServerResponse): boolean =>
-  statusCode === 200 && METRICS_PATH.test((req.url ?? '').replace(AUTHORITY, ''));
+  statusCode === 200 && pathOf(req) === '/metrics';
 
 function respond(response: ServerResponse, event: CallEvent, take: (bytes: number) => void): void {
   if (event.type === 'http-head') {
@@ -93,6 +103,23 @@ function respond(response: ServerResponse, event: CallEvent, take: (bytes: numbe
     if (response.headersSent) response.destroy();
     else refuse(response, event.message, event.code);
   }
+}
+
+/** Fails an open gateway call because its member shuts down. Other requests get no response. */
+export function endForShutdown(
+  response: ServerResponse,
+  gateway: GatewayRelease,
+  isSecure: boolean,
+): void {
+  const method = gatewayMethod(pathOf(response.req));
+  if (method === undefined) return;
+  const error = shutdownError(gateway, isSecure, response.headersSent);
+  if (!response.headersSent) {
+    response.statusCode = gatewayStatus(error.code, gateway);
+    for (const [name, value] of CORS) response.setHeader(name, value);
+    response.setHeader('Content-Type', 'application/json').setHeader('Connection', 'close');
+  }
+  response.end((method.kind === 'unary' ? errorBody : streamErrorLine)(error, gateway));
 }
 
 /** Responds with an error in the JSON gateway's format. */

@@ -11,11 +11,12 @@ import {
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 
+import type { GatewayRelease } from '#etcd/api/json/gateway.ts';
 import { Connection, type Backend } from '#node/server/connection.ts';
 import { GatedStream } from '#node/server/ports/gated-stream.ts';
 import { GrpcCall } from '#node/server/grpc/calls.ts';
 import { Http2Session } from '#node/server/http2/session.ts';
-import { serveHttp } from '#node/server/ports/http-calls.ts';
+import { endForShutdown, serveHttp } from '#node/server/ports/http-calls.ts';
 import { TlsAcceptor } from '#node/server/tls/acceptor.ts';
 import type { ServerTls } from '#node/server/tls/load.ts';
 
@@ -38,6 +39,17 @@ const HEADERS_BYTES_MAX = 1024 * 1024;
  */
 const PROBE_PATH = /^\/(version|health|metrics)(\?|$)/;
 
+/** How long Go's HTTP/2 server keeps a connection open after GOAWAY. */
+const LINGER_MILLIS = 1000;
+
+/** An open connection whose protocol is known. */
+interface Served {
+  readonly connection: Connection;
+  readonly stream: GatedStream | Http2Session;
+  /** The response to its latest HTTP/1 request. */
+  response?: ServerResponse;
+}
+
 /** Mutable; open until {@link MemberPort.close}. */
 export class MemberPort {
   readonly port: number;
@@ -48,12 +60,10 @@ export class MemberPort {
   /** Connections with output that is held back. */
   readonly #holding = new Set<GatedStream | Http2Session>();
   readonly #connectionsMax: number;
-  readonly #byStream = new WeakMap<Duplex, Connection>();
-  /** The response to a connection's latest request, if that was for a {@link PROBE_PATH}. */
-  readonly #probes = new WeakMap<Duplex, ServerResponse>();
-  /** Open connections whose protocol is known. */
-  #served = 0;
+  readonly #byStream = new WeakMap<Duplex, Served>();
+  readonly #served = new Map<Socket, Served>();
   #isFrozen = false;
+  #closed: Promise<void> | undefined;
 
   private constructor(
     port: number,
@@ -74,11 +84,10 @@ export class MemberPort {
       maxHeaderSize: HEADERS_BYTES_MAX,
     };
     this.#http = createHttpServer(options, (request, response) => {
-      const connection = this.#byStream.get(request.socket);
-      if (PROBE_PATH.test(request.url ?? '')) this.#probes.set(request.socket, response);
-      else this.#probes.delete(request.socket);
-      if (connection === undefined) response.destroy();
-      else serveHttp(request, response, connection);
+      const served = this.#byStream.get(request.socket);
+      if (served === undefined) return void response.destroy();
+      served.response = response;
+      serveHttp(request, response, served.connection);
     });
     this.#http.maxHeadersCount = 0; // unlimited; by default Node drops headers silently
     Object.assign(this.#http, { httpAllowHalfOpen: true }); // missing from Node's types
@@ -125,7 +134,41 @@ export class MemberPort {
   /** Stops listening and closes all open connections. */
   close(): Promise<void> {
     for (const socket of this.#sockets) socket.destroy();
-    return new Promise((resolve) => this.#server.close(() => resolve()));
+    return this.#stopListening();
+  }
+
+  /**
+   * Stops listening and ends the connections as etcd does after SIGTERM. It does not wait for open
+   * calls, because closing the listener stops its gRPC server (server/embed/serve.go).
+   */
+  async shutDown(gateway: GatewayRelease): Promise<void> {
+    const closed = this.#stopListening();
+    const isSecure = this.#tls !== undefined;
+    // With TLS, a served socket wraps an accepted one.
+    const served = new Set(Array.from(this.#served.keys(), ({ remotePort }) => remotePort));
+    for (const socket of this.#sockets) if (!served.has(socket.remotePort)) socket.destroy();
+    for (const [socket, { connection, stream, response }] of this.#served) {
+      const isSilent = this.#isFrozen || connection.isSilent;
+      connection.close();
+      if (isSilent) socket.destroy();
+      else if (stream instanceof GatedStream) {
+        if (response?.writableEnded === false) endForShutdown(response, gateway, isSecure);
+        // A response is written in several turns.
+        if (response?.writableEnded === true && !response.writableFinished)
+          response.once('finish', () => socket.destroySoon());
+        else socket.destroySoon();
+      }
+      // With TLS, gRPC runs inside Go's HTTP server, which shuts down in an orderly way.
+      else if (isSecure) stream.goAway();
+      else stream.close();
+    }
+    const timer = setTimeout(() => void this.close(), LINGER_MILLIS);
+    await closed;
+    clearTimeout(timer);
+  }
+
+  #stopListening(): Promise<void> {
+    return (this.#closed ??= new Promise((resolve) => this.#server.close(() => resolve())));
   }
 
   #accept(socket: Socket, backend: Backend): void {
@@ -160,7 +203,7 @@ export class MemberPort {
       address: `${socket.remoteAddress ?? HOST}:${socket.remotePort ?? 0}`,
     };
     const connection = new Connection(backend, about, () => socket.destroy());
-    if (this.#served >= this.#connectionsMax)
+    if (this.#served.size >= this.#connectionsMax)
       connection.refuse(`a member has at most ${this.#connectionsMax} connections`);
     const gate = {
       isSilent: () => this.#isFrozen || connection.isSilent,
@@ -169,21 +212,23 @@ export class MemberPort {
     const stream: GatedStream | Http2Session = isHttp2
       ? new Http2Session(socket, gate, (call, headers) => new GrpcCall(call, headers, connection))
       : new GatedStream(socket, prefix, gate);
-    this.#served++;
+    const served: Served = { connection, stream };
+    this.#served.set(socket, served);
     // This runs before the session aborts its streams, so that they send no input after the close.
     socket.prependListener('close', () => {
-      this.#served--;
+      this.#served.delete(socket);
       this.#holding.delete(stream);
       connection.close();
     });
     if (stream instanceof Http2Session) return stream.read(prefix);
     stream.on('error', () => undefined); // A `close` event follows.
-    this.#byStream.set(stream, connection);
+    this.#byStream.set(stream, served);
     this.#http.emit('connection', stream);
     stream.on('end', () => {
-      const probe = this.#probes.get(stream);
-      if (probe === undefined || probe.writableFinished) stream.end();
-      else probe.once('close', () => stream.end());
+      const { response } = served;
+      if (response?.writableFinished === false && PROBE_PATH.test(response.req.url ?? ''))
+        response.once('close', () => stream.end());
+      else stream.end();
     });
   }
 }

@@ -3,7 +3,7 @@
  * exists.
  */
 
-import type { MemberPlace } from '#sim/external-clients/member-ports.ts';
+import type { MemberPlace, PortProcess } from '#sim/external-clients/member-ports.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { MemberPort } from '#node/server/ports/member-port.ts';
 import type { ServerTls } from '#node/server/tls/load.ts';
@@ -17,6 +17,8 @@ export class MemberPorts {
   readonly #open = new Map<number, MemberPort>();
   /** Ports that are being closed. */
   readonly #closing = new Map<number, Promise<void>>();
+  /** Ports that have stopped listening, but whose connections are still ending. */
+  readonly #draining = new Map<MemberPort, Promise<void>>();
   #places: readonly MemberPlace[] = [];
 
   /** @param failed called when a port cannot be opened */
@@ -26,8 +28,13 @@ export class MemberPorts {
     this.#failed = failed;
   }
 
-  /** Opens, closes and freezes ports to match the members. */
-  update(places: readonly MemberPlace[]): void {
+  /**
+   * Opens, closes and freezes ports to match the members.
+   * @param terminated the IDs of processes whose ports close gracefully
+   */
+  update(places: readonly MemberPlace[], terminated: readonly number[] = []): void {
+    for (const { port, process } of this.#places)
+      if (process !== undefined && terminated.includes(process.id)) this.#shutDown(port, process);
     this.#places = places;
     for (const port of Array.from(this.#ports.keys()))
       if (!places.some((place) => place.port === port)) void this.#closePort(port);
@@ -51,10 +58,32 @@ export class MemberPorts {
     return ports.flatMap((open) => open?.port ?? []).toSorted((a, b) => a - b);
   }
 
+  /** Closes all ports gracefully, and waits until their connections have ended. */
+  async shutDown(): Promise<void> {
+    this.update(
+      [],
+      this.#places.flatMap(({ process }) => process?.id ?? []),
+    );
+    await Promise.all(this.#draining.values());
+  }
+
   /** Closes all ports and their connections. */
   async close(): Promise<void> {
+    for (const port of this.#draining.keys()) void port.close();
     await Promise.all(Array.from(this.#ports.keys(), (port) => this.#closePort(port)));
-    await Promise.all(this.#closing.values());
+    await Promise.all([...this.#closing.values(), ...this.#draining.values()]);
+  }
+
+  /** The port is free at once, so the next process does not have to wait for the connections. */
+  #shutDown(port: number, { gateway }: PortProcess): void {
+    const open = this.#open.get(port);
+    if (open === undefined) return;
+    this.#open.delete(port);
+    this.#ports.delete(port);
+    this.#draining.set(
+      open,
+      open.shutDown(gateway).then(() => void this.#draining.delete(open)),
+    );
   }
 
   async #listen(port: number): Promise<MemberPort | undefined> {

@@ -79,6 +79,15 @@ describe('gRPC', () => {
       '13',
       'grpc: error unmarshalling request: unexpected EOF',
     ],
+    [
+      'a call without a message',
+      LeaseService.LeaseGrant.path,
+      Buffer.alloc(0),
+      {},
+      200,
+      '2',
+      'EOF',
+    ],
     ['half a message', RANGE, frameMessage(getA).subarray(0, 6), {}, 200, '2', 'unexpected EOF'],
     [
       'what is compressed in another way',

@@ -17,15 +17,8 @@ export const OPENSSL: Prerequisite = {
  * LibreSSL, which macOS ships as openssl, may write explicit curve parameters by default, and TLS
  * rejects those.
  */
-const NEW_KEY = [
-  '-newkey',
-  'ec',
-  '-pkeyopt',
-  'ec_paramgen_curve:prime256v1',
-  '-pkeyopt',
-  'ec_param_enc:named_curve',
-  '-nodes',
-];
+const NEW_KEY =
+  '-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -pkeyopt ec_param_enc:named_curve -nodes';
 
 export interface Certificates {
   readonly folder: string;
@@ -34,47 +27,46 @@ export interface Certificates {
   readonly key: string;
 }
 
+export interface CertificateRequest {
+  /** The files are `NAME.crt` and `NAME.key`. */
+  readonly name: string;
+  /** The default is the name. */
+  readonly commonName?: string;
+  /** The name of an earlier certificate. Without it, the certificate is self-signed. */
+  readonly issuer?: string;
+  /** Lines in OpenSSL's configuration format. */
+  readonly extensions: readonly string[];
+  readonly serial?: number;
+  readonly days?: number;
+}
+
+export const CA_EXTENSION = 'basicConstraints=critical,CA:TRUE';
+
+export function issueCertificate(folder: string, request: CertificateRequest): void {
+  const { name, commonName = name, issuer, extensions, serial = 1, days = 2 } = request;
+  const openssl = (args: string): unknown =>
+    execFileSync(PROGRAM, args.split(' '), { cwd: folder, stdio: 'ignore' });
+  writeFileSync(join(folder, 'extensions'), `${extensions.join('\n')}\n`);
+  openssl(`req ${NEW_KEY} -keyout ${name}.key -out request -subj /CN=${commonName}`);
+  const signer =
+    issuer === undefined ? `-signkey ${name}.key` : `-CA ${issuer}.crt -CAkey ${issuer}.key`;
+  const fields = `-set_serial ${serial} -days ${days} -extfile extensions`;
+  openssl(`x509 -req -sha256 -in request -out ${name}.crt ${signer} ${fields}`);
+}
+
 /** Generates the certificates in a temporary folder, which the caller must remove. */
 export function makeCertificates(commonName = 'own'): Certificates {
   const folder = mkdtempSync(join(tmpdir(), 'certificates-'));
   const file = (name: string): string => join(folder, name);
-  const openssl = (...args: readonly string[]): unknown =>
-    execFileSync(PROGRAM, args, { stdio: 'ignore' });
-  writeFileSync(
-    file('extensions'),
-    'subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n',
-  );
-  const [ca, caKey, cert, key, request] = ['ca.crt', 'ca.key', 'own.crt', 'own.key', 'own.csr'].map(
-    file,
-  ) as [string, string, string, string, string]; // `map` preserves the length.
-  openssl(
-    'req',
-    '-x509',
-    ...NEW_KEY,
-    '-keyout',
-    caKey,
-    '-out',
-    ca,
-    '-subj',
-    '/CN=authority',
-    '-days',
-    '2',
-  );
-  openssl('req', ...NEW_KEY, '-keyout', key, '-out', request, '-subj', `/CN=${commonName}`);
-  const signed = [
-    '-CA',
-    ca,
-    '-CAkey',
-    caKey,
-    '-set_serial',
-    '1',
-    '-days',
-    '2',
-    '-extfile',
-    file('extensions'),
-  ];
-  openssl('x509', '-req', '-in', request, '-out', cert, ...signed);
-  return { folder, ca, cert, key };
+  issueCertificate(folder, {
+    name: 'ca',
+    commonName: 'authority',
+    extensions: [CA_EXTENSION, 'subjectKeyIdentifier=hash'],
+    serial: 1000,
+  });
+  const extensions = ['subjectAltName=IP:127.0.0.1', 'extendedKeyUsage=serverAuth,clientAuth'];
+  issueCertificate(folder, { name: 'own', commonName, issuer: 'ca', extensions });
+  return { folder, ca: file('ca.crt'), cert: file('own.crt'), key: file('own.key') };
 }
 
 /** Writes a revocation list of the CA with these serial numbers in hex, and returns its path. */

@@ -18,7 +18,11 @@ export interface Reply<Response> {
 
 const MESSAGE_MAX = 64 * 1024 * 1024;
 /** Tests should meet the server's limits, not the client's. */
-const OPTIONS = { maxSessionMemory: 1000, maxSendHeaderBlockLength: MESSAGE_MAX };
+const OPTIONS = {
+  maxSessionMemory: 1000,
+  maxSendHeaderBlockLength: MESSAGE_MAX,
+  rejectUnauthorized: false,
+};
 
 /** An open gRPC stream. */
 export class GrpcStream<Request, Response> {

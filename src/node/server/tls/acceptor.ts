@@ -3,14 +3,15 @@
  * calls that carry the client's name, just as it does after a simulated handshake.
  */
 
-import { constants } from 'node:crypto';
 import type { Socket } from 'node:net';
-import { createServer, type DetailedPeerCertificate, type Server, type TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
 
 import { CERTIFICATE_MARK, certificateToken } from '#etcd/server/contract/step.ts';
 import type { ExternalInput } from '#sim/external-clients/input.ts';
 import type { Backend } from '#node/server/connection.ts';
+import { readCertificate, type Certificate } from '#node/server/tls/certificate.ts';
 import type { ServerTls } from '#node/server/tls/load.ts';
+import { verifyClient } from '#node/server/tls/verify.ts';
 
 /**
  * In order of preference. Our HTTP/2 server handles only gRPC, whose clients offer nothing but h2.
@@ -36,47 +37,58 @@ const withClientName = (backend: Backend, name: string): Backend => ({
   },
 });
 
-function isRevoked(certificate: DetailedPeerCertificate, revoked: ReadonlySet<bigint>): boolean {
-  if (revoked.has(BigInt(`0x${certificate.serialNumber.replace('-', '')}`))) return true;
-  // A root is its own issuer. Clients do not send it, so etcd does not check it.
-  const issuer: DetailedPeerCertificate | undefined = certificate.issuerCertificate;
-  return issuer !== undefined && issuer.issuerCertificate !== issuer && isRevoked(issuer, revoked);
+/** Returns the certificates that the client sent, starting with its own. */
+function sentCertificates(socket: TLSSocket): readonly Certificate[] {
+  const sent: Certificate[] = [];
+  for (let next = socket.getPeerX509Certificate(); next; next = next.issuerCertificate)
+    sent.push(readCertificate(next));
+  return sent;
 }
+
+/** Returns why a client's certificate is rejected, or undefined if it is accepted. */
+function certificateRejection(
+  socket: TLSSocket,
+  { anchors, revoked }: ServerTls,
+): string | undefined {
+  const sent = sentCertificates(socket);
+  const [client, ...intermediates] = sent;
+  if (client === undefined) return 'the client sent no certificate';
+  // etcd looks up only the certificates that were sent.
+  const serial = sent
+    .map(({ x509 }) => x509.serialNumber.replace('-', ''))
+    .find((hex) => revoked.has(BigInt(`0x${hex}`)));
+  const error =
+    verifyClient(client, intermediates, anchors, Date.now()) ??
+    (serial && `certificate serial ${serial} revoked`);
+  const { subject, issuer } = client.x509;
+  // Node has no text for an empty name.
+  const quote = (name = ''): string => JSON.stringify(name.replaceAll('\n', ', '));
+  return error && `${error} (subject ${quote(subject)}, issuer ${quote(issuer)})`;
+}
+
+/** Receives each accepted connection, and the backend for its calls. */
+type Serve = (socket: Socket, backend: Backend) => void;
 
 /** Mutable; performs the handshakes of one port. */
 export class TlsAcceptor {
-  readonly #server: Server;
+  readonly #tls: ServerTls;
+  readonly #backend: Backend;
+  readonly #serve: Serve;
   /** Connections that arrived while the member was frozen. */
   readonly #waiting = new Set<Socket>();
   #isFrozen = false;
 
-  /** @param serve receives each accepted connection, and the backend for its calls */
-  constructor(tls: ServerTls, backend: Backend, serve: (socket: Socket, backend: Backend) => void) {
-    const requestCert = tls.context.ca !== undefined;
-    const options = {
-      ...tls.context,
-      requestCert,
-      ALPNProtocols: PROTOCOLS,
-      // Go does not renegotiate, and that could change the client's certificate.
-      secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
-    };
-    this.#server = createServer(options, (socket: TLSSocket) => {
-      socket.on('error', () => socket.destroy());
-      if (!requestCert) return serve(socket, backend);
-      const certificate = socket.getPeerCertificate(true);
-      if (isRevoked(certificate, tls.revoked)) return void socket.destroy();
-      // Go uses the last of several Common Names.
-      const name = tls.clientCertAuth ? [certificate.subject?.CN].flat().at(-1) : undefined;
-      serve(socket, name === undefined || name === '' ? backend : withClientName(backend, name));
-    });
-    this.#server.on('tlsClientError', (_error, socket) => socket.destroy());
+  constructor(tls: ServerTls, backend: Backend, serve: Serve) {
+    this.#tls = tls;
+    this.#backend = backend;
+    this.#serve = serve;
   }
 
   accept(socket: Socket): void {
     if (this.#isFrozen) {
       this.#waiting.add(socket);
       socket.once('close', () => this.#waiting.delete(socket));
-    } else this.#server.emit('connection', socket);
+    } else this.#handshake(socket);
   }
 
   /** The kernel still accepts connections for a frozen process, but no handshake follows. */
@@ -85,5 +97,44 @@ export class TlsAcceptor {
     if (isFrozen) return;
     for (const socket of this.#waiting) this.accept(socket);
     this.#waiting.clear();
+  }
+
+  /** `tls.Server` would apply OpenSSL's verdict. A bare socket only insists on a certificate. */
+  #handshake(plain: Socket): void {
+    const tls = this.#tls;
+    const requestCert = tls.anchors.length > 0;
+    const socket = new TLSSocket(plain, {
+      isServer: true,
+      secureContext: tls.context,
+      requestCert,
+      rejectUnauthorized: requestCert,
+      ALPNProtocols: PROTOCOLS,
+    });
+    const reject = (reason: string): void => {
+      this.#backend.warn?.(`rejected a TLS connection: ${reason}`);
+      socket.destroy();
+    };
+    // A client may also just leave, as a port probe does.
+    const leave = (): void => void socket.destroy();
+    socket.on('end', leave);
+    socket.on('error', (error: Error) => {
+      if ('reason' in error && typeof error.reason === 'string') reject(error.reason);
+      else socket.destroy();
+    });
+    socket.once('secure', () => {
+      socket.off('end', leave);
+      let rejection: string | undefined;
+      try {
+        rejection = requestCert ? certificateRejection(socket, tls) : undefined;
+      } catch (error) {
+        rejection = `malformed certificate: ${String(error)}`;
+      }
+      if (rejection !== undefined) return reject(rejection);
+      // Go uses the last of several Common Names.
+      const name = tls.clientCertAuth
+        ? [socket.getPeerCertificate().subject?.CN].flat().at(-1)
+        : '';
+      this.#serve(socket, name ? withClientName(this.#backend, name) : this.#backend);
+    });
   }
 }

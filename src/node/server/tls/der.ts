@@ -1,8 +1,9 @@
-/** Two X.509 operations that Node lacks: creating a certificate and reading a CRL (RFC 5280). */
+/** DER, and two X.509 operations that Node lacks: creating a certificate and reading a CRL. */
 
 import { generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto';
 
-const Tag = {
+export const Tag = {
+  Boolean: 0x01,
   Integer: 0x02,
   BitString: 0x03,
   OctetString: 0x04,
@@ -12,7 +13,9 @@ const Tag = {
   GeneralizedTime: 0x18,
   Sequence: 0x30,
   Set: 0x31,
+  Email: 0x81,
   DnsName: 0x82,
+  Uri: 0x86,
   IpAddress: 0x87,
   Version: 0xa0,
   Extensions: 0xa3,
@@ -71,13 +74,13 @@ export function selfSignedKeyPair(): { readonly cert: string; readonly key: stri
   };
 }
 
-interface Value {
+export interface Value {
   readonly tag: number;
   readonly content: Buffer;
 }
 
 /** Splits consecutive DER values. @throws RangeError if one is truncated */
-function decode(data: Buffer): readonly Value[] {
+export function decode(data: Buffer): readonly Value[] {
   const values: Value[] = [];
   for (let at = 0; at < data.length;) {
     const first = data.readUInt8(at + 1);
@@ -91,7 +94,7 @@ function decode(data: Buffer): readonly Value[] {
   return values;
 }
 
-function fieldsOf(value: Value | undefined): readonly Value[] {
+export function fieldsOf(value: Value | undefined): readonly Value[] {
   if (value?.tag !== Tag.Sequence) throw new RangeError('a sequence is missing');
   return decode(value.content);
 }

@@ -57,23 +57,36 @@ export function tlsOptionsOf(flags: FlagValues): TlsOptions | undefined {
 
 const VERSIONS = ['TLS1.2', 'TLS1.3'];
 
+/** Returns the name of an option in an error message. */
+export type NameOption = (option: keyof TlsOptions) => string;
+
+export const flagOf: NameOption = (option) =>
+  `--${option.replaceAll(/[A-Z]/g, '-$&').toLowerCase()}`;
+
 /** Returns why the options cannot be used together, if they cannot. Reads no files. */
-export function tlsOptionsError(options: TlsOptions): string | undefined {
+export function tlsOptionsError(
+  options: TlsOptions,
+  name: NameOption = flagOf,
+): string | undefined {
   const { certFile, keyFile, trustedCaFile, autoTls = false } = options;
   const { tlsMinVersion: min = 'TLS1.2', tlsMaxVersion: max = 'TLS1.3' } = options;
   if (autoTls && (certFile ?? keyFile ?? trustedCaFile) !== undefined)
-    return '--auto-tls cannot be combined with --cert-file, --key-file or --trusted-ca-file';
+    return `${name('autoTls')} cannot be combined with ${name('certFile')}, ${name('keyFile')} or ${name('trustedCaFile')}`;
   if (!autoTls && (certFile === undefined || keyFile === undefined))
-    return 'TLS needs both --cert-file and --key-file, or --auto-tls';
+    return `TLS needs both ${name('certFile')} and ${name('keyFile')}, or ${name('autoTls')}`;
   if (trustedCaFile === undefined && options.clientCertAuth === true)
-    return '--client-cert-auth needs --trusted-ca-file';
+    return `${name('clientCertAuth')} needs ${name('trustedCaFile')}`;
   if (trustedCaFile === undefined && options.clientCrlFile !== undefined)
-    return '--client-crl-file needs --trusted-ca-file';
-  for (const [name, version] of Object.entries({ min, max }))
+    return `${name('clientCrlFile')} needs ${name('trustedCaFile')}`;
+  for (const [option, version] of [
+    ['tlsMinVersion', min],
+    ['tlsMaxVersion', max],
+  ] as const)
     if (!VERSIONS.includes(version))
-      return `--tls-${name}-version must be TLS1.2 or TLS1.3, got ${JSON.stringify(version)}`;
-  if (min > max) return `--tls-min-version ${min} is higher than --tls-max-version ${max}`;
+      return `${name(option)} must be TLS1.2 or TLS1.3, got ${JSON.stringify(version)}`;
+  if (min > max)
+    return `${name('tlsMinVersion')} ${min} is higher than ${name('tlsMaxVersion')} ${max}`;
   if (min === 'TLS1.3' && options.cipherSuites !== undefined)
-    return '--cipher-suites cannot be used if only TLS1.3 is enabled';
+    return `${name('cipherSuites')} cannot be used if only TLS1.3 is enabled`;
   return undefined;
 }
