@@ -148,12 +148,12 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
 /** Returns Go's text for an HTTP status, or '' if it is unknown. */
 export const goHttpStatusText = (status: number): string => STATUS_TEXTS[status] ?? '';
 
-/** Returns the last line of a failed stream: `{"error":{…}}`. */
+/** Returns the last line of a failed stream. Only grpc-gateway v2 ends it with a newline. */
 export function streamErrorLine(error: Status, gateway: GatewayRelease): string {
   if (isGateway2(gateway))
     return `{"error":{"code":${error.code},"message":${goJsonString(error.message)}}}\n`;
   const status = gatewayStatus(error.code, gateway);
-  return `{"error":{"grpc_code":${error.code},"http_code":${status},"message":${goJsonString(error.message)},"http_status":${goJsonString(goHttpStatusText(status))}}}\n`;
+  return `{"error":{"grpc_code":${error.code},"http_code":${status},"message":${goJsonString(error.message)},"http_status":${goJsonString(goHttpStatusText(status))}}}`;
 }
 
 /**

@@ -258,7 +258,7 @@ describe('gateway', () => {
       '{"error":"etcdserver: key is not provided","code":3,"message":"etcdserver: key is not provided"}',
     );
     expect(streamErrorLine(ERRORS.NoLeader, '3.4')).toBe(
-      '{"error":{"grpc_code":14,"http_code":503,"message":"etcdserver: no leader","http_status":"Service Unavailable"}}\n',
+      '{"error":{"grpc_code":14,"http_code":503,"message":"etcdserver: no leader","http_status":"Service Unavailable"}}',
     );
   });
 });
