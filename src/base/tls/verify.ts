@@ -78,6 +78,10 @@ const checkKeyUsage = (
 ): CertificateError | undefined =>
   (host === undefined ? forClients : forServers) ? undefined : { type: 'usage' };
 
+/** Go also trusts a certificate that is itself among the authorities. */
+const isAnchor = ({ publicKey, serial }: Certificate, { authorities }: VerifyOptions): boolean =>
+  authorities.some((one) => one.publicKey === publicKey && one.serial === serial);
+
 /** Returns the first error that Go would report. */
 export const verifyLikeGo = (
   certificate: Certificate,
@@ -85,7 +89,7 @@ export const verifyLikeGo = (
 ): CertificateError | undefined =>
   checkValidity(certificate, demand.now) ??
   checkHostName(certificate, demand.host) ??
-  checkTrust(certificate, demand) ??
+  (isAnchor(certificate, demand) ? undefined : checkTrust(certificate, demand)) ??
   checkKeyUsage(certificate, demand);
 
 /**

@@ -223,6 +223,14 @@ describe('hostname verification', () => {
   });
 });
 
+it("trusts a peer's own certificate, but no other one from its CA", () => {
+  const lab = secureLab(`${CERT} --trusted-ca-file=client.pem`);
+  const put = (name: string): string =>
+    `${ctl} --cacert=server.pem --cert=${name}.pem --key=${name}-key.pem put a 1`;
+  expect(lab.line(put('client')).stdout).toBe('OK\n');
+  expect(lab.line(`${put('root')} --command-timeout=1s`).code).toBe(1);
+});
+
 describe('client certificates', () => {
   const lab = secureLab(`${CERT} --client-cert-auth --trusted-ca-file=ca.pem`);
   const as = (name: string): string =>
