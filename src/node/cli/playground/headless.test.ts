@@ -65,6 +65,20 @@ describe.each(['--save', '--trace'])('the file of %s', (flag) => {
   });
 });
 
+it('ends open calls gracefully when it gets SIGTERM', async () => {
+  const others = new Set(process.listeners('SIGTERM'));
+  const code = run('--json');
+  const findUrl = () => /"endpoints":\["([^"]+)/.exec(said)?.[1];
+  const url = await vi.waitUntil(findUrl, { timeout: 120_000 });
+  const body = '{"create_request":{"key":"YQ=="}}';
+  const watch = await fetch(`${url}/v3/watch`, { method: 'POST', body });
+  // A real signal would also stop the test runner.
+  for (const listener of process.listeners('SIGTERM'))
+    if (!others.has(listener)) listener('SIGTERM');
+  expect(await watch.text()).toContain('{"error":{"grpc_code":14,');
+  expect(await code).toBe(0);
+});
+
 describe('the command after a set-up', () => {
   const COUNT = `fetch(process.env.ETCDCTL_ENDPOINTS + '/v3/kv/range', { method: 'POST', body: '{"key":"AA==","range_end":"AA=="}' }).then((r) => r.json()).then((r) => process.exit(Number(r.count)))`;
 
