@@ -376,7 +376,7 @@ export interface LessonControls {
    */
   answerLesson(choice: string): Promise<void>;
   /**
-   * Advances to the next step, or finishes the lesson after the last one.
+   * Advances to the next step, or leaves the lesson after the last one.
    * @param from the step that the user saw. The call is ignored if the lesson has since moved on.
    */
   nextStep(from?: number): Promise<void>;
@@ -388,10 +388,13 @@ export interface LessonControls {
   attemptTask(lines: readonly string[]): Promise<void>;
   /** Demonstrates a solution to the current goal. */
   showWay(): Promise<void>;
-  /** Leaves the lesson, keeping the cluster and resuming playback. */
+  /**
+   * Leaves the lesson and returns to the cluster from before it. If the learner ran their own
+   * commands in the lesson's cluster, a `replaced` notice offers to switch back to it.
+   */
   leaveLesson(): Promise<void>;
   /**
-   * Leaves the lesson and stores its cluster in place of the tab's stored one. If the previous
+   * Leaves the lesson and keeps its cluster in place of the one from before it. If that
    * cluster had any work in it, a `replaced` notice offers to restore it.
    */
   keepLessonCluster(): Promise<void>;

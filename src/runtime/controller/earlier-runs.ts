@@ -41,9 +41,6 @@ const FIRST: RunEntry = { id: 0, given: [], instead: undefined };
 const isSame = (a: TimedCommand | undefined, b: TimedCommand | undefined): boolean =>
   a !== undefined && b !== undefined && equalBytes(encodePlain(a), encodePlain(b));
 
-const hasWork = ({ spec, branches }: StoredRun): boolean =>
-  spec.commands.length > 0 || (branches?.branches.length ?? 0) > 1;
-
 /** Mutable; owned by the session. */
 export class EarlierRuns {
   #left: readonly Earlier[] = [];
@@ -65,23 +62,6 @@ export class EarlierRuns {
     this.#place = { id: this.#next++, given, instead };
   }
 
-  /**
-   * Records that a lesson's run is kept. Returns the ID of the previous run if it has any work in
-   * it: the one that is displaced from storage, or else the one that the lesson replaced.
-   */
-  beginKept(given: readonly TimedCommand[], displaced: StoredRun | undefined): number | undefined {
-    if (displaced !== undefined && hasWork(displaced)) {
-      this.began([], undefined);
-      const present = { ...displaced.present, paused: true };
-      const id = this.leave({ stored: { ...displaced, present }, guarded: false });
-      this.began(given, id);
-      return id;
-    }
-    const before = this.#left.find(({ place }) => place.id === this.#place.instead);
-    this.began(given, before?.place.id);
-    return before !== undefined && hasWork(before.run.stored) ? before.place.id : undefined;
-  }
-
   /** Removes and returns a run so that it can be restored. Returns undefined if it was dropped. */
   take(id: number): Earlier | undefined {
     const found = this.#left.find(({ place }) => place.id === id);
@@ -92,6 +72,15 @@ export class EarlierRuns {
   /** Records that a run from `take` is current again. */
   markRestored({ place }: Earlier): void {
     this.#place = place;
+  }
+
+  /** Returns whether the current run has commands or branches that the user made. */
+  hasWork({ spec: { commands }, branches }: StoredRun): boolean {
+    const last = commands.length - 1;
+    return (
+      (last >= 0 && !isSame(commands[last], this.#place.given[last])) ||
+      (branches?.branches.length ?? 0) > 1
+    );
   }
 
   /** Returns whether the user has issued a command in this run that has not been undone. */

@@ -97,7 +97,7 @@ export function runControls(session: Session): RunControls {
       return { type: 'ok' };
     },
     openCopy: (text) => openCopy(session, text),
-    isTouched: async () => session.run !== undefined && session.earlier.isTouched(session.run),
+    isTouched: async () => session.isTouched,
     openRun: async (text) => {
       const read = parseSharedRun(text);
       if (read.type === 'error') return read;

@@ -102,7 +102,7 @@ export class RunManager {
     }
     if (linked?.type === 'error')
       this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
-    return this.#openStored();
+    return this.openStored();
   }
 
   /** Starts a shared run, in memory only. */
@@ -151,13 +151,15 @@ export class RunManager {
   }
 
   /** Reads the run in the tab's storage, without opening it. */
-  async readStored(): Promise<StoredResult> {
+  async #readStored(): Promise<StoredResult> {
     const unreadable = (error: unknown) => ({ type: 'broken', detail: String(error) }) as const;
     return (await this.#store?.load().catch(unreadable)) ?? { type: 'none' };
   }
 
-  async #openStored(): Promise<LiveRun> {
-    const stored = await this.readStored();
+  /** Opens the stored run, or a new one if there is none. */
+  async openStored(): Promise<LiveRun> {
+    this.#guarded = false;
+    const stored = await this.#readStored();
     if (this.#store === undefined || stored.type === 'none') return this.begin({});
     if (stored.type === 'run') {
       await this.#environment.loadCommands();
@@ -231,9 +233,8 @@ export class RunManager {
     return openNewRun(this.#setup(), spec, this.#guarded ? undefined : this.#store);
   }
 
-  /** Starts a lesson's cluster, in memory only. */
+  /** Starts a lesson's cluster, in memory only. This does not affect where later runs are kept. */
   startLesson(spec: RunSpec): LiveRun {
-    this.#guarded = true;
     this.#resetHistory();
     return openNewRun(this.#setup(), spec, undefined);
   }

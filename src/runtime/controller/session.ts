@@ -26,6 +26,8 @@ import type { BootOptions, Update } from '#protocol/controller.ts';
 
 /** Hooks for driving the run through a lesson (lesson-guide.ts). */
 export interface Guide {
+  /** Whether the learner has run commands that are not part of the lesson. */
+  readonly hasLearnerCommands: boolean;
   /** Called after time has advanced. */
   passed(): Promise<void>;
   /** Called after each step. Returns whether to pause there. */
@@ -53,6 +55,13 @@ export interface ManualControl {
   end(): void;
 }
 
+/** A run that was saved for undo. */
+interface LeftRun {
+  readonly id: number;
+  /** Whether the user would lose work with it. */
+  readonly touched: boolean;
+}
+
 /** Mutable; one per tab, owned by its controller. */
 export class Session {
   readonly environment: WorkerEnvironment;
@@ -69,8 +78,11 @@ export class Session {
   guide: Guide | undefined;
   /** Undefined unless a member is controlled manually. */
   decider: ManualControl | undefined;
-  /** The run most recently opened by a lesson. */
-  #ofLesson: LiveRun | undefined;
+  /**
+   * The user's own run, while a lesson's run is shown in its place. `left` is undefined if it had
+   * failed.
+   */
+  #setAside: { readonly left: LeftRun | undefined; readonly wasPlaying: boolean } | undefined;
   /** Export data of the run being opened, if it is a shared run. */
   #given: RunExport | undefined;
   #playing = false;
@@ -131,6 +143,12 @@ export class Session {
   /** Whether the engine has failed. Time stays stopped until another run starts. */
   get hasFailed(): boolean {
     return this.#failed;
+  }
+
+  /** Whether replacing the user's own run would replace any work, even if a lesson is open. */
+  get isTouched(): boolean {
+    if (this.#setAside !== undefined) return this.#setAside.left?.touched === true;
+    return this.#run !== undefined && this.earlier.isTouched(this.#run);
   }
 
   get #isRunning(): boolean {
@@ -198,8 +216,7 @@ export class Session {
   replace(next: () => Promise<LiveRun> | LiveRun, only?: LiveRun): Promise<void> {
     return this.turn(async () => {
       if (only !== undefined && only !== this.#run) return;
-      this.endLesson();
-      const left = await this.#leave();
+      const left = await this.#leaveOwnRun();
       const ahead = this.#run?.terminals.typedAhead;
       await this.#close();
       const run = await next();
@@ -215,57 +232,83 @@ export class Session {
 
   /** Replaces the current run permanently. */
   startOver(next: () => Promise<LiveRun> | LiveRun): Promise<void> {
-    return this.turn(async () => {
-      this.endLesson();
-      this.earlier.clear();
-      await this.#close();
-      await this.#install(await next());
-    });
+    return this.turn(() => this.#replaceForGood(next));
   }
 
-  /** Restores a replaced run at the time it was left. Must be called from the queue. */
-  async restoreEarlierRun(id: number): Promise<void> {
+  async #replaceForGood(next: () => Promise<LiveRun> | LiveRun): Promise<void> {
+    this.endLesson();
+    this.#setAside = undefined;
+    this.earlier.clear();
+    await this.#close();
+    await this.#install(await next());
+  }
+
+  /**
+   * Restores a replaced run at the time it was left. Must be called from the queue.
+   * @param keepsCurrent whether to offer a way back to the current run
+   */
+  async restoreEarlierRun(id: number, keepsCurrent = true): Promise<void> {
     const earlier = this.earlier.take(id);
     if (earlier === undefined) return;
     this.endLesson();
-    const left = await this.#leave();
+    const left = keepsCurrent ? await this.#leave() : undefined;
+    this.#setAside = undefined;
     await this.#close();
     const run = await this.keeper.bringBack(earlier.run);
     this.earlier.markRestored(earlier);
     await this.#install(run);
+    // The page saves a run that it was given in the tab's history entry instead.
+    if (earlier.run.guarded) this.updates.opened({});
     if (left !== undefined) this.updates.tell({ type: 'replaced', left: left.id, back: true });
   }
 
-  /** Ends the lesson and makes its run the stored one. Must be called from the queue. */
-  async keepLessonRun(): Promise<void> {
-    this.endLesson();
-    const current = this.leavePast();
-    if (current === undefined || this.#failed) return;
-    const { stored } = await this.keeper.leave(current);
-    const displaced = await this.keeper.readStored();
-    const left = this.earlier.beginKept(
-      stored.spec.commands,
-      displaced.type === 'run' ? displaced.run : undefined,
-    );
-    await this.#close();
-    // Unreadable data may be from a newer version, so only `startOver` overwrites it.
-    const run = await this.keeper.bringBack({ stored, guarded: displaced.type === 'broken' });
-    await this.#install(run);
-    this.resume(run);
-    // The page saves a run that it was given in the tab's history entry instead.
-    if (!run.isKept) this.updates.opened({});
-    if (left !== undefined) this.updates.tell({ type: 'replaced', left, back: false });
+  /**
+   * Ends the lesson and returns to the user's own run. If the learner experimented in the lesson's
+   * run, a notice offers to switch back to it. Must be called from the queue.
+   */
+  async returnFromLesson(): Promise<void> {
+    if (this.#setAside === undefined) return;
+    const { left, wasPlaying } = this.#setAside;
+    if (left === undefined) return this.#replaceForGood(() => this.keeper.openStored());
+    const isChanged = this.guide?.hasLearnerCommands === true;
+    await this.restoreEarlierRun(left.id, isChanged);
+    if (wasPlaying && !isChanged && this.#run !== undefined) this.resume(this.#run);
   }
 
   /**
-   * Saves the current run for undo. Returns undefined if there is none or it has failed. `touched`
-   * is true if the user issued commands in it.
+   * Ends the lesson and replaces the user's own run with the lesson's. Must be called from the
+   * queue.
    */
-  async #leave(): Promise<{ readonly id: number; readonly touched: boolean } | undefined> {
+  async keepLessonRun(): Promise<void> {
+    const current = this.leavePast();
+    if (current === undefined || this.#failed) return this.returnFromLesson();
+    const left = await this.#leaveOwnRun();
+    const kept = await this.keeper.leave(current);
+    this.earlier.began(kept.stored.spec.commands, left?.id);
+    await this.#close();
+    const run = await this.keeper.bringBack(kept);
+    await this.#install(run);
+    this.resume(run);
+    if (!run.isKept) this.updates.opened({});
+    if (left?.touched === true) this.updates.tell({ type: 'replaced', left: left.id, back: false });
+  }
+
+  /** Saves the current run for undo. Returns undefined if there is none or it has failed. */
+  async #leave(): Promise<LeftRun | undefined> {
     const run = this.#run;
     if (run === undefined || this.#failed) return undefined;
-    const touched = this.earlier.isTouched(run);
-    return { id: this.earlier.leave(await this.keeper.leave(run)), touched };
+    const { stored, guarded } = await this.keeper.leave(run);
+    const touched = this.earlier.hasWork(stored);
+    const isLesson = this.#setAside !== undefined;
+    return { id: this.earlier.leave({ stored, guarded: guarded || isLesson }), touched };
+  }
+
+  /** Ends any lesson, and returns the user's own run, saved for undo. */
+  async #leaveOwnRun(): Promise<LeftRun | undefined> {
+    this.endLesson();
+    const aside = this.#setAside;
+    this.#setAside = undefined;
+    return aside === undefined ? this.#leave() : aside.left;
   }
 
   handBack(): void {
@@ -283,12 +326,14 @@ export class Session {
    * the queue.
    */
   async openAt(spec: RunSpec, at: number): Promise<LiveRun> {
-    // Keep the run from before the lesson so that it can be restored.
-    const left = this.#run === this.#ofLesson ? undefined : await this.#leave();
+    if (this.#setAside === undefined) {
+      const left = await this.#leave();
+      this.#setAside = { left, wasPlaying: this.#playing };
+      this.earlier.began(spec.commands, left?.id);
+    }
     await this.#close();
     const run = this.keeper.startLesson(spec);
     run.paused = true;
-    if (left !== undefined) this.earlier.began(spec.commands, left.id);
     await this.#install(run);
     const replica = await this.travel.ahead(run, at);
     const moved =
@@ -296,7 +341,6 @@ export class Session {
         ? run
         : await this.moveTo(run, replica, (arrived) => this.travel.moved(replica, arrived));
     this.travel.whole.arrive(moved);
-    this.#ofLesson = moved;
     return moved;
   }
 

@@ -42,9 +42,7 @@ export function lessonControls(session: Session): LessonControls {
     answerLesson: (choice) => withGuide((open) => open.choose(choice)),
     nextStep: (from) =>
       withGuide(async (open) => {
-        if (!(await open.next(from))) return;
-        session.endLesson();
-        if (session.run !== undefined) session.resume(session.run);
+        if (await open.next(from)) await session.returnFromLesson();
       }),
     goToStep: (step) => withGuide((open) => open.begin(step)),
     skipStep: () => withGuide((open) => open.skip()),
@@ -53,11 +51,7 @@ export function lessonControls(session: Session): LessonControls {
     keepLessonCluster: () => withGuide(() => session.keepLessonRun()),
     leaveLesson: () => {
       requests++;
-      return withGuide(async () => {
-        session.endLesson();
-        const run = session.leavePast();
-        if (run !== undefined) session.resume(run);
-      });
+      return withGuide(() => session.returnFromLesson());
     },
   };
 }

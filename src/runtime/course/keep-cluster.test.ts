@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { utf8 } from '#base/bytes.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -22,6 +23,18 @@ async function withOwnKey(page: Page): Promise<Page> {
   await page.boot();
   await page.until(() => page.leader !== undefined, 8 * SECOND);
   await page.run('etcdctl put mine 1');
+  await page.run('play run 200ms');
+  return page;
+}
+
+/** Returns a page that shows a shared run with the key `linked`, while `mine` is stored. */
+async function withLinkedKey(): Promise<Page> {
+  const { file } = await (await new Page(new FakeStorage()).boot()).controller.share();
+  const page = await withOwnKey(new Page(new FakeStorage()));
+  await page.controller.openRun(file);
+  await page.controller.play();
+  await page.until(() => page.leader !== undefined, 8 * SECOND);
+  await page.run('etcdctl put linked 1');
   await page.run('play run 200ms');
   return page;
 }
@@ -73,22 +86,12 @@ describe('continuing a lesson in the playground', () => {
     expect(await keysOf(await page.reload())).toEqual(['mine']);
   });
 
-  it('offers the stored cluster even if another one was shown before the lesson', async () => {
-    const page = await withOwnKey(new Page(new FakeStorage()));
-    await playFirstStep(page);
-    await page.controller.leaveLesson();
-    await page.controller.newRun({ nodes: 1 });
+  it('replaces a cluster from a link instead of the stored one, and offers it back', async () => {
+    const page = await withLinkedKey();
     await playFirstStep(page);
     await page.controller.keepLessonCluster();
     await bringBack(page);
-    expect(await keysOf(page)).toEqual(['mine']);
-  });
-
-  it('does not touch the stored cluster if the lesson is merely left', async () => {
-    const page = await withOwnKey(new Page(new FakeStorage()));
-    await playFirstStep(page);
-    await page.controller.leaveLesson();
-    await page.run('etcdctl put more 1');
+    expect(await keysOf(page)).toEqual(['linked']);
     expect(await keysOf(await page.reload())).toEqual(['mine']);
   });
 
@@ -103,5 +106,96 @@ describe('continuing a lesson in the playground', () => {
     await bringBack(second);
     expect(await keysOf(second)).toEqual(['mine']);
     expect(await keysOf(await first.reload())).toEqual(['mine']);
+  });
+});
+
+describe('leaving a lesson', () => {
+  const leave = (page: Page) => page.controller.leaveLesson();
+
+  it.each<[string, (page: Page) => Promise<unknown>]>([
+    ['at once', leave],
+    [
+      'after several other lessons',
+      async (page) => {
+        for (let i = 0; i < 6; i++) await playFirstStep(page);
+        await leave(page);
+      },
+    ],
+    [
+      'after rewinding and replaying its steps',
+      async (page) => {
+        for (let i = 0; i < 6; i++) {
+          await page.controller.seek(page.frame.now - 1000);
+          await page.controller.step('message');
+          await page.controller.goToStep(0);
+        }
+        await leave(page);
+      },
+    ],
+    [
+      'by finishing it',
+      async (page) => {
+        await page.controller.nextStep();
+        await page.controller.skipStep();
+        await page.controller.nextStep();
+      },
+    ],
+  ])("%s returns to the user's cluster, which keeps being stored", async (_, exit) => {
+    const page = await withOwnKey(new Page(new FakeStorage()));
+    await playFirstStep(page);
+    await exit(page);
+    expect(page.lesson).toBeUndefined();
+    expect(page.frame).toMatchObject({ playing: true, run: { storage: 'browser' } });
+    await page.run('etcdctl put more 1');
+    await page.run('play run 200ms');
+    expect(page.notices).toEqual([]);
+    expect(await keysOf(await page.reload())).toEqual(['mine', 'more']);
+  });
+
+  it('returns to a paused cluster at the same time', async () => {
+    const page = await withOwnKey(new Page(new FakeStorage()));
+    await page.controller.pause();
+    const { now } = page.frame;
+    await playFirstStep(page);
+    await leave(page);
+    expect(page.frame).toMatchObject({ playing: false, now: Math.floor(now) });
+  });
+
+  it('returns to a cluster from a link, and leaves the stored one alone', async () => {
+    const page = await withLinkedKey();
+    await playFirstStep(page);
+    await leave(page);
+    expect(await keysOf(page)).toEqual(['linked']);
+    expect(await keysOf(await page.reload())).toEqual(['mine']);
+  });
+
+  it("offers the lesson's cluster if the learner changed it, and has the page save it", async () => {
+    const page = await withOwnKey(new Page(new FakeStorage()));
+    await playFirstStep(page);
+    await page.run('play kill etcd-3');
+    await leave(page);
+    expect(await keysOf(page)).toEqual(['mine']);
+    expect(page.opened).toBeUndefined();
+    await bringBack(page);
+    expect(page.frame.members[2]?.life).toBe('dead');
+    expect(page.opened).toEqual({});
+    expect(await keysOf(await page.reload())).toEqual(['mine']);
+  });
+
+  it.each<[string, (page: Page) => Promise<unknown>]>([
+    ['a new cluster', (page) => page.controller.newRun({ nodes: 1, seed: 21 })],
+    [
+      'a scenario',
+      (page) => page.controller.openFile('a.play', utf8('play new --seed 21'), 'main'),
+    ],
+    ['a copy of a real cluster', (page) => page.controller.openCopy('play new --seed 21')],
+  ])("for %s stores that one, and offers the user's cluster back", async (_, replace) => {
+    const page = await withOwnKey(new Page(new FakeStorage()));
+    await playFirstStep(page);
+    expect(await page.controller.isTouched()).toBe(true);
+    await replace(page);
+    expect(page.frame.run).toMatchObject({ seed: 21, storage: 'browser' });
+    await bringBack(page);
+    expect(await keysOf(await page.reload())).toEqual(['mine']);
   });
 });

@@ -136,7 +136,7 @@ play run 100ms`;
     });
   });
 
-  it('keeps the cluster when the lesson is left or fails to open', async () => {
+  it('keeps the cluster when a lesson fails to open', async () => {
     const page = await open('08-one-put');
     await stands(page);
     await page.controller.leaveLesson();

@@ -63,6 +63,12 @@ export abstract class LessonGuide implements Guide {
     };
   }
 
+  get hasLearnerCommands(): boolean {
+    const commands = this.#run?.sim.spec().commands ?? [];
+    const planned = this.model.beats[this.state.beat]?.spec.commands ?? [];
+    return !isSame(commands, planned.slice(0, commands.length));
+  }
+
   protected get step(): LessonStep {
     return elementAt(this.lesson.beats, this.state.beat);
   }
@@ -295,7 +301,7 @@ export abstract class LessonGuide implements Guide {
     this.publish();
   }
 
-  /** Leaves the cluster to the learner and restores the previous speed. */
+  /** Stops guiding the run and restores the previous speed. */
   leave(): void {
     const { playback, updates } = this.session;
     this.session.handBack();

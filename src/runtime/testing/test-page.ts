@@ -24,6 +24,7 @@ export class Page {
   timeline: Update['timeline'];
   branches: Update['branches'];
   bookmarks: Update['bookmarks'];
+  opened: Update['opened'];
   lesson: LessonView | undefined;
   takeover: TakeoverView | undefined;
   frames = 0;
@@ -45,6 +46,7 @@ export class Page {
       this.timeline = update.timeline ?? this.timeline;
       this.branches = update.branches ?? this.branches;
       this.bookmarks = update.bookmarks ?? this.bookmarks;
+      this.opened = update.opened ?? this.opened;
       if (update.lesson !== undefined)
         this.lesson = update.lesson === 'none' ? undefined : update.lesson;
       if (update.takeover !== undefined)

@@ -5,6 +5,7 @@
  */
 
 import type { Playground } from '#web/store/playground.ts';
+import { hasLesson } from '#web/store/actions/lesson-actions.ts';
 import { fieldsOf } from '#base/serializable.ts';
 
 /**
@@ -39,13 +40,17 @@ export function persistRunInTab({ store, actions }: Playground, ended: AbortSign
   let isWriting = false;
   /** Ends the delay between saves early. */
   let wake = (): void => undefined;
+  /** A lesson's run must not overwrite the saved one, which the user returns to afterward. */
+  const isInLesson = (): boolean => hasLesson(store.getState());
   const save = (run: string | undefined): void => {
     // Exporting takes time. If a link was followed meanwhile, its entry has no owner yet.
-    if (!ended.aborted && fieldsOf(history.state)['owner'] !== undefined) write(run);
+    if (!ended.aborted && !isInLesson() && fieldsOf(history.state)['owner'] !== undefined)
+      write(run);
   };
   const keep = async (): Promise<void> => {
     const { given, frame } = store.getState();
     if (!given) return save(undefined);
+    if (isInLesson()) return;
     // A run that cannot be exported cannot be saved here either.
     await actions.sharedRun(frame?.playing ?? false).then(
       ({ file }) => save(file),

@@ -61,7 +61,7 @@ const tab = (railTab: SidePanelTab): CommandDefinition => ({
 });
 const page = (route: Route): CommandDefinition => ({
   can: (state) => layoutOf(state) !== 'embed',
-  run: ({ actions }) => actions.navigate(route),
+  run: ({ actions }) => actions.openPage(route),
 });
 const panel = (name: Panel, key: string): CommandDefinition => ({
   key,

@@ -17,14 +17,14 @@ interface PageLinkProps extends Omit<ComponentProps<'a'>, 'href' | 'onClick'> {
 }
 
 export function PageLink({ to, onNavigate, children, ...rest }: PageLinkProps): JSX.Element {
-  const { navigate } = useActions();
+  const { openPage } = useActions();
   return (
     <a
       href={hrefOf(to)}
       onClick={(event) => {
         if (!isPlainClick(event)) return;
         event.preventDefault();
-        navigate(to);
+        openPage(to);
         onNavigate?.();
       }}
       {...rest}

@@ -4,6 +4,7 @@
  */
 
 import type { ActionContext } from '#web/store/actions/action-context.ts';
+import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { withAnswers } from '#web/store/saved/course-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
@@ -20,6 +21,10 @@ import { exampleSectionOf } from '#protocol/examples.ts';
 /** Returns the kind of item that the current question expects the user to click, if any. */
 export const expectedClickTarget = ({ lesson }: PlaygroundState): 'member' | 'entry' | undefined =>
   lesson?.phase === 'asking' ? lesson.click : undefined;
+
+/** Returns whether a lesson is open or being opened. */
+export const hasLesson = ({ lesson, lessonOpening }: PlaygroundState): boolean =>
+  lesson !== undefined || lessonOpening !== undefined;
 
 /** Clears a lesson's first answers. Unlike going back to the first step, opening it starts over. */
 const restarted = ({ course }: PlaygroundState, name: string): Partial<PlaygroundState> => ({
@@ -119,6 +124,11 @@ export function lessonActions(tools: ActionContext) {
       });
     });
   };
+  const leaveLesson = (): void => {
+    requests++;
+    store.setState({ lessonOpening: undefined });
+    send(controller.leaveLesson());
+  };
   return {
     /** Returns summaries of the named lessons. */
     lessonSummaries,
@@ -177,11 +187,12 @@ export function lessonActions(tools: ActionContext) {
     showWay: () => send(controller.showWay()),
     /** Leaves the lesson, and saves its cluster in place of the user's previous one. */
     continueInPlayground: () => send(controller.keepLessonCluster()),
-    /** Leaves the lesson, and cancels one that is being opened. */
-    leaveLesson: () => {
-      requests++;
-      store.setState({ lessonOpening: undefined });
-      send(controller.leaveLesson());
+    /** Returns to the user's own cluster, and cancels a lesson that is being opened. */
+    leaveLesson,
+    /** Follows a link to a page. A link to the playground leads to the user's own cluster. */
+    openPage: (route: Route) => {
+      navigationActions(tools).navigate(route);
+      if (route.page === 'playground' && hasLesson(store.getState())) leaveLesson();
     },
     /** Sets the path that Next follows. */
     choosePath: (path: PathId) => {

@@ -7,7 +7,7 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useLanguageButton } from '#web/shared/text/use-language-button.ts';
 
 /** Returns the page to highlight. A lesson belongs to the page that lists it. */
@@ -19,17 +19,10 @@ function currentPage({ route, lesson }: PlaygroundState): PageId {
 function Navigation(): JSX.Element {
   const messages = useMessages();
   const current = useAppState(currentPage);
-  const inLesson = useAppState((state) => state.lesson !== undefined);
-  const { leaveLesson } = useActions();
   return (
     <nav className="site-nav" aria-label={messages.navigation.title}>
       {PAGES.map((page) => (
-        <PageLink
-          key={page}
-          to={{ page }}
-          aria-current={page === current ? 'page' : undefined}
-          onNavigate={page === 'playground' && inLesson ? leaveLesson : undefined}
-        >
+        <PageLink key={page} to={{ page }} aria-current={page === current ? 'page' : undefined}>
           {messages.navigation.pages[page]}
         </PageLink>
       ))}
