@@ -51,13 +51,21 @@ export type TerminalEvent =
       readonly stderr: boolean;
       readonly text: string;
     }
-  /** The foreground command exited, so a prompt can be shown. */
-  | { readonly type: 'exit'; readonly terminal: string; readonly code: number }
+  /**
+   * The foreground command exited, so a prompt can be shown. `isAbandoned` is set if it ended only
+   * because the run was replaced or moved to another time.
+   */
+  | {
+      readonly type: 'exit';
+      readonly terminal: string;
+      readonly code: number;
+      readonly isAbandoned?: true;
+    }
   /** The line is incomplete and continues with the next input. */
   | { readonly type: 'more'; readonly terminal: string }
   /** Sets the prompt for subsequent lines. */
   | { readonly type: 'prompt'; readonly terminal: string; readonly text: string }
-  /** The terminal took over a watch after a reload or a change of branch. */
+  /** The terminal took over a watch after a reload, a change of branch or a replay. */
   | { readonly type: 'watch-restored'; readonly terminal: string; readonly watch: RestoredWatch }
   /** The command cannot proceed while the simulation is paused, so the page offers to resume. */
   | { readonly type: 'needs-time'; readonly terminal: string };

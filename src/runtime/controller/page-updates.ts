@@ -147,6 +147,7 @@ export class PageUpdates {
   #update(run: LiveRun, shown: LiveRun, time: PlayState): Update {
     const [news, timeline] = [shown.feed.take(), run.timeline.take()];
     const isWhole = this.#travel.whole.recordedHead < 0;
+    if (!isWhole) run.terminals.adoptWatches();
     const forgotten = this.#travel.takeEvictionNotice();
     if (forgotten !== undefined) this.tell(forgotten);
     const update: Update = {

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { assertDefined } from '#base/assert.ts';
 import type { Serializable } from '#base/serializable.ts';
+import { historyOf } from '#protocol/branch-history.ts';
 import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/commands/spec.ts';
 
 /**
@@ -46,11 +47,18 @@ export interface Bookmark {
 /** Maximum number of bookmarks per run. The oldest is evicted first. */
 export const BOOKMARKS_MAX = 100;
 
+interface LastIds {
+  readonly branch: number;
+  readonly bookmark: number;
+}
+
 /** Persisted state of a branch tree. */
 export interface BranchState {
   readonly current: number;
   readonly branches: readonly Branch[];
   readonly bookmarks?: readonly Bookmark[];
+  /** The highest IDs ever used, so that deleted ones are not reused. Absent in older runs. */
+  readonly lastIds?: LastIds;
 }
 
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -76,6 +84,7 @@ const stateSchema = v.object({
       v.maxLength(BOOKMARKS_MAX),
     ),
   ),
+  lastIds: v.optional(v.object({ branch: number, bookmark: number })),
 });
 
 /** Parses the branches stored with a run. Returns undefined if they are invalid. */
@@ -88,10 +97,9 @@ export function branchesFrom(stored: Serializable, spec: RunSpec): BranchState |
     if (checked.type === 'error') return undefined;
     branches.push({ ...branch, parent: branch.parent, commands: checked.spec.commands });
   }
-  const { current } = parsed.output;
-  const { bookmarks = [] } = parsed.output;
+  const { current, bookmarks = [], lastIds } = parsed.output;
   return branches.some((branch) => branch.id === current)
-    ? { current, branches, bookmarks }
+    ? { current, branches, bookmarks, ...(lastIds && { lastIds }) }
     : undefined;
 }
 
@@ -105,6 +113,8 @@ export class BranchTree {
   #branches: Branch[];
   #current: number;
   #bookmarks: readonly Bookmark[];
+  #lastBranch: number;
+  #lastBookmark: number;
 
   constructor(
     state: BranchState = {
@@ -115,6 +125,9 @@ export class BranchTree {
     this.#branches = [...state.branches];
     this.#current = state.current;
     this.#bookmarks = state.bookmarks ?? [];
+    const { branch = 0, bookmark = 0 } = state.lastIds ?? {};
+    this.#lastBranch = Math.max(branch, ...this.#branches.map(({ id }) => id));
+    this.#lastBookmark = Math.max(bookmark, ...this.#bookmarks.map(({ id }) => id));
   }
 
   get current(): Branch {
@@ -130,7 +143,12 @@ export class BranchTree {
   }
 
   save(): BranchState {
-    return { current: this.#current, branches: [...this.#branches], bookmarks: this.#bookmarks };
+    return {
+      current: this.#current,
+      branches: [...this.#branches],
+      bookmarks: this.#bookmarks,
+      lastIds: { branch: this.#lastBranch, bookmark: this.#lastBookmark },
+    };
   }
 
   /**
@@ -138,23 +156,16 @@ export class BranchTree {
    * including the part inherited from its ancestors.
    */
   get bookmarks(): readonly (Bookmark & { readonly here: boolean })[] {
-    const reach = new Map<number, number>();
-    let until = Infinity;
-    for (let branch = this.find(this.#current); branch !== undefined && !reach.has(branch.id);) {
-      reach.set(branch.id, until);
-      until = Math.min(until, branch.forkedAt);
-      branch = branch.parent === undefined ? undefined : this.find(branch.parent);
-    }
+    const isHere = historyOf(this.#branches, this.#current);
     return this.#bookmarks
-      .map((bookmark) => ({ ...bookmark, here: bookmark.at <= (reach.get(bookmark.branch) ?? -1) }))
+      .map((bookmark) => ({ ...bookmark, here: isHere(bookmark) }))
       .sort((a, b) => a.at - b.at || a.id - b.id);
   }
 
   /** Adds a bookmark to the current branch. */
   bookmark(at: number, name: string): void {
-    const id = Math.max(0, ...this.#bookmarks.map((each) => each.id)) + 1;
     const made = {
-      id,
+      id: ++this.#lastBookmark,
       branch: this.#current,
       at: Math.max(0, Math.floor(at)),
       name: name.trim().slice(0, NAME_MAX),
@@ -196,7 +207,7 @@ export class BranchTree {
   ): { readonly left: Branch; readonly forgotten: readonly number[] } {
     this.update(before, Math.max(at, endOf(before)));
     const left = this.current;
-    const id = Math.max(...this.#branches.map((branch) => branch.id)) + 1;
+    const id = ++this.#lastBranch;
     this.#branches.push({ id, name: '', parent: left.id, forkedAt: at, commands: [], head: at });
     this.#current = id;
     return { left, forgotten: this.#makeRoom(left.id) };

@@ -255,7 +255,7 @@ export class Terminals {
   adopt(process: Process): void {
     if (!/\/\d+$/.test(process.name)) return;
     const name = terminalOf(process.name);
-    const isRequest = name.startsWith('request-');
+    const isRequest = isRequestTerminal(name);
     const watch = isRequest
       ? restoredWatch(process, this.#setup.sim(), DEFAULT_ENDPOINT)
       : undefined;
@@ -265,6 +265,13 @@ export class Terminals {
     if (terminal === undefined || terminal.foreground !== undefined) return;
     terminal.foreground = { run: undefined, adopted: process.name };
     if (watch !== undefined) this.#events.push({ type: 'watch-restored', terminal: name, watch });
+  }
+
+  /** Attaches the Client panel's watches that replayed commands have started. */
+  adoptWatches(): void {
+    for (const client of this.#setup.sim().core.clients.values())
+      for (const process of client.processes.values())
+        if (isRequestTerminal(terminalOf(process.name))) this.adopt(process);
   }
 
   /** Lines typed after the command that requested a new run. */
@@ -277,7 +284,7 @@ export class Terminals {
     for (const terminal of this.#terminals.values()) {
       terminal.queue.length = 0;
       terminal.session.endAll();
-      if (terminal.foreground !== undefined) this.#end(terminal, INTERRUPTED);
+      if (terminal.foreground !== undefined) this.#end(terminal, INTERRUPTED, true);
     }
   }
 
@@ -395,9 +402,14 @@ export class Terminals {
     return { type: 'spec', spec: loaded.spec };
   }
 
-  #end(terminal: Terminal, code: number): void {
+  #end(terminal: Terminal, code: number, isAbandoned = false): void {
     terminal.foreground = undefined;
-    this.#events.push({ type: 'exit', terminal: terminal.name, code });
+    this.#events.push({
+      type: 'exit',
+      terminal: terminal.name,
+      code,
+      ...(isAbandoned && { isAbandoned }),
+    });
     const prompt = promptOf(terminal.session, this.#setup.sim());
     if (prompt === terminal.prompt) return;
     terminal.prompt = prompt;
@@ -425,6 +437,8 @@ export class Terminals {
     } else this.#events.push({ type: 'output', terminal, stderr, text });
   }
 }
+
+const isRequestTerminal = (name: string): boolean => name.startsWith('request-');
 
 /** Splits input into lines, including a non-empty unterminated last line. */
 function linesOf(text: string): readonly string[] {

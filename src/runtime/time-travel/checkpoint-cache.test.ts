@@ -1,6 +1,7 @@
 /** Tests checkpoint retention and its memory use. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { decodePlain, encodePlain } from '#base/serializable.ts';
 import { BRANCHES_MAX, BranchTree, branchesFrom } from '#runtime/run/branches.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import {
@@ -136,6 +137,19 @@ describe('CheckpointCache', () => {
 });
 
 describe('BranchTree', () => {
+  it('does not reuse the IDs of deleted branches and bookmarks, even after a reload', () => {
+    const tree = new BranchTree();
+    tree.fork([], 10);
+    tree.bookmark(5, 'first');
+    tree.select(1);
+    tree.delete(2);
+    const stored = decodePlain(encodePlain(tree.save()));
+    const reloaded = new BranchTree(branchesFrom(stored, newRunSpec(1, defaultRunOptions())));
+    reloaded.fork([], 20);
+    reloaded.bookmark(5, 'second');
+    expect([reloaded.current.id, reloaded.bookmarks.map(({ id }) => id)]).toEqual([3, [2]]);
+  });
+
   it('never evicts the current branch or the one just left', () => {
     const tree = new BranchTree();
     for (let i = 0; i < 3 * BRANCHES_MAX; i++) {

@@ -1,16 +1,20 @@
 /** State of the data views: the open view and the commands they have run. */
 
 import type { DataView } from '#protocol/data/data-view.ts';
-import { EMPTY_TERMINAL, type TerminalState } from '#web/store/terminal/terminal-history.ts';
+import {
+  shownOutput,
+  type RecordedOutput,
+  type TimelineState,
+} from '#web/store/recorded-output.ts';
+import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
 
 /** A command run by a data view, with its output. */
-export interface RunState {
+export interface RunState extends RecordedOutput {
   readonly id: number;
   readonly view: DataView;
   /** Name of its terminal in the simulation worker. */
   readonly terminal: string;
   readonly line: string;
-  readonly output: TerminalState;
 }
 
 export interface DataState {
@@ -51,23 +55,25 @@ export function withRun(
     terminal,
     line,
     output: { ...EMPTY_TERMINAL, busy: true },
+    versions: [],
   };
   return { data: { ...data, runs: [...data.runs, run].slice(-RUNS_MAX) }, run, interrupted };
 }
 
-/** Updates the output of a terminal's latest command. Returns `data` unchanged if there is none. */
-export function withRunOutput(
+/** Changes a terminal's latest command. Returns `data` unchanged if there is none. */
+export function withChangedRun(
   data: DataState,
   terminal: string,
-  change: (output: TerminalState) => TerminalState,
+  change: (run: RunState) => RunState,
 ): DataState {
   const at = data.runs.findLastIndex((run) => run.terminal === terminal);
   const run = data.runs[at];
-  return run === undefined
-    ? data
-    : { ...data, runs: data.runs.with(at, { ...run, output: change(run.output) }) };
+  return run === undefined ? data : { ...data, runs: data.runs.with(at, change(run)) };
 }
 
-/** Returns a view's latest command. */
-export const lastRun = (data: DataState, view: DataView): RunState | undefined =>
-  data.runs.findLast((run) => run.view === view);
+/** Returns the latest matching command whose newest output applies at the displayed time. */
+export const lastShownRun = (
+  state: TimelineState & { readonly data: DataState },
+  matches: (run: RunState) => boolean,
+): RunState | undefined =>
+  state.data.runs.findLast((run) => matches(run) && shownOutput(run, state) === run.output);

@@ -26,7 +26,7 @@ import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
 import type { Preferences, Theme } from '#web/store/saved/preferences.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
-import type { TerminalState } from '#web/store/terminal/terminal-history.ts';
+import type { RecordedOutput } from '#web/store/recorded-output.ts';
 import { INITIAL_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 import type { Language } from '#web/i18n/locales.ts';
 import type { Panel, SidePanel } from '#web/store/navigation/panel.ts';
@@ -49,7 +49,7 @@ export interface RequestDraft {
 }
 
 /** A request from the Client panel, with its output. */
-export interface RequestState {
+export interface RequestState extends RecordedOutput {
   readonly id: number;
   /** Name of its terminal. */
   readonly terminal: string;
@@ -58,7 +58,6 @@ export interface RequestState {
   readonly endpoint: string | undefined;
   /** Its virtual time in µs and its endpoints. Omitted while it waits for an election. */
   readonly sent?: { readonly at: number; readonly members: readonly string[] };
-  readonly output: TerminalState;
   /** Its progress at the time it finished. */
   readonly outcome?: RequestProgress | undefined;
 }

@@ -12,14 +12,10 @@ import {
   type CourseProgress,
   type FirstAnswers,
 } from '#web/store/saved/course-progress.ts';
-import { withRunOutput } from '#web/store/data-state.ts';
+import { withChangedRun } from '#web/store/data-state.ts';
 import { withFacts } from '#web/store/milestones.ts';
-import {
-  FEED_MAX,
-  type NoticeState,
-  type PlaygroundState,
-  type RequestState,
-} from '#web/store/state.ts';
+import { FEED_MAX, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
+import { currentBranch, recorded, type RecordedOutput } from '#web/store/recorded-output.ts';
 import { withRestoredWatch } from '#web/store/requests/restored-watch.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { withTakeoverUpdate } from '#web/store/takeover-game.ts';
@@ -45,6 +41,18 @@ function withEvent(terminal: TerminalState, event: TerminalEvent): TerminalState
   }
 }
 
+function withRecordedEvent<T extends RecordedOutput>(
+  command: T,
+  event: TerminalEvent,
+  state: PlaygroundState,
+): T {
+  if (event.type !== 'output' && event.type !== 'exit') return command;
+  const output = withEvent(command.output, event);
+  // An abandoned command frees its terminal, but does not end at any point on the timeline.
+  const isAbandoned = event.type === 'exit' && event.isAbandoned === true;
+  return isAbandoned ? { ...command, output } : recorded(command, output, state);
+}
+
 function withClickEvent(state: PlaygroundState, event: TerminalEvent): PlaygroundState {
   const { lastCommand } = state;
   if (lastCommand === undefined || event.type !== 'output' || !event.stderr) return state;
@@ -67,13 +75,14 @@ function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): Playgr
     withEvent(screen, event),
   );
   if (terminals !== asked.terminals) return { ...asked, terminals };
-  const data = withRunOutput(asked.data, event.terminal, (output) => withEvent(output, event));
+  const data = withChangedRun(asked.data, event.terminal, (run) =>
+    withRecordedEvent(run, event, state),
+  );
   if (data !== asked.data) return { ...asked, data };
   const at = asked.requests.findLastIndex((request) => request.terminal === event.terminal);
   const request = asked.requests[at];
   if (request === undefined) return asked;
-  const changed: RequestState = { ...request, output: withEvent(request.output, event) };
-  return { ...asked, requests: asked.requests.with(at, changed) };
+  return { ...asked, requests: asked.requests.with(at, withRecordedEvent(request, event, state)) };
 }
 
 /** Marks a terminal as idle. Programs end with their run, even if they send no exit event. */
@@ -198,16 +207,15 @@ function withTakeover(state: PlaygroundState, told: TakeoverView | 'none'): Play
 
 /** Returns true if the update switches to a different branch. */
 const isOtherBranch = ({ branches: known }: PlaygroundState, { branches }: Update): boolean => {
-  const [before, now] = [known, branches ?? known].map(
-    (all) => all.find(({ current }) => current)?.id,
-  );
+  const [before, now] = [known, branches ?? known].map(currentBranch);
   return before !== undefined && before !== now;
 };
 
-/** Returns false if the last command was undone, or belongs to a cluster that was replaced. */
+/** Returns false if the last command was undone, or belongs to another branch or cluster. */
 function keepsLastCommand(state: PlaygroundState, update: Update, fresh: boolean): boolean {
   if (update.notices.some(({ type }) => type === 'undone')) return false;
-  if (!fresh) return true;
+  if (!fresh)
+    return !isOtherBranch(state, update) || update.notices.some(({ type }) => type === 'branched');
   const isOpened = update.opened !== undefined || typeof update.lesson === 'object';
   return !isOpened && state.lastCommand?.line.startsWith('play new') === true;
 }
@@ -234,7 +242,11 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     branches: update.branches ?? state.branches,
     bookmarks: update.bookmarks ?? state.bookmarks,
     breakpoints: update.breakpoints ?? state.breakpoints,
-    stopped: update.stopped ?? (frame.playing || frame.looking ? undefined : state.stopped),
+    stopped:
+      update.stopped ??
+      (frame.playing || frame.looking || fresh || isOtherBranch(state, update)
+        ? undefined
+        : state.stopped),
     feed: update.feed.length === 0 ? before : [...before, ...update.feed].slice(-FEED_MAX),
     timeline: update.timeline ?? (fresh ? [] : state.timeline),
     notices: withNotices(

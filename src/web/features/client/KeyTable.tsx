@@ -4,6 +4,7 @@ import { useMemo, type JSX } from 'react';
 import { COPIED_KEYS_MAX, type KeyCopies, type KeyCopy } from '#protocol/data/key-copies.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { keyCopiesQuery, keyCopiesVersion } from '#web/features/client/key-table-query.ts';
+import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
 
 const isOutdated = ({ type }: KeyCopy): boolean => type === 'stale' || type === 'missing';
@@ -69,8 +70,8 @@ export function KeyTable(): JSX.Element | undefined {
       [keyCopies],
     ),
   );
-  const isPutting = useAppState(({ requests }) =>
-    requests.some(({ input, output }) => input.method === 'put' && output.busy),
+  const isPutting = useShownRequests().some(
+    ({ input, output }) => input.method === 'put' && output.busy,
   );
   const isPartitioned = useAppState(
     ({ frame }) => frame?.headline.type === 'leader' && frame.partition.length > 1,

@@ -6,6 +6,8 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { PausedNote, Progress, Result } from '#web/features/client/RequestStatus.tsx';
 import { shortened } from '#web/features/client/request-result.ts';
+import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
+import { isPast } from '#web/features/timeline/is-past.ts';
 import { useReveal } from '#web/features/client/use-reveal.ts';
 
 const LABEL_MAX = 40;
@@ -14,6 +16,8 @@ function Response({ request }: { readonly request: RequestState }): JSX.Element 
   const { client } = useMessages();
   const { stopRequest } = useActions();
   const { input, output, id } = request;
+  // A request in the past is only being replayed.
+  const isReplayed = useAppState(({ frame }) => isPast(frame));
   const label = [input.method, input.key, ...(input.method === 'put' ? [input.value] : [])];
   return (
     <li className="client-item">
@@ -22,7 +26,7 @@ function Response({ request }: { readonly request: RequestState }): JSX.Element 
         <span aria-hidden="true"> → </span>
         {output.busy ? <Progress request={request} /> : <Result request={request} />}
       </div>
-      {output.busy && (
+      {output.busy && !isReplayed && (
         <button type="button" className="link-button" onClick={() => stopRequest(id)}>
           {client.stop}
         </button>
@@ -34,7 +38,7 @@ function Response({ request }: { readonly request: RequestState }): JSX.Element 
 export function Responses(): JSX.Element {
   const { client } = useMessages();
   const [showsAll, setShowsAll] = useState(false);
-  const requests = useAppState((state) => state.requests)
+  const requests = useShownRequests()
     .filter(({ input }) => input.method !== 'watch')
     .toReversed();
   const current = requests.filter(({ output }, at) => at === 0 || output.busy);

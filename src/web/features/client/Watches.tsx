@@ -5,6 +5,7 @@ import type { RequestState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { resultOf, shortened } from '#web/features/client/request-result.ts';
 import { latestEvents } from '#web/features/client/watch-events.ts';
+import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { useReveal } from '#web/features/client/use-reveal.ts';
 
 const EVENTS_MAX = 10;
@@ -100,7 +101,7 @@ function Watch({ watch }: Props): JSX.Element {
 
 export function Watches(): JSX.Element | false {
   const { client } = useMessages();
-  const watches = useAppState((state) => state.requests).filter(
+  const watches = useShownRequests().filter(
     (each) =>
       each.input.method === 'watch' && (each.output.busy || resultOf(each).type === 'error'),
   );

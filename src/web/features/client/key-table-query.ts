@@ -1,6 +1,7 @@
 /** Decides which keys the table shows, and when it must be read again. */
 
 import type { KeyCopiesQuery } from '#protocol/data/key-copies.ts';
+import { currentBranch } from '#web/store/recorded-output.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
 /** Returns undefined until a member has data, so that startup loads no query code. */
@@ -18,7 +19,7 @@ export function keyCopiesVersion(state: PlaygroundState): string {
   return JSON.stringify([
     keyCopiesQuery(state),
     frame?.run.generation,
-    branches.find(({ current }) => current)?.id,
+    currentBranch(branches),
     frame?.members.map((each) => [
       each.life,
       each.incarnation,

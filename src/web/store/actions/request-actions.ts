@@ -8,6 +8,7 @@ import type { Frame } from '#protocol/frame.ts';
 import type { HistoryQuery } from '#protocol/space-time.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { requestLine, type RequestInput } from '#web/store/command-lines.ts';
+import { outputSoFar, recorded, shownOutput } from '#web/store/recorded-output.ts';
 import { requestTarget } from '#web/store/requests/request-target.ts';
 import {
   ACTIVE_REQUESTS_MAX,
@@ -46,11 +47,15 @@ export function requestActions({ env, store, send }: ActionContext) {
 
   /** Reuses idle terminals round-robin, because the simulation worker limits their number. */
   const idleTerminal = (): string | undefined => {
-    const { requests } = store.getState();
+    const state = store.getState();
+    // A watch at the viewed time gets its terminal back when the run continues from there.
+    const busy = state.requests.filter(
+      (each) => each.output.busy || shownOutput(each, state)?.busy,
+    );
     for (let tried = 0; tried < ACTIVE_REQUESTS_MAX; tried++) {
       lastTerminal = (lastTerminal % ACTIVE_REQUESTS_MAX) + 1;
       const name = `request-${lastTerminal}`;
-      if (!requests.some(({ terminal, output }) => terminal === name && output.busy)) return name;
+      if (!busy.some(({ terminal }) => terminal === name)) return name;
     }
     return undefined;
   };
@@ -78,12 +83,16 @@ export function requestActions({ env, store, send }: ActionContext) {
     change(request.id, { outcome: await requestProgress(request) });
   };
 
-  store.subscribe(({ frame, requests }, before) => {
+  store.subscribe((state, before) => {
+    const { frame, requests } = state;
     if (frame === undefined || (frame === before.frame && requests === before.requests)) return;
     for (const request of requests) {
       const { id, output, sent, input } = request;
       if (sent === undefined) {
-        if (frame !== before.frame && !frame.looking) sendUnlessWaiting(request, frame);
+        if (frame === before.frame || frame.looking) continue;
+        // Sending it from an earlier time or another branch would change that history.
+        if (outputSoFar(request, state).output === undefined) remove(id);
+        else sendUnlessWaiting(request, frame);
       } else if (!output.busy && input.method !== 'watch') {
         if (before.requests.some((each) => each.id === id && each.output.busy))
           send(saveOutcome(request));
@@ -99,14 +108,16 @@ export function requestActions({ env, store, send }: ActionContext) {
       if (frame === undefined || terminal === undefined) return;
       lastId += 1;
       const output = { ...EMPTY_TERMINAL, busy: true };
-      const request = { id: lastId, terminal, input, endpoint, output };
+      const unsent = { id: lastId, terminal, input, endpoint, output, versions: [] };
+      const request = recorded<RequestState>(unsent, output, store.getState());
       store.setState(({ requests }) => ({ requests: trimmed([...requests, request]) }));
       sendUnlessWaiting(request, frame);
     },
     /** Interrupts a running request, or removes one that is finished or has not been sent. */
     stopRequest: (id: number) => {
-      const request = store.getState().requests.find((each) => each.id === id);
-      if (request?.sent !== undefined && request.output.busy)
+      const state = store.getState();
+      const request = state.requests.find((each) => each.id === id);
+      if (request?.sent !== undefined && shownOutput(request, state)?.busy === true)
         send(env.controller.interrupt(request.terminal));
       else remove(id);
     },

@@ -11,7 +11,7 @@ import type { MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import { englishData, type DataMessages } from '#web/i18n/en/cluster/data.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
-import { lastRun, type RunState } from '#web/store/data-state.ts';
+import { lastShownRun, type RunState } from '#web/store/data-state.ts';
 import {
   useActions,
   usePage,
@@ -152,7 +152,7 @@ export interface ViewCommands {
 export function useViewCommands(view: DataView): ViewCommands {
   const member = useDataMember();
   const { runLine } = useActions();
-  const last = useAppState(({ data }) => lastRun(data, view));
+  const last = useAppState((state) => lastShownRun(state, (each) => each.view === view));
   const url = member?.clientUrl ?? '';
   return {
     etcdctl: (...words) => etcdctlLine(url, words),

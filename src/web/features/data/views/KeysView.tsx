@@ -3,6 +3,7 @@
 import { useMemo, useState, type JSX } from 'react';
 import { equalBytes, toHex } from '#base/bytes.ts';
 import { shellWord, showBytes } from '#protocol/data/byte-text.ts';
+import { lastShownRun } from '#web/store/data-state.ts';
 import type { KeyRange, StoredKey } from '#protocol/data/data.ts';
 import { includesBytes, isOpenEnd } from '#protocol/data/key-range.ts';
 import { listRows, treeRows, type KeyRow } from '#protocol/data/key-tree.ts';
@@ -120,8 +121,8 @@ export function KeysView(): JSX.Element {
   const { page } = pages;
   const rangeId = `${toHex(pages.range.key)} ${toHex(pages.range.rangeEnd)}`;
 
-  const quorumRun = useAppState(({ data }) =>
-    data.runs.find((one) => one.id === asked.id && asked.range === rangeId),
+  const quorumRun = useAppState((state) =>
+    lastShownRun(state, (one) => one.id === asked.id && asked.range === rangeId),
   );
   const confirmed = useMemo(
     () =>
