@@ -401,6 +401,26 @@ test.describe('continuing in the playground', () => {
     await expect(second.locator('.log-card')).toContainText('color', LESSON_PATIENCE);
   });
 
+  test("returns to the user's own cluster through the Playground link", async ({
+    playground,
+    page,
+  }) => {
+    await playground.open();
+    await playground.waitForLeader();
+    await playground.type('etcdctl put mine 1');
+    const log = page.locator('.log-card');
+    await expect(log).toContainText('mine', LESSON_PATIENCE);
+    await playground.goTo('Course');
+    await page.locator('a[href*="lesson=partitions"]').first().click();
+    await expect(new LessonCard(page).card).toBeVisible(LESSON_PATIENCE);
+    await playground.goTo('Playground');
+    await expect(log).toContainText('mine', LESSON_PATIENCE);
+    await playground.type('etcdctl put later 2');
+    await expect(log).toContainText('later', LESSON_PATIENCE);
+    await page.reload();
+    await expect(log).toContainText('later', LESSON_PATIENCE);
+  });
+
   test('offers to restore a cluster that had work in it', async ({ playground, page }) => {
     await playground.open();
     await playground.waitForLeader();

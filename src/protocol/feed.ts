@@ -167,6 +167,8 @@ export type TimelineItem =
       /** Set if the record breaks off. Otherwise, the band ends where the next one starts. */
       readonly to?: number | undefined;
       readonly leader: string | undefined;
+      /** Other leaders of the same term, in separate clusters or because a rule is broken. */
+      readonly others?: readonly string[] | undefined;
       readonly leaderFrom: number | undefined;
       /** When the leader lost leadership, or undefined while it is still leader. */
       readonly leaderTo?: number | undefined;

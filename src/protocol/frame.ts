@@ -246,7 +246,10 @@ export type Headline =
       readonly leader: string;
       readonly term: number;
       readonly commit: number;
+      /** Leaders of an earlier term that have lost their quorum. */
       readonly stale: readonly string[];
+      /** Leaders of clusters with a different ID. Omitted if there are none. */
+      readonly separate?: readonly string[];
     };
 
 export interface RunView {

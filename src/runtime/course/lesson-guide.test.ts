@@ -87,7 +87,8 @@ describe('lesson guide', () => {
     await next(page, 'standing');
     expect(await page.isReproducible()).toBe(true);
     await page.controller.nextStep();
-    await page.until(() => page.lesson === undefined && page.frame.playing, SECOND);
+    expect(page.lesson).toBeUndefined();
+    expect(page.notices.at(-1)).toMatchObject({ type: 'replaced', back: true });
   });
 
   it("opens at a step and falls back to its own cluster when the learner's no longer fits", async () => {

@@ -129,7 +129,7 @@ export async function winOf(
   const here = find(context);
   if (here !== undefined) return { q: context, known: here };
   const band = context.run.timeline.items.find(
-    (item) => item.type === 'term' && item.term === term,
+    (item) => item.type === 'term' && item.term === term && item.leader !== undefined,
   );
   const at = band?.type === 'term' ? band.leaderFrom : undefined;
   const then = at === undefined || at > context.now ? undefined : await context.earlier(at);

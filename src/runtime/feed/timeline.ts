@@ -28,6 +28,9 @@ const LEADERSHIP_END_EVENTS: ReadonlySet<FeedEvent['type']> = new Set([
   'started',
 ]);
 
+const currentLeadersOf = ({ leader, others = [], leaderTo }: Band): readonly string[] =>
+  leader === undefined || leaderTo !== undefined ? [] : [leader, ...others];
+
 function markOf(fact: FeedEvent, member: string): Pick<Mark, 'kind' | 'label'> | undefined {
   switch (fact.type) {
     case 'election-timeout':
@@ -78,41 +81,64 @@ export class TimelineBuilder {
       if (this.#marks.length > MARKS_MAX) this.#marks.splice(0, this.#marks.length - MARKS_MAX);
       this.#changed = true;
     }
-    if (item.term !== undefined && item.term > (this.#bands.at(-1)?.term ?? 0)) {
-      this.#bands.push({
-        type: 'term',
-        term: item.term,
-        from: item.at,
-        leader: undefined,
-        leaderFrom: undefined,
-      });
-      if (this.#bands.length > TERMS_MAX) this.#bands.shift();
-      this.#changed = true;
-    }
-    if (item.fact.type === 'became-leader') this.#lead(item);
-    else if (LEADERSHIP_END_EVENTS.has(item.fact.type)) this.#endLeading(item);
+    const { term, member, at, fact } = item;
+    if (term !== undefined && term > (this.#bands.at(-1)?.term ?? 0))
+      this.#startBand(term, at, this.#leadersOf(term));
+    if (member === undefined) return;
+    if (fact.type === 'became-leader' && term !== undefined) this.#lead(member, term, at);
+    else if (LEADERSHIP_END_EVENTS.has(fact.type)) this.#endLeading(member, at);
   }
 
-  #lead(item: FeedItem): void {
+  #leadersOf(term: number): readonly string[] {
+    return this.#bands.flatMap((band) => (band.term === term ? currentLeadersOf(band) : []));
+  }
+
+  /**
+   * Starts a band, which takes over from the term's earlier ones. A term has several if its leaders
+   * change, as when a restore or a new cluster repeats it.
+   */
+  #startBand(term: number, at: number, [leader, ...others]: readonly string[]): void {
+    this.#endBands(term, at);
+    const leaderFrom = leader === undefined ? undefined : at;
+    this.#bands.push({
+      type: 'term',
+      term,
+      from: at,
+      leader,
+      leaderFrom,
+      ...(others.length > 0 && { others }),
+    });
+    if (this.#bands.length > TERMS_MAX) this.#bands.shift();
+  }
+
+  #endBands(term: number, at: number): void {
     this.#bands = this.#bands.map((band) =>
-      band.term === item.term ? { ...band, leader: item.member, leaderFrom: item.at } : band,
+      band.term === term && currentLeadersOf(band).length > 0 ? { ...band, leaderTo: at } : band,
     );
     this.#changed = true;
   }
 
-  #endLeading({ member, at }: FeedItem): void {
-    const led = this.#bands.find((band) => band.leader === member && band.leaderTo === undefined);
-    if (member === undefined || led === undefined) return;
-    this.#bands = this.#bands.map((band) => (band === led ? { ...band, leaderTo: at } : band));
+  #lead(leader: string, term: number, at: number): void {
+    const last = this.#bands.at(-1);
+    if (last?.term !== term || last.leader !== undefined)
+      return this.#startBand(term, at, [...new Set([...this.#leadersOf(term), leader])]);
+    this.#bands = this.#bands.with(-1, { ...last, leader, leaderFrom: at });
     this.#changed = true;
+  }
+
+  #endLeading(member: string, at: number): void {
+    const term = this.#bands.find((band) => currentLeadersOf(band).includes(member))?.term;
+    if (term === undefined) return;
+    const rest = this.#leadersOf(term).filter((name) => name !== member);
+    if (rest.length > 0) this.#startBand(term, at, rest);
+    else this.#endBands(term, at);
   }
 
   /** Current leaders and their terms. */
   get leaders(): ReadonlyMap<string, number> {
-    const leading = this.#bands.filter(({ leaderTo }) => leaderTo === undefined);
     return new Map(
-      leading.flatMap(({ leader, term }) =>
-        leader === undefined ? [] : [[leader, term] as const],
+      this.#bands.flatMap((band) =>
+        currentLeadersOf(band).map((name) => [name, band.term] as const),
       ),
     );
   }

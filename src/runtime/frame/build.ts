@@ -162,15 +162,18 @@ function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
     .filter((s) => s.status !== undefined && hasQuorumSupport(s.status, slots))
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
   if (working?.status !== undefined) {
+    const { term, commit } = working.status;
+    const separate = leaders.filter((s) => s.cluster?.id !== working.cluster?.id);
     const stale = leaders
-      .filter((s) => s !== working && s.cluster?.id === working.cluster?.id)
-      .map((s) => s.name);
+      .filter((s) => !separate.includes(s))
+      .filter(({ status }) => status && status.term < term && !hasQuorumSupport(status, slots));
     return {
       type: 'leader',
       leader: working.name,
-      term: working.status.term,
-      commit: working.status.commit,
-      stale,
+      term,
+      commit,
+      stale: stale.map(({ name }) => name),
+      ...(separate.length > 0 && { separate: separate.map(({ name }) => name) }),
     };
   }
   const electing = members

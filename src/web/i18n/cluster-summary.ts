@@ -4,6 +4,7 @@
  */
 
 import type { Frame, Headline, MemberView } from '#protocol/frame.ts';
+import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
 import type { SafetyProperty } from '#protocol/safety.ts';
 
 /** The facts needed for the headline above the cluster view. */
@@ -16,56 +17,68 @@ export interface ClusterSummary {
   readonly broken:
     | { readonly property: SafetyProperty; readonly at: number; readonly others: number }
     | undefined;
-  /**
-   * The highest-term member that considers itself leader. Used when no leader has a quorum, such as
-   * a newly elected or isolated one.
-   */
-  readonly claims: { readonly name: string; readonly term: number } | undefined;
+  /** The leader to name when none has a quorum, such as a newly elected or isolated one. */
+  readonly claims:
+    | { readonly name: string; readonly term: number; readonly isFrozen: boolean }
+    | undefined;
+  /** Other running leaders that are neither stale nor in a separate cluster. */
+  readonly rivals: readonly string[];
+  readonly removed: readonly string[];
   readonly dead: readonly string[];
   readonly crashed: readonly string[];
   readonly frozen: readonly string[];
   /**
-   * Running members outside the main partition. The main partition is the one with a majority, or
-   * else the leader's, or else the largest.
+   * Running members outside the main partition. The main partition has a majority of the voters, or
+   * else is the leader's, or else the largest.
    */
   readonly cutOff: readonly string[];
 }
 
 type SummaryInput = Pick<Frame, 'headline' | 'partition' | 'safety'> & {
-  readonly members: readonly Pick<MemberView, 'name' | 'life' | 'role' | 'term'>[];
+  readonly members: readonly Pick<
+    MemberView,
+    'name' | 'life' | 'role' | 'term' | 'leadsWithoutQuorum' | 'learner' | 'ended'
+  >[];
 };
 
 export function summarizeCluster(frame: SummaryInput): ClusterSummary {
-  const having = (life: string): readonly string[] =>
-    frame.members.filter((member) => member.life === life).map((member) => member.name);
-  const { headline, partition } = frame;
-  const leader = headline.type === 'leader' ? headline.leader : undefined;
-  const [largest = []] = [...partition].sort((a, b) => b.length - a.length);
-  const hasMajority = largest.length > partition.flat().length / 2;
-  const home = hasMajority
-    ? largest
-    : (partition.find((side) => leader !== undefined && side.includes(leader)) ?? largest);
-  const [claims] = frame.members
-    .filter((member) => member.life === 'up' && member.role === 'leader')
-    .sort((a, b) => b.term - a.term);
+  const { headline, members } = frame;
+  const named = (
+    matches: (member: SummaryInput['members'][number]) => boolean,
+  ): readonly string[] => members.filter(matches).map(({ name }) => name);
+  const claims = headline.type === 'leader' ? undefined : shownLeaderOf(members);
+  const leader = headline.type === 'leader' ? headline.leader : claims?.name;
+  const known =
+    headline.type === 'leader'
+      ? [leader, ...headline.stale, ...(headline.separate ?? [])]
+      : [leader];
+  // A side can also list clients.
+  const sides = frame.partition.map((side) => members.filter(({ name }) => side.includes(name)));
+  const home =
+    sides.find((side) => side.filter(isVoter).length * 2 > members.filter(isVoter).length) ??
+    sides.find((side) => side.some(({ name }) => name === leader)) ??
+    sides.toSorted((a, b) => b.length - a.length)[0];
   const found = frame.safety
     .filter(({ state }) => state === 'violated')
     .sort((a, b) => (a.since ?? 0) - (b.since ?? 0));
   const [first] = found;
-  const [dead, crashed] = [having('dead'), having('crashed')];
   return {
     headline,
     broken:
       first === undefined
         ? undefined
         : { property: first.property, at: first.since ?? 0, others: found.length - 1 },
-    claims: claims === undefined ? undefined : { name: claims.name, term: claims.term },
-    dead,
-    crashed,
-    frozen: having('frozen'),
-    cutOff: partition
-      .filter((side) => side !== home)
-      .flat()
-      .filter((name) => !dead.includes(name) && !crashed.includes(name)),
+    claims: claims && { name: claims.name, term: claims.term, isFrozen: claims.life === 'frozen' },
+    rivals: named(
+      ({ name, role, life }) => role === 'leader' && life === 'up' && !known.includes(name),
+    ),
+    removed: named(({ ended }) => ended === 'removed'),
+    dead: named(({ life, ended }) => life === 'dead' && ended !== 'removed'),
+    crashed: named(({ life }) => life === 'crashed'),
+    frozen: named(({ name, life }) => life === 'frozen' && name !== leader),
+    cutOff: sides
+      .flatMap((side) => (side === home ? [] : side))
+      .filter(({ life }) => life === 'up' || life === 'frozen')
+      .map(({ name }) => name),
   };
 }

@@ -1,6 +1,7 @@
 /** Checks that both catalogs are complete and contain no empty messages. */
 import { describe, expect, it } from 'vitest';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { Notice } from '#protocol/controller.ts';
 import type { Headline } from '#protocol/frame.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
@@ -187,6 +188,8 @@ describe.each<readonly [string, LocaleMessages]>([
         headline,
         broken: undefined,
         claims: undefined,
+        rivals: [],
+        removed: [],
         dead: ['etcd-2'],
         crashed: [],
         frozen: [],
@@ -289,6 +292,8 @@ describe('event and headline sentences', () => {
       headline,
       broken: undefined,
       claims: undefined,
+      rivals: [],
+      removed: [],
       dead: [],
       crashed: [],
       frozen: [],
@@ -315,7 +320,9 @@ describe('event and headline sentences', () => {
     const phrase = english.headline({
       headline,
       broken: undefined,
-      claims: { name: 'etcd-4', term: 3 },
+      claims: { name: 'etcd-4', term: 3, isFrozen: false },
+      rivals: [],
+      removed: [],
       dead: [],
       crashed: [],
       frozen: [],
@@ -363,14 +370,13 @@ describe('event and headline sentences', () => {
       leader === undefined
         ? { type: 'booting' }
         : { type: 'leader', leader, term: 2, commit: 1, stale: [] };
-    expect(summarizeCluster({ headline, members: [], partition, safety: [] }).cutOff).toEqual(
-      cutOff,
-    );
+    const members = partition.flat().map((name) => ({ ...DEFAULT_MEMBER_VIEW, name }));
+    expect(summarizeCluster({ headline, members, partition, safety: [] }).cutOff).toEqual(cutOff);
   });
 
   it('report a stopped member as down but not as cut off', () => {
     const members = ['a', 'b', 'c'].map(
-      (name) => ({ name, life: name === 'a' ? 'dead' : 'up', role: 'follower', term: 2 }) as const,
+      (name) => ({ ...DEFAULT_MEMBER_VIEW, name, life: name === 'a' ? 'dead' : 'up' }) as const,
     );
     const situation = summarizeCluster({
       headline: { type: 'booting' },

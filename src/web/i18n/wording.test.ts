@@ -10,6 +10,8 @@ const CALM: ClusterSummary = {
   headline: { type: 'booting' },
   broken: undefined,
   claims: undefined,
+  rivals: [],
+  removed: [],
   dead: [],
   crashed: [],
   frozen: [],

@@ -1,6 +1,9 @@
 /** Fault presets, each a short list of shell commands. */
 
 import type { MemberView } from '#protocol/frame.ts';
+import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
+import { partitionLine } from '#web/store/command-lines.ts';
+import { isDown } from '#web/i18n/member-status.ts';
 
 export const PARTITION_PRESETS = ['isolate-leader', 'isolate-follower', 'split'] as const;
 export const FAULT_PRESETS = [
@@ -13,36 +16,38 @@ export const FAULT_PRESETS = [
 export const PRESETS = [...PARTITION_PRESETS, ...FAULT_PRESETS, 'calm'] as const;
 export type Preset = (typeof PRESETS)[number];
 
-/** Returns the running leader with the highest term. A stale leader only counts if it is alone. */
-export const activeLeaderOf = (members: readonly MemberView[]): string | undefined =>
-  members
-    .filter((member) => member.role === 'leader' && !isDown(member))
-    .toSorted(
-      (a, b) => Number(a.leadsWithoutQuorum) - Number(b.leadsWithoutQuorum) || b.term - a.term,
-    )[0]?.name;
-
 /**
  * Returns a preset's commands for these members, or an empty list if the cluster is too small for
  * it.
  */
 export function presetLines(preset: Preset, members: readonly MemberView[]): readonly string[] {
-  const names = members.map((member) => member.name);
-  const leader = activeLeaderOf(members);
-  const follower = members.find((member) => member.name !== leader && !isDown(member))?.name;
-  const few = names.length < 2;
-  // Put the leader in the minority, so that something happens on both sides.
-  const ordered =
-    leader === undefined ? names : [leader, ...names.filter((name) => name !== leader)];
-  const half = Math.floor((names.length - 1) / 2);
+  const leader = shownLeaderOf(members)?.name;
+  const others = members.filter((member) => member.role !== 'leader' && !isDown(member));
+  const follower = (
+    others.find(
+      (member) => member.role === 'follower' && member.life === 'up' && isVoter(member),
+    ) ?? others[0]
+  )?.name;
+  const few = members.length < 2;
+  // The leader goes in the minority, so that something happens on both sides. Its neighbors in the
+  // ring follow, so that one line separates the sides.
+  const first = Math.max(
+    0,
+    members.findIndex(({ name }) => name === leader),
+  );
+  const ordered = [...members.slice(first), ...members.slice(0, first)];
+  const voters = ordered.filter(isVoter);
   switch (preset) {
     case 'isolate-leader':
       return few || leader === undefined ? [] : [`play isolate ${leader}`];
     case 'isolate-follower':
       return few || follower === undefined ? [] : [`play isolate ${follower}`];
-    case 'split':
-      return half < 1
-        ? []
-        : [`play partition ${ordered.slice(0, half).join(',')} / ${ordered.slice(half).join(',')}`];
+    case 'split': {
+      const last = voters[Math.floor((voters.length - 1) / 2) - 1];
+      if (last === undefined) return [];
+      const minority = namesOf(ordered.slice(0, ordered.indexOf(last) + 1));
+      return [partitionLine(minority, namesOf(members))];
+    }
     case 'flaky':
       return few ? [] : ['play link all <> all --loss 10% --latency 5ms..60ms'];
     case 'slow-network':
@@ -53,16 +58,17 @@ export function presetLines(preset: Preset, members: readonly MemberView[]): rea
       return follower === undefined || leader === undefined
         ? []
         : [`play link ${leader} > ${follower} --cut`];
-    case 'kill-majority':
-      return few
-        ? []
-        : [`play kill ${ordered.slice(0, Math.floor(names.length / 2) + 1).join(' ')}`];
+    case 'kill-majority': {
+      const majority = voters.slice(0, Math.floor(voters.length / 2) + 1);
+      const running = namesOf(majority.filter((member) => !isDown(member)));
+      return few || running.length === 0 ? [] : [`play kill ${running.join(' ')}`];
+    }
     case 'calm':
       return [
         'play heal --all',
         // Healing also thaws frozen members.
         ...members
-          .filter(isDown)
+          .filter((member) => isDown(member) && member.ended !== 'removed')
           .map(
             ({ name, incarnation }) => `play ${incarnation === 0 ? 'start' : 'restart'} ${name}`,
           ),
@@ -70,4 +76,5 @@ export function presetLines(preset: Preset, members: readonly MemberView[]): rea
   }
 }
 
-const isDown = ({ life }: MemberView): boolean => life === 'dead' || life === 'crashed';
+const namesOf = (members: readonly MemberView[]): readonly string[] =>
+  members.map(({ name }) => name);

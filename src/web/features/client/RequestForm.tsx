@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { requestTarget } from '#web/store/requests/request-target.ts';
 import { ACTIVE_REQUESTS_MAX, type RequestDraft } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { RequestPreview } from '#web/features/client/RequestPreview.tsx';
@@ -34,7 +35,10 @@ function MemberSelect(): JSX.Element {
   const { client } = useMessages();
   const { setEndpoint } = useActions();
   const endpoint = useAppState((state) => state.endpoint);
-  const isWatch = useAppState((state) => state.requestDraft.method === 'watch');
+  const isToLeader = useAppState(
+    ({ frame, requestDraft }) =>
+      frame === undefined || requestTarget(frame, inputOf(requestDraft), undefined).isToLeader,
+  );
   const names = useAppState(
     useShallow((state) => state.frame?.members.map(({ name }) => name) ?? []),
   );
@@ -44,7 +48,7 @@ function MemberSelect(): JSX.Element {
       value={endpoint ?? ''}
       onChange={({ target }) => setEndpoint(target.value === '' ? undefined : target.value)}
     >
-      <option value="">{isWatch ? client.toAny : client.toLeader}</option>
+      <option value="">{isToLeader ? client.toLeader : client.toAny}</option>
       {names.map((name) => (
         <option key={name} value={name}>
           {client.to(name)}

@@ -23,7 +23,10 @@ export function previewOf({
   endpoint,
 }: Pick<PlaygroundState, 'frame' | 'requestDraft' | 'endpoint'>): DraftPreview {
   const input = inputOf(requestDraft);
-  const members = frame === undefined ? [] : requestTarget(frame, input, endpoint).members;
+  const target = frame && requestTarget(frame, input, endpoint);
+  if (target?.awaitsLeader === true && target.isToLeader)
+    return { line: requestLine(input, '$LEADER'), member: undefined, problem: undefined };
+  const members = target?.members ?? [];
   const line = requestLine(input, ...members.map(({ clientUrl }) => clientUrl));
   const [member] = members;
   if (frame === undefined || member === undefined)

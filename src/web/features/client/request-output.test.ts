@@ -19,6 +19,7 @@ const result = (
     terminal: 'request-1',
     input,
     endpoint: undefined,
+    versions: [],
     output: { ...withOutput(EMPTY_TERMINAL, text, code !== 0), code },
     outcome: { member: 'etcd-1', step, revision: 0 },
   });

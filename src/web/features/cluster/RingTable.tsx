@@ -12,7 +12,8 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { formatMemberFaults, memberStatus } from '#web/i18n/member-status.ts';
+import { memberStatus } from '#web/i18n/member-status.ts';
+import { tableFaults } from '#web/features/cluster/table-faults.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 /** Maximum number of messages listed. */
@@ -46,7 +47,7 @@ function ActionsOf({
 function Members(): JSX.Element {
   const messages = useMessages();
   const { table } = messages.controls;
-  const members = useAppState((state) => state.frame?.members) ?? [];
+  const frame = useAppState((state) => state.frame);
   return (
     <table className="table">
       <caption>{table.members}</caption>
@@ -61,13 +62,13 @@ function Members(): JSX.Element {
         ]}
       />
       <tbody>
-        {members.map((member) => (
+        {frame?.members.map((member) => (
           <tr key={member.name}>
             <th scope="row">{member.name}</th>
             <td>{memberStatus(member, messages)}</td>
             <td className="mono">{member.term}</td>
             <td className="mono">{member.commit}</td>
-            <td>{formatMemberFaults(member, messages) || table.none}</td>
+            <td>{tableFaults(member, frame, messages)}</td>
             <td>
               <ActionsOf target={{ type: 'member', name: member.name }} name={member.name} />
             </td>
@@ -91,7 +92,7 @@ function Links(): JSX.Element {
         </p>
       )}
       {links.length === 0 ? (
-        <p className="quiet">{table.noLinks}</p>
+        partition.length < 2 && <p className="quiet">{table.noLinks}</p>
       ) : (
         <table className="table">
           <caption>{table.links}</caption>

@@ -1,7 +1,8 @@
 /** Buttons that break and repair the cluster. */
 
 import type { JSX, MouseEvent } from 'react';
-import { activeLeaderOf, presetLines } from '#web/store/presets.ts';
+import { shownLeaderOf } from '#protocol/member-roles.ts';
+import { presetLines } from '#web/store/presets.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { ChoosingBar } from '#web/features/faults/ChoosingBar.tsx';
@@ -19,7 +20,7 @@ function Label({ text, short }: { readonly text: string; readonly short: string 
 function KillLeaderButton(): JSX.Element {
   const messages = useMessages().faults;
   const { clickMemberAction } = useActions();
-  const leader = useAppState(({ frame }) => activeLeaderOf(frame?.members ?? []));
+  const leader = useAppState(({ frame }) => shownLeaderOf(frame?.members ?? [])?.name);
   return (
     // Not `disabled`, because the button would lose the focus when it is pressed.
     <button

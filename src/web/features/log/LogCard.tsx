@@ -9,7 +9,7 @@ import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-pau
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { useThrottledState } from '#web/shared/hooks/use-throttled-state.ts';
 import { LOG, logRowHeight } from '#web/features/log/drawing/log-scene.ts';
-import { canCompareLogs, membersBehind } from '#web/features/log/log-agreement.ts';
+import { canCompareLogs, logStatus } from '#web/features/log/log-agreement.ts';
 import { LogMatrix } from '#web/features/log/LogMatrix.tsx';
 import '#web/features/log/log.css';
 
@@ -75,10 +75,7 @@ export function LogCard(): JSX.Element {
   const row = logRowHeight(members.length, useMedia(NARROW));
   const term = Math.max(1, ...members.map(({ lastTerm }) => lastTerm));
   const canCompare = useAppState(({ frame }) => canCompareLogs(frame?.safety ?? []));
-  const behind = canCompare ? membersBehind(members) : undefined;
-  const status =
-    behind &&
-    (behind.length > 0 ? messages.log.behind(behind) : messages.log.allMatch(members.length));
+  const status = canCompare ? logStatus(members, messages) : undefined;
   return (
     <section
       className="card log-card"

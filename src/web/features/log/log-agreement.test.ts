@@ -1,31 +1,45 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
-import type { MemberView } from '#protocol/frame.ts';
+import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { SafetyView } from '#protocol/safety.ts';
-import { canCompareLogs, membersBehind } from '#web/features/log/log-agreement.ts';
+import { english } from '#web/i18n/en/messages.ts';
+import { canCompareLogs, logStatus } from '#web/features/log/log-agreement.ts';
 
-const logs = (...ends: readonly (readonly [term: number, index: number])[]): MemberView[] =>
-  ends.map(([lastTerm, lastIndex], at) => ({
+/** Returns members whose logs have the given terms, one digit per entry. */
+const logs = (...rows: readonly string[]): MemberView[] =>
+  rows.map((row, at) => ({
     ...DEFAULT_MEMBER_VIEW,
     name: `etcd-${at + 1}`,
-    lastTerm,
-    lastIndex,
+    lastTerm: Number(row.at(-1) ?? 0),
+    lastIndex: row.length,
+    log: {
+      compactedTo: 0,
+      bootstrapTo: 0,
+      cells: Array.from(row, (term, i) => ({ index: i + 1, term: Number(term) }) as LogCell),
+    },
   }));
 
-describe('membersBehind', () => {
-  it('is empty if all logs end with the same entry', () => {
-    expect(membersBehind(logs([2, 9], [2, 9]))).toEqual([]);
-  });
-
-  it('lists shorter logs, and longer ones that end in an older term', () => {
-    expect(membersBehind(logs([2, 12], [3, 10], [3, 9]))).toEqual(['etcd-1', 'etcd-3']);
+describe('logStatus', () => {
+  it.each([
+    [['122', '122'], 'Both logs match'],
+    [['122', '12', '122'], 'etcd-2 is behind'],
+    [['1222', '123', '12'], 'etcd-3 is behind · etcd-1 has diverged'],
+    [['122', '123'], 'etcd-1 has diverged'],
+    [['12', '1333'], 'etcd-1 has diverged'],
+    // Figure 7 of the Raft paper, after the leader has appended its empty entry.
+    [
+      ['11144556668', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'],
+      '2 logs are behind · 4 logs have diverged',
+    ],
+  ])('describes %j as "%s"', (rows, status) => {
+    expect(logStatus(logs(...rows), english)).toBe(status);
   });
 
   it('does not compare a single log, empty logs or separate clusters', () => {
-    expect(membersBehind(logs([2, 9]))).toBeUndefined();
-    expect(membersBehind(logs([0, 0], [0, 0]))).toBeUndefined();
-    const separate = logs([2, 9], [2, 9]).map((each) => ({ ...each, role: 'leader' as const }));
-    expect(membersBehind(separate)).toBeUndefined();
+    expect(logStatus(logs('12'), english)).toBeUndefined();
+    expect(logStatus(logs('', ''), english)).toBeUndefined();
+    const separate = logs('12', '12').map((each) => ({ ...each, role: 'leader' as const }));
+    expect(logStatus(separate, english)).toBeUndefined();
   });
 });
 

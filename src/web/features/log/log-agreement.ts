@@ -2,6 +2,7 @@
 
 import type { MemberView } from '#protocol/frame.ts';
 import type { SafetyView } from '#protocol/safety.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 /** Returns whether some leader does not replicate to every other member. */
 const hasOutsiders = (members: readonly MemberView[]): boolean =>
@@ -12,16 +13,43 @@ const hasOutsiders = (members: readonly MemberView[]): boolean =>
       members.some(({ name }) => ![leader, ...leader.progress].some((peer) => peer.name === name)),
   );
 
-/**
- * Returns the members whose log is less up-to-date than the newest one, or undefined if there is
- * nothing to compare. The logs of different clusters are unrelated.
- */
-export function membersBehind(members: readonly MemberView[]): readonly string[] | undefined {
+/** The members whose log differs from the most up-to-date one. */
+interface LogDifferences {
+  /** Logs that only lack entries. */
+  readonly behind: readonly string[];
+  /** Logs that end with an entry that the most up-to-date one does not have. */
+  readonly diverged: readonly string[];
+}
+
+/** Returns undefined if there is nothing to compare, as with the logs of different clusters. */
+function compareLogs(members: readonly MemberView[]): LogDifferences | undefined {
   const [newest] = members.toSorted((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
   if (!newest?.lastIndex || members.length < 2 || hasOutsiders(members)) return undefined;
-  return members
-    .filter((each) => each.lastTerm !== newest.lastTerm || each.lastIndex !== newest.lastIndex)
-    .map(({ name }) => name);
+  const hasDiverged = ({ lastIndex, lastTerm }: MemberView): boolean => {
+    // An older entry than those in the frame is at least far behind.
+    const term = newest.log.cells.find(({ index }) => index === lastIndex)?.term ?? lastTerm;
+    return lastIndex >= newest.lastIndex || term !== lastTerm;
+  };
+  const others = members.filter(
+    (each) => each.lastTerm !== newest.lastTerm || each.lastIndex !== newest.lastIndex,
+  );
+  return {
+    behind: others.filter((each) => !hasDiverged(each)).map(({ name }) => name),
+    diverged: others.filter(hasDiverged).map(({ name }) => name),
+  };
+}
+
+/** Summarizes whether the logs match. Returns undefined if they cannot be compared. */
+export function logStatus(
+  members: readonly MemberView[],
+  { log }: LocaleMessages,
+): string | undefined {
+  const found = compareLogs(members);
+  if (found === undefined) return undefined;
+  const parts = (['behind', 'diverged'] as const).flatMap((kind) =>
+    found[kind].length === 0 ? [] : log[kind](found[kind]),
+  );
+  return parts.join(' · ') || log.allMatch(members.length);
 }
 
 /** Returns false once Raft is violated, because equal last entries no longer imply equal logs. */

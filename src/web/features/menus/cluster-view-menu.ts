@@ -1,6 +1,7 @@
 /** Menus for the whole cluster: its context menu, and the menus of the fault toolbar. */
 
 import type { Frame } from '#protocol/frame.ts';
+import { isVoter } from '#protocol/member-roles.ts';
 import { FAULT_PRESETS, PARTITION_PRESETS, presetLines, type Preset } from '#web/store/presets.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
@@ -41,7 +42,10 @@ function restartEntries({ members }: Frame, messages: LocaleMessages): readonly 
   const lines = PARTITION_PRESETS.flatMap((preset) => presetLines(preset, members));
   if (lines.some((line) => keepsQuorum(sidesOf(line, members)))) return [];
   return members
-    .filter((member) => member.incarnation > 0 && MEMBER_VERBS.restart.can(member, false))
+    .filter(
+      (member) =>
+        member.incarnation > 0 && isVoter(member) && MEMBER_VERBS.restart.can(member, false),
+    )
     .map(({ name }) =>
       shellMenuItem(name, messages.faults.restartFirst(name), memberLine('restart', name)),
     );

@@ -1,6 +1,7 @@
 /** Predicts the effect of a partition preset. */
 
 import type { MemberView } from '#protocol/frame.ts';
+import { isVoter } from '#protocol/member-roles.ts';
 
 type Sides = readonly (readonly MemberView[])[];
 
@@ -14,7 +15,7 @@ export function sidesOf(line: string, members: readonly MemberView[]): Sides {
 
 /** Returns whether the running voters on some side are a majority of all voters. */
 export function keepsQuorum(sides: Sides): boolean {
-  const voters = sides.map((side) => side.filter(({ learner }) => !learner));
+  const voters = sides.map((side) => side.filter(isVoter));
   const total = voters.flat().length;
   return voters.some((side) => side.filter(({ life }) => life === 'up').length * 2 > total);
 }

@@ -214,6 +214,7 @@ export const english = {
     timeline: 'Timeline',
     term: (term: number): string => `term ${term}`,
     leads: (term: number, leader: string): string => `term ${term} · leader ${leader}`,
+    leaders: (count: number): string => `${count} leaders`,
     noLeader: 'no leader',
     bookmark: 'Bookmark',
     more: 'More time controls',
@@ -292,6 +293,8 @@ export const english = {
       count === 2 ? 'Both logs match' : `All ${count} logs match`,
     behind: (names: readonly string[]): string =>
       names.length === 1 ? `${names.join()} is behind` : `${names.length} logs are behind`,
+    diverged: (names: readonly string[]): string =>
+      names.length === 1 ? `${names.join()} has diverged` : `${names.length} logs have diverged`,
     appliedKey: '✓ applied',
     leaderKnows: (leader: string): string => `● match ▸ next, as tracked by ${leader}`,
     bootstrap: 'bootstrap',

@@ -174,6 +174,7 @@ export const chinese: LocaleMessages = {
     timeline: '时间线',
     term: (term) => `任期 ${term}`,
     leads: (term, leader) => `任期 ${term} · 领导者 ${leader}`,
+    leaders: (count) => `${count} 个领导者`,
     noLeader: '没有领导者',
     bookmark: '书签',
     more: '更多时间控制',
@@ -237,6 +238,8 @@ export const chinese: LocaleMessages = {
     termKey: (term) => `t${term} = 写于任期 ${term}`,
     allMatch: (count) => `${count} 份日志一致`,
     behind: (names) => (names.length === 1 ? `${names.join()} 落后` : `${names.length} 份日志落后`),
+    diverged: (names) =>
+      names.length === 1 ? `${names.join()} 已分叉` : `${names.length} 份日志已分叉`,
     appliedKey: '✓ 已应用',
     leaderKnows: (leader) => `● match ▸ next，${leader} 所知`,
     bootstrap: '启动条目',

@@ -1,6 +1,7 @@
 /** Chooses the members that a request from the Client panel is sent to. */
 
 import type { Frame, MemberView } from '#protocol/frame.ts';
+import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
 import type { RequestInput } from '#web/store/command-lines.ts';
 
 /** Number of endpoints that a watch can fail over between. More would only lengthen the command. */
@@ -11,10 +12,14 @@ export interface RequestTarget {
   readonly members: readonly MemberView[];
   /** Whether the request should wait for an election. */
   readonly awaitsLeader: boolean;
+  /** Whether it goes to the leader, now or after that election. */
+  readonly isToLeader: boolean;
 }
 
 function leaderOf({ headline, members }: Frame): MemberView | undefined {
-  return members.find(({ name }) => headline.type === 'leader' && name === headline.leader);
+  return headline.type === 'leader'
+    ? members.find(({ name }) => name === headline.leader)
+    : shownLeaderOf(members);
 }
 
 /** Returns the members of `member`'s cluster, using the leader's peers to tell two apart. */
@@ -36,7 +41,7 @@ function isSeparated({ partition, links }: Frame, a: string, b: string): boolean
 
 /** Returns whether the network separates a member from a majority of its cluster's voters. */
 export function isCutOff(frame: Frame, member: MemberView): boolean {
-  const voters = clusterOf(frame, member).filter(({ learner }) => !learner);
+  const voters = clusterOf(frame, member).filter(isVoter);
   const separated = voters.filter(({ name }) => isSeparated(frame, member.name, name));
   return separated.length > 0 && separated.length * 2 >= voters.length;
 }
@@ -44,9 +49,10 @@ export function isCutOff(frame: Frame, member: MemberView): boolean {
 /**
  * Returns the target of a request.
  *
- * By default, a request goes to the leader, and waits if one is about to be elected: until its
- * election timeout expires, a follower would forward a write to the old leader, where it is lost. A
- * watch gets several endpoints, followers first, so that it survives the loss of the leader.
+ * By default, a request goes to the leader that the headline names, even if it has no quorum.
+ * Without a leader, it waits if one is about to be elected: until its election timeout expires, a
+ * follower would forward a write to the old leader, where it is lost. A watch gets several
+ * endpoints, followers first, so that it survives the loss of the leader.
  * @param chosen the member that the user selected, if any
  */
 export function requestTarget(
@@ -55,25 +61,30 @@ export function requestTarget(
   chosen: string | undefined,
 ): RequestTarget {
   const selected = frame.members.find(({ name }) => name === chosen);
-  if (selected !== undefined) return { members: [selected], awaitsLeader: false };
+  if (selected !== undefined)
+    return { members: [selected], awaitsLeader: false, isToLeader: false };
   const leader = leaderOf(frame);
   const isWatch = input.method === 'watch';
+  if (leader !== undefined && !isWatch)
+    return { members: [leader], awaitsLeader: false, isToLeader: true };
   const isHealthy = (member: MemberView): boolean =>
     member.life === 'up' && !member.learner && !isCutOff(frame, member);
   const rank = (member: MemberView): number => {
     if (!isHealthy(member)) return member.life === 'up' ? 2 : 3;
-    return (member === leader) === isWatch ? 1 : 0;
+    return member === leader ? 1 : 0;
   };
   const cluster = leader === undefined ? frame.members : clusterOf(frame, leader);
   const members = cluster.toSorted((a, b) => rank(a) - rank(b));
   const isElectionDue =
     leader === undefined
       ? frame.headline.type !== 'no-leader' || frame.headline.quorumPossible
-      : isCutOff(frame, leader) && cluster.filter(isHealthy).length * 2 > cluster.length;
+      : !isHealthy(leader) && cluster.filter(isHealthy).length * 2 > cluster.length;
   const needsLeader = input.method !== 'get' || input.serializable !== true;
+  // In the past, a request starts a branch at the displayed time, so it cannot wait.
+  const awaitsLeader = isElectionDue && needsLeader && !frame.looking;
   return {
     members: members.slice(0, isWatch ? WATCH_ENDPOINTS : 1),
-    // In the past, a request starts a branch at the displayed time, so it cannot wait.
-    awaitsLeader: isElectionDue && needsLeader && !frame.looking,
+    awaitsLeader,
+    isToLeader: awaitsLeader && !isWatch,
   };
 }

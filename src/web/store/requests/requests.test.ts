@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Frame } from '#protocol/frame.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
+import { previewOf } from '#web/features/client/request-draft.ts';
 import { ACTIVE_REQUESTS_MAX, REQUESTS_MAX } from '#web/store/state.ts';
 import { frame, member, testPlayground, update } from '#web/store/testing/test-playground.ts';
 
@@ -11,6 +12,11 @@ const leaderless = (quorumPossible: boolean): Frame =>
     members: [{ ...member(1), life: 'dead' }, member(2), member(3)],
     headline: { type: 'no-leader', electing: [], quorumPossible, rescue: [] },
   });
+/** Returns a frame in which etcd-1 is a leader that cannot commit. */
+const ledBy = (leader: Partial<MemberView>): Frame => ({
+  ...leaderless(true),
+  members: [{ ...member(1), role: 'leader', ...leader }, member(2), member(3)],
+});
 const ELECTED = frame({
   headline: { type: 'leader', leader: 'etcd-3', term: 3, commit: 5, stale: [] },
 });
@@ -24,16 +30,34 @@ function opened(first = frame()) {
 
 describe('a request without a chosen member', () => {
   it.each([
-    ['there is no leader', leaderless(true)],
-    ['the leader is in a minority', frame({ partition: [['etcd-1'], ['etcd-2', 'etcd-3']] })],
+    ['is in a minority', frame({ partition: [['etcd-1'], ['etcd-2', 'etcd-3']] })],
     [
-      'the leader is cut off',
+      'is cut off in one direction',
       frame({
         links: ['etcd-2', 'etcd-3'].map((to) => ({ from: 'etcd-1', to, cut: true, note: '' })),
       }),
     ],
-  ])('waits for the election if %s, and is then sent once', (_, before) => {
-    const { actions, executed } = opened(before);
+    ['has no quorum', ledBy({ leadsWithoutQuorum: true })],
+    ['is frozen', ledBy({ life: 'frozen' })],
+  ])('goes to the leader at once, even if it %s', (_, before) => {
+    const { actions, executed, store } = opened(before);
+    actions.editRequest(PUT);
+    const { line, member: target } = previewOf(store.getState());
+    actions.request(PUT, undefined);
+    expect([target, line]).toEqual(['etcd-1', 'etcdctl put a 1']);
+    expect(executed()).toEqual([`execute request-1 ${line}`]);
+  });
+
+  it('goes to the leader in the headline, and not to a stale one', () => {
+    const { members } = ledBy({ leadsWithoutQuorum: true });
+    const { actions, executed } = opened({ ...ELECTED, members });
+    actions.request(PUT, undefined);
+    expect(executed()).toEqual(['execute request-1 etcdctl --endpoints=127.0.0.1:2579 put a 1']);
+  });
+
+  it('waits for the election if there is no leader, and is then sent once', () => {
+    const { actions, executed, store } = opened(leaderless(true));
+    expect(previewOf(store.getState()).line).toBe('etcdctl --endpoints=$LEADER put color blue');
     actions.request(PUT, undefined);
     actions.request(PUT, undefined);
     expect(executed()).toEqual([]);

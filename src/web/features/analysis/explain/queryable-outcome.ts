@@ -18,7 +18,9 @@ export function queryableOutcome(
         ? { type: 'leader', member: question.member, term: question.term }
         : undefined;
     case 'term': {
-      const led = timeline.find((item) => item.type === 'term' && item.term === question.term);
+      const led = timeline.find(
+        (item) => item.type === 'term' && item.term === question.term && item.leader !== undefined,
+      );
       return led?.type === 'term' && led.leader !== undefined
         ? { type: 'leader', member: led.leader, term: led.term }
         : undefined;

@@ -9,6 +9,7 @@ import type { RunIndex } from '#web/features/build-raft/replay/drawing/run-index
 import type { Playback } from '#web/features/build-raft/replay/use-playback.ts';
 import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import { ClientDrawing } from '#web/features/cluster/ClientDrawing.tsx';
+import { SideShades } from '#web/features/cluster/drawing/SideShades.tsx';
 import {
   clusterViewScene,
   type ClusterViewScene,
@@ -48,6 +49,7 @@ function Links({ scene }: Pick<LayerProps, 'scene'>): JSX.Element {
   const messages = useMessages();
   return (
     <g aria-hidden>
+      <SideShades shades={scene.shades} />
       {scene.links.map(({ from, to, a, b, severed, idle }) => (
         <line
           key={from + to}

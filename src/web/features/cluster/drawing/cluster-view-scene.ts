@@ -16,6 +16,7 @@ import { fontSizes, occupy, type Space } from '#web/features/cluster/drawing/clu
 import { cutCurves } from '#web/features/cluster/drawing/cut-line.ts';
 import { labelCuts, type CutShape } from '#web/features/cluster/drawing/cut-label.ts';
 import { linkShapes, type LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
+import { sideShades, type SideShade } from '#web/features/cluster/drawing/side-shades.ts';
 import { between, round, rounded } from '#web/shared/drawing/point.ts';
 import {
   layOutRing,
@@ -30,6 +31,7 @@ export interface ClusterViewScene {
   readonly members: readonly MemberShape[];
   readonly links: readonly LinkShape[];
   readonly cuts: readonly CutShape[];
+  readonly shades: readonly SideShade[];
   readonly clients: readonly ClientShape[];
   /** The note that all links share, which is shown only once. */
   readonly everyLink: string;
@@ -130,6 +132,7 @@ export function clusterViewScene(
     members,
     links: alike ? links.map((link) => ({ ...link, note: '' })) : links,
     cuts,
+    shades: sideShades(members, frame.partition),
     clients,
     everyLink: alike ? first.note : '',
     space,

@@ -2,6 +2,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
+import type { Point } from '#web/shared/drawing/point.ts';
+import { crosses } from '#web/features/cluster/drawing/cut-path.ts';
 import { cutCurves } from '#web/features/cluster/drawing/cut-line.ts';
 import {
   MemberDrawing,
@@ -176,13 +178,45 @@ describe('partition', () => {
     `);
   });
 
-  it('is one line per run when a side is not contiguous', () => {
-    expect(
-      cutCurves(ring, names, [
-        ['etcd-1', 'etcd-3'],
-        ['etcd-2', 'etcd-4', 'etcd-5'],
-      ]),
-    ).toHaveLength(2);
+  it.each(['1,4/2,3,5', '1,3/2/4,5', '2/4/1,3,5', '1,3/2,4', '1,2,5/3,4,6,7'])(
+    'is one shade per side, and no line, for %s',
+    (text) => {
+      const partition = text.split('/').map((side) => side.split(',').map((n) => `etcd-${n}`));
+      const frame = {
+        members: members(partition.flat().length),
+        clients: [],
+        links: [],
+        partition,
+      };
+      const scene = clusterViewScene(frame, 1000, 600);
+      const nameAt = ({ x, y }: Point) =>
+        scene.members.find(({ place }) => place.x === x && place.y === y)?.member.name;
+      expect(scene.cuts).toEqual([]);
+      expect(scene.shades.map(({ discs }) => discs.map(nameAt))).toEqual(partition);
+    },
+  );
+
+  it.each([3, 4, 5, 6, 7])('crosses no working link if the sides of %i are neighbors', (count) => {
+    const all = members(count).map(({ name }) => name);
+    for (const [width, height] of [
+      [900, 420],
+      [358, 380],
+    ] as const)
+      for (const first of all.keys())
+        for (let size = 1; size <= count / 2; size++) {
+          const turned = [...all.slice(first), ...all.slice(0, first)];
+          const partition = [turned.slice(0, size), turned.slice(size)];
+          const frame = { members: members(count), clients: [], links: [], partition };
+          const { cuts, shades, links } = clusterViewScene(frame, width, height);
+          const crossed = links.filter(
+            ({ a, b, severed }) => !severed && cuts.some(({ curve }) => crosses(curve, a, b)),
+          );
+          expect([cuts.length, shades, crossed], `${partition.join(' / ')} at ${width}`).toEqual([
+            1,
+            [],
+            [],
+          ]);
+        }
   });
 
   it('has no line with fewer than two sides', () => {

@@ -4,7 +4,8 @@
  * endpoints and bend, and the simplest one with the fewest collisions wins.
  */
 
-import { polygonContains, scaleLinear } from 'd3';
+import { pairs, polygonContains, scaleLinear } from 'd3';
+import { elementAt } from '#base/assert.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import { ringPoint, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
 import { boxAt, fontSizes, labelBoxes } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
@@ -34,8 +35,8 @@ const SHIFTS = [0, -0.13, 0.13, -0.26, 0.26, -0.38, 0.38];
 const DEPTHS = [0.5, 0.35, 0.65, 0.2, 0.8, 0.05, 0.95, -0.2, 1.2];
 /** Number of points sampled along a curve. */
 const SAMPLES = 48;
-/** Costs of touching a disc, name or status line, and of deviating from the simplest curve. */
-const WEIGHT = { disc: 300, name: 60, line: 12, depth: 2, shift: 2, outside: 3 } as const;
+/** Costs of touching a disc, name, working link or status line, and of a less simple curve. */
+const WEIGHT = { disc: 300, name: 60, link: 40, line: 12, depth: 2, shift: 2, outside: 3 } as const;
 
 /** Returns the point on a curve at `t`, from 0 to 1. */
 export function curvePoint({ from, control, to }: CutCurve, t: number): Point {
@@ -91,6 +92,25 @@ function touchedPart(
   }
   if (line === label.length) return undefined;
   return line === 0 ? 'name' : 'line';
+}
+
+/** Returns whether a curve intersects the segment from `a` to `b`. */
+export function crosses(curve: CutCurve, a: Point, b: Point): boolean {
+  const turn = (p: Point, q: Point, r: Point): number =>
+    Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
+  return pairs(samplesOf(curve)).some(
+    ([p, q]) => turn(a, b, p) !== turn(a, b, q) && turn(p, q, a) !== turn(p, q, b),
+  );
+}
+
+/** Returns whether a curve crosses the nearest link on either side of it. */
+function crossesLink(curve: CutCurve, { slots }: RingLayout, { first, count }: CutRun): boolean {
+  const placeAt = (position: number): Point =>
+    elementAt(slots, (position + slots.length) % slots.length).place;
+  return (
+    crosses(curve, placeAt(first), placeAt(first + count - 1)) ||
+    crosses(curve, placeAt(first - 1), placeAt(first + count))
+  );
 }
 
 interface Candidate {
@@ -173,6 +193,7 @@ export function cutCurve(ring: RingLayout, run: CutRun): CutCurve | undefined {
       if (part !== undefined) cost += WEIGHT[part];
       if (cost >= enough) break;
     }
+    if (cost < enough && crossesLink(curve, ring, run)) cost += WEIGHT.link;
     if (cost < enough) best = { curve, cost };
   }
   return best?.curve;

@@ -32,7 +32,7 @@ const textWidth = (text: string): number =>
 
 /** Returns the longest label that fits between `from` and `to`, in px on the timeline. */
 function bandText(
-  { term, leader, leaderX, leaderEnd }: TimelineBand,
+  { term, leader, others, leaderX, leaderEnd }: TimelineBand,
   [from, to]: Extent,
   { transport }: LocaleMessages,
 ): string {
@@ -41,8 +41,9 @@ function bandText(
   const texts =
     isLed && leader !== undefined
       ? [
-          transport.leads(term, leader),
-          `${transport.term(term)} · ${leader}`,
+          ...(others === undefined
+            ? [transport.leads(term, leader), `${transport.term(term)} · ${leader}`]
+            : [`${transport.term(term)} · ${transport.leaders(others.length + 1)}`]),
           transport.term(term),
           String(term),
         ]

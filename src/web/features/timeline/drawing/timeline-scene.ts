@@ -14,6 +14,8 @@ type Mark = Extract<TimelineItem, { readonly type: 'mark' }>;
 export interface TimelineBand {
   readonly term: number;
   readonly leader: string | undefined;
+  /** The term's other leaders, if it has several. */
+  readonly others?: readonly string[];
   readonly x: number;
   readonly width: number;
   /** Where the term's leader was elected. The band is hatched before this point. */
@@ -112,6 +114,7 @@ function bandsOf(
       {
         term: item.term,
         leader: item.leader,
+        ...(item.others && { others: item.others }),
         x: round(left),
         width: round(Math.max(0, to - left)),
         leaderX: leaderX === undefined ? undefined : round(leaderX),

@@ -159,6 +159,8 @@ export const englishControls = {
     commit: 'Commit index',
     faults: 'Faults',
     none: 'none',
+    partitioned: 'partitioned',
+    faultyLinks: 'link faults',
     from: 'From',
     to: 'To',
     kind: 'Message',

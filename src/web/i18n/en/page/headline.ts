@@ -18,10 +18,19 @@ const asking = (names: readonly string[]): RichText =>
 
 /** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
-  const { crashed, dead, frozen } = situation;
-  const stale = situation.headline.type === 'leader' ? situation.headline.stale : [];
+  const { headline, crashed, dead, frozen, rivals, removed } = situation;
+  const { stale = [], separate = [] } = headline.type === 'leader' ? headline : {};
   const cutOff = situation.cutOff.filter((name) => !stale.includes(name));
   const all: RichText[] = [];
+  if (rivals.length > 0)
+    all.push(are(rivals, rivals.length === 1 ? 'also leader' : 'also leaders'));
+  if (separate.length > 0)
+    all.push(
+      are(
+        separate,
+        separate.length === 1 ? 'leader of a separate cluster' : 'leaders of separate clusters',
+      ),
+    );
   if (crashed.length > 0) all.push(richText`${englishList(crashed)} crashed.`);
   if (stale.length > 0)
     all.push(
@@ -32,6 +41,7 @@ function troubles(situation: ClusterSummary): readonly RichText[] {
   if (cutOff.length > 0) all.push(are(cutOff, 'partitioned'));
   if (dead.length > 0) all.push(are(dead, 'down'));
   if (frozen.length > 0) all.push(are(frozen, 'frozen'));
+  if (removed.length > 0) all.push(are(removed, 'no longer in the cluster'));
   return all.slice(0, 2);
 }
 
@@ -64,18 +74,20 @@ function clusterStatus(situation: ClusterSummary): RichText {
         ? richText`No member has started.`
         : richText`The members are starting.`;
     case 'no-leader': {
-      if (!headline.quorumPossible)
-        return joinRichText(
-          [richText`No leader: too few members can reach each other.`, ...troubles(situation)],
-          ' ',
-        );
       const { claims } = situation;
       if (claims !== undefined)
         return joinRichText(
           [
-            richText`${claims.name} is leader in term ${claims.term}, but has no quorum.`,
+            claims.isFrozen
+              ? richText`${claims.name} is leader in term ${claims.term}, but is frozen.`
+              : richText`${claims.name} is leader in term ${claims.term}, but has no quorum.`,
             ...troubles(situation),
           ],
+          ' ',
+        );
+      if (!headline.quorumPossible)
+        return joinRichText(
+          [richText`No leader: too few members can reach each other.`, ...troubles(situation)],
           ' ',
         );
       if (headline.electing.length === 0)

@@ -154,6 +154,8 @@ export const chineseControls: ControlMessages = {
     commit: '已提交',
     faults: '故障',
     none: '无',
+    partitioned: '被分区隔开',
+    faultyLinks: '链路故障',
     from: '从',
     to: '到',
     kind: '消息',

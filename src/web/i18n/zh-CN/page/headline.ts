@@ -8,15 +8,18 @@ import type { ClusterSummary } from '#web/i18n/cluster-summary.ts';
 
 /** Returns up to two problems, most severe first. */
 function troubles(situation: ClusterSummary): readonly RichText[] {
-  const { crashed, dead, frozen } = situation;
-  const stale = situation.headline.type === 'leader' ? situation.headline.stale : [];
+  const { headline, crashed, dead, frozen, rivals, removed } = situation;
+  const { stale = [], separate = [] } = headline.type === 'leader' ? headline : {};
   const cutOff = situation.cutOff.filter((name) => !stale.includes(name));
   const all: RichText[] = [];
+  if (rivals.length > 0) all.push(richText`${chineseList(rivals)} 也是领导者。`);
+  if (separate.length > 0) all.push(richText`${chineseList(separate)} 是其他集群的领导者。`);
   if (crashed.length > 0) all.push(richText`${chineseList(crashed)} 已崩溃。`);
   if (stale.length > 0) all.push(richText`${chineseList(stale)} 仍以为自己是领导者。`);
   if (cutOff.length > 0) all.push(richText`${chineseList(cutOff)} 被切断。`);
   if (dead.length > 0) all.push(richText`${chineseList(dead)} 已停止。`);
   if (frozen.length > 0) all.push(richText`${chineseList(frozen)} 被冻结。`);
+  if (removed.length > 0) all.push(richText`${chineseList(removed)} 已被移出集群。`);
   return all.slice(0, 2);
 }
 
@@ -42,18 +45,20 @@ function clusterStatus(situation: ClusterSummary): RichText {
     case 'booting':
       return headline.isEmpty ? richText`还没有成员启动。` : richText`成员正在启动。`;
     case 'no-leader': {
-      if (!headline.quorumPossible)
-        return joinRichText(
-          [richText`选不出领导者：能互通的成员不足多数派。`, ...troubles(situation)],
-          '',
-        );
       const { claims } = situation;
       if (claims !== undefined)
         return joinRichText(
           [
-            richText`${claims.name} 是任期 ${claims.term} 的领导者，但没有多数派跟随它。`,
+            claims.isFrozen
+              ? richText`${claims.name} 是任期 ${claims.term} 的领导者，但已被冻结。`
+              : richText`${claims.name} 是任期 ${claims.term} 的领导者，但没有多数派跟随它。`,
             ...troubles(situation),
           ],
+          '',
+        );
+      if (!headline.quorumPossible)
+        return joinRichText(
+          [richText`选不出领导者：能互通的成员不足多数派。`, ...troubles(situation)],
           '',
         );
       if (headline.electing.length === 0)

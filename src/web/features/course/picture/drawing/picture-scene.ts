@@ -13,7 +13,7 @@ import {
   type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import { cutRuns } from '#web/features/cluster/drawing/cut-line.ts';
+import { cutRuns, isScattered } from '#web/features/cluster/drawing/cut-line.ts';
 import { linkShapes, type LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
 import { placeMessages } from '#web/features/cluster/drawing/message-place.ts';
 import { freeBoxNear } from '#web/features/course/picture/drawing/free-box.ts';
@@ -140,9 +140,8 @@ export function pictureScene(
       const size = side.filter((name) => voters.includes(name)).length;
       const own = members.filter(({ member }) => side.includes(member.name));
       // The center of members that are not neighbors would be on another side.
-      const isScattered =
-        cutRuns(names, [side, names.filter((name) => !side.includes(name))]).length > 1;
-      const near = centerOf(isScattered ? own.slice(0, 1) : own);
+      const rest = names.filter((name) => !side.includes(name));
+      const near = centerOf(isScattered(names, [side, rest]) ? own.slice(0, 1) : own);
       addNote('side', words.picture.side(size, voters.length), [near]);
     }
   const slow = links.filter(({ note, severed }) => note !== '' && !severed);

@@ -1,0 +1,23 @@
+/** The members that the page treats as the leader and as voters. */
+
+import type { MemberView } from '#protocol/frame.ts';
+
+type Contender = Pick<MemberView, 'role' | 'life' | 'term' | 'leadsWithoutQuorum'>;
+
+/**
+ * Returns the member that the page calls "the leader". It prefers a leader with a quorum, then a
+ * running one, then the higher term. A frozen leader counts only until a later term starts.
+ */
+export function shownLeaderOf<T extends Contender>(members: readonly T[]): T | undefined {
+  const rank = ({ life, leadsWithoutQuorum }: T): number =>
+    life === 'frozen' ? 2 : Number(leadsWithoutQuorum);
+  const counts = ({ life, term }: T): boolean =>
+    life === 'up' || (life === 'frozen' && members.every((other) => other.term <= term));
+  return members
+    .filter((member) => member.role === 'leader' && counts(member))
+    .toSorted((a, b) => rank(a) - rank(b) || b.term - a.term)[0];
+}
+
+/** Returns false for a learner, and for a member that exited because it was removed. */
+export const isVoter = ({ learner, ended }: Pick<MemberView, 'learner' | 'ended'>): boolean =>
+  !learner && ended !== 'removed';

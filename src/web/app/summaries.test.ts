@@ -1,0 +1,139 @@
+/** Checks the page's status lines in clusters that are not in the ordinary state. */
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { tableFaults } from '#web/features/cluster/table-faults.ts';
+import { logStatus } from '#web/features/log/log-agreement.ts';
+import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
+import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
+import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
+import { english } from '#web/i18n/en/messages.ts';
+import { toPlainText } from '#web/i18n/rich-text.ts';
+
+const START = `play timeout etcd-1
+play until "leader = etcd-1 and commit >= 8 on all" --within 10s`;
+
+const contentOf = (path: string): string =>
+  readFileSync(new URL(`../../../content/${path}.play`, import.meta.url), 'utf8');
+
+async function atEndOfExample(path: string): Promise<Page> {
+  const page = await new Page(new FakeStorage()).boot();
+  expect(await page.controller.openLesson('', contentOf(path), Infinity)).toEqual({ type: 'ok' });
+  await page.controller.skipStep();
+  return page;
+}
+
+async function after(lines: string, nodes = 3): Promise<Page> {
+  const page = await new Page(new FakeStorage()).boot();
+  const script = `play new --nodes ${nodes} --seed 7\n${START}\n${lines}`;
+  expect(await page.controller.openCopy(script)).toBeUndefined();
+  return page;
+}
+
+const headlineOf = ({ frame }: Page): string =>
+  toPlainText(english.headline({ ...summarizeCluster(frame), broken: undefined })).replace(
+    / Commit index: \d+\./,
+    '',
+  );
+
+/** Returns the label at the end of the timeline. */
+function bandOf({ timeline = [], frame }: Page): string | undefined {
+  const scene = timelineScene(timeline, frame.now, 100_000);
+  return scene.bands.flatMap((band) => placeBandLabels(band, scene, english, [])).at(-1)?.text;
+}
+
+describe('at the end of an example', () => {
+  it.each([
+    [
+      'known-issues/issue-13093',
+      'etcd-1 is leader in term 2. etcd-2 and etcd-3 are leaders of separate clusters.',
+      'term 2 · 3 leaders',
+    ],
+    [
+      'experiments/break-many-conf-changes',
+      'etcd-1 is leader in term 2. etcd-3 is also leader. etcd-1 is partitioned.',
+      'term 3 · leader etcd-3',
+    ],
+    [
+      'experiments/break-forget-vote-on-restart',
+      'etcd-2 is leader in term 2. etcd-1 is also leader.',
+      'term 2 · 2 leaders',
+    ],
+    [
+      'experiments/rule-broken',
+      'etcd-1 is leader in term 2, but has no quorum. etcd-2, etcd-3, etcd-4 and etcd-5 are also leaders.',
+      'term 2 · 5 leaders',
+    ],
+    [
+      'scenarios/two-leaders',
+      'etcd-3 is leader in term 3. etcd-1 is a stale leader. etcd-2 is partitioned.',
+      'term 3 · leader etcd-3',
+    ],
+  ])(
+    '%s has a headline and a timeline that account for every leader',
+    async (path, headline, band) => {
+      const page = await atEndOfExample(path);
+      expect([headlineOf(page), bandOf(page)]).toEqual([headline, band]);
+    },
+  );
+
+  it("a stale leader's log has diverged, and is not merely behind", async () => {
+    const { frame } = await atEndOfExample('scenarios/two-pasts');
+    expect(logStatus(frame.members, english)).toBe('etcd-1 has diverged');
+  });
+
+  it('the timeline keeps the other leaders of a term when one is killed', async () => {
+    const page = await atEndOfExample('known-issues/issue-13093');
+    await page.controller.keepLessonCluster();
+    await page.run('play kill etcd-1 etcd-3; play run 200ms');
+    expect(bandOf(page)).toBe('term 2 · leader etcd-2');
+  });
+});
+
+describe('the headline', () => {
+  it.each([
+    [
+      'play kill etcd-2 etcd-3',
+      'etcd-1 is leader in term 2, but has no quorum. etcd-2 and etcd-3 are down.',
+    ],
+    ['play freeze etcd-1', 'etcd-1 is leader in term 2, but is frozen.'],
+    [
+      'play run 6s\netcdctl member remove $(etcdctl member list | grep etcd-3, | cut -d, -f1)\nplay run 3s',
+      'etcd-1 is leader in term 2. etcd-3 is no longer in the cluster.',
+    ],
+    [
+      'etcdctl get a\nplay partition etcd-1,etcd-2 / etcd-3,client',
+      'etcd-1 is leader in term 2. etcd-3 is partitioned.',
+    ],
+  ])('agrees with the members after %j', async (lines, headline) => {
+    expect(headlineOf(await after(`${lines}\nplay run 50ms`))).toBe(headline);
+  });
+});
+
+it('the timeline follows a restored cluster back to a lower term', async () => {
+  const page = await after(`etcdctl snapshot save backup.db
+etcdctl move-leader $(etcdctl member list | grep etcd-2, | cut -d, -f1)
+play run 500ms
+play kill all
+rm -rf etcd-1.etcd
+etcdutl snapshot restore backup.db --name etcd-1 --data-dir etcd-1.etcd --initial-cluster etcd-1=http://127.0.0.1:2380 --initial-advertise-peer-urls http://127.0.0.1:2380
+play restart etcd-1
+play run 3s`);
+  expect(bandOf(page)).toBe('term 2 · leader etcd-1');
+});
+
+it('the table lists partitions and link faults with their members', async () => {
+  const { frame } = await after(
+    'play isolate etcd-5\nplay link etcd-1 > etcd-2 --cut\nplay run 10ms',
+    5,
+  );
+  expect(frame.members.map((member) => tableFaults(member, frame, english))).toEqual([
+    'link faults',
+    'link faults',
+    'none',
+    'none',
+    'partitioned',
+  ]);
+});
