@@ -5,7 +5,6 @@
  */
 
 import { unreachable } from '#base/assert.ts';
-import { eventIdFromNumber, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import {
@@ -81,31 +80,10 @@ function readDiskOnExit(r: Reader): DiskOnExit {
   return { type: tag === 0 ? 'keep' : 'wipe' };
 }
 
-function writeInfo(w: Writer, info: StartInfo): void {
-  w.varint(info.actor)
-    .varint(info.nextEvent)
-    .varint(info.incarnation)
-    .varint(info.now)
-    .f64(info.wallOffset ?? 0)
-    .varint(info.cause);
-  writePlain(w, info.remote === undefined ? undefined : asSerializable(info.remote));
-}
+const writeInfo = (w: Writer, info: StartInfo): void => void writePlain(w, asSerializable(info));
 
-function readInfo(r: Reader): StartInfo {
-  const [actor, nextEvent, incarnation] = [r.varint(), r.varint(), r.varint()];
-  const now = simTime(r.varint());
-  const wallOffset = r.f64();
-  return {
-    actor,
-    nextEvent,
-    incarnation,
-    now,
-    ...(wallOffset === 0 ? {} : { wallOffset }),
-    cause: eventIdFromNumber(r.varint()),
-    // Written by `writeInfo` in the same build.
-    remote: decodeAs<StartInfo['remote']>(r.bytes()),
-  };
-}
+// Written by `writeInfo` in the same build.
+const readInfo = (r: Reader): StartInfo => decodeAs<StartInfo>(r.bytes());
 
 // Written by `writeOp` in the same build.
 const readConfig = (r: Reader): MemberConfig => decodeAs<MemberConfig>(r.bytes());

@@ -80,6 +80,7 @@ const item: fc.Arbitrary<InboxItem> = fc.oneof(
   fc.record({
     type: fc.constant('apart' as const),
     peers: fc.array(node, { maxLength: 3 }),
+    recent: fc.array(node, { maxLength: 3 }),
     cause,
   }),
   fc.record({ type: fc.constant('probed' as const), peer: node, micros: counter, cause }),

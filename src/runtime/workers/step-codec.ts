@@ -18,7 +18,9 @@ import type {
   InboxItem,
   MemberStatus,
   OutMessage,
+  DatabaseMetadata,
   RemoteCluster,
+  StoredBackend,
   Reply,
   SaveRequest,
   StepInput,
@@ -143,8 +145,10 @@ function writeItem(w: Writer, texts: TextWriter, item: InboxItem): void {
       w.bytes(item.body);
       return;
     case 'apart':
-      w.varint(item.peers.length);
-      for (const peer of item.peers) w.u64(peer);
+      for (const peers of [item.peers, item.recent]) {
+        w.varint(peers.length);
+        for (const peer of peers) w.u64(peer);
+      }
       return;
     case 'probed':
       w.u64(item.peer).varint(item.micros);
@@ -186,6 +190,8 @@ function readPeer(r: Reader, cause: EventId): InboxItem {
   return { type: 'peer', message, cause, decision: index < 0 ? { does } : { does, index } };
 }
 
+const readNodes = (r: Reader): NodeId[] => Array.from({ length: r.varint() }, () => readNode(r));
+
 function readItem(r: Reader, texts: TextReader): InboxItem {
   const tag = r.u8();
   const cause = readEvent(r);
@@ -224,11 +230,8 @@ function readItem(r: Reader, texts: TextReader): InboxItem {
         body: r.bytes(),
         cause,
       };
-    case ITEM.apart: {
-      const peers: NodeId[] = [];
-      for (let n = r.varint(); n > 0; n--) peers.push(readNode(r));
-      return { type: 'apart', peers, cause };
-    }
+    case ITEM.apart:
+      return { type: 'apart', peers: readNodes(r), recent: readNodes(r), cause };
     case ITEM.probed:
       return { type: 'probed', peer: readNode(r), micros: r.varint(), cause };
     case ITEM.complaint:
@@ -389,8 +392,10 @@ export function writeStepOutput(w: Writer, out: StepOutput): void {
     w.varint(save.op).u8(TARGETS.indexOf(save.target)).varint(save.bytes).varint(save.event);
   w.bytes(out.trace).varint(out.nextEvent);
   writeStatus(w, out.status);
-  w.bool(out.cluster !== undefined);
-  if (out.cluster !== undefined) w.bytes(encodePlain(out.cluster));
+  for (const update of [out.cluster, out.database, out.backend]) {
+    w.bool(update !== undefined);
+    if (update !== undefined) w.bytes(encodePlain(update));
+  }
   writeHalt(w, out.halt);
 }
 
@@ -414,6 +419,8 @@ export function readStepOutput(r: Reader): StepOutput {
   const status = readStatus(r);
   // Written by `writeStepOutput` in the same build.
   const cluster = r.bool() ? decodeAs<RemoteCluster>(r.bytes()) : undefined;
+  const database = r.bool() ? decodeAs<DatabaseMetadata>(r.bytes()) : undefined;
+  const backend = r.bool() ? decodeAs<StoredBackend>(r.bytes()) : undefined;
   const halt = readHalt(r);
   return {
     wakeAt: wake === 0 ? undefined : simTime(wake - 1),
@@ -424,6 +431,8 @@ export function readStepOutput(r: Reader): StepOutput {
     nextEvent,
     status,
     ...(cluster === undefined ? {} : { cluster }),
+    ...(database === undefined ? {} : { database }),
+    ...(backend === undefined ? {} : { backend }),
     ...(halt === undefined ? {} : { halt }),
   };
 }
