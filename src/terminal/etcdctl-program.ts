@@ -15,6 +15,7 @@ import { authCommands } from '#terminal/etcdctl/commands/auth.ts';
 import { memberCommand, moveLeaderCommand } from '#terminal/etcdctl/commands/cluster.ts';
 import {
   collectPhases,
+  commandAt,
   resolve,
   type Command,
   type Invocation,
@@ -266,6 +267,9 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
     return finished(start, help, `${problemText(start.profile, found.stderr)}${note}`, found.code);
   }
   const { endpoints, 'command-timeout': timeout } = found.flags;
+  const hasNoTimeout = found.path.some(
+    (_, i) => commandAt(tree, found.path.slice(0, i + 1))?.hasNoTimeout === true,
+  );
   return launch(pick(PHASES, start.profile), {
     start,
     phase: found.path.join(' '),
@@ -275,6 +279,7 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
     dash: found.dash,
     endpoints: isList(endpoints) ? endpoints : [],
     timeoutMicros: typeof timeout === 'number' ? timeout / 1000 : 0,
+    ...(hasNoTimeout ? { hasNoTimeout } : {}),
   });
 }
 

@@ -95,6 +95,11 @@ export class DbSize {
     return (this.#space.highWater - this.#space.freePages) * PAGE_BYTES;
   }
 
+  /** Size in use once the file is reopened, which frees the pages of the last commit too. */
+  get liveBytes(): number {
+    return this.bytesInUse - this.#space.pendingPages * PAGE_BYTES;
+  }
+
   /** Changes since the last commit. etcd commits after 10,000 changes or 100 ms. */
   get uncommitted(): number {
     return this.#uncommitted;
@@ -167,19 +172,34 @@ export class DbSize {
   /** Rewrites the file without free space. */
   defragment(): void {
     this.commit();
-    this.#space = new PageSpace(FRESH_PAGES, [{ start: 3, count: 2 }]);
-    this.#root = { start: 2, count: 1 };
+    this.#resetPages();
     const all = this.#leaves.flatMap((leaf) => leaf.changes);
     this.#leaves = splitLeaf(all).map((changes) => newLeaf(changes));
     this.#writeLeaves();
-    this.#branches = [];
     this.#writeBranches(new Set());
   }
 
-  /** Lays out the added changes as a file that was read from disk, with the rest of it free. */
-  rebuild(fileBytes: number): void {
+  /**
+   * Lays out the added changes as a file that was read from disk, with the rest of it free.
+   * @param liveBytes the size in use, if the file's leaves were not full
+   */
+  rebuild(fileBytes: number, liveBytes = 0): void {
     this.defragment();
+    const slack = pagesFor(liveBytes - this.bytesInUse);
+    if (slack > 0) {
+      // Spread the slack over the leaves, so that it is freed as they are rewritten.
+      this.#resetPages();
+      this.#writeLeaves(slack);
+      this.#writeBranches(new Set());
+    }
     this.#space.growTo(pagesFor(fileBytes));
+  }
+
+  #resetPages(): void {
+    this.#space = new PageSpace(FRESH_PAGES, [{ start: 3, count: 2 }]);
+    this.#root = { start: 2, count: 1 };
+    this.#branches = [];
+    for (const leaf of this.#leaves) leaf.dirty = true;
   }
 
   #touch(changes: number): void {
@@ -213,14 +233,19 @@ export class DbSize {
     this.#leaves = kept;
   }
 
-  /** Allocates pages for dirty leaves. */
-  #writeLeaves(): void {
-    const isAlone = this.#leaves.length === 1;
+  /**
+   * Allocates pages for dirty leaves.
+   * @param slack extra pages to divide among them
+   */
+  #writeLeaves(slack = 0): void {
+    const count = this.#leaves.length;
+    let at = 0;
     for (const leaf of this.#leaves) {
       if (!leaf.dirty) continue;
       const bytes = leafBytes(leaf);
-      leaf.pages =
-        isAlone && bytes <= INLINE_BYTES_MAX ? NO_PAGES : this.#space.allocate(pagesFor(bytes));
+      const isInline = count === 1 && bytes <= INLINE_BYTES_MAX;
+      const pages = (isInline ? 0 : pagesFor(bytes)) + Math.floor((slack + at++) / count);
+      leaf.pages = pages === 0 ? NO_PAGES : this.#space.allocate(pages);
       leaf.dirty = false;
     }
   }

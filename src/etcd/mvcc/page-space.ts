@@ -37,6 +37,11 @@ export class PageSpace {
     return this.#free.reduce((sum, run) => sum + run.count, 0);
   }
 
+  /** Pages freed by the last commit. */
+  get pendingPages(): number {
+    return this.#pending.reduce((sum, run) => sum + run.count, 0);
+  }
+
   /** Makes pages freed by earlier commits available. Call at the start of a commit. */
   releasePending(): void {
     this.#taken = 0;

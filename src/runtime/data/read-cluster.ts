@@ -117,6 +117,8 @@ async function statusOf(run: ReadableRun, slot: SimMember): Promise<ClusterRow['
     dbSizeInUse: disk.dbSizeInUse,
     quota: disk.quota,
     busyUntil:
-      disk.defragmentedAt === -1 ? undefined : memberTimeToSimTime(slot, disk.defragmentedAt),
+      disk.defragmentedAt === -1
+        ? undefined
+        : Math.max(memberTimeToSimTime(slot, disk.defragmentedAt), slot.busyUntil.backend),
   };
 }

@@ -19,9 +19,16 @@ import { FROZEN_INBOX_MAX, type SimMember } from '#sim/state/sim-member.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { handshakeWithClient } from '#sim/network/secure.ts';
-import { probePeers, reportUnreachablePeers } from '#sim/network/probes.ts';
-import { confirmSnapshot, reportLoss, sendBreak, sendCallItem } from '#sim/network/sending.ts';
+import { probePeers } from '#sim/network/probes.ts';
+import {
+  confirmSnapshot,
+  isPeerHttp,
+  reportLoss,
+  sendBreak,
+  sendCallItem,
+} from '#sim/network/sending.ts';
 import { clientOf, nowOf, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
+import { reportConnections } from '#sim/network/peer-connections.ts';
 
 /** gRPC codes that leave it unknown whether the request took effect. */
 const DEADLINE_EXCEEDED = 4;
@@ -111,12 +118,14 @@ function accept(core: SimState, slot: SimMember, item: SimEvent): void {
           ? { type: 'peer', message, cause }
           : { type: 'peer', message, cause, decision },
       );
+      if (isPeerHttp(flight.kind) && slot.httpPeers?.includes(flight.from) !== true)
+        slot.httpPeers = [...(slot.httpPeers ?? []), flight.from];
       if (flight.kind === 'MsgSnap') confirmSnapshot(core, flight, cause);
       probePeers(core, slot, cause);
       return;
     }
     case 'call':
-      reportUnreachablePeers(core, slot, item.item, item.flight.sent);
+      reportConnections(core, slot, item.item, item.flight.sent);
       acceptCall(core, slot, item.item, item.flight);
       return;
     case 'unreachable':

@@ -24,6 +24,7 @@ import {
   createSimMember,
   directoryOf,
   isDataDirInitialized,
+  databaseIn,
   setDatabase,
   type SimMember,
 } from '#sim/state/sim-member.ts';
@@ -122,7 +123,11 @@ function startIn(core: SimState, slot: SimMember, config: MemberConfig, cause: E
   const folder = folderOf(slot, directory);
   const files = filesOf(core.files, directory);
   core.files.do({ type: 'mkdir', path: resolvePath('..', directory), parents: true });
-  if (config.forceNewCluster || !slot.begun.includes(directory)) setDatabase(slot, {}, directory);
+  if (!slot.begun.includes(directory)) setDatabase(slot, {}, directory);
+  else if (config.forceNewCluster) {
+    const { backend } = databaseIn(slot, directory);
+    setDatabase(slot, backend === undefined ? {} : { backend }, directory);
+  }
   if (files !== undefined) {
     const stored = isAtLeastVersion(config.profile, '3.6')
       ? handleStorageVersion(core, { path: directory })

@@ -18,8 +18,9 @@ import {
 } from '#sim/state/sim-member.ts';
 import type { DiskOnExit } from '#sim/state/member-host.ts';
 import { peerTlsError } from '#sim/network/peer-tls.ts';
-import { loseInbound, reportLoss, sendBreak } from '#sim/network/sending.ts';
+import { breakPeerHttp, loseInbound, reportLoss, sendBreak } from '#sim/network/sending.ts';
 import { nowOf, routeTo, type SimState } from '#sim/state/sim-state.ts';
+import { closeConnections, updateConnections } from '#sim/network/peer-connections.ts';
 
 /**
  * Starts a member's process on its disk in the current step.
@@ -32,7 +33,9 @@ export function startMember(
   config: MemberConfig = slot.config,
 ): void {
   flushPendingExit(slot);
+  closeConnections(core, slot);
   slot.life = 'up';
+  updateConnections(core);
   slot.crash = undefined;
   slot.ended = undefined;
   slot.incarnation++;
@@ -202,6 +205,7 @@ function endMember(
   const backlog = slot.backlog;
   slot.backlog = [];
   loseInbound(core, slot.actor);
+  breakPeerHttp(core, slot, cause);
   for (const client of core.clients.values()) {
     for (const call of client.calls.values()) {
       if (
@@ -224,11 +228,13 @@ function endMember(
 export function freezeMember(core: SimState, slot: SimMember, cause: EventId): void {
   core.events.emit('member-frozen', nowOf(core), cause, { member: slot.actor });
   slot.life = 'frozen';
+  updateConnections(core);
 }
 
 export function thawMember(core: SimState, slot: SimMember, cause: EventId): void {
   core.events.emit('member-thawed', nowOf(core), cause, { member: slot.actor });
   slot.life = 'up';
+  updateConnections(core);
   releaseMember(core, slot);
 }
 

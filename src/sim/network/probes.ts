@@ -7,7 +7,6 @@ import type { EventId } from '#base/brand.ts';
 import type { Link } from '#sim/state/links.ts';
 import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import { isRunning, type SimState } from '#sim/state/sim-state.ts';
-import type { CallItem } from '#sim/state/event-queue.ts';
 
 /** rafthttp's probe interval, in µs. */
 const PAUSE_MICROS = 30_000_000;
@@ -42,31 +41,4 @@ export function probePeers(core: SimState, slot: SimMember, cause: EventId): voi
     const micros = roundTripMicros(core, slot.actor, peer.actor);
     for (let i = 0; i < PROBERS; i++) slot.inbox.push({ type: 'probed', peer: id, micros, cause });
   }
-}
-
-/**
- * Reports unreachable peers to a member just before a request that depends on them (membership
- * changes and metrics). Real etcd followers stay connected to each other, but simulated ones
- * exchange no messages.
- */
-export function reportUnreachablePeers(
-  core: SimState,
-  slot: SimMember,
-  item: CallItem,
-  cause: EventId,
-): void {
-  const depends =
-    item.type === 'call'
-      ? item.method.endsWith('/MemberAdd') || item.method.endsWith('/MemberRemove')
-      : item.type === 'http' && /member|metrics/.test(item.target);
-  if (!depends) return;
-  const isReached = (peer: SimMember): boolean =>
-    isRunning(peer) &&
-    !core.links.isCut(slot.actor, peer.actor) &&
-    !core.links.isCut(peer.actor, slot.actor);
-  const reached = new Set(core.slots.filter(isReached).map(({ status }) => status?.id));
-  const peers = core.slots.flatMap(({ status }) =>
-    status === undefined || reached.has(status.id) ? [] : [status.id],
-  );
-  slot.inbox.push({ type: 'apart', peers, cause });
 }

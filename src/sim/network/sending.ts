@@ -1,7 +1,7 @@
 /**
  * Schedules the arrival or loss of everything that actors send. Raft messages on a cut or lossy
- * link are dropped, as in etcd's peer transport. Client calls are TCP streams: a cut link holds
- * their segments until it heals, and loss delays them.
+ * link are dropped, as in etcd's peer transport. Client calls, and the calls that members forward
+ * over HTTP, are TCP streams: a cut link holds their segments until it heals, and loss delays them.
  */
 
 import type { OutMessage, Reply } from '#etcd/server/contract/step.ts';
@@ -19,6 +19,7 @@ import {
 } from '#sim/state/links.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isRunning, nowOf, routeTo, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
+import { updateConnections } from '#sim/network/peer-connections.ts';
 
 const CUT_AT = 0.5;
 /** Retransmission delay for a lost TCP segment (Linux's minimum RTO). */
@@ -45,7 +46,10 @@ function latencyOf(core: SimState, link: Link): number {
 const arrivalAfter = (core: SimState, micros: number): number =>
   core.options.timeGrid === false ? core.now + micros : toGrid(core.now + micros);
 
-/** Sends a Raft message from a member. */
+/** Reports whether a kind of peer message is a forwarded call or its response. */
+export const isPeerHttp = (kind: string): boolean => /^(?:Lease|Promote)/.test(kind);
+
+/** Sends a message from a member to a peer. */
 export function sendPeerMessage(core: SimState, from: SimMember, out: OutMessage): void {
   const to = core.slotById.get(out.to) ?? listenerFor(core, from, out.to);
   if (to === undefined) {
@@ -58,6 +62,15 @@ export function sendPeerMessage(core: SimState, from: SimMember, out: OutMessage
     return;
   }
   const link = core.links.get(from.actor, to.actor);
+  if (isPeerHttp(out.kind) && peerTlsError(core, from, to) === undefined) {
+    const { kind, message, event } = out;
+    sendSegment(core, link, kind, message.length, event, (flight) => ({
+      type: 'peer',
+      flight,
+      message,
+    }));
+    return;
+  }
   const first = schedulePeer(core, link, to, out);
   // Raft tolerates duplicates, but etcd relies on its streams for forwarded proposals. A duplicate
   // would be applied twice.
@@ -244,7 +257,9 @@ function sendSegment(
 ): void {
   let latency = latencyOf(core, link) + sendMicros(link, core.now, bytes, false);
   if (link.loss > 0 && link.random.nextFloat() < link.loss) latency += RETRANSMIT_MICROS;
-  const arrivesAt = (link.lastArrival = Math.max(arrivalAfter(core, latency), link.lastArrival));
+  const arrivesAt = Math.max(arrivalAfter(core, latency), link.lastArrival);
+  // A forwarded call has its own connection, so it does not hold up Raft's stream.
+  if (!isPeerHttp(kind)) link.lastArrival = arrivesAt;
   const flight: InFlightMessage = {
     from: link.from,
     to: link.to,
@@ -319,11 +334,26 @@ export function sendBreak(
   core.agenda.add(link.lastArrival, item);
 }
 
+/** Notifies the members with an HTTP connection to a process that it has exited. */
+export function breakPeerHttp(core: SimState, slot: SimMember, cause: EventId): void {
+  const peer = slot.status?.id;
+  if (peer === undefined) return;
+  for (const member of slot.httpPeers ?? []) {
+    const link = core.links.get(slot.actor, member);
+    const item: SimEvent = { type: 'unreachable', member, peer, cause };
+    const arrivesAt = Math.max(arrivalAfter(core, latencyOf(core, link)), link.lastArrival);
+    if (core.links.isBlocked(link)) keep(core, link, item);
+    else core.agenda.add(arrivesAt, item);
+  }
+  slot.httpPeers = [];
+}
+
 /**
  * Applies link changes. Messages on a blocked link are lost unless they are past the midpoint, and
  * segments buffered on a healed link are resent.
  */
 export function settleLinks(core: SimState): void {
+  updateConnections(core);
   core.agenda.rewrite((entry) => {
     const { item } = entry;
     if (item.type !== 'peer' && item.type !== 'call' && item.type !== 'reply') return entry;
@@ -331,7 +361,7 @@ export function settleLinks(core: SimState): void {
     const link = core.links.get(flight.from, flight.to);
     const middle = lossTime(flight, { at: CUT_AT, reason: 'cut' });
     if (flight.lost !== undefined || !core.links.isBlocked(link) || core.now > middle) return entry;
-    if (item.type !== 'peer') {
+    if (item.type !== 'peer' || isPeerHttp(flight.kind)) {
       keep(core, link, item);
       return {
         at: middle,
@@ -356,12 +386,7 @@ function resume(core: SimState, link: Link, item: SimEvent): void {
     arrivalAfter(core, latencyOf(core, link)),
     link.lastArrival,
   ));
-  if (item.type === 'call')
-    core.agenda.add(arrivesAt, {
-      ...item,
-      flight: { ...item.flight, sentAt: core.now, arrivesAt },
-    });
-  else if (item.type === 'reply')
+  if (item.type === 'call' || item.type === 'reply' || item.type === 'peer')
     core.agenda.add(arrivesAt, {
       ...item,
       flight: { ...item.flight, sentAt: core.now, arrivesAt },

@@ -26,7 +26,9 @@ import { toGrid } from '#sim/state/links.ts';
 import {
   memberTime,
   markDataDirInitialized,
+  databaseIn,
   recordDatabaseFacts,
+  setDatabase,
   reseedSimMember,
   memberTimeToSimTime,
   type SimMember,
@@ -489,6 +491,8 @@ export class Simulator {
     markDataDirInitialized(slot);
     if (output.database !== undefined && output.halt?.type !== 'start')
       recordDatabaseFacts(slot, output.database);
+    if (output.backend !== undefined)
+      setDatabase(slot, { ...databaseIn(slot), backend: output.backend });
     const before = slot.status?.id;
     if (before !== undefined && before !== status.id && slotById.get(before) === slot)
       slotById.delete(before); // The member restarted with a new identity.

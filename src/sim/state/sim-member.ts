@@ -70,10 +70,17 @@ export const HEALTHY_DISK: SimMemberDisk = {
 export const FROZEN_INBOX_MAX = 4096;
 
 /** Known facts about the database in a data directory. */
-export interface StoredDatabase extends Pick<StartInfo, 'database' | 'migratedTo'> {
+export interface StoredDatabase extends Pick<StartInfo, 'database' | 'backend' | 'migratedTo'> {
   /** The applied index at which the current cluster version was set. */
   readonly versionAt?: number;
 }
+
+/** The connection between two members. Times are simulator times in µs. */
+export type PeerConnection =
+  | { readonly type: 'open'; readonly since: number }
+  /** Nothing has arrived since `silentAt`, because of a cut link or a frozen process. */
+  | { readonly type: 'silent'; readonly since: number; readonly silentAt: number }
+  | { readonly type: 'closed' };
 
 export interface SimMember {
   readonly actor: number;
@@ -120,6 +127,10 @@ export interface SimMember {
   status: MemberStatus | undefined;
   /** Simulator time (µs) of the last peer round-trip report. Absent in older checkpoints. */
   probedAt?: number | undefined;
+  /** Connections to the other members, keyed by actor. Absent in older checkpoints. */
+  connections?: Readonly<Record<number, PeerConnection>>;
+  /** Members with an HTTP connection to this process. Absent in older checkpoints. */
+  httpPeers?: readonly number[];
   /** Simulator time (µs) at which it is stepped even without input. */
   wakeAt: number | undefined;
   clock: MemberClock;
@@ -164,6 +175,8 @@ const simMemberFrom = (from: SimMember): SimMember => ({
   info: from.info,
   status: from.status,
   probedAt: from.probedAt,
+  connections: from.connections ?? {},
+  httpPeers: from.httpPeers ?? [],
   wakeAt: from.wakeAt,
   clock: from.clock,
   latency: from.latency,
@@ -269,10 +282,11 @@ export function setDatabase(
  * lag behind those of the previous process.
  */
 export function recordDatabaseFacts(slot: SimMember, database: DatabaseMetadata): void {
-  const { database: before, versionAt = 0 } = databaseIn(slot);
+  const { database: before, versionAt = 0, backend } = databaseIn(slot);
   if (database.applied >= (before?.applied ?? 0))
     setDatabase(slot, {
       database,
+      ...(backend === undefined ? {} : { backend }),
       versionAt: database.version === before?.version ? versionAt : database.applied,
     });
 }

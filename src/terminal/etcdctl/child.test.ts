@@ -208,7 +208,7 @@ describe('snapshot', () => {
       'Error: rpc error: code = Unknown desc = auth: permission denied\n',
       0,
     ]);
-    const late = run('snapshot save f.db', silent).pass(5_000_000);
+    const late = run('snapshot save f.db --command-timeout 5s', silent).pass(5_000_000);
     expect([late.code, late.stderr, late.files.size]).toEqual([
       5,
       'Error: context deadline exceeded\n',

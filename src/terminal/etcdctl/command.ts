@@ -26,6 +26,8 @@ export interface Command {
   readonly takesNone?: true;
   /** The command takes exactly one argument. A list gives the allowed values. */
   readonly takesOne?: true | readonly string[];
+  /** The command and its children ignore `--command-timeout`, as in the real etcdctl. */
+  readonly hasNoTimeout?: true;
   /** Omitted from help. */
   readonly isHidden?: true;
 }

@@ -10,7 +10,7 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import { asSerializable, type Serializable, type SerializableShape } from '#base/serializable.ts';
-import { codeName, type ApiError } from '#etcd/api/errors.ts';
+import { Code, codeName, type ApiError } from '#etcd/api/errors.ts';
 import type { Method } from '#etcd/api/rpc.ts';
 import type { FileResponse, FileRequest } from '#terminal/file-request.ts';
 import type { ChildEvent, ProgramStart } from '#terminal/program.ts';
@@ -95,6 +95,8 @@ export interface CommandLine {
   readonly endpoints: readonly string[];
   /** `--command-timeout`, in µs. */
   readonly timeoutMicros: number;
+  /** Whether the command ignores that timeout. */
+  readonly hasNoTimeout?: true;
 }
 
 /** Options for a call. */
@@ -228,7 +230,7 @@ export function* mustCall<Request, Response>(
 export function formatCallError(error: ApiError): string {
   if (
     error.message.startsWith('etcdserver: ') ||
-    error.message.startsWith('context ') ||
+    (error.message.startsWith('context ') && error.code !== Code.Unknown) ||
     error.message.startsWith('etcdclient: ')
   )
     return error.message;

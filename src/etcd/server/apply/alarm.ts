@@ -10,6 +10,7 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import { alarmName, formatAlarm } from '#etcd/server/backend/maintenance.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
+import { isReplaying } from '#etcd/server/backend/stored.ts';
 
 /**
  * Applies an alarm request. The response has no header: 3.4 sends it that way, and 3.5 fills it in.
@@ -25,7 +26,7 @@ export function applyAlarm(server: ServerState, r: AlarmRequest): AlarmResponse 
     case AlarmRequest_AlarmAction.ACTIVATE: {
       const isFirst = !alarms.has(r.alarm);
       alarms.raise(alarm);
-      if (isFirst) {
+      if (isFirst && !isReplaying(server)) {
         if (versionRules(server.config).logsAlarms) server.out.log('alarm-raised', fields);
         if (!isKnown) server.out.log('alarm-unimplemented', { alarm: formatAlarm(alarm) });
       }
@@ -33,7 +34,7 @@ export function applyAlarm(server: ServerState, r: AlarmRequest): AlarmResponse 
     }
     case AlarmRequest_AlarmAction.DEACTIVATE: {
       if (alarms.disarm(alarm) === undefined) return NO_ALARMS;
-      if (!alarms.has(r.alarm)) {
+      if (!alarms.has(r.alarm) && !isReplaying(server)) {
         if (isKnown && versionRules(server.config).logsAlarms)
           server.out.log('alarm-disarmed', fields);
         else if (!isKnown)

@@ -28,6 +28,10 @@ import type { AppliedEntry } from '#etcd/server/logging/slow-request.ts';
 import { finishRenewal } from '#etcd/server/lease/forwarding.ts';
 import { finishPublish } from '#etcd/server/cluster/publish.ts';
 import { operationName } from '#etcd/server/apply/operation-name.ts';
+import { isReplaying, recordBackend, restoreBackendIfDue } from '#etcd/server/backend/stored.ts';
+
+/** Requests that write to the database without changing keys, users or roles. */
+const SMALL_WRITES: ReadonlySet<string> = new Set(['lease-grant', 'lease-revoke', 'compact']);
 
 /**
  * Applies committed entries.
@@ -55,6 +59,8 @@ export function applyEntries(
     machine.appliedTerm = term(entry.term);
     const applied = applyEntry(server, entry, cause);
     if (server.halt !== undefined) return first;
+    restoreBackendIfDue(server);
+    if (isReplaying(server)) continue;
     if (applied !== undefined)
       server.metrics.worked(
         operationName(applied.request),
@@ -93,15 +99,23 @@ function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedE
   const request = InternalRaftRequest.decode(entry.data);
   const id = request.header?.ID ?? request.ID;
   const before = server.machine.kv.currentRevision;
+  const authBefore = server.machine.auth.revision;
   const { what, key, outcome } = applyRequest(server, request);
-  if (server.machine.kv.currentRevision !== before)
+  const changesAuth = server.machine.auth.revision !== authBefore;
+  if (changesAuth || server.machine.kv.currentRevision !== before)
     server.machine.changedIndex = logIndex(entry.index);
+  // Commits of the small buckets take no simulated time.
+  if ((changesAuth || SMALL_WRITES.has(what)) && outcome.ok && !isReplaying(server))
+    recordBackend(server);
   const event = emitApplied(server, entry, what, key, id, cause);
   hitCrashPoint(server, 'playAfterApply');
   if (server.config.broken.length > 0) corruptHistory(server);
   const proposal = server.proposals.take(id);
   // Until a leader is known, the member is replaying entries from before its restart.
-  const isNews = coreOf(server).lead !== NO_NODE && !server.machine.alarms.has(AlarmType.NOSPACE);
+  const isNews =
+    coreOf(server).lead !== NO_NODE &&
+    !isReplaying(server) &&
+    !server.machine.alarms.has(AlarmType.NOSPACE);
   if (isNews && !outcome.ok && outcome.error === ERRORS.NoSpace)
     onAppliedOverQuota(server, proposal?.waiter ?? { type: 'nobody' }, event);
   else if (proposal !== undefined) notifyWaiter(server, proposal, outcome, event);

@@ -13,6 +13,7 @@ import type { PendingProposal } from '#etcd/server/state/proposals.ts';
 import { respondToDowngrade } from '#etcd/server/cluster/downgrade.ts';
 import { completeV2Call } from '#etcd/server/v2/success.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
+import { dropForwarded } from '#etcd/server/cluster/forwarded-calls.ts';
 
 /** Responds to a call with the state machine's result. */
 export function respondToProposal(
@@ -56,10 +57,7 @@ export function respondToProposal(
       if (open?.http?.kind === 'v2' && response.type === 'v2')
         completeV2Call(server, open, response.result, cause);
       if (open?.http?.kind !== 'health') return;
-      const at = server.forwarded.findIndex(
-        (f) => f.call.client === call.client && f.call.call === call.call,
-      );
-      if (at >= 0) server.forwarded.splice(at, 1);
+      dropForwarded(server, call);
       sendHealth(server, open, undefined, cause);
       server.calls.close(call);
     }

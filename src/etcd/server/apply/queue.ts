@@ -25,6 +25,7 @@ import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { humanBytes } from '#base/text/human-bytes.ts';
 import { notifyHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
+import { recordBackend } from '#etcd/server/backend/stored.ts';
 
 /**
  * Applies committed entries, or queues them while the backend is busy.
@@ -80,7 +81,13 @@ export function startBackendCommit(server: ServerState): boolean {
  */
 export function onBackendSaved(server: ServerState, op: number): boolean {
   const { backend } = server.loop;
-  if (backend.type !== 'committing' || backend.op !== op) return false;
+  if (backend.type === 'idle' || backend.op !== op) return false;
+  if (backend.type === 'defragmenting') {
+    server.loop.backend = { ...backend, op: 0 };
+    finishDefragmentIfDue(server);
+    return true;
+  }
+  recordBackend(server);
   hitCrashPoint(server, 'afterCommit');
   server.metrics.observe('backendCommit', server.out.now - backend.since);
   server.out.emit('backend-committed', { bytes: server.machine.kv.size.bytes });
@@ -90,7 +97,7 @@ export function onBackendSaved(server: ServerState, op: number): boolean {
 
 /**
  * Starts rewriting the file without its free pages. Applies and reads are blocked until it
- * finishes.
+ * finishes, which a slow disk delays. The backend must be idle.
  */
 export function startDefragment(server: ServerState, call: OpenCall): void {
   const { loop, out, machine } = server;
@@ -104,8 +111,11 @@ export function startDefragment(server: ServerState, call: OpenCall): void {
       call.event,
     );
   out.log('defragmenting', { path: backendPath(server.config), ...sizeFields(size) }, call.event);
+  const op = ++loop.lastOp;
+  out.save({ op, target: 'backend', bytes: size.bytesInUse, event: call.event });
   loop.backend = {
     type: 'defragmenting',
+    op,
     call: call.id,
     since: out.now,
     doneAt: defragmentedAt(out.now, size.bytesInUse),
@@ -113,15 +123,16 @@ export function startDefragment(server: ServerState, call: OpenCall): void {
   notifyHealthWatchers(server, call.event);
 }
 
-/** Finishes a defragmentation once its duration has elapsed. */
-export function onDefragmentTimer(server: ServerState): void {
+/** Finishes a defragmentation once the new file is written and synced. */
+export function finishDefragmentIfDue(server: ServerState): void {
   const { loop, out, machine } = server;
   const { backend } = loop;
-  if (backend.type !== 'defragmenting' || out.now < backend.doneAt) return;
+  if (backend.type !== 'defragmenting' || backend.op !== 0 || out.now < backend.doneAt) return;
   hitCrashPoint(server, 'defragBeforeRename');
   const { size } = machine.kv;
   const before = { total: size.bytes, inUse: size.bytesInUse };
   size.defragment();
+  recordBackend(server);
   server.metrics.observeRare('defragment', out.now - backend.since);
   const took = goDuration(out.now - backend.since);
   const fields = {
@@ -169,4 +180,4 @@ function release(server: ServerState): void {
  * will wake it.
  */
 export const nextBackendTimer = ({ loop: { backend } }: ServerState): SimTime =>
-  backend.type === 'defragmenting' ? backend.doneAt : simTime(0);
+  backend.type === 'defragmenting' && backend.op === 0 ? backend.doneAt : simTime(0);

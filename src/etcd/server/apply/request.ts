@@ -31,6 +31,7 @@ import { onDowngradeSet, onVersionSet } from '#etcd/server/cluster/version-monit
 import { applyAttributes } from '#etcd/server/cluster/publish.ts';
 import { storeClusterValue, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
 import { applyV2 } from '#etcd/server/v2/apply-v2.ts';
+import { isReplaying } from '#etcd/server/backend/stored.ts';
 
 const NOTHING: Applied<RequestResponse> = applied({ type: 'nothing' });
 
@@ -43,7 +44,7 @@ export function applyRequest(server: ServerState, r: InternalRaftRequest): Appli
   // the error.
   const isOver = isOverQuota(server, r);
   const result = applyBody(server, r);
-  if (result.outcome.ok) recordMetrics(server, r, result.outcome.response);
+  if (result.outcome.ok && !isReplaying(server)) recordMetrics(server, r, result.outcome.response);
   return isOver && result.outcome.ok
     ? { ...result, outcome: applyFailure(ERRORS.NoSpace) }
     : result;

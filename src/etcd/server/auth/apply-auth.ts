@@ -13,6 +13,7 @@ import {
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { isPermissionRange } from '#etcd/auth/permission.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
+import { isSkippedByEtcd } from '#etcd/server/backend/stored.ts';
 
 export type AuthApplied =
   | { readonly what: string; readonly ok: true; readonly send: SendResponse }
@@ -67,7 +68,7 @@ function applyAuthenticate(server: ServerState, name: string, prefix: string): A
   if (!auth.isEnabled) return { what, ok: false, error: ERRORS.AuthNotEnabled };
   if (!auth.hasUser(name)) return { what, ok: false, error: ERRORS.AuthFailed };
   const token = `${prefix}.${server.machine.appliedIndex}`;
-  server.tokens.issue(token, name, server.out.now);
+  if (!isSkippedByEtcd(server)) server.tokens.issue(token, name, server.out.now);
   return done(what, AuthService.Authenticate, { header: undefined, token });
 }
 

@@ -13,11 +13,15 @@ export function writeBackendWork(w: Writer, work: BackendWork): void {
   w.u8(TYPES.indexOf(work.type));
   if (work.type === 'committing') w.varint(work.op).varint(work.since);
   else if (work.type === 'defragmenting')
-    w.varint(work.call.client).varint(work.call.call).varint(work.since).varint(work.doneAt);
+    w.varint(work.call.client)
+      .varint(work.call.call)
+      .varint(work.since)
+      .varint(work.doneAt)
+      .varint(work.op);
 }
 
 /** @throws DecodeError */
-export function readBackendWork(r: Reader): BackendWork {
+export function readBackendWork(r: Reader, withSync: boolean): BackendWork {
   const type = TYPES[r.u8()];
   switch (type) {
     case 'idle':
@@ -30,6 +34,7 @@ export function readBackendWork(r: Reader): BackendWork {
         call: { client: r.varint(), call: r.varint() },
         since: simTime(r.varint()),
         doneAt: simTime(r.varint()),
+        op: withSync ? r.varint() : 0,
       };
     default:
       throw new DecodeError('unknown work of the backend');

@@ -14,11 +14,12 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
 import type { FinishedCompaction } from '#etcd/mvcc/compaction.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { wallMillis } from '#etcd/server/contract/wall-clock.ts';
+import { isReplaying, recordBackend } from '#etcd/server/backend/stored.ts';
 
 /** Schedules the first batch of an accepted compaction to run immediately. */
 export function scheduleCompaction(server: ServerState, revision: number): void {
   hitCrashPoint(server, 'compactBeforeCommitScheduledCompact');
-  server.out.log('compact-index', { revision });
+  if (!isReplaying(server)) server.out.log('compact-index', { revision });
   if (server.loop.compactionAt !== 0) return;
   server.loop.compactionAt = server.out.now;
   server.loop.compactionSince = server.out.now;
@@ -28,6 +29,10 @@ export function scheduleCompaction(server: ServerState, revision: number): void 
 export function onCompactionTimer(server: ServerState): void {
   const { loop, out, machine } = server;
   if (loop.compactionAt === 0 || out.now < loop.compactionAt) return;
+  if (!machine.kv.isCompacting) {
+    loop.compactionAt = simTime(0); // It had finished before the restart.
+    return;
+  }
   const { compactionBatchLimit, compactionSleepMicros } = settingsOf(server.config);
   const stored = machine.kv.storedRevisions;
   hitCrashPoint(server, 'compactBeforeCommitBatch');
@@ -43,6 +48,7 @@ export function onCompactionTimer(server: ServerState): void {
     server.metrics.observeRare('compaction', out.now - loop.compactionSince);
     loop.compactionSince = out.now;
     hitCrashPoint(server, 'compactAfterSetFinishedCompact');
+    recordBackend(server);
   }
   loop.compactionAt = hasMore ? simTime(out.now + compactionSleepMicros) : simTime(0);
   releaseWaits(server, machine.kv.finishedCompactRevision);

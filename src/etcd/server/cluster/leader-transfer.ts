@@ -25,6 +25,7 @@ import {
   requestTimeoutMicros,
   type ServerState,
 } from '#etcd/server/state/server-state.ts';
+import { recordBackend } from '#etcd/server/backend/stored.ts';
 
 /** Placeholder call ID for a transfer during shutdown. */
 const SHUTDOWN_CALL: CallId = { client: 0, call: 0 };
@@ -90,6 +91,8 @@ export function onTerminate(server: ServerState): void {
 }
 
 const end = (server: ServerState, event: EventId): void => {
+  server.machine.kv.size.commit();
+  recordBackend(server);
   server.halt = { type: 'terminated', message: 'terminated', event };
 };
 

@@ -3,10 +3,8 @@
 import { NO_NODE, simTime, type EventId, type NodeId } from '#base/brand.ts';
 import type { SoftState } from '#etcd/raft/state.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
-import { markLeaseRequestsUnsent } from '#etcd/server/lease/forwarding.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
-import { resendPromotions } from '#etcd/server/cluster/promotion.ts';
 import { retryReadIndex, onLeaderChangedForReads } from '#etcd/server/kv/read-index.ts';
 import { readWallClock } from '#etcd/server/contract/wall-clock.ts';
 import { checkVersion } from '#etcd/server/cluster/version-monitor.ts';
@@ -29,8 +27,6 @@ export function onSoftState(server: ServerState, soft: SoftState, cause: EventId
   }
   if (isNewLeader) server.loop.leaderChanges++;
   if (isNewLeader) onLeaderChangedForReads(server, cause);
-  if (isNewLeader) markLeaseRequestsUnsent(server);
-  if (isNewLeader) resendPromotions(server, cause);
 }
 
 /** Called when the first entry of a leader's term is applied. */

@@ -7,7 +7,7 @@ import * as rpc from '#etcd/api/gen/rpc.ts';
 import { ClusterService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { parseUrls } from '#base/text/member-urls.ts';
-import { NO_NODE, nodeId, simTime, type EventId, type NodeId } from '#base/brand.ts';
+import { nodeId, type EventId, type NodeId } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import {
   encodeConfChange,
@@ -33,19 +33,20 @@ import {
   startupDatabase,
   type ServerState,
 } from '#etcd/server/state/server-state.ts';
-import { sendPromotionResponse, forwardPromotion } from '#etcd/server/cluster/promotion.ts';
+import {
+  sendPromotionRequest,
+  sendPromotionResponse,
+  forwardPromotion,
+} from '#etcd/server/cluster/promotion.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { registerProposal } from '#etcd/server/proposals/propose.ts';
 import { wallMillis } from '#etcd/server/contract/wall-clock.ts';
+import { removeForwarded } from '#etcd/server/cluster/forwarded-calls.ts';
+import type { ForwardedCall } from '#etcd/server/state/waits.ts';
 
 export type MembershipCheckResult = ApiError | undefined;
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 
-/**
- * How long peers must have been connected before a membership change, in µs (etcd's
- * HealthInterval).
- */
-const HEALTH_MICROS = 5_000_000;
 /** Fraction of the leader's match index that a learner must reach to be promoted. */
 const READY_SHARE = 0.9;
 
@@ -53,29 +54,12 @@ const voters = (server: ServerState): readonly ClusterMember[] =>
   server.machine.cluster.list().filter((member) => !member.isLearner);
 const isStarted = ({ name }: ClusterMember): boolean => name !== '';
 
-/**
- * Returns the member whose connection indicates a peer's health. etcd's followers stay connected to
- * each other, but simulated followers exchange no messages. A follower therefore uses its
- * connection to the leader as a proxy, or returns `NO_NODE` if it was notified that the peer is
- * unreachable.
- */
-const connectionProxyOf = (server: ServerState, id: NodeId): NodeId => {
-  const { lead } = coreOf(server);
-  if (isLeader(server) || id === lead) return id;
-  return server.peers.apart.includes(id) ? NO_NODE : lead;
-};
-
-function connectedVoters(server: ServerState): number {
-  const { now } = server.out;
-  const since = simTime(Math.max(0, now - HEALTH_MICROS));
-  return voters(server)
-    .filter(isStarted)
-    .filter(
-      ({ id }) =>
-        id === server.self ||
-        server.peers.isConnectedSince(connectionProxyOf(server, id), since, now),
-    ).length;
-}
+/** Counts the voters that have been connected for etcd's HealthInterval, including this member. */
+const connectedVoters = (server: ServerState): number =>
+  voters(server).filter(
+    ({ id }) =>
+      id === server.self || (isConnected(server, id) && !server.peers.recent.includes(id)),
+  ).length;
 
 /** Runs a check unless `--strict-reconfig-check=false` is set. */
 const strictly = (server: ServerState, check: () => MembershipCheckResult): MembershipCheckResult =>
@@ -96,10 +80,10 @@ function validateAdd(server: ServerState, isLearner: boolean): MembershipCheckRe
 }
 
 /** Reports whether the connection to a peer is active. */
-export const isActive = (server: ServerState, id: NodeId): boolean =>
-  server.machine.cluster.get(id)?.name !== '' &&
-  server.machine.cluster.get(id) !== undefined &&
-  server.peers.isActive(connectionProxyOf(server, id), server.out.now);
+function isConnected(server: ServerState, id: NodeId): boolean {
+  const member = server.machine.cluster.get(id);
+  return member !== undefined && isStarted(member) && !server.peers.apart.includes(id);
+}
 
 function validateRemove(server: ServerState, id: NodeId): MembershipCheckResult {
   if (server.machine.cluster.get(id)?.isLearner === true) return undefined;
@@ -107,7 +91,7 @@ function validateRemove(server: ServerState, id: NodeId): MembershipCheckResult 
   if (others.filter(isStarted).length < Math.floor(others.length / 2) + 1)
     return ERRORS.MemberNotEnoughStarted;
   // A member that is down is not part of the active quorum.
-  if (id !== server.self && !isActive(server, id)) return undefined;
+  if (id !== server.self && !isConnected(server, id)) return undefined;
   const left = connectedVoters(server) - 1;
   return left < 1 + Math.floor((voters(server).length - 1) / 2)
     ? ERRORS.UnhealthyCluster
@@ -224,10 +208,23 @@ const memberUpdate: Handler = (server, call, body) => {
 export const memberPromote: Handler = (server, call, body) => {
   const id = nodeId(rpc.MemberPromoteRequest.decode(body).ID);
   if (failIfError(server, call, checkMembershipPermission(server, call))) return;
-  if (!isLeader(server)) return forwardPromotion(server, call, id);
+  if (isLeader(server)) promoteForCall(server, call, id);
+  else forwardPromotion(server, call, id);
+};
+
+function promoteForCall(server: ServerState, call: OpenCall, id: NodeId): void {
   if (!failIfError(server, call, validatePromote(server, id)))
     promote(server, waiterOf(call), id, call.event);
-};
+}
+
+/** Makes another attempt at a forwarded promotion. This member may have become the leader. */
+export function retryPromotion(server: ServerState, waiting: ForwardedCall, id: NodeId): void {
+  const call = server.calls.get(waiting.call);
+  if (call !== undefined && !isLeader(server))
+    return sendPromotionRequest(server, waiting, id, call.event);
+  removeForwarded(server, waiting);
+  if (call !== undefined) promoteForCall(server, call, id);
+}
 
 /** Proposes a promotion: an add-node change with no context makes an existing member a voter. */
 const promote = (server: ServerState, waiter: Waiter, id: NodeId, cause: EventId): void =>

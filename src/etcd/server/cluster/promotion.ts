@@ -1,14 +1,14 @@
 /**
  * Forwarding of learner promotions. Only the leader knows a learner's progress, so other members
  * forward the request to it (etcd posts to `/members/promote` on the leader's peer port). Transient
- * errors are not returned to the client. The member retries with each new leader until the request
- * times out.
+ * errors are not returned to the client. The member retries until the request times out
+ * (forwarded-calls.ts).
  */
 
 import type { ForwardedCall } from '#etcd/server/state/waits.ts';
 import { ClusterService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
-import { nodeId, NO_NODE, simTime, type EventId, type NodeId } from '#base/brand.ts';
+import { nodeId, type EventId, type NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
@@ -17,7 +17,14 @@ import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
 import { decodeMember, encodeMember } from '#etcd/server/state/membership.ts';
-import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
+import {
+  chooseLeader,
+  firstForwarded,
+  forwardDeadline,
+  removeForwarded,
+  retryLater,
+} from '#etcd/server/cluster/forwarded-calls.ts';
 
 /** Leading byte of promotion messages. No Raft message starts with it. */
 export const PROMOTE_MESSAGE = 0xf2;
@@ -55,35 +62,22 @@ const writeHeader = (server: ServerState, isQuestion: boolean, call: CallId): Wr
 
 /** Forwards a client's promotion request to the leader. */
 export function forwardPromotion(server: ServerState, call: OpenCall, learner: NodeId): void {
-  const waiting = {
-    call: call.id,
-    deadline: simTime(server.out.now + requestTimeoutMicros(server)),
-    promote: learner,
-  };
+  const waiting = { call: call.id, deadline: forwardDeadline(server), promote: learner };
   server.forwarded.push(waiting);
-  sendPromotionRequest(server, waiting, call.event);
+  sendPromotionRequest(server, waiting, learner, call.event);
 }
 
-function sendPromotionRequest(
+/** Makes one attempt to reach the leader. */
+export function sendPromotionRequest(
   server: ServerState,
-  { call, promote }: ForwardedCall,
+  waiting: ForwardedCall,
+  learner: NodeId,
   cause: EventId,
 ): void {
-  const { lead } = coreOf(server);
-  if (lead === NO_NODE || promote === undefined) return;
-  post(
-    server,
-    lead,
-    'PromoteQuestion',
-    writeHeader(server, true, call).u64(promote).finish(),
-    cause,
-  );
-}
-
-/** Resends pending promotions to a new leader. */
-export function resendPromotions(server: ServerState, cause: EventId): void {
-  if (coreOf(server).lead === server.self) return;
-  for (const waiting of server.forwarded) sendPromotionRequest(server, waiting, cause);
+  const leader = chooseLeader(server, waiting);
+  if (leader === undefined) return;
+  const request = writeHeader(server, true, waiting.call).u64(learner).finish();
+  post(server, leader, 'PromoteQuestion', request, cause);
 }
 
 /** Sends the result of a forwarded promotion back to the requesting member. */
@@ -134,11 +128,10 @@ export function onPromoteMessage(
   const call = { client: r.varint(), call: r.varint() };
   if (isQuestion) return promote(server, from, call, nodeId(r.u64()), cause);
   const outcome = r.u8();
-  const at = server.forwarded.findIndex(
-    (f) => f.call.client === call.client && f.call.call === call.call,
-  );
-  if (at < 0 || outcome === RESPONSE_CODES.refused) return;
-  server.forwarded.splice(at, 1);
+  const waiting = firstForwarded(server, call);
+  if (waiting?.sentTo !== from) return;
+  if (outcome === RESPONSE_CODES.refused) return retryLater(server, waiting);
+  removeForwarded(server, waiting);
   if (outcome === RESPONSE_CODES['not-ready'])
     return fail(server, call, ERRORS.MemberLearnerNotReady, cause);
   if (outcome === RESPONSE_CODES['not-learner'])

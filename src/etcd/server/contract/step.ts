@@ -118,6 +118,8 @@ export interface StartInfo {
   readonly remote: RemoteCluster | undefined;
   /** Database metadata left by the previous process in this data directory. */
   readonly database?: DatabaseMetadata;
+  /** The database file left by the previous process. Absent for disks of older releases. */
+  readonly backend?: StoredBackend;
   /** Storage version set by `etcdutl migrate` since the previous process ran. */
   readonly migratedTo?: string;
 }
@@ -136,6 +138,19 @@ export interface DatabaseMetadata {
   readonly removed: readonly string[];
   /** Cluster version. */
   readonly version: string | undefined;
+}
+
+/** The database file as of its last commit. The simulator retains it like `DatabaseMetadata`. */
+export interface StoredBackend {
+  /** Index of the last entry that the file reflects. */
+  readonly applied: number;
+  /** The index that etcd writes to the file. 3.4 advances it only when keys or users change. */
+  readonly consistentIndex: number;
+  /** Revision of the last finished compaction, or -1. */
+  readonly finishedCompaction: number;
+  /** The file's size, and the part of it that holds data. */
+  readonly bytes: number;
+  readonly liveBytes: number;
 }
 
 /**
@@ -177,8 +192,13 @@ export type InboxItem =
       readonly micros: number;
       readonly cause: EventId;
     }
-  /** The peers that are currently disconnected. */
-  | { readonly type: 'apart'; readonly peers: readonly NodeId[]; readonly cause: EventId }
+  /** The peers that are disconnected, and those that connected within etcd's HealthInterval. */
+  | {
+      readonly type: 'apart';
+      readonly peers: readonly NodeId[];
+      readonly recent: readonly NodeId[];
+      readonly cause: EventId;
+    }
   /** The outcome of sending a snapshot: ReportSnapshot. */
   | {
       readonly type: 'snapshot-sent';
@@ -380,6 +400,8 @@ export interface StepOutput {
   readonly cluster?: RemoteCluster | undefined;
   /** Only set if the step changed it. */
   readonly database?: DatabaseMetadata | undefined;
+  /** Only set if the step committed to the database file. */
+  readonly backend?: StoredBackend | undefined;
   /** Only set by the member's final step. */
   readonly halt?: Halt | undefined;
 }

@@ -67,11 +67,8 @@ export function serveHealth(server: ServerState, id: CallId, query: string, even
   open(server, id, { kind: 'health', started: false }, event);
   if (!goesThroughLog) return requestRead(server, id, PROBE, event);
   proposeV2(server, { type: 'call', call: id }, { Method: 'QGET', path: '' }, event);
-  // Health checks time out sooner than other requests, and the pending list must stay sorted by
-  // deadline.
-  const deadline = simTime(server.out.now + HEALTH_MICROS);
-  const later = server.forwarded.findIndex((waiting) => waiting.deadline > deadline);
-  server.forwarded.splice(later < 0 ? server.forwarded.length : later, 0, { call: id, deadline });
+  // Health checks time out sooner than other requests.
+  server.forwarded.push({ call: id, deadline: simTime(server.out.now + HEALTH_MICROS) });
 }
 
 const open = (server: ServerState, id: CallId, http: HttpResponseState, event: EventId): void =>

@@ -1,25 +1,17 @@
 /**
  * Forwarding of lease requests between members. etcd sends these over the peer HTTP port. Here they
- * are separate peer messages, distinguished from Raft messages by their first byte. A request that
- * the leader does not respond to times out as in etcd.
+ * are separate peer messages, distinguished from Raft messages by their first byte.
+ * cluster/forwarded-calls.ts decides where and when a request is sent.
  */
 
 import type { LeaseQueryResult, LeaseQuery, LeaseWait } from '#etcd/server/state/waits.ts';
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
-import {
-  type EventId,
-  leaseId,
-  type LeaseId,
-  NO_NODE,
-  type NodeId,
-  nodeId,
-  simTime,
-} from '#base/brand.ts';
+import { type EventId, leaseId, type LeaseId, type NodeId, nodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
 import { fail } from '#etcd/server/responses/respond.ts';
-import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { canSkipLeaderCheck } from '#etcd/server/lease/confirm-leadership.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
@@ -29,7 +21,16 @@ import {
   renewAfterClearing,
   sendLeaseResponse,
 } from '#etcd/server/lease/renewal.ts';
-import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
+import {
+  chooseLeader,
+  dropForwarded,
+  firstForwarded,
+  forwardDeadline,
+  isSameCall,
+  removeForwarded,
+  retryLater,
+} from '#etcd/server/cluster/forwarded-calls.ts';
 
 /** Leading byte of lease messages. No Raft message starts with it. */
 export const LEASE_MESSAGE = 0xf0;
@@ -142,17 +143,50 @@ function send(
   server.out.send(to, kind, bytes, event);
 }
 
-/**
- * Forwards a client's request as soon as there is a leader, retrying until the request times out.
- */
-export function forwardToLeader(server: ServerState, call: OpenCall, question: LeaseQuery): void {
-  server.forwarded.push({
-    call: call.id,
-    deadline: simTime(server.out.now + requestTimeoutMicros(server)),
-    question,
-    isSent: false,
-  });
-  flushLeaseRequests(server, call.event);
+/** Serves a client's request, locally or through the leader, after its stream's earlier ones. */
+export function submitLeaseRequest(
+  server: ServerState,
+  call: OpenCall,
+  question: LeaseQuery,
+): void {
+  server.forwarded.push({ call: call.id, deadline: forwardDeadline(server), question });
+  advanceLeaseRequests(server, call.id, call.event);
+}
+
+/** Puts back a request that this member accepted as the leader and can no longer serve. */
+function requeue(server: ServerState, call: CallId, question: LeaseQuery): void {
+  server.forwarded.unshift({ call, deadline: forwardDeadline(server), question });
+}
+
+/** Serves or sends a call's requests, one at a time, until one has to wait. */
+export function advanceLeaseRequests(server: ServerState, call: CallId, cause: EventId): void {
+  for (;;) {
+    const waiting = firstForwarded(server, call);
+    if (waiting?.question === undefined) return;
+    if (server.calls.get(call) === undefined) return dropForwarded(server, call);
+    if (waiting.sentTo !== undefined || waiting.retryAt !== undefined) return;
+    if (isHeldHere(server, call)) return;
+    const { question } = waiting;
+    if (server.loop.backend.type === 'defragmenting') {
+      // etcd reads the revision for the response header first, which needs the backend.
+      restartDeadlines(server, call);
+      return retryLater(server, waiting);
+    }
+    if (!server.machine.lessor.isPrimary) {
+      const leader = chooseLeader(server, waiting);
+      const message = { type: 'question', from: server.self, call, question } as const;
+      if (leader !== undefined) send(server, leader, 'LeaseQuestion', message, cause);
+      return;
+    }
+    removeForwarded(server, waiting);
+    serveLocalLeaseRequest(server, call, question, cause);
+  }
+}
+
+/** Restarts the timeouts of a stream's queued requests, which etcd has not started to serve. */
+function restartDeadlines(server: ServerState, id: CallId): void {
+  for (const waiting of server.forwarded)
+    if (isSameCall(waiting.call, id)) waiting.deadline = forwardDeadline(server);
 }
 
 /**
@@ -193,10 +227,10 @@ export function renewAsLeader(
   id: LeaseId,
   cause: EventId,
 ): void {
-  const open = server.calls.get(call);
-  if (open === undefined) return;
+  if (server.calls.get(call) === undefined) return;
   if (server.machine.lessor.isPrimary) serveAsLeader(server, call, { type: 'renew', id }, cause);
-  else forwardToLeader(server, open, { type: 'renew', id });
+  else requeue(server, call, { type: 'renew', id });
+  advanceLeaseRequests(server, call, cause);
 }
 
 /**
@@ -204,51 +238,12 @@ export function renewAsLeader(
  * member.
  */
 export function rejectRenewal(server: ServerState, call: CallId, cause: EventId): void {
-  // Drop the later requests on the same stream.
-  for (let at = server.forwarded.length; at-- > 0;) {
-    const waiting = server.forwarded[at];
-    if (waiting !== undefined && callKey(waiting.call) === callKey(call))
-      server.forwarded.splice(at, 1);
-  }
+  dropForwarded(server, call);
   fail(server, call, NOT_PRIMARY, cause);
 }
 
 /** The lessor's error, returned to the client unchanged. */
 export const NOT_PRIMARY = { code: Code.Unknown, message: 'not a primary lessor' };
-
-/**
- * Sends pending requests to the current leader, or serves them locally if this member has become
- * leader. Called on every tick.
- */
-export function flushLeaseRequests(server: ServerState, cause: EventId): void {
-  const { lead } = coreOf(server);
-  const present = server.forwarded.slice(); // Copy the list, since serving a request removes it.
-  for (const waiting of present) {
-    const { question, isSent, call } = waiting;
-    // Requests on a stream are served one at a time.
-    if (question === undefined || isSent === true || isHeldHere(server, call)) continue;
-    const at = server.forwarded.indexOf(waiting);
-    if (server.machine.lessor.isPrimary) {
-      server.forwarded.splice(at, 1);
-      serveLocalLeaseRequest(server, call, question, cause);
-    } else if (lead !== NO_NODE && lead !== server.self) {
-      server.forwarded[at] = { ...waiting, isSent: true };
-      send(
-        server,
-        lead,
-        'LeaseQuestion',
-        { type: 'question', from: server.self, call, question },
-        cause,
-      );
-    }
-  }
-}
-
-/** Marks forwarded requests as unsent after a leader change, so that the next tick resends them. */
-export function markLeaseRequestsUnsent(server: ServerState): void {
-  for (const [i, waiting] of server.forwarded.entries())
-    if (waiting.question !== undefined) server.forwarded[i] = { ...waiting, isSent: false };
-}
 
 /** Sends a response, and ends a half-closed stream after its last one. */
 function respondToClient(
@@ -258,6 +253,7 @@ function respondToClient(
   cause: EventId,
 ): void {
   sendLeaseResponse(server, id, fact, cause);
+  restartDeadlines(server, id);
   if (server.calls.get(id)?.halfClosed === true && !hasPendingLeaseRequest(server, id))
     fail(server, id, { code: Code.OK, message: '' }, cause);
 }
@@ -267,12 +263,10 @@ function respondToClient(
  * checkpoint to be cleared.
  */
 export const hasPendingLeaseRequest = (server: ServerState, id: CallId): boolean =>
-  server.forwarded.some(({ call }) => callKey(call) === callKey(id)) || isHeldHere(server, id);
+  firstForwarded(server, id) !== undefined || isHeldHere(server, id);
 
 const isHeldHere = (server: ServerState, id: CallId): boolean =>
-  server.leaseWaits.some(
-    ({ from, call }) => from === server.self && callKey(call) === callKey(id),
-  ) ||
+  server.leaseWaits.some(({ from, call }) => from === server.self && isSameCall(call, id)) ||
   server.proposals.isRenewing(id, server.self) ||
   server.reads.isRenewing(id);
 
@@ -297,17 +291,16 @@ function serveLeaseWait(
     : 'not-leader';
   if (fact === undefined) return; // The response is sent later.
   if (from !== server.self) return reply(server, from, call, fact, cause);
-  const open = server.calls.get(call);
-  if (fact !== 'not-leader') respondToClient(server, call, fact, cause);
-  else if (open !== undefined) forwardToLeader(server, open, question);
-  flushLeaseRequests(server, cause);
+  if (fact === 'not-leader') requeue(server, call, question);
+  else respondToClient(server, call, fact, cause);
+  advanceLeaseRequests(server, call, cause);
 }
 
 /**
  * Times out requests waiting for the applied index. A forwarded request returns to its member,
  * whose own timeout is still running.
  */
-function expireLeaseWaits(server: ServerState, cause: EventId): void {
+export function expireLeaseWaits(server: ServerState, cause: EventId): void {
   while (server.leaseWaits[0] !== undefined && server.leaseWaits[0].deadline <= server.out.now) {
     const late = server.leaseWaits.shift();
     if (late === undefined) return;
@@ -340,10 +333,9 @@ export function finishRenewal(
 ): void {
   const fact = renewAfterClearing(server, lease);
   if (from !== server.self) return reply(server, from, call, fact ?? 'not-leader', cause);
-  const open = server.calls.get(call);
-  if (fact !== undefined) respondToClient(server, call, fact, cause);
-  else if (open !== undefined) forwardToLeader(server, open, { type: 'renew', id: lease });
-  flushLeaseRequests(server, cause);
+  if (fact === undefined) requeue(server, call, { type: 'renew', id: lease });
+  else respondToClient(server, call, fact, cause);
+  advanceLeaseRequests(server, call, cause);
 }
 
 /**
@@ -374,26 +366,11 @@ export function onLeaseMessage(server: ServerState, bytes: Bytes, cause: EventId
     if (fact !== undefined) reply(server, from, call, fact, cause);
     return;
   }
-  const at = server.forwarded.findIndex(
-    ({ call, isSent }) => isSent === true && callKey(call) === callKey(message.call),
-  );
-  const waiting = server.forwarded[at];
-  if (waiting === undefined) return;
-  if (message.type === 'not-leader') {
-    server.forwarded[at] = { ...waiting, isSent: false }; // Retry on the next tick.
-    return;
-  }
-  server.forwarded.splice(at, 1);
+  const waiting = firstForwarded(server, message.call);
+  if (waiting?.sentTo !== message.from) return;
+  if (message.type === 'not-leader') return retryLater(server, waiting);
+  if (message.fact.id !== waiting.question?.id) return; // It answers an abandoned attempt.
+  removeForwarded(server, waiting);
   respondToClient(server, message.call, message.fact, cause);
-}
-
-/** Times out requests that the leader has not responded to. */
-export function onForwardTimers(server: ServerState, cause: EventId): void {
-  expireLeaseWaits(server, cause);
-  while (server.forwarded[0] !== undefined && server.forwarded[0].deadline <= server.out.now) {
-    const late = server.forwarded.shift();
-    if (late === undefined) return;
-    const hasNobody = late.question !== undefined && coreOf(server).lead === NO_NODE;
-    fail(server, late.call, hasNobody ? ERRORS.NoLeader : ERRORS.Timeout, cause);
-  }
+  advanceLeaseRequests(server, message.call, cause);
 }

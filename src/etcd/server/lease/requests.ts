@@ -3,7 +3,6 @@
  * clock. Other members forward them (forwarding.ts).
  */
 
-import type { LeaseQuery } from '#etcd/server/state/waits.ts';
 import { LeaseKeepAliveRequest, LeaseTimeToLiveRequest } from '#etcd/api/gen/rpc.ts';
 import { LeaseService } from '#etcd/api/rpc.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -12,11 +11,7 @@ import { checkLeaseListPermission, checkLeaseRenewPermission } from '#etcd/serve
 import { checkLeaseKeysPermission } from '#etcd/server/auth/permissions.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import {
-  serveLocalLeaseRequest,
-  forwardToLeader,
-  hasPendingLeaseRequest,
-} from '#etcd/server/lease/forwarding.ts';
+import { submitLeaseRequest } from '#etcd/server/lease/forwarding.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Opens a keep-alive stream and handles its first request, if any. */
@@ -27,7 +22,7 @@ export function openLeaseKeepAlive(server: ServerState, call: OpenCall, body: By
 export function leaseKeepAlive(server: ServerState, call: OpenCall, body: Bytes): void {
   const { ID: id } = LeaseKeepAliveRequest.decode(body);
   const refusal = checkLeaseRenewPermission(server, call, id);
-  if (refusal === undefined) dispatchLeaseRequest(server, call, { type: 'renew', id });
+  if (refusal === undefined) submitLeaseRequest(server, call, { type: 'renew', id });
   else fail(server, call.id, refusal, call.event);
 }
 
@@ -38,13 +33,7 @@ export function leaseTimeToLive(server: ServerState, call: OpenCall, body: Bytes
       ? checkLeaseKeysPermission(server, call, request.ID)
       : undefined;
   if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
-  dispatchLeaseRequest(server, call, { type: 'remaining', id: request.ID, withKeys: request.keys });
-}
-
-function dispatchLeaseRequest(server: ServerState, call: OpenCall, question: LeaseQuery): void {
-  if (!server.machine.lessor.isPrimary || hasPendingLeaseRequest(server, call.id))
-    return forwardToLeader(server, call, question);
-  serveLocalLeaseRequest(server, call.id, question, call.event);
+  submitLeaseRequest(server, call, { type: 'remaining', id: request.ID, withKeys: request.keys });
 }
 
 export function leaseList(server: ServerState, call: OpenCall): void {

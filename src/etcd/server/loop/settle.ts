@@ -6,7 +6,7 @@
 import { drive } from '#etcd/server/loop/storage-loop.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { advanceRecipe } from '#etcd/server/requests/lock-protocol.ts';
-import { onClientItem, openCall } from '#etcd/server/requests/dispatch.ts';
+import { onClientItem, openCall, resumeBlockedCalls } from '#etcd/server/requests/dispatch.ts';
 import { deliverSnapshots } from '#etcd/server/snapshot/stream.ts';
 import { armTimers, armVictims } from '#etcd/server/loop/timers.ts';
 import { deliverV2Watches } from '#etcd/server/v2/keys.ts';
@@ -15,6 +15,7 @@ import { deliverWatches } from '#etcd/server/watch/streams.ts';
 /** Runs until every internal call is waiting for a later step. */
 export function settle(server: ServerState): void {
   for (;;) {
+    resumeBlockedCalls(server);
     armTimers(server);
     deliverWatches(server);
     deliverV2Watches(server);

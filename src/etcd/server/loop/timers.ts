@@ -4,18 +4,18 @@
  */
 
 import { proposeCheckpoints } from '#etcd/server/lease/renewal.ts';
-import { millis, simTime, type SimTime } from '#base/brand.ts';
+import { millis, simTime, type EventId, type SimTime } from '#base/brand.ts';
 import { LEASE_CHECK_MICROS } from '#etcd/lease/lessor.ts';
 import { SYNC_PAUSE_MILLIS, VICTIM_PAUSE_MILLIS } from '#etcd/mvcc/watch/watcher.ts';
 import {
   startBackendCommit,
   nextBackendTimer,
-  onDefragmentTimer,
+  finishDefragmentIfDue,
 } from '#etcd/server/apply/queue.ts';
 import { onAutoCompacted, onAutoCompaction } from '#etcd/server/backend/auto-compaction.ts';
 import { isInInitialCheck, onCheckTimers } from '#etcd/server/cluster/corruption-check.ts';
 import { onCompactionTimer } from '#etcd/server/backend/compaction.ts';
-import { flushLeaseRequests, onForwardTimers } from '#etcd/server/lease/forwarding.ts';
+import { advanceLeaseRequests, expireLeaseWaits } from '#etcd/server/lease/forwarding.ts';
 import { nextTransferTimer, onTransferTimers } from '#etcd/server/cluster/leader-transfer.ts';
 import { checkVersion } from '#etcd/server/cluster/version-monitor.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
@@ -32,6 +32,8 @@ import { scheduleNextTick, onFastForwardTimer, onTick } from '#etcd/server/loop/
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { skipCompactedWatchers } from '#etcd/server/kv/injected-bugs.ts';
 import { onProgressTimers } from '#etcd/server/watch/streams.ts';
+import { nextForwardTimer, takeDueForwarded } from '#etcd/server/cluster/forwarded-calls.ts';
+import { retryPromotion } from '#etcd/server/cluster/member-changes.ts';
 
 /** Delay before retrying a commit while the backend is busy, in µs. */
 const BUSY_RETRY_MICROS = 1000;
@@ -44,7 +46,6 @@ export function onTimers(server: ServerState): void {
   if (now >= server.loop.nextTickAt) {
     onTick(server);
     scheduleNextTick(server);
-    if (server.forwarded.length > 0) flushLeaseRequests(server, cause);
   }
   if (server.loop.stopAt > 0 && now >= server.loop.stopAt) return stopRemoved(server, cause);
   onFastForwardTimer(server);
@@ -67,7 +68,7 @@ export function onTimers(server: ServerState): void {
   }
   if (server.loop.versionCheckAt > 0 && now >= server.loop.versionCheckAt)
     checkVersion(server, cause);
-  onDefragmentTimer(server);
+  finishDefragmentIfDue(server);
   onNoLeaderTimer(server, cause);
   onCallDeadlines(server);
   onLeaseTimer(server);
@@ -85,6 +86,15 @@ export function onTimers(server: ServerState): void {
     server.machine.kv.serveVictims();
   }
   if (server.loop.backendCommitAt > 0 && now >= server.loop.backendCommitAt) commitBackend(server);
+}
+
+function onForwardTimers(server: ServerState, cause: EventId): void {
+  expireLeaseWaits(server, cause);
+  if (server.forwarded.length === 0) return;
+  for (const waiting of takeDueForwarded(server, cause)) {
+    if (waiting.promote === undefined) advanceLeaseRequests(server, waiting.call, cause);
+    else retryPromotion(server, waiting, waiting.promote);
+  }
 }
 
 /** Schedules the background work that this step made necessary. */
@@ -138,7 +148,7 @@ export function nextWake(server: ServerState): SimTime {
   let at: number = sooner(loop.nextTickAt, loop.forwardTicksAt);
   at = sooner(at, server.proposals.nextDeadline());
   at = sooner(at, nextReadTimer(server));
-  at = sooner(at, server.forwarded[0]?.deadline);
+  at = sooner(at, nextForwardTimer(server));
   at = sooner(at, server.leaseWaits[0]?.deadline);
   at = sooner(at, nextTransferTimer(server));
   at = sooner(at, loop.versionCheckAt);

@@ -75,6 +75,8 @@ const WITH_HEADERS = 14;
 const WITH_RARE = 15;
 /** First format with call and compaction durations, and unanswered messages. */
 const WITH_TIMES = 16;
+/** First format with forwarding attempts, recent connections and calls blocked by the backend. */
+const WITH_ATTEMPTS = 17;
 
 /**
  * @param blocks receives most of the log and store as blocks whose identity is stable across saves;
@@ -115,13 +117,16 @@ export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
       .varint(f.deadline)
       .u64(f.promote ?? NO_NODE)
       .bytes(encodePlain(f.question ?? null))
-      .bool(f.isSent ?? false),
+      .u64(f.sentTo ?? NO_NODE)
+      .varint(f.retryAt ?? 0),
   );
   writeList(w, server.leaseWaits, (out, wait) => out.bytes(encodePlain(wait)));
   writeList(w, server.transfers, writeTransfer);
   writeList(w, server.loop.memberVersions, (out, { id, version }) => out.u64(id).text(version));
   w.bool(server.loop.isSnapshotForced).varint(server.loop.recoveredCommit);
   writeList(w, server.peers.apart, (out, id) => out.u64(id));
+  writeList(w, server.peers.recent, (out, id) => out.u64(id));
+  writeList(w, server.loop.blockedCalls, writeRead);
   return w.finish();
 }
 
@@ -164,7 +169,7 @@ export function restoreServerState(
       decodeWatches(r.copy()),
     ),
   });
-  const loop = readLoop(r);
+  const loop = readLoop(r, form);
   owner.loop = loop;
   const server = normalizeServerState({
     config,
@@ -200,7 +205,7 @@ export function restoreServerState(
     v2Stats: PeerStats.restore(r),
     // Written by `saveServerState`.
     held: readList(r, (inner) => decodeAs<InboxItem>(inner.copy())),
-    forwarded: readList(r, readForwarded),
+    forwarded: readList(r, (inner) => readForwarded(inner, form)),
     // Written by `saveServerState`.
     leaseWaits: readList(r, (inner) => decodeAs<LeaseWait>(inner.copy())),
     transfers: readList(r, readTransfer),
@@ -215,17 +220,33 @@ export function restoreServerState(
   }
   if (form >= WITH_HEADERS) loop.recoveredCommit = r.varint();
   if (form >= WITH_RARE) server.peers.apart = readList(r, (inner) => nodeId(inner.u64()));
+  if (form >= WITH_ATTEMPTS) {
+    server.peers.recent = readList(r, (inner) => nodeId(inner.u64()));
+    loop.blockedCalls = readList(r, readCallRead);
+  }
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after a member checkpoint`);
   return server;
 }
 
-function readForwarded(r: Reader): ForwardedCall {
+function readForwarded(r: Reader, form: number): ForwardedCall {
   const waiting = { call: { client: r.varint(), call: r.varint() }, deadline: simTime(r.varint()) };
   const promote = nodeId(r.u64());
   const question = decodePlain(r.copy()) as LeaseQuery | null; // Written by `saveServerState`.
-  const isSent = r.bool();
-  if (question !== null) return { ...waiting, question, isSent };
-  return promote === NO_NODE ? waiting : { ...waiting, promote };
+  const attempt = readAttempt(r, form);
+  if (question !== null) return { ...waiting, question, ...attempt };
+  return promote === NO_NODE ? waiting : { ...waiting, promote, ...attempt };
+}
+
+function readAttempt(r: Reader, form: number): Pick<ForwardedCall, 'sentTo' | 'retryAt'> {
+  if (form < WITH_ATTEMPTS) {
+    r.bool(); // Older formats do not name the recipient, so the request is sent again.
+    return { retryAt: simTime(1) };
+  }
+  const [sentTo, retryAt] = [nodeId(r.u64()), simTime(r.varint())];
+  return {
+    sentTo: sentTo === NO_NODE ? undefined : sentTo,
+    retryAt: retryAt === 0 ? undefined : retryAt,
+  };
 }
 
 function writeLoop(w: Writer, loop: LoopState): void {
@@ -261,7 +282,7 @@ function writeLoop(w: Writer, loop: LoopState): void {
     .text(loop.armed ?? '');
 }
 
-const readLoop = (r: Reader): LoopState =>
+const readLoop = (r: Reader, form: number): LoopState =>
   normalizeLoopState({
     nextTickAt: simTime(r.varint()),
     tickedAt: simTime(r.varint()),
@@ -283,7 +304,7 @@ const readLoop = (r: Reader): LoopState =>
     compactionAt: simTime(r.varint()),
     leaseCheckAt: simTime(r.varint()),
     stopAt: simTime(r.varint()),
-    backend: readBackendWork(r),
+    backend: readBackendWork(r, form >= WITH_ATTEMPTS),
     applyQueue: readList(r, readApplyJob),
     blockedReads: readList(r, readCallRead),
     compactWaits: readList(r, (inner) => ({
@@ -294,6 +315,7 @@ const readLoop = (r: Reader): LoopState =>
     victimsAt: simTime(r.varint()),
     compactionSince: simTime(r.varint()),
     armed: parseCrashPoint(r.text()),
+    blockedCalls: [],
     memberVersions: [],
     isSnapshotForced: false,
     recoveredCommit: 0,

@@ -61,6 +61,8 @@ import { onClientItem } from '#etcd/server/requests/dispatch.ts';
 import { startServerState } from '#etcd/server/start/start.ts';
 import { drive, onSaved, releaseTick, setElectionTimer } from '#etcd/server/loop/storage-loop.ts';
 import { nextWake, onTimers } from '#etcd/server/loop/timers.ts';
+import { restoreBackendIfDue } from '#etcd/server/backend/stored.ts';
+import { onLeaderUnreachable } from '#etcd/server/cluster/forwarded-calls.ts';
 
 export class Member {
   readonly #parts: ServerState;
@@ -167,7 +169,7 @@ export class Member {
     const wakeAt = halt === undefined ? nextWake(server) : undefined;
     const cluster = this.#takeClusterUpdate();
     const database = this.#takeDatabaseUpdate();
-    const { messages, replies, saves, trace, nextEvent } = server.out.take();
+    const { messages, replies, saves, trace, nextEvent, backend } = server.out.take();
     return {
       wakeAt,
       messages,
@@ -178,6 +180,7 @@ export class Member {
       status: statusOf(server),
       cluster,
       database,
+      backend,
       halt,
     };
   }
@@ -224,6 +227,7 @@ export class Member {
  * Applies the entries known to be committed, then starts the initial corruption check if enabled.
  */
 function runFirstStep(server: ServerState): void {
+  restoreBackendIfDue(server);
   drive(server);
   server.machine.lessor.dropUnpersistedCheckpoints();
   if (server.halt === undefined) startInitialCheck(server);
@@ -258,10 +262,12 @@ function takeItem(server: ServerState, item: InboxItem): void {
       if (server.peers.lost(item.peer)) server.out.log('peer-inactive', brokenPeer(item.peer));
       server.v2Stats.onFailed(item.peer);
       onCheckPeerUnreachable(server, item.peer);
+      onLeaderUnreachable(server, item.peer);
       server.raft.reportUnreachable(item.peer);
       return;
     case 'apart':
       server.peers.apart = item.peers;
+      server.peers.recent = item.recent;
       return;
     case 'probed':
       server.metrics.observeRoundTrip(item.peer, item.micros);

@@ -1,7 +1,6 @@
 /** Metrics of the connections to peers. */
 
 import type { NodeId } from '#base/brand.ts';
-import { isActive } from '#etcd/server/cluster/member-changes.ts';
 import { compareIds, formatId } from '#etcd/server/contract/ids.ts';
 import { flag, samplesOf, type Metric } from '#etcd/server/metrics/format.ts';
 import {
@@ -9,7 +8,7 @@ import {
   TRIP_BUCKETS_MICROS,
   type Histogram,
 } from '#etcd/server/state/metrics.ts';
-import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Returns peer round-trip times, as measured by the member's probes. */
 const roundTrips = (server: ServerState, peers: readonly NodeId[]): Metric => ({
@@ -41,6 +40,18 @@ const perPeer = (
 });
 
 /**
+ * Reports whether a peer is connected. Conditions read metrics without a request, and so without a
+ * fresh report from the simulator. This therefore also needs recent messages from the peer, or on a
+ * follower from the leader.
+ */
+function isActive(server: ServerState, id: NodeId): boolean {
+  const { lead } = coreOf(server);
+  const { peers, out } = server;
+  if (peers.isActive(id, out.now)) return true;
+  return lead !== server.self && !peers.apart.includes(id) && peers.isActive(lead, out.now);
+}
+
+/**
  * Deviation: simulated followers exchange no messages, so they do not count disconnects from each
  * other.
  */
@@ -50,12 +61,7 @@ export function networkMetrics(server: ServerState): readonly Metric[] {
   const peers = server.machine.cluster
     .list()
     .filter(({ id, name }) => id !== server.self && name !== '');
-  const active = new Map(
-    peers.map(({ id }) => [
-      id,
-      flag(server.peers.isActive(id, server.out.now) || isActive(server, id)),
-    ]),
-  );
+  const active = new Map(peers.map(({ id }) => [id, flag(isActive(server, id))]));
   return [
     {
       ...perPeer('etcd_network_active_peers', pair, '1 while a peer is connected.', active),

@@ -348,6 +348,34 @@ const guardedMaintenance =
       handler(server, call, body);
   };
 
+/**
+ * Reports whether a call must wait for the backend. A defragmentation blocks even calls that only
+ * read the revision for their response header.
+ */
+const isBlockedByBackend = ({ loop: { backend } }: ServerState, { method }: OpenCall): boolean =>
+  method === MaintenanceService.Defragment.path
+    ? backend.type !== 'idle'
+    : backend.type === 'defragmenting';
+
+/** Wraps a handler so that it waits for the backend. */
+const needingBackend =
+  (handler: Handler): Handler =>
+  (server, call, body) => {
+    if (!isBlockedByBackend(server, call)) return handler(server, call, body);
+    const { id, event } = call;
+    server.loop.blockedCalls.push({ type: 'call', call: id, body, event, since: server.out.now });
+  };
+
+/** Serves the calls that were waiting for the backend, if it is free. */
+export function resumeBlockedCalls(server: ServerState): void {
+  if (server.loop.blockedCalls.length === 0) return;
+  for (const { call: id, body } of server.loop.blockedCalls.splice(0)) {
+    const call = server.calls.get(id);
+    if (call !== undefined)
+      guarded(server, call, () => HANDLERS.get(call.method)?.(server, call, body));
+  }
+}
+
 const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
   ...AUTH_HANDLERS,
   ...CLUSTER_HANDLERS,
@@ -375,19 +403,19 @@ const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
   ],
   [LeaseService.LeaseKeepAlive.path, openLeaseKeepAlive],
   [LeaseService.LeaseTimeToLive.path, leaseTimeToLive],
-  [LeaseService.LeaseLeases.path, leaseList],
+  [LeaseService.LeaseLeases.path, needingBackend(leaseList)],
   [ClusterService.MemberList.path, memberList],
   [
     MaintenanceService.Alarm.path,
     (server, call, body) =>
       proposeCall(server, call.id, { alarm: rpc.AlarmRequest.decode(body) }, call.event),
   ],
-  [MaintenanceService.Status.path, status],
-  [MaintenanceService.HashKV.path, guardedMaintenance(hashKv)],
-  [MaintenanceService.Hash.path, guardedMaintenance(hashBackend)],
-  [MaintenanceService.Defragment.path, guardedMaintenance(startDefragment)],
+  [MaintenanceService.Status.path, needingBackend(status)],
+  [MaintenanceService.HashKV.path, guardedMaintenance(needingBackend(hashKv))],
+  [MaintenanceService.Hash.path, guardedMaintenance(needingBackend(hashBackend))],
+  [MaintenanceService.Defragment.path, guardedMaintenance(needingBackend(startDefragment))],
   [MaintenanceService.MoveLeader.path, moveLeader],
-  [MaintenanceService.Snapshot.path, guardedMaintenance(sendSnapshot)],
+  [MaintenanceService.Snapshot.path, guardedMaintenance(needingBackend(sendSnapshot))],
   [MaintenanceService.Downgrade.path, downgrade],
   [HEALTH_CHECK, checkHealth],
   [HEALTH_WATCH, watchHealth],

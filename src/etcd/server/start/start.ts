@@ -137,6 +137,7 @@ const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine)
     backend: IDLE,
     applyQueue: [],
     blockedReads: [],
+    blockedCalls: [],
     compactWaits: [],
     leaseCheckAt: simTime(0),
     stopAt: simTime(0),

@@ -15,7 +15,10 @@ export type BackendWork =
       readonly type: 'defragmenting';
       readonly call: CallId;
       readonly since: SimTime;
+      /** When the data has been copied. */
       readonly doneAt: SimTime;
+      /** The disk operation that syncs the new file, or 0 once it has completed. */
+      readonly op: number;
     };
 
 export const IDLE: BackendWork = { type: 'idle' };

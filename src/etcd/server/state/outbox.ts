@@ -7,7 +7,13 @@ import { NO_EVENT, type EventId, type NodeId, type SimTime } from '#base/brand.t
 import type { Bytes } from '#base/bytes.ts';
 import { encodePlain, extended, type Serializable } from '#base/serializable.ts';
 import { TraceWriter, type TraceFields, type TraceKind } from '#etcd/trace/event.ts';
-import type { CallId, OutMessage, Reply, SaveRequest } from '#etcd/server/contract/step.ts';
+import type {
+  CallId,
+  OutMessage,
+  Reply,
+  SaveRequest,
+  StoredBackend,
+} from '#etcd/server/contract/step.ts';
 import { sealEnvelope } from '#etcd/server/contract/envelope.ts';
 import type { ClusterId } from '#etcd/server/contract/ids.ts';
 import { LOG_LEVELS, LOG_LINES, type LogLineName } from '#etcd/server/contract/log-lines.ts';
@@ -43,6 +49,7 @@ export interface OutboxContent {
   readonly saves: readonly SaveRequest[];
   readonly trace: Bytes;
   readonly nextEvent: number;
+  readonly backend: StoredBackend | undefined;
 }
 
 /** Mutable and owned by the member. Holds at most one step's output. */
@@ -67,6 +74,8 @@ export class Outbox {
    * forwarded without emitting one.
    */
   lastRaft: EventId | undefined = undefined;
+  /** The database file, if this step committed to it. */
+  backend: StoredBackend | undefined = undefined;
 
   constructor(actor: number, nextEvent: number, now: SimTime) {
     this.#trace = new TraceWriter(actor, nextEvent);
@@ -138,7 +147,9 @@ export class Outbox {
       saves: this.#saves,
       trace: this.#trace.take(),
       nextEvent: this.#trace.next,
+      backend: this.backend,
     };
+    this.backend = undefined;
     this.#messages = [];
     this.#replies = [];
     this.#saves = [];

@@ -13,6 +13,12 @@ import { compareIds } from '#etcd/server/contract/ids.ts';
  */
 export const CONNECTION_SILENCE_MICROS = 5_000_000;
 
+/**
+ * How long peers must have been connected before a membership change, in µs (etcd's
+ * HealthInterval).
+ */
+export const HEALTH_MICROS = 5_000_000;
+
 /** Maximum number of rejected peers (removed or from other clusters) to remember. */
 const REJECTED_PEERS_MAX = 64;
 
@@ -30,10 +36,11 @@ export class Peers {
   /** Rejected peers that have already been logged, up to {@link REJECTED_PEERS_MAX}. */
   readonly #refused = new Set<NodeId>();
   /**
-   * Peers that the simulator last reported as disconnected. This is a follower's only information
-   * about other followers.
+   * The simulator's last report on the connections: the peers that are disconnected, and those that
+   * connected within {@link HEALTH_MICROS}. Messages cannot tell, since followers exchange none.
    */
   apart: readonly NodeId[] = [];
+  recent: readonly NodeId[] = [];
 
   /**
    * Records a message from a peer.

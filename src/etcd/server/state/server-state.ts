@@ -64,7 +64,7 @@ export interface StateMachine {
   confState: ConfState;
   appliedIndex: LogIndex;
   appliedTerm: Term;
-  /** Index of the last entry that changed the keyspace. */
+  /** Index of the last entry that changed keys, users or roles. */
   changedIndex: LogIndex;
 }
 
@@ -144,6 +144,8 @@ export interface LoopState {
   applyQueue: ApplyJob[];
   /** Reads waiting for the backend. Bounded by the open calls. */
   blockedReads: CallRead[];
+  /** Other calls waiting for the backend, oldest first. Bounded by the open calls. */
+  blockedCalls: CallRead[];
   /** Calls waiting for physical compaction to finish. */
   compactWaits: CompactWait[];
   /** When the lessor next checks for expired leases. */
@@ -196,6 +198,7 @@ export const normalizeLoopState = (from: LoopState): LoopState => ({
   backend: from.backend,
   applyQueue: from.applyQueue,
   blockedReads: from.blockedReads,
+  blockedCalls: from.blockedCalls,
   compactWaits: from.compactWaits,
   leaseCheckAt: from.leaseCheckAt,
   stopAt: from.stopAt,
@@ -244,7 +247,7 @@ export interface ServerState {
    * connections to a full listen backlog.
    */
   readonly held: InboxItem[];
-  /** Lease calls waiting for the leader's response, oldest first. Bounded by the open calls. */
+  /** Calls waiting for the leader's response, in order of arrival. Bounded by the open calls. */
   readonly forwarded: ForwardedCall[];
   /** Oldest first. Bounded by the open calls of all members. */
   readonly leaseWaits: LeaseWait[];

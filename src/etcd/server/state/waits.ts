@@ -59,10 +59,13 @@ export interface LeaseWait extends LeaseRequester {
 /** A call waiting for the leader's response. */
 export interface ForwardedCall {
   readonly call: CallId;
-  readonly deadline: SimTime;
-  /** The lease request, and whether it was sent to the current leader. */
+  deadline: SimTime;
+  /** The lease request. */
   readonly question?: LeaseQuery;
-  readonly isSent?: boolean;
   /** The learner to promote. */
   readonly promote?: NodeId;
+  /** The member that has the request, if any. */
+  sentTo?: NodeId | undefined;
+  /** When to try again. Unset while it is sent, or queued behind a request of the same stream. */
+  retryAt?: SimTime | undefined;
 }

@@ -16,9 +16,11 @@ import type {
   RemoteCluster,
   StartInfo,
   StepOutput,
+  StoredBackend,
 } from '#etcd/server/contract/step.ts';
 import { Member } from '#etcd/server/member/member.ts';
 import { memberIdOf } from '#etcd/server/contract/ids.ts';
+import { HEALTH_MICROS } from '#etcd/server/state/peers.ts';
 
 export const MS = 1000;
 
@@ -58,6 +60,7 @@ interface Slot {
   saveMicros: number;
   /** Duration of a backend commit, in µs. */
   backendMicros: number;
+  backend?: StoredBackend;
 }
 
 interface Event {
@@ -166,6 +169,7 @@ export class TestCluster {
       now: simTime(this.now),
       cause: NO_EVENT,
       remote: this.remote,
+      ...(slot.backend === undefined ? {} : { backend: slot.backend }),
     };
     slot.info = info;
     const { member, output } = Member.start(slot.config, info, slot.disk);
@@ -235,6 +239,7 @@ export class TestCluster {
     slot.wakeAt = output.wakeAt;
     slot.nextEvent = output.nextEvent;
     slot.status = output.status;
+    if (output.backend !== undefined) slot.backend = output.backend;
     this.trace.push(output.trace);
     for (const { to, message } of output.messages) {
       const target = this.slots.findIndex((other) => other.id === to);
@@ -353,6 +358,19 @@ export class TestCluster {
     }
   }
 
+  /** Reports stopped and cut-off peers as disconnected, and newly started ones as recent. */
+  #reportConnections(i: number): void {
+    const isNew = ({ info }: Slot): boolean => this.now - (info?.now ?? 0) <= HEALTH_MICROS;
+    const idsOf = (test: (slot: Slot, j: number) => boolean) =>
+      this.slots.filter(test).map(({ id }) => nodeId(id));
+    this.#post(i, this.now, {
+      type: 'apart',
+      peers: idsOf(({ member }, j) => member === undefined || this.isCut(i, j) || this.isCut(j, i)),
+      recent: idsOf((slot) => isNew(slot) || isNew(this.#slot(i))),
+      cause: NO_EVENT,
+    });
+  }
+
   /** Opens a call. */
   open<Request>(
     i: number,
@@ -369,6 +387,7 @@ export class TestCluster {
       endedAt: 0,
       untaken: 0,
     });
+    if (method.path.includes('/Member')) this.#reportConnections(i);
     this.#post(i, this.now, {
       type: 'call',
       id,
@@ -396,6 +415,7 @@ export class TestCluster {
       endedAt: 0,
       untaken: 0,
     });
+    if (target.includes('member')) this.#reportConnections(i);
     this.#post(i, this.now, {
       type: 'http',
       id,

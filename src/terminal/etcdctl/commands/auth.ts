@@ -245,30 +245,33 @@ export const authCommands = (newer: boolean): readonly Command[] => [
     leaf('enable', '', 'Turns it on', authEnable),
     ...(newer ? [leaf('status', '', 'Says whether it is on', authStatus)] : []),
   ]),
-  group('user', 'Manages users', [
-    leaf('add', '<user name or user:password> [options]', 'Adds a user', userAdd, [
-      INTERACTIVE,
-      { name: 'new-user-password', type: 'string', defaultValue: '', usage: 'the password' },
-      {
-        name: 'no-password',
-        type: 'bool',
-        defaultValue: 'false',
-        usage: 'a user without a password',
-      },
+  {
+    ...group('user', 'Manages users', [
+      leaf('add', '<user name or user:password> [options]', 'Adds a user', userAdd, [
+        INTERACTIVE,
+        { name: 'new-user-password', type: 'string', defaultValue: '', usage: 'the password' },
+        {
+          name: 'no-password',
+          type: 'bool',
+          defaultValue: 'false',
+          usage: 'a user without a password',
+        },
+      ]),
+      leaf('delete', '<user name>', 'Deletes a user', userDelete),
+      leaf('get', '<user name> [options]', 'Shows a user', userGet, [
+        {
+          name: 'detail',
+          type: 'bool',
+          defaultValue: 'false',
+          usage: 'with the permissions of the roles',
+        },
+      ]),
+      leaf('grant-role', '<user name> <role name>', 'Gives a role to a user', userGrantRole),
+      leaf('list', '', 'Lists the users', userList),
+      leaf('passwd', '<user name> [options]', 'Changes a password', userPasswd, [INTERACTIVE]),
+      leaf('revoke-role', '<user name> <role name>', 'Takes a role from a user', userRevokeRole),
     ]),
-    leaf('delete', '<user name>', 'Deletes a user', userDelete),
-    leaf('get', '<user name> [options]', 'Shows a user', userGet, [
-      {
-        name: 'detail',
-        type: 'bool',
-        defaultValue: 'false',
-        usage: 'with the permissions of the roles',
-      },
-    ]),
-    leaf('grant-role', '<user name> <role name>', 'Gives a role to a user', userGrantRole),
-    leaf('list', '', 'Lists the users', userList),
-    leaf('passwd', '<user name> [options]', 'Changes a password', userPasswd, [INTERACTIVE]),
-    leaf('revoke-role', '<user name> <role name>', 'Takes a role from a user', userRevokeRole),
-  ]),
+    hasNoTimeout: true,
+  },
   roleCommand,
 ];

@@ -12,8 +12,6 @@ import {
   ResponseHeader,
 } from '#etcd/api/gen/rpc.ts';
 import { base64 } from '#base/text/base64.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
-import { Code } from '#etcd/api/errors.ts';
 import { LeaseService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
@@ -44,6 +42,8 @@ import {
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 import type { Serializable } from '#base/serializable.ts';
+import { TRANSPORT_CLOSING } from '#terminal/etcdctl/connection/client.ts';
+import { firstRenewalMicros } from '#terminal/etcdctl/connection/session.ts';
 
 /** Parses the command's only argument as a lease ID. */
 function leaseArgument(ctx: ScriptContext, missing: string): bigint {
@@ -174,22 +174,8 @@ const RENEW_TIMER = 1;
 const REOPEN_MICROS = 500_000;
 const REOPEN_TIMER = 2;
 const GIVE_UP_TIMER = 3;
-/** How long the client waits for the first renewal, in µs: the default dial timeout plus 1 s. */
-const FIRST_RENEWAL_MICROS = 3_000_000;
-/** Errors with which 3.6 rejects a renewal: a missing user or permission, or a learner. */
-const REFUSALS: ReadonlySet<Code> = new Set([
-  Code.InvalidArgument,
-  Code.PermissionDenied,
-  Code.FailedPrecondition,
-]);
 
-type KeepAlive = {
-  readonly id: bigint;
-  /** µs from the next renewal until the client considers the lease expired. */
-  readonly grace?: number;
-  /** Whether the server has rejected every renewal since the last response. */
-  readonly isRefused?: true;
-};
+type KeepAlive = { readonly id: bigint };
 
 /** Interval at which the client checks for leases to renew. */
 const RENEW_POLL_SECONDS = 0.5;
@@ -202,13 +188,13 @@ function* keepAlive(ctx: ScriptContext): Script {
   ctx.open(STREAM, LeaseService.LeaseKeepAlive.path, renew);
   // Lease 0 encodes as an empty message, which `open` does not send.
   if (renew.length === 0) ctx.send(STREAM, renew);
+  if (!flagBool(ctx, 'once')) ctx.timer(GIVE_UP_TIMER, firstRenewalMicros(ctx));
   return enterPhase('lease keep-alive wait', { id });
 }
 
 /** Handles one event of a running keep-alive and re-enters the phase. */
 function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
-  const state = data as KeepAlive; // Only `keepAlive` and this phase enter it.
-  const { id } = state;
+  const { id } = data as KeepAlive; // Only `keepAlive` and this phase enter it.
   const once = flagBool(ctx, 'once');
   const again = enterPhase('lease keep-alive wait', data);
   const renew = LeaseKeepAliveRequest.encode({ ID: id }).finish();
@@ -222,14 +208,12 @@ function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
   }
   if (event.type === 'stream-end') {
     const { error } = event;
-    const isRefused =
-      error !== undefined && REFUSALS.has(error.code) && isAtLeastVersion(ctx.start.profile, '3.6');
-    if (isRefused && once) return fail(Exit.BadConnection, formatCallError(error));
+    // `--once` retries only after a broken connection.
+    if (once && error !== undefined && error.message !== TRANSPORT_CLOSING.message)
+      return fail(Exit.BadConnection, formatCallError(error));
     ctx.cancelTimer(RENEW_TIMER);
     ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
-    if (!isRefused || state.isRefused === true) return again;
-    ctx.timer(GIVE_UP_TIMER, state.grace ?? FIRST_RENEWAL_MICROS);
-    return enterPhase('lease keep-alive wait', { id, isRefused });
+    return again;
   }
   if (event.type !== 'stream') return again;
   const r = LeaseKeepAliveResponse.decode(event.body);
@@ -237,13 +221,14 @@ function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
     return once
       ? fail(Exit.BadConnection, 'etcdserver: requested lease not found')
       : expired(ctx, id);
-  if (state.isRefused === true) ctx.cancelTimer(GIVE_UP_TIMER);
   printKeepAlive(ctx, r);
   if (once) return exit();
   // Every half second, the client renews leases that have used a third of their TTL.
   const wait = Math.ceil(Number(r.TTL) / 3 / RENEW_POLL_SECONDS) * RENEW_POLL_SECONDS;
   ctx.timer(RENEW_TIMER, wait * 1_000_000);
-  return enterPhase('lease keep-alive wait', { id, grace: (Number(r.TTL) - wait) * 1_000_000 });
+  // The client gives the lease up once its TTL has passed without a renewal.
+  ctx.timer(GIVE_UP_TIMER, Number(r.TTL) * 1_000_000);
+  return again;
 }
 
 function expired(ctx: ScriptContext, id: bigint): PhaseResult {
@@ -284,7 +269,7 @@ export const leaseCommand: Command = {
       run: keepAlive,
       phases: { 'lease keep-alive wait': keepAliveWait },
     },
-    { name: 'list', use: '', short: 'Lists the leases', flags: [], run: list },
+    { name: 'list', use: '', short: 'Lists the leases', flags: [], run: list, hasNoTimeout: true },
     {
       name: 'revoke',
       use: '<leaseID>',
@@ -305,6 +290,7 @@ export const leaseCommand: Command = {
         },
       ],
       run: timetolive,
+      hasNoTimeout: true,
     },
   ],
 };

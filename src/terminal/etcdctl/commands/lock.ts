@@ -198,6 +198,7 @@ function* observeEvents(ctx: ScriptContext, data: Serializable): Script {
 export const lockCommands: readonly Command[] = [
   {
     name: 'lock',
+    hasNoTimeout: true,
     use: '<lockname> [exec-command arg1 arg2 ...]',
     short: 'Holds a named lock',
     flags: [
@@ -219,6 +220,7 @@ export const lockCommands: readonly Command[] = [
   },
   {
     name: 'elect',
+    hasNoTimeout: true,
     use: '<election-name> [proposal]',
     short: 'Takes part in an election, or observes it',
     flags: [

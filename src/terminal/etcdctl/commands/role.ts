@@ -225,23 +225,26 @@ const RANGE_FLAGS = [
   { name: 'from-key', type: 'bool', defaultValue: 'false', usage: 'all keys from the key on' },
 ] as const;
 
-export const roleCommand: Command = group('role', 'Manages roles', [
-  leaf('add', '<role name>', 'Adds a role', roleAdd),
-  leaf('delete', '<role name>', 'Deletes a role', roleDelete),
-  leaf('get', '<role name>', 'Shows a role', roleGet),
-  leaf(
-    'grant-permission',
-    '[options] <role name> <permission type> <key> [endkey]',
-    'Allows a role a key or a range',
-    roleGrant,
-    RANGE_FLAGS,
-  ),
-  leaf('list', '', 'Lists the roles', roleList),
-  leaf(
-    'revoke-permission',
-    '<role name> <key> [endkey]',
-    'Takes a permission from a role',
-    roleRevoke,
-    RANGE_FLAGS,
-  ),
-]);
+export const roleCommand: Command = {
+  ...group('role', 'Manages roles', [
+    leaf('add', '<role name>', 'Adds a role', roleAdd),
+    leaf('delete', '<role name>', 'Deletes a role', roleDelete),
+    leaf('get', '<role name>', 'Shows a role', roleGet),
+    leaf(
+      'grant-permission',
+      '[options] <role name> <permission type> <key> [endkey]',
+      'Allows a role a key or a range',
+      roleGrant,
+      RANGE_FLAGS,
+    ),
+    leaf('list', '', 'Lists the roles', roleList),
+    leaf(
+      'revoke-permission',
+      '<role name> <key> [endkey]',
+      'Takes a permission from a role',
+      roleRevoke,
+      RANGE_FLAGS,
+    ),
+  ]),
+  hasNoTimeout: true,
+};

@@ -27,7 +27,7 @@ import {
 } from '#terminal/etcdctl/output/snapshot-files.ts';
 
 const STREAM = 1;
-const DIAL_TIMER = 1;
+const DEADLINE_TIMER = 1;
 
 function* save(ctx: ScriptContext): Script {
   const [path] = ctx.args;
@@ -58,9 +58,12 @@ function* save(ctx: ScriptContext): Script {
     MaintenanceService.Snapshot.path,
     SnapshotRequest.encode(SnapshotRequest.create()).finish(),
   );
-  // The real etcdctl has no timeout once connected. Here, the first chunk is the only sign of a
-  // connection.
-  ctx.timer(DIAL_TIMER, ctx.timeoutMicros);
+  // Only an explicit timeout applies, and it limits the whole download.
+  if (
+    ctx.changed.includes('command-timeout') ||
+    (ctx.start.env['ETCDCTL_COMMAND_TIMEOUT'] ?? '') !== ''
+  )
+    ctx.timer(DEADLINE_TIMER, ctx.timeoutMicros);
   return enterPhase('snapshot save pieces', null);
 }
 
@@ -84,7 +87,6 @@ function* savePieces(ctx: ScriptContext, told: Serializable): Script {
   }
   if (event.type === 'timer') return yield* abandon(path, 'context deadline exceeded');
   if (event.type === 'stream') {
-    ctx.cancelTimer(DIAL_TIMER);
     const { blob, version } = SnapshotResponse.decode(event.body);
     const written = yield* requestFile({ type: 'write', path: part, data: blob, append: true });
     if (written.type === 'error') return yield* abandon(path, `write ${part}: ${written.message}`);

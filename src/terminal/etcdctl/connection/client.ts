@@ -3,8 +3,9 @@
  * connection is refused, retries where that is safe, and gives up at the command timeout. These are
  * pure functions on plain data, and the runner performs the actions.
  *
- * As in the real client, read-only calls are retried on any Unavailable error. Mutating calls are
- * never retried, because their effect is unknown.
+ * As in the real client, repeatable calls are retried on any Unavailable error. Other calls are
+ * not, because their effect is unknown. Every call is retried if the server's own deadline expired,
+ * which happens when it had no leader to propose to.
  */
 
 import type { UnaryCallOptions } from '#terminal/etcdctl/script.ts';
@@ -68,6 +69,8 @@ const ATTEMPTS_MAX = 100;
 
 const RETRYABLE_METHODS: ReadonlySet<string> = new Set([
   KVService.Range.path,
+  LeaseService.LeaseGrant.path,
+  LeaseService.LeaseRevoke.path,
   LeaseService.LeaseTimeToLive.path,
   LeaseService.LeaseLeases.path,
   ClusterService.MemberList.path,
@@ -75,7 +78,7 @@ const RETRYABLE_METHODS: ReadonlySet<string> = new Set([
   MaintenanceService.Status.path,
   MaintenanceService.Hash.path,
   MaintenanceService.HashKV.path,
-  AuthService.AuthStatus.path,
+  MaintenanceService.MoveLeader.path,
   AuthService.UserGet.path,
   AuthService.UserList.path,
   AuthService.RoleGet.path,
@@ -98,11 +101,10 @@ const next = (call: UnaryCall): UnaryCall => ({
 
 function failed(call: UnaryCall, error: ApiError): CallStep {
   const retries = (call.retries ?? 0) + 1;
-  if (
-    error.code === Code.Unavailable &&
-    RETRYABLE_METHODS.has(call.method) &&
-    retries < ATTEMPTS_MAX
-  )
+  const isRetryable =
+    error.code === Code.DeadlineExceeded ||
+    (error.code === Code.Unavailable && RETRYABLE_METHODS.has(call.method));
+  if (isRetryable && retries < ATTEMPTS_MAX)
     return { type: 'pause', call: { ...next(call), retries }, afterMicros: RETRY_MICROS };
   return { type: 'done', call, body: EMPTY_BYTES, error };
 }

@@ -46,7 +46,14 @@ export const KEEP_ALIVE_STREAM = 1;
 export const WATCH_STREAM = 2;
 const RENEW_TIMER = 1;
 const REOPEN_TIMER = 2;
+const GIVE_UP_TIMER = 3;
 const REOPEN_MICROS = 500_000;
+
+/** Returns how long the client waits for a lease's first renewal: the dial timeout plus 1 s. */
+export function firstRenewalMicros({ flags }: ScriptContext): number {
+  const dialNanos = flags['dial-timeout'];
+  return typeof dialNanos === 'number' && dialNanos > 0 ? dialNanos / 1000 + 1_000_000 : 5_000_000;
+}
 
 /** Reads a claim from a phase's data. */
 // Only the lock and elect phases call this, and their data is a claim.
@@ -67,15 +74,22 @@ export function* openSession(
   );
   if (!isShort) yield* reauthenticate(ctx);
   ctx.open(KEEP_ALIVE_STREAM, LeaseService.LeaseKeepAlive.path, renewal(grant.ID));
+  ctx.timer(GIVE_UP_TIMER, firstRenewalMicros(ctx));
   return grant.ID;
 }
 
 /**
  * Handles a session event.
- * @returns Whether the lease is gone.
+ * @returns Whether the lease is gone, or its TTL has passed without a renewal.
  */
 export function onSessionEvent(ctx: ScriptContext, lease: bigint, event: IoResult): boolean {
   if (event.type === 'timer') {
+    if (event.timer === GIVE_UP_TIMER) {
+      ctx.close(KEEP_ALIVE_STREAM);
+      ctx.cancelTimer(RENEW_TIMER);
+      ctx.cancelTimer(REOPEN_TIMER);
+      return true;
+    }
     if (event.timer === RENEW_TIMER) ctx.send(KEEP_ALIVE_STREAM, renewal(lease));
     if (event.timer === REOPEN_TIMER)
       ctx.open(KEEP_ALIVE_STREAM, LeaseService.LeaseKeepAlive.path, renewal(lease));
@@ -88,6 +102,7 @@ export function onSessionEvent(ctx: ScriptContext, lease: bigint, event: IoResul
   const r = LeaseKeepAliveResponse.decode(event.body);
   if (r.TTL <= 0n) return true;
   ctx.timer(RENEW_TIMER, Math.round((Number(r.TTL) * 1_000_000) / 3));
+  ctx.timer(GIVE_UP_TIMER, Number(r.TTL) * 1_000_000);
   return false;
 }
 

@@ -6,7 +6,7 @@
 import type { SimTime } from '#base/brand.ts';
 import { encodeLossless, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { Code, errorFromStatus } from '#etcd/api/errors.ts';
-import { WatchService } from '#etcd/api/rpc.ts';
+import { AuthService, WatchService } from '#etcd/api/rpc.ts';
 import type { CallEvent, ProgramEffect } from '#terminal/program.ts';
 import {
   onCallEvent,
@@ -42,6 +42,14 @@ const endpointsOf = ({ found, endpoints }: RunnerState): readonly string[] => fo
 function limitOf({ flags }: RunnerState, name: string): number | undefined {
   const bytes = flags[name];
   return typeof bytes === 'bigint' && bytes > 0n ? Number(bytes) : undefined;
+}
+
+/** Returns a call's timeout in µs, if it has one. Logging in is part of dialing. */
+function timeoutOf(state: RunnerState, { method, manner }: UnaryCall): number | undefined {
+  const dialNanos = state.flags['dial-timeout'];
+  if (method === AuthService.Authenticate.path && typeof dialNanos === 'number')
+    return dialNanos > 0 ? dialNanos / 1000 : undefined;
+  return manner?.patient === true || state.hasNoTimeout === true ? undefined : state.timeoutMicros;
 }
 
 function tooLarge(
@@ -144,9 +152,11 @@ export class Transport {
     s.calls = [...s.calls, call];
     const limit = limitOf(s, 'max-request-bytes') ?? SEND_BYTES_MAX;
     if (body.length > limit) return this.#applyStep(tooLarge(call, 'request', body.length, limit));
-    if (s.timeoutMicros <= 0 && manner?.patient !== true) return this.#applyStep(onDeadline(call));
-    if (manner?.patient !== true)
-      this.#emit({ type: 'timer', timer: CALL_TIMERS + 2 * id, afterMicros: s.timeoutMicros });
+    const afterMicros = timeoutOf(s, call);
+    if (afterMicros !== undefined) {
+      if (afterMicros <= 0) return this.#applyStep(onDeadline(call));
+      this.#emit({ type: 'timer', timer: CALL_TIMERS + 2 * id, afterMicros });
+    }
     this.#applyStep({ type: 'attempt', call });
   }
 
