@@ -11,6 +11,7 @@ it.each([
     ['etcdctl get a', 'etcdctl watch a'],
   ],
   [['wait anna'], []],
+  [['play start etcd-3 --force-new-cluster'], ['etcd --name etcd-3 … --force-new-cluster']],
 ])('the commands of %j are %j', (lines, shown) => expect(commandsOfAction(lines)).toEqual(shown));
 
 it.each([

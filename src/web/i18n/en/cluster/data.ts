@@ -340,7 +340,7 @@ export const englishData = {
     noAlarm: 'No alarms.',
     alarm: (member: string, alarm: string): string => `${alarm} on ${member}`,
     noSpace:
-      'The cluster is rejecting writes. Compact, defragment each member, then disarm the alarm.',
+      'The cluster is rejecting writes. Compact, defragment each member while it is a follower, then disarm the alarm.',
     corrupt: 'The members’ data is inconsistent, so the cluster is rejecting writes.',
     inUse: 'in use',
     free: 'free in the file',

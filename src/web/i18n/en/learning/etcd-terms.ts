@@ -221,7 +221,7 @@ export const englishEtcdTerms = {
     ),
     defragmentation: term(
       'defragmentation',
-      'Rewriting one member’s database file without its free space. Clients that are connected to that member wait until it is done.',
+      'Rewriting one member’s database file without its free space. Clients that are connected to that member wait until it is done. On the leader, it also delays every lease keep-alive.',
       'defragment',
       'defrag',
     ),

@@ -177,7 +177,7 @@ export const chineseEtcdTerms: typeof englishEtcdTerms = {
     ),
     defragmentation: term(
       '碎片整理',
-      '重写某个成员的数据库文件，去掉其中的空闲空间。连接到该成员的客户端要等到整理结束。',
+      '重写某个成员的数据库文件，去掉其中的空闲空间。连接到该成员的客户端要等到整理结束。整理领导者还会推迟所有续约请求。',
       '整理碎片',
     ),
     databaseSize: term(
