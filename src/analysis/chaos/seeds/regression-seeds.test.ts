@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { EVERY_FAULT, RARE_FAULTS } from '#analysis/chaos/fault-plans/mix.ts';
+import { EVERY_FAULT, LATE_MESSAGES, RARE_FAULTS } from '#analysis/chaos/fault-plans/mix.ts';
 import { runChaos } from '#analysis/chaos/run.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -60,5 +60,11 @@ it.each([
 it('seed 2365 with 5 members on 3.5: a frozen leader ticks before checking its leases, as in 3.5.16', () => {
   expect(
     runChaos(seedPlan(2365, 5, 60_000_000, EVERY_FAULT, [], '3.5'), createEtcdHost()).violations,
+  ).toEqual([]);
+});
+
+it('seed 893 of the late mix: a deposed leader does not know a lease that its successor granted', () => {
+  expect(
+    runChaos(seedPlan(893, 3, 30_000_000, LATE_MESSAGES), createEtcdHost()).violations,
   ).toEqual([]);
 });

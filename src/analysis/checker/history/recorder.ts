@@ -311,13 +311,15 @@ const termOf = (keepAlive: Bytes): number =>
 /**
  * Returns the outcome of a renewal. A deposed leader that has not noticed yet may renew leases that
  * its successor expires, and expire leases that its successor renewed, so neither leader's TTL is a
- * guarantee. etcd 3.5.16 confirms leadership only if its loop recently stalled
- * (etcd/server/lease/confirm-leadership.ts).
+ * guarantee. It also reports a lease that its successor granted as gone. etcd 3.5.16 confirms
+ * leadership only if its loop recently stalled (etcd/server/lease/confirm-leadership.ts).
  */
 function renewal(answer: OperationResponse, holds: boolean): OperationResult {
   if (answer.type !== 'lease') return { type: 'ok', answer };
-  if (answer.ttl === 0n) return { type: 'failed', code: 5, message: 'the lease is gone' };
-  return { type: 'ok', answer: holds ? answer : { type: 'done', revision: answer.revision } };
+  if (!holds) return { type: 'ok', answer: { type: 'done', revision: answer.revision } };
+  return answer.ttl === 0n
+    ? { type: 'failed', code: 5, message: 'the lease is gone' }
+    : { type: 'ok', answer };
 }
 
 function outcomeOf(

@@ -101,6 +101,17 @@ describe.each(['3.4.23', '3.5'])('a renewed lease (%s)', (profile) => {
     expect(over.renewal(8, 3, 5).renewal(9, 3, 0).found).toEqual(['lease-floor']);
   });
 
+  it('may be reported as gone by a deposed leader, but not by its successor', () => {
+    const replaced = (): FakeCluster =>
+      stage()
+        .roles(0, ['leader', 2], ['follower', 2])
+        .renewal(1, 2, 60)
+        .roles(2, ['leader', 2], ['leader', 3]);
+    expect(replaced().renewal(3, 2, 0).found).toEqual([]);
+    const over = replaced().roles(4, ['follower', 3], ['leader', 3]);
+    expect(over.renewal(20, 3, 0).found).toEqual(['lease-floor']);
+  });
+
   it('may expire early while a deposed leader is frozen, but not if it is dead', () => {
     const deposed = (life: 'frozen' | 'dead'): FakeCluster =>
       stage().roles(0, ['leader', 2, life], ['leader', 3]).renewal(2, 3, 5);
