@@ -172,6 +172,11 @@ export interface Program<State = Serializable> {
    * Returns whether the program is waiting for stdin. Undefined for programs that never read it.
    */
   readonly reads?: (state: State) => boolean;
+  /**
+   * For a program that reads stdin only if it is a pipe or a file: returns the option that takes
+   * this input instead, since a program cannot tell what its stdin is.
+   */
+  readonly pipedInputOption?: (argv: readonly string[]) => string | undefined;
 }
 
 /**

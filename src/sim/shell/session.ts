@@ -16,7 +16,7 @@ import {
   type SharedShellState,
   type ShellState,
 } from '#terminal/shell/state.ts';
-import { BROKEN_PIPE, writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
+import { BROKEN_PIPE, readAll, writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import {
   Interrupted,
   Scheduler,
@@ -113,6 +113,8 @@ interface AttachedProcess {
 export class ShellSession {
   /** The sinks that the user reads, as opposed to pipes, files and `$(…)`. */
   readonly #transcripts = new WeakSet<Sink>();
+  /** The inputs that stay open for the user, as opposed to pipes and files. */
+  readonly #keyboards = new WeakSet<Pipe>();
   readonly #setting: ShellSessionOptions;
   readonly #scheduler = new Scheduler<JobWait>();
   readonly #shared: SharedShellState<JobWait>;
@@ -162,6 +164,7 @@ export class ShellSession {
   run(input: RunLineOptions): RunningLine {
     const group = this.#scheduler.newGroup(input.beside ?? 'line');
     const stdin = input.stdin === undefined ? new Pipe() : Pipe.of(encodeLossless(input.stdin));
+    if (input.stdin === undefined) this.#keyboards.add(stdin);
     const sink = (stderr: boolean): Sink => ({
       type: 'direct',
       write: (data) => input.say(stderr, data),
@@ -365,10 +368,19 @@ export class ShellSession {
     return NOT_STARTED;
   }
 
+  *#withPipedInput(command: ExternalCommand): Task<ExternalCommand, JobWait> {
+    const [name = '', ...args] = command.argv;
+    const { stdin } = command.streams;
+    const option = this.#setting.sim().core.programs[name]?.pipedInputOption?.(args);
+    if (option === undefined || this.#keyboards.has(stdin)) return command;
+    const text = decodeLossless(yield* readAll(stdin));
+    return text === '' ? command : { ...command, argv: [name, `${option}=${text}`, ...args] };
+  }
+
   *#runProcess(command: ExternalCommand, group: TaskGroup): Task<number, JobWait> {
     const { sim, client } = this.#setting;
     const { streams } = command;
-    const argv = withMemberEndpoint(sim(), command);
+    const argv = withMemberEndpoint(sim(), yield* this.#withPipedInput(command));
     if (typeof argv === 'string') {
       yield* this.#say(streams.stderr, `${argv}\n`);
       return 1;

@@ -1,7 +1,13 @@
 /** Parses the curl options commonly used with etcd. Other options are rejected by name. */
 
-import { elementAt } from '#base/assert.ts';
-import { percentEncode } from '#terminal/http/url.ts';
+import { ownValue } from '#base/text/own-value.ts';
+import {
+  dataOf,
+  headerLinesOf,
+  writeOutFormatOf,
+  type ArgumentSource,
+} from '#terminal/http/curl-arguments.ts';
+import type { ReadInput } from '#terminal/http/input-files.ts';
 
 /** A URL, possibly with globs, and the destination of its responses, as plain data. */
 export type CurlTarget = {
@@ -21,13 +27,8 @@ export type CurlOptions = {
   readonly globOff: boolean;
   readonly method: string | undefined;
   readonly headers: readonly string[];
-  /** The `-d` values joined with `&`, or undefined if there are none. `@-` means standard input. */
+  /** The data of all `-d` options, or undefined if there are none. */
   readonly data: string | undefined;
-  readonly dataFromInput: boolean;
-  /** The file from `-d @file`. */
-  readonly dataFile: string | undefined;
-  /** `--data-binary`: keeps line endings from a file or standard input. */
-  readonly dataBinary: boolean;
   readonly include: boolean;
   readonly head: boolean;
   readonly get: boolean;
@@ -53,6 +54,17 @@ export type CurlOptions = {
   /** `--fail-with-body`: fails on an HTTP error but still prints the body. */
   readonly failWithBody?: boolean;
   readonly retry?: CurlRetry | undefined;
+  /** The values of `-A`, `-e` and `-b`. */
+  readonly agent?: string | undefined;
+  readonly referer?: string | undefined;
+  readonly cookies?: readonly string[];
+  /** `--max-redirs`. Negative for no limit. */
+  readonly redirectsMax?: number | undefined;
+  /** `--resolve`: each `HOST:PORT`, and the endpoint to use for it. */
+  readonly resolved?: readonly (readonly [string, string])[];
+  readonly pathAsIs?: boolean;
+  readonly failEarly?: boolean;
+  readonly createDirs?: boolean;
 };
 
 /** `--retry` and related options, as plain data. */
@@ -67,7 +79,7 @@ export type CurlRetry = {
 };
 
 export type CurlParse =
-  | { readonly type: 'ok'; readonly options: CurlOptions }
+  | { readonly type: 'ok'; readonly options: CurlOptions; readonly warnings: readonly string[] }
   | {
       readonly type: 'exit';
       readonly stdout: string;
@@ -115,25 +127,29 @@ const SHORT: Readonly<Record<string, string>> = {
   '4': 'ipv4',
   '#': 'progress-bar',
 };
+/** Options of the real curl that are refused, and what to use instead. */
+const UNSUPPORTED: readonly (readonly [options: string, advice: string])[] = [
+  ['-F --form --form-string', 'etcd does not need multipart forms: use --data-urlencode'],
+  ['-T --upload-file', 'use -X PUT --data-binary @FILE'],
+  ['--url-query', 'use -G --data-urlencode'],
+  ['-K --config', 'give the options as arguments'],
+  ['-n --netrc --netrc-file', 'use -u USER:PASSWORD'],
+  ['-: --next', 'run curl again'],
+];
+const DATA_OPTIONS = 'data data-raw data-binary data-ascii data-urlencode json'.split(' ');
+const NUMBER_OPTIONS = 'max-time connect-timeout retry retry-delay retry-max-time max-redirs'.split(
+  ' ',
+);
 const WITH_VALUE = new Set([
   'request',
-  'data',
-  'data-raw',
-  'data-binary',
-  'data-ascii',
-  'data-urlencode',
-  'json',
+  ...DATA_OPTIONS,
   'header',
   'user',
   'write-out',
   'output',
-  'max-time',
-  'connect-timeout',
+  ...NUMBER_OPTIONS,
   'user-agent',
   'url',
-  'retry',
-  'retry-delay',
-  'retry-max-time',
   'dump-header',
   'noproxy',
   'proxy',
@@ -143,7 +159,6 @@ const WITH_VALUE = new Set([
   'cookie-jar',
   'keepalive-time',
   'limit-rate',
-  'max-redirs',
   'cacert',
   'cert',
   'key',
@@ -182,8 +197,8 @@ const HELP = `Usage: curl [options...] <url>
      --cacert <file>        trust servers of this authority
  -E, --cert <file>          show this certificate; --key <file> has its key
  -D, --dump-header <file>   write the response's headers to a file
- -d, --data <data>          send data, POST unless -X says otherwise
-     --data-urlencode <d>   send data percent-encoded
+ -d, --data <data>          send data, POST unless -X says otherwise; @file reads a file
+     --data-urlencode <d>   send [name]=content or [name]@file percent-encoded
  -f, --fail                 an HTTP error is an error; --fail-with-body prints its body too
  -g, --globoff             [1-9] and {a,b} in a URL mean themselves
  -G, --get                  put the data into the URL
@@ -209,104 +224,107 @@ interface Draft {
   urls: string[];
   /** The `-o` paths, with undefined for `-O`. */
   outputs: (string | undefined)[];
-  data: string[];
-  file: string | undefined;
+  data: string | undefined;
+  cookies: string[];
+  resolved: (readonly [string, string])[];
+  warnings: string[];
   headers: string[];
   values: Map<string, string>;
   switches: Set<string>;
 }
 
-function encodeData(text: string): string {
-  const cut = text.indexOf('=');
-  return cut < 0
-    ? percentEncode(text)
-    : `${text.slice(0, cut)}${cut === 0 ? '' : '='}${percentEncode(text.slice(cut + 1))}`;
-}
-
-function set(draft: Draft, name: string, value: string): void {
-  if (
-    (name === 'data' || name === 'data-binary' || name === 'data-ascii') &&
-    /^@./.test(value) &&
-    value !== '@-'
-  ) {
-    draft.file = value.slice(1);
-    if (name === 'data-binary') draft.switches.add('binary');
-  } else if (name === 'data-binary' && value === '@-') {
-    draft.data.push(value);
-    draft.switches.add('binary');
-  } else if (
-    name === 'data' ||
-    name === 'data-raw' ||
-    name === 'data-binary' ||
-    name === 'data-ascii'
-  )
-    draft.data.push(value);
-  else if (name === 'data-urlencode') draft.data.push(encodeData(value));
-  else if (name === 'json') {
-    draft.data.push(value);
-    draft.headers.push('Content-Type: application/json', 'Accept: application/json');
-  } else if (name === 'header') draft.headers.push(value);
+function set(draft: Draft, name: string, value: string, read: ReadInput): void {
+  const source: ArgumentSource = {
+    read,
+    warn: (text) => void (draft.switches.has('silent') || draft.warnings.push(text)),
+  };
+  if (DATA_OPTIONS.includes(name)) {
+    const before = draft.data === undefined ? '' : `${draft.data}${name === 'json' ? '' : '&'}`;
+    draft.data = before + dataOf(name, value, source);
+    if (name === 'json') draft.switches.add(name);
+  } else if (name === 'header') draft.headers.push(...headerLinesOf(value, source));
+  else if (name === 'write-out') draft.values.set(name, writeOutFormatOf(value, source));
   else if (name === 'url') draft.urls.push(value);
   else if (name === 'output') draft.outputs.push(value);
-  else draft.values.set(name, value);
+  else if (name === 'cookie') draft.cookies.push(value);
+  else if (name === 'resolve') {
+    const [, host, port, address] = RESOLVE.exec(value) ?? [];
+    draft.resolved.push([`${host}:${port}`, `${address}:${port}`]);
+  } else draft.values.set(name, value);
 }
 
-const unknown = (word: string): CurlParse => ({
+const RESOLVE = /^([\w.-]+):(\d+):([\d.]+|\[[\da-f:]+\])$/i;
+const notSupported = (advice: string): string => `is not supported here: ${advice}`;
+
+/** Returns why an option cannot have this value, if there is a reason. */
+function problemOf(name: string, value: string): string | undefined {
+  if (NUMBER_OPTIONS.includes(name)) {
+    const form =
+      name === 'max-time' || name === 'connect-timeout' ? /^-?(?:\d+(?:\.\d*)?|\.\d+)$/ : /^-?\d+$/;
+    if (!form.test(value)) return 'expected a proper numerical parameter';
+    if (Number(value) < 0 && name !== 'max-redirs')
+      return 'expected a positive numerical parameter';
+  }
+  if (name === 'user' && !value.includes(':') && value !== '')
+    return notSupported('curl cannot ask for the password, so use USER:PASSWORD');
+  if (name === 'proxy' && value !== '') return notSupported('there are no proxies');
+  if (name === 'resolve' && !RESOLVE.test(value)) return notSupported('use HOST:PORT:ADDRESS');
+  if ((name === 'cert-type' || name === 'key-type') && value.toUpperCase() !== 'PEM')
+    return notSupported('use PEM files');
+  return undefined;
+}
+
+const usageError = (text: string): CurlParse => ({
   type: 'exit',
   stdout: '',
-  stderr: `curl: option ${word}: is unknown\n${HINT}`,
+  stderr: text,
   code: 2,
 });
-const needsValue = (word: string): CurlParse => ({
-  type: 'exit',
-  stdout: '',
-  stderr: `curl: option ${word}: requires parameter\n${HINT}`,
-  code: 2,
-});
+const badOption = (word: string, problem: string): CurlParse =>
+  usageError(`curl: option ${word}: ${problem}\n${HINT}`);
+
+function unknown(word: string): CurlParse {
+  const [, advice] = UNSUPPORTED.find(([options]) => options.split(' ').includes(word)) ?? [];
+  return badOption(word, advice === undefined ? 'is unknown' : notSupported(advice));
+}
 
 /** Parses the arguments after `curl`. */
-export function parseCurl(words: readonly string[]): CurlParse {
+export function parseCurl(words: readonly string[], read: ReadInput): CurlParse {
   const draft: Draft = {
     urls: [],
     outputs: [],
-    data: [],
-    file: undefined,
+    data: undefined,
+    cookies: [],
+    resolved: [],
+    warnings: [],
     headers: [],
     values: new Map(),
     switches: new Set(),
   };
-  for (let i = 0; i < words.length; i++) {
-    const word = elementAt(words, i);
+  const left = [...words];
+  for (let word = left.shift(); word !== undefined && word !== '--'; word = left.shift()) {
     if (!word.startsWith('-') || word === '-') {
       draft.urls.push(word);
       continue;
     }
-    if (word.startsWith('--')) {
-      const name = word.slice(2);
-      if (WITH_VALUE.has(name)) {
-        const value = words[++i];
-        if (value === undefined) return needsValue(word);
-        set(draft, name, value);
-      } else if (name === 'remote-name') draft.outputs.push(undefined);
-      else if (SWITCHES.has(name)) draft.switches.add(name);
-      else return unknown(word);
+    const isLong = word.startsWith('--');
+    const [option, rest] = isLong ? [word, ''] : [word.slice(0, 2), word.slice(2)];
+    const name = isLong ? word.slice(2) : (ownValue(SHORT, word.charAt(1)) ?? '');
+    if (WITH_VALUE.has(name)) {
+      const value = rest === '' ? left.shift() : rest;
+      if (value === undefined) return badOption(option, 'requires parameter');
+      const problem = problemOf(name, value);
+      if (problem !== undefined) return badOption(option, problem);
+      set(draft, name, value, read);
       continue;
     }
-    for (let k = 1; k < word.length; k++) {
-      const name = SHORT[word.charAt(k)];
-      if (name === undefined) return unknown(`-${word.charAt(k)}`);
-      if (!WITH_VALUE.has(name)) {
-        if (name === 'remote-name') draft.outputs.push(undefined);
-        else draft.switches.add(name);
-        continue;
-      }
-      const value = k + 1 < word.length ? word.slice(k + 1) : words[++i];
-      if (value === undefined) return needsValue(`-${word.charAt(k)}`);
-      set(draft, name, value);
-      break;
-    }
+    if (!SWITCHES.has(name)) return unknown(option);
+    if (name === 'remote-name') draft.outputs.push(undefined);
+    else draft.switches.add(name);
+    if (rest !== '') left.unshift(`-${rest}`);
   }
-  return finish(draft);
+  draft.urls.push(...left);
+  return finish(draft, words.length === 0);
 }
 
 /** Pairs the nth URL with the nth `-o` or `-O`. */
@@ -315,15 +333,10 @@ function targetOf(url: string, index: number, { outputs }: Draft): CurlTarget {
   return {
     url,
     discard: output === '/dev/null',
-    output: output === '/dev/null' || output === '-' ? undefined : output,
+    output: ['/dev/null', '/dev/stdout', '-'].includes(output ?? '') ? undefined : output,
     remoteName: index < outputs.length && output === undefined,
   };
 }
-
-/** Returns whether no options were given. */
-const isEmpty = ({ outputs, data, file, headers, values, switches }: Draft): boolean =>
-  outputs.length + data.length + headers.length + values.size + switches.size === 0 &&
-  file === undefined;
 
 const secondsOf = (values: Draft['values'], name: string): number =>
   Number(values.get(name) ?? '0') || 0;
@@ -340,7 +353,17 @@ function retryOf({ values, switches }: Draft): CurlRetry | undefined {
   };
 }
 
-function finish(draft: Draft): CurlParse {
+/** Adds the headers of `--json`, unless they are given. */
+const headersOf = ({ headers, switches }: Draft): readonly string[] => [
+  ...headers,
+  ...(switches.has('json') ? ['Content-Type', 'Accept'] : [])
+    .filter(
+      (name) => !headers.some((line) => line.toLowerCase().startsWith(`${name.toLowerCase()}:`)),
+    )
+    .map((name) => `${name}: application/json`),
+];
+
+function finish(draft: Draft, hasNoArguments: boolean): CurlParse {
   const { switches, values } = draft;
   if (switches.has('help')) return { type: 'exit', stdout: HELP, stderr: '', code: 0 };
   if (switches.has('version'))
@@ -351,26 +374,21 @@ function finish(draft: Draft): CurlParse {
       code: 0,
     };
   if (draft.urls.length === 0)
-    return {
-      type: 'exit',
-      stdout: '',
-      stderr: `${isEmpty(draft) ? '' : 'curl: no URL specified!\n'}${HINT}`,
-      code: 2,
-    };
-  const agent = values.get('user-agent');
-  const fromInput = draft.data.includes('@-');
+    return usageError(`${hasNoArguments ? '' : 'curl: no URL specified!\n'}${HINT}`);
+  if (switches.has('head') && draft.data !== undefined && !switches.has('get'))
+    return usageError(
+      'Warning: You can only select one HTTP request method! You asked for both POST \nWarning: (-d, --data) and HEAD (-I, --head).\n',
+    );
+  if (values.has('capath') && !values.has('cacert') && !switches.has('insecure'))
+    draft.warnings.push(`--capath ${notSupported('use --cacert')}`);
+  if (draft.resolved.length > 0 && draft.urls.some((url) => /^https:/i.test(url)))
+    draft.warnings.push(`--resolve with https ${notSupported('use the address of the member')}`);
   const options: CurlOptions = {
     targets: draft.urls.map((url, i) => targetOf(url, i, draft)),
     globOff: switches.has('globoff'),
     method: values.get('request'),
-    headers: agent === undefined ? draft.headers : [...draft.headers, `User-Agent: ${agent}`],
-    data:
-      draft.data.length === 0 && draft.file === undefined
-        ? undefined
-        : draft.data.filter((d) => d !== '@-').join('&'),
-    dataFromInput: fromInput,
-    dataFile: draft.file,
-    dataBinary: switches.has('binary'),
+    headers: headersOf(draft),
+    data: draft.data,
     include: switches.has('include'),
     head: switches.has('head'),
     get: switches.has('get'),
@@ -390,6 +408,15 @@ function finish(draft: Draft): CurlParse {
     dumpHeader: values.get('dump-header'),
     failWithBody: switches.has('fail-with-body'),
     retry: retryOf(draft),
+    agent: values.get('user-agent'),
+    referer: values.get('referer')?.replace(/;auto$/, ''),
+    // Other values name cookie files, which stay empty because etcd sets no cookies.
+    cookies: draft.cookies.filter((cookie) => cookie.includes('=')),
+    redirectsMax: values.has('max-redirs') ? Number(values.get('max-redirs')) : undefined,
+    resolved: draft.resolved,
+    pathAsIs: switches.has('path-as-is'),
+    failEarly: switches.has('fail-early'),
+    createDirs: switches.has('create-dirs'),
   };
-  return { type: 'ok', options };
+  return { type: 'ok', options, warnings: draft.warnings };
 }

@@ -1,8 +1,15 @@
 /** Redirects curl's output to a file or buffers it for a pipe. */
 
-import { concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
+import { concatBytes, decodeLossless, EMPTY_BYTES } from '#base/bytes.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
-import { OUTPUT_FILE, out, step, type CurlState } from '#terminal/http/curl-state.ts';
+import {
+  err,
+  OUTPUT_FILE,
+  out,
+  step,
+  UNCHECKED_FILE,
+  type CurlState,
+} from '#terminal/http/curl-state.ts';
 
 /** Size of stdio's buffer for a pipe. */
 const HELD_BYTES_MAX = 4096;
@@ -12,12 +19,24 @@ export function saveToOutputFile(next: ProgramStep, event: ProgramEvent): Progra
   const state = next.state as CurlState | null; // This is the state that `onEvent` returned.
   const path = state?.place.output;
   if (state === null || path === undefined || event.type === 'file') return next;
+  if (path === '/dev/stderr')
+    return step(
+      state,
+      next.effects.map((each) => (each.type === 'stdout' ? err(decodeLossless(each.data)) : each)),
+    );
   let { saved, ending } = state;
   const effects: ProgramEffect[] = [];
   for (const effect of next.effects) {
     if (effect.type === 'stdout') saved = concatBytes([saved, effect.data]);
     else if (effect.type === 'exit' && (effect.code === 0 || saved.length > 0)) {
       ending = effect.code;
+      const folder = path.slice(0, path.lastIndexOf('/') + 1);
+      if (state.options.createDirs === true && folder !== '')
+        effects.push({
+          type: 'file',
+          file: UNCHECKED_FILE,
+          request: { type: 'mkdir', path: folder, parents: true },
+        });
       effects.push({
         type: 'file',
         file: OUTPUT_FILE,

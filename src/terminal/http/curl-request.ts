@@ -1,12 +1,12 @@
 /** Builds curl's request and its `-v` output. */
 
 import { base64 } from '#base/text/base64.ts';
-import { encodeLossless, EMPTY_BYTES, decodeLossless, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Connection, ProgramEffect } from '#terminal/program.ts';
 import type { CurlOptions } from '#terminal/http/curl-options.ts';
 import { err, type CurlState, type Header } from '#terminal/http/curl-state.ts';
 import { handshakeLines } from '#terminal/http/curl-tls.ts';
-import { withQuery, type Url } from '#terminal/http/url.ts';
+import { credentialsOf, withQuery, type Url } from '#terminal/http/url.ts';
 
 const VERSION = 'curl/7.88.1';
 /**
@@ -25,8 +25,7 @@ export function open(
   connection: Connection,
 ): { readonly state: CurlState; readonly effects: readonly ProgramEffect[] } {
   const { options } = state;
-  const data =
-    options.data === undefined || state.asGet ? undefined : inputText(state) + options.data;
+  const data = state.asGet ? undefined : options.data;
   const hasBody = data !== undefined && !options.get;
   const body = hasBody ? encodeLossless(data) : EMPTY_BYTES;
   const method = options.method ?? (options.head ? 'HEAD' : hasBody ? 'POST' : 'GET');
@@ -34,7 +33,10 @@ export function open(
     options.get && data !== undefined && state.redirects === 0
       ? withQuery(url.target, data)
       : url.target;
-  const headers = requestHeaders(options, url.host, body, hasBody);
+  const user = options.user ?? credentialsOf(state.place.url);
+  const headers = requestHeaders({ ...options, user }, url.host, body, hasBody);
+  const [, dialed = url.endpoint] =
+    options.resolved?.findLast(([name]) => name === url.endpoint) ?? [];
   const call = state.call + 1;
   const { number } = state.connection;
   const isReused = state.connection.endpoint === url.endpoint;
@@ -60,9 +62,7 @@ export function open(
     : `*   Trying ${addressOf(url.endpoint)}:${portOf(url.endpoint)}...\n`;
   const stands = `* Connected to ${hostOf(url.endpoint)} (${addressOf(url.endpoint)}) port ${portOf(url.endpoint)} (#${connected.number})\n${url.isSecure ? handshakeLines(options.cacert) : ''}`;
   const auth =
-    options.user === undefined
-      ? ''
-      : `* Server auth using Basic with user '${options.user.replace(/:.*/s, '')}'\n`;
+    user === undefined ? '' : `* Server auth using Basic with user '${user.replace(/:.*/s, '')}'\n`;
   return {
     state: { ...sent, unsaid: options.verbose ? (isReused ? '' : stands) + auth + request : '' },
     effects: [
@@ -75,7 +75,7 @@ export function open(
       {
         type: 'open-http',
         call,
-        endpoint: `${url.isSecure ? 'https://' : ''}${url.endpoint}`,
+        endpoint: url.isSecure ? `https://${url.endpoint}` : dialed,
         method,
         target,
         headers,
@@ -107,33 +107,37 @@ function requestHeaders(
   body: Bytes,
   hasBody: boolean,
 ): readonly Header[] {
-  const own = options.headers.flatMap((line): readonly Header[] => {
-    const cut = line.indexOf(':');
-    return cut <= 0 ? [] : [[line.slice(0, cut).trim(), line.slice(cut + 1).trim()]];
+  // `Name:` removes a header, and `Name;` sends it without a value.
+  const own = options.headers.flatMap((line) => {
+    const [, name, value, semicolon] = /^([^:;]+)(?::(.*)|(;)\s*)$/s.exec(line) ?? [];
+    if (name === undefined) return [];
+    return [
+      { name, value: value?.trim() ?? '', isSent: semicolon !== undefined || value?.trim() !== '' },
+    ];
   });
-  const defaults: readonly Header[] = [
-    ['Host', host],
-    ...(options.user === undefined
+  const unlessGiven = (name: string, value: string | undefined): readonly Header[] =>
+    value === undefined ||
+    value === '' ||
+    own.some((each) => each.name.toLowerCase() === name.toLowerCase())
       ? []
-      : [['Authorization', `Basic ${base64(encodeLossless(options.user))}`] as const]),
-    ['User-Agent', VERSION],
-    ['Accept', '*/*'],
+      : [[name, value]];
+  const sent = own.filter(({ isSent }) => isSent).map(({ name, value }): Header => [name, value]);
+  const isHost = ([name]: Header): boolean => name.toLowerCase() === 'host';
+  const { user, agent = VERSION, referer, cookies } = options;
+  return [
+    ...unlessGiven('Host', host),
+    ...sent.filter(isHost),
+    ...unlessGiven('Authorization', user && `Basic ${base64(encodeLossless(user))}`),
+    ...unlessGiven('User-Agent', agent),
+    ...unlessGiven('Accept', '*/*'),
+    ...unlessGiven('Referer', referer),
+    ...unlessGiven('Cookie', cookies?.join(';')),
+    ...sent.filter((header) => !isHost(header)),
     ...(hasBody
       ? [
-          ['Content-Length', String(body.length)] as const,
-          ['Content-Type', 'application/x-www-form-urlencoded'] as const,
+          ...unlessGiven('Content-Length', String(body.length)),
+          ...unlessGiven('Content-Type', 'application/x-www-form-urlencoded'),
         ]
       : []),
   ];
-  const named = new Set(own.map(([k]) => k.toLowerCase()));
-  return [
-    ...defaults.filter(([k]) => !named.has(k.toLowerCase())),
-    ...own.filter(([, v]) => v !== ''),
-  ];
 }
-
-/** Returns the input with line endings removed, except with `--data-binary`. */
-const inputText = (state: CurlState): string => {
-  const text = decodeLossless(state.input);
-  return state.options.dataBinary ? text : text.replace(/[\r\n]/g, '');
-};

@@ -26,7 +26,7 @@ function retryReason({ options, status }: CurlState, code: number): string | und
       : undefined;
 }
 
-function warning(text: string): string {
+export function warning(text: string): string {
   const lines: string[] = [];
   let rest = text;
   const room = COLUMNS - 'Warning: '.length;

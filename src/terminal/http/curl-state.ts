@@ -29,13 +29,11 @@ export type CurlState = {
   /** The loaded certificates and keys, and the number of files still being read. */
   readonly files: CurlFiles;
   readonly awaited: number;
-  readonly inputEnded: boolean;
   readonly endpoint: string;
   readonly isSecure: boolean;
   readonly host: string;
   readonly target: string;
   readonly method: string;
-  readonly input: Bytes;
   readonly call: number;
   readonly redirects: number;
   readonly status: number;
@@ -59,8 +57,8 @@ export type CurlState = {
 
 /** ID of the file request that writes the `-o` file. */
 export const OUTPUT_FILE = 2;
-/** ID of the file request that writes the `-D` file. */
-export const HEADERS_FILE = 3;
+/** ID of the file requests whose result is ignored: the `-D` file and `--create-dirs`. */
+export const UNCHECKED_FILE = 3;
 
 export const out = (data: string | Bytes): ProgramEffect => ({
   type: 'stdout',

@@ -1,6 +1,6 @@
 /** The subset of curl used in etcd's documentation and tutorials. */
 
-import { encodeLossless, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { FileResponse } from '#terminal/file-request.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
@@ -22,15 +22,21 @@ import {
   portOf,
 } from '#terminal/http/curl-request.ts';
 import { bufferPipeOutput, saveToOutputFile } from '#terminal/http/curl-output.ts';
-import { RETRY_TIMER, waitToRetry } from '#terminal/http/curl-retry.ts';
+import { RETRY_TIMER, waitToRetry, warning } from '#terminal/http/curl-retry.ts';
 import {
   err,
-  HEADERS_FILE,
+  UNCHECKED_FILE,
   headerOf,
   out,
   step,
   type CurlState,
 } from '#terminal/http/curl-state.ts';
+import {
+  awaitsOlderInput,
+  upgradeCurlState,
+  type StoredCurlState,
+} from '#terminal/http/curl-older-state.ts';
+import { withInputFiles, type ReadInput } from '#terminal/http/input-files.ts';
 import { writeOut } from '#terminal/http/curl-write-out.ts';
 import { parseUrlGlob, urlAt, type UrlGlobResult } from '#terminal/http/url-glob.ts';
 import { parseCurl, type CurlOptions } from '#terminal/http/curl-options.ts';
@@ -45,7 +51,6 @@ import {
 import { parseUrl, redirectTarget, statusLine, type Url } from '#terminal/http/url.ts';
 
 const DEADLINE_TIMER = 1;
-const DATA_FILE = 1;
 const HTTP_ERROR = 22;
 const httpError = ({ status }: CurlState): string => `The requested URL returned error: ${status}`;
 const WRITE_ERROR = 23;
@@ -92,8 +97,8 @@ function fail(
   );
 }
 
-function start(s: ProgramStart): ProgramStep {
-  const parsed = parseCurl(s.argv.slice(1));
+function start(s: ProgramStart, read: ReadInput): ProgramStep {
+  const parsed = parseCurl(s.argv.slice(1), read);
   if (parsed.type === 'exit')
     return step(null, [
       ...(parsed.stdout === '' ? [] : [out(parsed.stdout)]),
@@ -109,26 +114,18 @@ function start(s: ProgramStart): ProgramStep {
     place: { url: '', discard: false, output: undefined },
     connection: { number: 0, endpoint: undefined },
     terminal: s.columns > 0,
-    input: EMPTY_BYTES,
     call: 0,
     startedMicros: s.now,
     held: s.columns > 0 || options.noBuffer ? undefined : EMPTY_BYTES,
     files: {},
     awaited: questions.length,
-    inputEnded: false,
   };
-  return questions.length > 0 ? step(state, questions) : proceed(ready(state, s.now), s.now);
-}
-
-/** Continues with the request body once the certificates are loaded. */
-function ready(state: CurlState, now: number): ProgramStep {
-  const { options } = state;
-  if (options.dataFromInput && !state.inputEnded) return step(state, []);
-  if (options.dataFile !== undefined)
-    return step(state, [
-      { type: 'file', file: DATA_FILE, request: { type: 'read', path: options.dataFile } },
-    ]);
-  return startTransfer(state, now);
+  const begun =
+    questions.length > 0 ? step(state, questions) : proceed(startTransfer(state, s.now), s.now);
+  return {
+    ...begun,
+    effects: [...parsed.warnings.map((text) => err(warning(text))), ...begun.effects],
+  };
 }
 
 /** Handles a certificate file that has been read. */
@@ -143,7 +140,7 @@ function loaded(
     files: { ...state.files, [role]: contentOf(answer) },
     awaited: state.awaited - 1,
   };
-  return next.awaited > 0 ? step(next, []) : ready(next, now);
+  return next.awaited > 0 ? step(next, []) : startTransfer(next, now);
 }
 
 /** Per-transfer state, reset before each transfer. */
@@ -183,7 +180,7 @@ function startTransfer(before: CurlState, now: number): ProgramStep {
   const named = target.remoteName ? remoteName(address) : target.output;
   const output = named?.replace(/#(\d+)/g, (whole, n: string) => values[Number(n) - 1] ?? whole);
   const at: CurlState = { ...state, place: { url: address, discard: target.discard, output } };
-  const url = parseUrl(address);
+  const url = parseUrl(address, { keepsDots: options.pathAsIs === true });
   if (url.type === 'error') {
     if (url.reason !== 'scheme') return fail(at, 3, 'URL using bad/illegal format or missing URL');
     return fail(at, 1, `Protocol "${url.scheme}" not supported or disabled in libcurl`);
@@ -236,11 +233,7 @@ function proceed(next: ProgramStep, now: number): ProgramStep {
     if (current === null || end === undefined || end.code >= SIGNAL_CODES)
       return { state, effects };
     const said = writeOut(current, now - current.startedMicros, end.code);
-    const before = [
-      ...effects.filter((effect) => effect !== end),
-      ...(said.complaints === '' ? [] : [err(said.complaints)]),
-      ...(said.text === '' ? [] : [out(said.text)]),
-    ];
+    const before = [...effects.filter((effect) => effect !== end), ...said];
     const again = waitToRetry(
       current,
       end.code,
@@ -249,7 +242,8 @@ function proceed(next: ProgramStep, now: number): ProgramStep {
     );
     if (again !== undefined) return again;
     const turn = nextTransfer(current);
-    if (turn === undefined) return step(current, [...before, end]);
+    const isLast = turn === undefined || (end.code !== 0 && current.options.failEarly === true);
+    if (isLast) return step(current, [...before, end]);
     const begun = startTransfer({ ...current, turn, tries: undefined }, now);
     ({ state } = begun);
     effects = [...before, ...begun.effects];
@@ -264,16 +258,14 @@ function remoteName(url: string): string {
 }
 
 function onEvent(plain: Serializable, event: ProgramEvent, now: number): ProgramStep {
-  const state = plain as CurlState | null; // This is the state that this program returned.
-  if (state === null) return step(null, []);
+  const stored = plain as StoredCurlState | null; // This is the state that this program returned.
+  if (stored === null) return step(null, []);
+  const state = upgradeCurlState(stored, event);
   switch (event.type) {
     case 'stdin':
-      return step({ ...state, input: concatBytes([state.input, event.data]) }, []);
+      return step(state, []);
     case 'stdin-end':
-      if (state.awaited > 0) return step({ ...state, inputEnded: true }, []);
-      return state.options.dataFromInput && state.call === 0
-        ? startTransfer(state, now)
-        : step(state, []);
+      return awaitsOlderInput(stored) ? startTransfer(state, now) : step(state, []);
     case 'signal':
       return step(state, [
         ...(state.unsaid === '' ? [] : [err(state.unsaid)]),
@@ -291,12 +283,10 @@ function onEvent(plain: Serializable, event: ProgramEvent, now: number): Program
       );
     }
     case 'file': {
-      if (event.file === HEADERS_FILE) return step(state, []);
+      if (event.file === UNCHECKED_FILE) return step(state, []);
       const role = certOptionOf(event.file);
       if (role !== undefined) return loaded(state, role, event.answer, now);
-      return event.file === DATA_FILE
-        ? withData(state, event.answer, now)
-        : written(state, event.answer);
+      return written(state, event.answer);
     }
     case 'child':
       return step(state, []);
@@ -386,16 +376,17 @@ function onHead(before: CurlState): ProgramStep {
   return step(state, effects);
 }
 
-/** Writes headers for `-D`. A redirect's headers precede those of its target. */
-function dumped({ options, redirects }: CurlState, head: string): ProgramEffect[] {
+/** Writes headers for `-D`. The file gets those of every response. */
+function dumped({ options, call }: CurlState, head: string): ProgramEffect[] {
   const path = options.dumpHeader;
-  if (path === undefined) return [];
-  if (path === '-') return [out(head)];
+  if (path === undefined || path === '/dev/null') return [];
+  if (path === '-' || path === '/dev/stdout') return [out(head)];
+  if (path === '/dev/stderr') return [err(head)];
   return [
     {
       type: 'file',
-      file: HEADERS_FILE,
-      request: { type: 'write', path, data: encodeLossless(head), append: redirects > 0 },
+      file: UNCHECKED_FILE,
+      request: { type: 'write', path, data: encodeLossless(head), append: call > 1 },
     },
   ];
 }
@@ -430,17 +421,14 @@ function onBody(state: CurlState, body: Bytes, last: boolean): ProgramStep {
 
 function follow(state: CurlState, before: readonly ProgramEffect[]): ProgramStep {
   const { options } = state;
-  if (state.redirects >= REDIRECTS_MAX)
-    return fail(state, 47, `Maximum (${REDIRECTS_MAX}) redirects followed`, before);
+  const { redirectsMax = REDIRECTS_MAX } = options;
+  if (redirectsMax >= 0 && state.redirects >= redirectsMax)
+    return fail(state, 47, `Maximum (${redirectsMax}) redirects followed`, before);
   const url = redirectTarget(state, headerOf(state, 'location') ?? '');
   if (url.type === 'error')
     return fail(state, 3, 'URL using bad/illegal format or missing URL', before);
-  // After 301 and 302, a POST becomes a GET without a body, unless -X sets the method.
-  const asGet =
-    state.status !== 307 &&
-    state.status !== 308 &&
-    options.method === undefined &&
-    options.data !== undefined;
+  // After 301 and 302, curl drops the body, even if -X sets the method.
+  const asGet = state.status !== 307 && state.status !== 308 && options.data !== undefined;
   const way = connectionTo(state, url.url);
   if (way.type === 'error') return fail(state, way.code, way.message, before);
   const opened = open(
@@ -451,14 +439,6 @@ function follow(state: CurlState, before: readonly ProgramEffect[]): ProgramStep
   const to = `http${url.url.isSecure ? 's' : ''}://${url.url.host}${url.url.target}`;
   const shown = options.verbose ? [err(`* Issue another request to this URL: '${to}'\n`)] : [];
   return step(opened.state, [...before, ...shown, ...opened.effects]);
-}
-
-/** Continues after reading the `-d @file` file. If it is missing, the request has an empty body. */
-function withData(state: CurlState, answer: FileResponse, now: number): ProgramStep {
-  const isThere = answer.type === 'data';
-  const warning = `Warning: Couldn't read data from file "${state.options.dataFile ?? ''}", this makes an empty POST.\n`;
-  const begun = startTransfer(isThere ? { ...state, input: answer.data } : state, now);
-  return { state: begun.state, effects: [...(isThere ? [] : [err(warning)]), ...begun.effects] };
 }
 
 function written(state: CurlState, answer: FileResponse): ProgramStep {
@@ -474,12 +454,12 @@ function written(state: CurlState, answer: FileResponse): ProgramStep {
 }
 
 /** The `curl` program. */
-export const curl: Program = {
+export const curl: Program = withInputFiles({
   start,
   step: (state, event, now) =>
     bufferPipeOutput(proceed(saveToOutputFile(onEvent(state, event, now), event), now), event),
   reads: (plain) => {
-    const state = plain as CurlState | null; // This is the state that this program returned.
-    return state !== null && state.options.dataFromInput && state.call === 0;
+    const state = plain as StoredCurlState | null; // This is the state that this program returned.
+    return state !== null && awaitsOlderInput(state);
   },
-};
+});

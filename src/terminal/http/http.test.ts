@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import { decodePlain, encodePlain } from '#base/serializable.ts';
-import { percentEncode, parseUrl } from '#terminal/http/url.ts';
+import { formEncode, parseUrl } from '#terminal/http/url.ts';
 import { PROGRAMS } from '#terminal/programs.ts';
 import type { CallEvent, Program, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 
@@ -145,7 +145,7 @@ describe('curl', () => {
       target: '/v2/keys/a?recursive=true&wait=true',
     });
     expect(requestOf(['curl', '--data-urlencode', 'value=a b&c', 'h:1/'])).toMatchObject({
-      body: utf8('value=a%20b%26c'),
+      body: utf8('value=a+b%26c'),
     });
     expect(requestOf(['curl', '-d', '@-', 'h:1/'], 'value=\n1\n')).toMatchObject({
       body: utf8('value=1'),
@@ -166,8 +166,8 @@ describe('curl', () => {
       ['Authorization', 'Basic cm9vdDpwdw=='],
       ['User-Agent', 'curl/7.88.1'],
       ['Accept', '*/*'],
-      ['Content-Length', '2'],
       ['Content-Type', 'application/json'],
+      ['Content-Length', '2'],
     ]);
   });
   test('prints the body, headers and -w output as requested', () => {
@@ -363,7 +363,7 @@ describe('http', () => {
       ]),
     ).toMatchObject({
       method: 'PUT',
-      target: '/v2/keys/message?value=hello%2C%20etcd&ttl=',
+      target: '/v2/keys/message?value=hello%2C+etcd&ttl=',
     });
     expect(
       requestOf(['http', ':2379/v2/members', 'peerURLs:=["http://h:1"]', 'X-A:b']),
@@ -430,5 +430,5 @@ test('parses and percent-encodes URLs', () => {
     url: { target: '/b/c//?x=/../y' },
   });
   expect(parseUrl('h:1/a b')).toMatchObject({ type: 'error' });
-  expect(percentEncode('a/é~')).toBe('a%2F%C3%A9~');
+  expect(formEncode('a/é~')).toBe('a%2F%C3%A9~');
 });

@@ -3,11 +3,17 @@
  * tutorials.
  */
 
-import { ownValue } from '#base/text/own-value.ts';
 import { elementAt } from '#base/assert.ts';
 import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
-import { concatBytes, EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
+import {
+  concatBytes,
+  EMPTY_BYTES,
+  encodeLossless,
+  fromUtf8,
+  utf8,
+  type Bytes,
+} from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { FileResponse } from '#terminal/file-request.ts';
 import {
@@ -19,15 +25,26 @@ import {
   type CurlFiles,
 } from '#terminal/http/curl-tls.ts';
 import type {
+  CallEvent,
   Program,
   ProgramEffect,
   ProgramEvent,
   ProgramStart,
   ProgramStep,
 } from '#terminal/program.ts';
-import { parseUrl, percentEncode, statusLine, withQuery } from '#terminal/http/url.ts';
+import type { Header } from '#terminal/http/curl-state.ts';
+import {
+  formBody,
+  HttpieError,
+  jsonBody,
+  parseHttpie,
+  readItems,
+  type HttpieArguments,
+  type RequestItems,
+} from '#terminal/http/httpie-arguments.ts';
+import { withInputFiles, type ReadInput } from '#terminal/http/input-files.ts';
+import { credentialsOf, parseUrl, statusLine, withQuery } from '#terminal/http/url.ts';
 
-type Header = readonly [string, string];
 type HttpieState = {
   readonly head: boolean;
   readonly body: boolean;
@@ -36,6 +53,10 @@ type HttpieState = {
   readonly status: number;
   readonly received: Bytes;
   readonly stream: boolean;
+  readonly checksStatus?: boolean;
+  /** Whether a failed check prints a warning, because the user may not see the response. */
+  readonly warns?: boolean;
+  readonly timeoutSeconds?: number;
   /** The pending request while its certificate files are being read. */
   readonly waiting?: PendingRequest | undefined;
 };
@@ -47,7 +68,7 @@ type PendingRequest = {
 };
 
 const USAGE =
-  'usage:\n    http [METHOD] URL [REQUEST_ITEM ...]\n\n  name==value   in the query      name=value   in the JSON body (with -f in a form)\n  name:=json    raw JSON          Name:value   a header\n  -v  the request too   -h  headers only   -b  body only   -f  form\n' +
+  'usage:\n    http [METHOD] URL [REQUEST_ITEM ...]\n\n  name==value   in the query      name=value   in the JSON body (with -f in a form)\n  name:=json    raw JSON          Name:value   a header\n  name=@file    from a file       @file        the whole body, like a pipe\n  --check-status   --ignore-stdin   --print=HBhb   --timeout=SECONDS\n  -v  the request too   -h  headers only   -b  body only   -f  form\n' +
   '  --verify=FILE, --verify=no   whose servers are trusted   --cert=FILE --cert-key=FILE   what is shown to them\n';
 
 const step = (state: Serializable, effects: readonly ProgramEffect[]): ProgramStep => ({
@@ -57,166 +78,145 @@ const step = (state: Serializable, effects: readonly ProgramEffect[]): ProgramSt
 const out = (text: string): ProgramEffect => ({ type: 'stdout', data: utf8(text) });
 const err = (text: string): ProgramEffect => ({ type: 'stderr', data: utf8(text) });
 
-interface Items {
-  readonly query: string[];
-  readonly headers: Header[];
-  /** Field names and their JSON values. */
-  readonly body: (readonly [string, string])[];
-  readonly form: string[];
-}
-
-/** Adds a request item to the query, headers or body. Returns false if it is invalid. */
-function addItem(items: Items, text: string): boolean {
-  const match = /^([^:=]+)(==|:=|=|:)([\s\S]*)$/.exec(text);
-  if (match === null) return false;
-  const [, name = '', separator, value = ''] = match;
-  if (separator === '==') items.query.push(`${percentEncode(name)}=${percentEncode(value)}`);
-  else if (separator === ':') items.headers.push([name, value]);
-  else {
-    items.body.push([name, separator === ':=' ? value : JSON.stringify(value)]);
-    items.form.push(`${percentEncode(name)}=${percentEncode(value)}`);
-  }
-  return true;
-}
-
-const LONG: Readonly<Record<string, string>> = {
-  '--verbose': '-v',
-  '--headers': '-h',
-  '--body': '-b',
-  '--form': '-f',
-  '--json': '-j',
-  '--auth': '-a',
-};
-
-/** Extracts `-a USER:PASSWORD` from the arguments. */
-function withoutAuth(all: readonly string[]): {
-  readonly words: readonly string[];
-  readonly auth: string | undefined;
-} {
-  const at = all.findIndex((word) => word === '-a' || word.startsWith('--auth='));
-  if (at < 0) return { words: all, auth: undefined };
-  const glued = all[at]?.startsWith('--auth=') === true;
+function certificateOptions({ options }: HttpieArguments): CertificateOptions {
+  const verify = options.get('verify') ?? 'yes';
   return {
-    words: [...all.slice(0, at), ...all.slice(at + (glued ? 1 : 2))],
-    auth: glued ? all[at]?.slice('--auth='.length) : all[at + 1],
+    insecure: /^(?:no|false)$/i.test(verify),
+    cacert: /^(?:yes|true|no|false)$/i.test(verify) ? undefined : verify,
+    cert: options.get('cert'),
+    key: options.get('cert-key'),
   };
 }
 
-/** Extracts `--verify`, `--cert` and `--cert-key` from the arguments. */
-function withoutCertificates(all: readonly string[]): {
-  readonly words: readonly string[];
-  readonly options: CertificateOptions;
-} {
-  const found = new Map<string, string>();
-  const words: string[] = [];
-  for (let i = 0; i < all.length; i++) {
-    const [, name, glued] = /^--(verify|cert|cert-key)(?:=(.*))?$/s.exec(elementAt(all, i)) ?? [];
-    if (name === undefined) words.push(elementAt(all, i));
-    else found.set(name, glued ?? all[++i] ?? '');
-  }
-  const verify = found.get('verify') ?? 'yes';
-  const isWord = /^(yes|true|no|false)$/i.test(verify);
-  return {
-    words,
-    options: {
-      insecure: /^(no|false)$/i.test(verify),
-      cacert: isWord ? undefined : verify,
-      cert: found.get('cert'),
-      key: found.get('cert-key'),
-    },
-  };
+/** Returns the parts to print: `H` and `B` of the request, and `h` and `b` of the response. */
+function printedParts({ options }: HttpieArguments, isTerminal: boolean): string {
+  const parts = options.get('print');
+  if (parts !== undefined && !/^[HBhb]*$/.test(parts))
+    throw new HttpieError(`--print=${parts} is not supported here: choose from H, B, h and b`);
+  if (options.has('quiet')) return '';
+  if (parts !== undefined) return parts;
+  if (options.has('headers')) return 'h';
+  if (options.has('body')) return 'b';
+  return options.has('verbose') ? 'HBhb' : isTerminal ? 'hb' : 'b';
 }
 
-function start(s: ProgramStart): ProgramStep {
-  const { words: given, options } = withoutCertificates(s.argv.slice(1));
-  const { words, auth } = withoutAuth(given.map((word) => ownValue(LONG, word) ?? word));
-  const flags = new Set(words.filter((w) => /^-[vhbfj]+$/.test(w)).join(''));
-  const plain = words.filter((w) => !w.startsWith('-'));
-  const named = plain.length > 1 && /^[A-Za-z]+$/.test(elementAt(plain, 0));
-  const [address, ...rest] = named ? plain.slice(1) : plain;
-  if (address === undefined || words.includes('--help'))
-    return step(null, [
-      address === undefined ? err(USAGE) : out(USAGE),
-      { type: 'exit', code: address === undefined ? 2 : 0 },
-    ]);
-  const items: Items = { query: [], headers: [], body: [], form: [] };
-  for (const item of rest)
-    if (!addItem(items, item))
-      return step(null, [
-        err(`http: error: ${item}: not a request item\n\n${USAGE}`),
-        { type: 'exit', code: 2 },
-      ]);
-  const url = parseUrl(address.startsWith(':') ? `localhost${address}` : address);
-  if (url.type === 'error')
-    return step(null, [err(`http: error: InvalidURL: ${address}\n`), { type: 'exit', code: 1 }]);
-  if (url.url.isSecure && s.hasTls !== true)
-    return step(null, [
-      err(`http: error: members speak http here: use ${address.replace(/^https/i, 'http')}\n`),
-      { type: 'exit', code: 1 },
-    ]);
-  const form = flags.has('f');
-  const body =
-    items.body.length === 0
-      ? EMPTY_BYTES
-      : utf8(
-          form
-            ? items.form.join('&')
-            : `{${items.body.map(([k, v]) => `${JSON.stringify(k)}: ${v}`).join(', ')}}`,
-        );
-  const method = named ? elementAt(plain, 0).toUpperCase() : items.body.length > 0 ? 'POST' : 'GET';
-  const target = withQuery(url.url.target, items.query.join('&'));
-  const type: readonly Header[] =
-    body.length === 0
-      ? []
-      : [
-          [
-            'Content-Type',
-            form ? 'application/x-www-form-urlencoded; charset=utf-8' : 'application/json',
-          ],
-          ['Content-Length', String(body.length)],
-        ];
-  const headers: readonly Header[] = [
-    ['Host', url.url.host],
+function bodyOf({ options }: HttpieArguments, items: RequestItems): string | undefined {
+  const encode = options.has('form') ? formBody : jsonBody;
+  const fields = items.fields.length === 0 ? undefined : encode(items.fields);
+  const [body, ...more] = [fields, items.body, options.get('raw')].filter(
+    (one) => one !== undefined,
+  );
+  if (more.length > 0)
+    throw new HttpieError(
+      'Request body (from stdin, --raw or a file) and request data (key=value) cannot be mixed.',
+    );
+  return body;
+}
+
+function requestHeaders(
+  { options }: HttpieArguments,
+  items: RequestItems,
+  {
+    host,
+    auth,
+    body,
+  }: { readonly host: string; readonly auth: string | undefined; readonly body: Bytes },
+): readonly Header[] {
+  if (auth?.includes(':') === false)
+    throw new HttpieError('http cannot ask for the password here, so use -a USER:PASSWORD');
+  const isJson = !options.has('form') && (options.has('json') || body.length > 0);
+  const formType = options.has('form')
+    ? 'application/x-www-form-urlencoded; charset=utf-8'
+    : undefined;
+  const defaults: RequestItems['headers'] = [
+    ['Host', host],
     ['User-Agent', 'HTTPie/3.2.1'],
-    ['Accept', body.length > 0 && !form ? 'application/json, */*;q=0.5' : '*/*'],
-    ...type,
-    ...(auth === undefined ? [] : [['Authorization', `Basic ${base64(utf8(auth))}`] as const]),
-    ...items.headers,
+    ['Accept', isJson ? 'application/json, */*;q=0.5' : '*/*'],
+    ['Content-Type', isJson ? 'application/json' : formType],
+    ['Content-Length', body.length > 0 ? String(body.length) : undefined],
+    ['Authorization', auth && `Basic ${base64(encodeLossless(auth))}`],
   ];
-  const terminal = s.columns > 0;
+  const given = new Set(items.headers.map(([name]) => name.toLowerCase()));
+  return [...defaults.filter(([name]) => !given.has(name.toLowerCase())), ...items.headers].flatMap(
+    ([name, value]) => (value === undefined ? [] : [[name, value] as const]),
+  );
+}
+
+const headerLines = (headers: readonly Header[]): string =>
+  headers
+    .map(([name, value]) => `${name}: ${value}\n`)
+    .toSorted()
+    .join('');
+
+const failure = (text: string, code: number): ProgramStep =>
+  step(null, [err(text), { type: 'exit', code }]);
+
+function start(s: ProgramStart, read: ReadInput): ProgramStep {
+  try {
+    return send(s, parseHttpie(s.argv.slice(1)), read);
+  } catch (error) {
+    if (!(error instanceof HttpieError)) throw error;
+    return failure(`http: error: ${error.message}\n\n${USAGE}`, 2);
+  }
+}
+
+function send(s: ProgramStart, args: HttpieArguments, read: ReadInput): ProgramStep {
+  const { options, operands } = args;
+  if (options.has('help')) return step(null, [out(USAGE), { type: 'exit', code: 0 }]);
+  const named = operands.length > 1 && /^[A-Za-z]+$/.test(elementAt(operands, 0));
+  const [address, ...rest] = named ? operands.slice(1) : operands;
+  if (address === undefined) return failure(USAGE, 2);
+  const items = readItems(rest, read);
+  const parsed = parseUrl(address.replace(/^:\/\//, '').replace(/^:(?=\d)/, 'localhost:'));
+  if (parsed.type === 'error') return failure(`http: error: InvalidURL: ${address}\n`, 1);
+  const { url } = parsed;
+  if (url.isSecure && s.hasTls !== true)
+    return failure(
+      `http: error: members speak http here: use ${address.replace(/^https/i, 'http')}\n`,
+      1,
+    );
+  const text = bodyOf(args, items);
+  const body = encodeLossless(text ?? '');
+  const method = named ? elementAt(operands, 0).toUpperCase() : text === undefined ? 'GET' : 'POST';
+  const target = withQuery(url.target, items.query.join('&'));
+  const auth = options.get('auth') ?? credentialsOf(address);
+  const headers = requestHeaders(args, items, { host: url.host, auth, body });
+  const timeoutSeconds = Number(options.get('timeout') ?? 0);
+  if (!(timeoutSeconds >= 0 && timeoutSeconds < Infinity))
+    throw new HttpieError('--timeout needs a number of seconds');
+  const parts = printedParts(args, s.columns > 0);
+  const style = options.get('pretty') ?? (s.columns > 0 ? 'all' : 'none');
   const state: HttpieState = {
-    head: flags.has('h') || (!flags.has('b') && terminal),
-    body: !flags.has('h'),
-    pretty: terminal,
+    head: parts.includes('h'),
+    body: parts.includes('b'),
+    pretty: style === 'all' || style === 'format',
     headers: [],
     status: 0,
     received: EMPTY_BYTES,
-    stream: target.includes('stream=true') || /\/v3(beta)?\/watch/.test(target),
+    stream: options.has('stream') || /stream=true|\/v3(?:beta)?\/watch/.test(target),
+    checksStatus: options.has('check-status'),
+    warns: s.columns === 0 || options.has('quiet'),
+    timeoutSeconds,
   };
-  const shown = flags.has('v')
-    ? [
-        out(
-          `${method} ${target} HTTP/1.1\n${headers
-            .map(([k, v]) => `${k}: ${v}\n`)
-            .toSorted()
-            .join('')}\n${body.length > 0 ? `${fromUtf8(body)}\n\n` : ''}\n`,
-        ),
-      ]
-    : [];
+  const shown =
+    (parts.includes('H') ? `${method} ${target} HTTP/1.1\n${headerLines(headers)}\n` : '') +
+    (parts.includes('B') && body.length > 0 ? `${fromUtf8(body)}\n\n` : '');
+  const before = [...(shown === '' ? [] : [out(`${shown}\n`)]), ...restartTimeout(state)];
   const request = {
     type: 'open-http',
     call: 1,
-    endpoint: url.url.endpoint,
+    endpoint: url.endpoint,
     method,
     target,
     headers,
     body,
   } as const;
-  if (!url.url.isSecure) return step(state, [...shown, { ...request, connection: 'plain' }]);
-  const questions = certFileRequests(options);
+  if (!url.isSecure) return step(state, [...before, { ...request, connection: 'plain' }]);
+  const certificates = certificateOptions(args);
+  const questions = certFileRequests(certificates);
   const waiting: PendingRequest = {
     request: { ...request, endpoint: `https://${request.endpoint}` },
-    options,
+    options: certificates,
     files: {},
     left: questions.length,
   };
@@ -224,8 +224,18 @@ function start(s: ProgramStart): ProgramStep {
     questions.length === 0
       ? dial({ ...state, waiting }, waiting)
       : step({ ...state, waiting }, questions);
-  return { state: next.state, effects: [...shown, ...next.effects] };
+  return { state: next.state, effects: [...before, ...next.effects] };
 }
+
+/** `--timeout` limits the time without any data, not the whole request. */
+const restartTimeout = ({ timeoutSeconds = 0 }: HttpieState): readonly ProgramEffect[] =>
+  timeoutSeconds > 0
+    ? [{ type: 'timer', timer: 1, afterMicros: Math.round(timeoutSeconds * 1e6) }]
+    : [];
+
+/** With `--check-status`, a 3xx, 4xx or 5xx status exits with its first digit. */
+const exitCode = ({ checksStatus, status }: HttpieState): number =>
+  checksStatus === true && status >= 300 ? Math.floor(status / 100) : 0;
 
 /** Sends the request once all certificates are loaded. */
 function dial(state: HttpieState, { request, options, files }: PendingRequest): ProgramStep {
@@ -285,18 +295,24 @@ function onEvent(plain: Serializable, event: ProgramEvent): ProgramStep {
   if (event.type === 'signal')
     return step(state, [{ type: 'exit', code: event.signal === 'INT' ? 130 : 143 }]);
   if (event.type === 'file') return onFile(state, event.file, event.answer);
+  if (event.type === 'timer')
+    return failure(`http: error: Request timed out (${state.timeoutSeconds ?? 0}s).\n`, 2);
   if (event.type !== 'call') return step(plain, []);
-  const call = event.event;
+  const next = onCall(state, event.event);
+  return { ...next, effects: [...restartTimeout(state), ...next.effects] };
+}
+
+function onCall(state: HttpieState, call: CallEvent): ProgramStep {
   switch (call.type) {
     case 'http-head': {
-      const headers = call.headers
-        .map(([k, v]) => `${k}: ${v}\n`)
-        .toSorted()
-        .join('');
-      return step(
-        { ...state, headers: call.headers, status: call.status },
-        state.head ? [out(`${statusLine(call.status)}\n${headers}\n`)] : [],
-      );
+      const headers = headerLines(call.headers);
+      const next = { ...state, headers: call.headers, status: call.status };
+      const status = statusLine(call.status);
+      const warning = err(`\nhttp: warning: ${status.replace('/1.1', '')}\n\n\n`);
+      return step(next, [
+        ...(state.warns === true && exitCode(next) !== 0 ? [warning] : []),
+        ...(state.head ? [out(`${status}\n${headers}\n`)] : []),
+      ]);
     }
     case 'http-body': {
       if (state.stream && !call.last)
@@ -306,7 +322,7 @@ function onEvent(plain: Serializable, event: ProgramEvent): ProgramStep {
       return call.last
         ? step(next, [
             ...(state.body && received.length > 0 ? [out(shownBody(next))] : []),
-            { type: 'exit', code: 0 },
+            { type: 'exit', code: exitCode(next) },
           ])
         : step(next, []);
     }
@@ -327,4 +343,11 @@ function onEvent(plain: Serializable, event: ProgramEvent): ProgramStep {
 }
 
 /** The `http` program. */
-export const httpie: Program = { start, step: (state, event) => onEvent(state, event) };
+export const httpie: Program = withInputFiles({
+  start,
+  step: (state, event) => onEvent(state, event),
+  pipedInputOption: (argv) =>
+    argv.some((word) => /^(?:--ignore-stdin|-[vhbfjqS]*I[vhbfjqS]*)$/.test(word))
+      ? undefined
+      : '--raw',
+});

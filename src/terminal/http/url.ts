@@ -1,7 +1,7 @@
 /** URL helpers for HTTP requests: parsing, redirect resolution and percent-encoding. */
 
 import { goHttpStatusText } from '#etcd/api/json/gateway.ts';
-import { utf8 } from '#base/bytes.ts';
+import { decodeLossless, encodeLossless } from '#base/bytes.ts';
 
 export interface Url {
   /** `host:port`, always including the port. */
@@ -21,7 +21,7 @@ export type UrlResult =
 const SCHEMES = ['http', 'https'];
 
 /** Parses a URL. `http://` is optional. */
-export function parseUrl(text: string): UrlResult {
+export function parseUrl(text: string, { keepsDots = false } = {}): UrlResult {
   const scheme = /^([a-z][a-z0-9+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase();
   if (scheme !== undefined && !SCHEMES.includes(scheme))
     return { type: 'error', reason: 'scheme', scheme };
@@ -32,12 +32,13 @@ export function parseUrl(text: string): UrlResult {
     );
   if (match === null) return { type: 'error', reason: 'malformed', scheme: scheme ?? '' };
   const [, name = '', port, tail = '/'] = match;
+  const target = tail.startsWith('/') ? tail : `/${tail}`;
   return {
     type: 'ok',
     url: {
       endpoint: `${name}:${port ?? (scheme === 'https' ? '443' : '80')}`,
       host: port === undefined ? name : `${name}:${port}`,
-      target: withoutDots(tail.startsWith('/') ? tail : `/${tail}`),
+      target: keepsDots ? target : withoutDots(target),
       isSecure: scheme === 'https',
     },
   };
@@ -75,14 +76,23 @@ export function redirectTarget(from: Url, location: string): UrlResult {
   };
 }
 
-/** Percent-encodes everything but letters, digits and `-._~`. */
-export function percentEncode(text: string): string {
+/** Percent-encodes everything but letters, digits and `-._~`. A space becomes `+`. */
+export function formEncode(text: string): string {
   let out = '';
-  for (const byte of utf8(text)) {
+  for (const byte of encodeLossless(text)) {
     const ch = String.fromCharCode(byte);
     out += /[A-Za-z0-9._~-]/.test(ch) ? ch : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`;
   }
-  return out;
+  return out.replaceAll('%20', '+');
+}
+
+/** Returns the decoded `user:password` of a URL, if it has one. */
+export function credentialsOf(url: string): string | undefined {
+  const [, given] = /^(?:[a-z][a-z0-9+.-]*:\/\/)?([^/?#@]+)@/i.exec(url) ?? [];
+  const decoded = given?.replaceAll(/(?:%[\da-f]{2})+/gi, (run) =>
+    decodeLossless(Uint8Array.from(run.slice(1).split('%'), (hex) => Number.parseInt(hex, 16))),
+  );
+  return decoded === undefined || given?.includes(':') === true ? decoded : `${decoded}:`;
 }
 
 /** Adds a query to a target. */
