@@ -3,7 +3,7 @@
 import type { FileResponse, SnapshotStatusRequest } from '#terminal/file-request.ts';
 import { snapshotStatus } from '#etcd/server/snapshot/status.ts';
 import { readForProgram } from '#sim/files/member-files.ts';
-import { newestRelease } from '#sim/state/releases.ts';
+import { fileReaderConfig, newestRelease } from '#sim/state/releases.ts';
 import type { SimState } from '#sim/state/sim-state.ts';
 
 /** Returns a snapshot's status. Errors match etcd's, which omit the file name. */
@@ -12,9 +12,8 @@ export function handleSnapshotStatus(
   { path, at = 0 }: SnapshotStatusRequest,
 ): FileResponse {
   const file = readForProgram(core, path);
-  const first = core.slots[0]?.config;
-  const config = first === undefined ? undefined : { ...first, profile: newestRelease(core) };
-  if (file.type !== 'data' || config === undefined) return file;
+  if (file.type !== 'data') return file;
+  const config = { ...fileReaderConfig(core), profile: newestRelease(core) };
   const status = snapshotStatus(file.data, config, at);
   if (status.type === 'error') return { type: 'error', code: 'EINVAL', message: status.message };
   const { hash, revision, totalKeys: keys, totalSize: bytes, newer } = status;

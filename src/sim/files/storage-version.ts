@@ -6,6 +6,7 @@ import { encodeDatabase } from '#etcd/server/snapshot/file.ts';
 import { decodeSnapshotFile } from '#etcd/server/snapshot/read-file.ts';
 import { OLDEST_STORAGE } from '#etcd/server/state/server-state.ts';
 import { DATABASE, memberPath } from '#sim/files/member-files.ts';
+import { fileReaderConfig } from '#sim/state/releases.ts';
 import { databaseIn, directoryOf, setDatabase } from '#sim/state/sim-member.ts';
 import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
@@ -45,8 +46,8 @@ export function handleStorageVersion(
  */
 function ofRestored(core: SimState, path: string, set: string | undefined): FileResponse {
   const file = core.files.do({ type: 'read', path });
-  const config = core.slots[0]?.config;
-  if (file.type !== 'data' || config === undefined) return file;
+  if (file.type !== 'data') return file;
+  const config = fileReaderConfig(core);
   const read = decodeSnapshotFile(file.data, config, true);
   if (read.type === 'error') return invalid(read.message);
   const { machine } = read;

@@ -4,6 +4,7 @@ import { useMemo, useState, type JSX, type ReactNode } from 'react';
 import { describeFinding, type Description } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { lessonFor, reproductionOf } from '#analysis/findings/reproduce.ts';
+import type { Sign } from '#analysis/findings/reproduce/faults.ts';
 import { localizeLessonText } from '#web/i18n/registry/lesson-text.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { useActions, useAppState, useTranslation } from '#web/shared/hooks/playground-context.ts';
@@ -13,6 +14,14 @@ import { useAdvice } from '#web/features/analysis/diagnosis/use-advice.ts';
 import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
 import { LessonAnchor } from '#web/features/analysis/page/LessonAnchor.tsx';
 import { OpenClusterButton } from '#web/features/analysis/page/OpenClusterButton.tsx';
+
+const SEEN_IN_TERMINAL: ReadonlySet<Sign> = new Set([
+  'configured',
+  'start-fails',
+  'many-leaders',
+  'wrong-date',
+  'rejected-requests',
+]);
 
 interface FindingProps {
   readonly finding: Finding;
@@ -25,7 +34,7 @@ function Actions({
   children,
 }: FindingProps & { readonly children?: ReactNode }): JSX.Element {
   const { finding: messages, replace } = useDiagnosisMessages();
-  const { playFirst, setSpeed } = useActions();
+  const { playFirst, setSpeed, showTab } = useActions();
   const language = useAppState((state) => state.language);
   const translations = useTranslation()?.lessons;
   const reproduction = useMemo(() => reproductionOf(finding, diagnosis), [finding, diagnosis]);
@@ -51,6 +60,7 @@ function Actions({
             if (failure !== undefined) return replace.failed(failure);
             // At the automatic speed, the healthy start alone would take 20 seconds or more.
             setSpeed({ type: 'fixed', rate: 1 });
+            if (SEEN_IN_TERMINAL.has(sign)) showTab('terminal');
             return undefined;
           }}
         />
