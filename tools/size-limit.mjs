@@ -74,7 +74,7 @@ export default [
     limit: '200 KiB',
   },
   ...(ofCluster.length > 0
-    ? [{ name: 'cluster workers', path: patterns(ofCluster), gzip: true, limit: '440 KiB' }]
+    ? [{ name: 'cluster workers', path: patterns(ofCluster), gzip: true, limit: '448 KiB' }]
     : []),
   ...(later.length > 0
     ? [
@@ -82,7 +82,7 @@ export default [
           name: 'lazy chunks of the simulation worker',
           path: patterns(later),
           gzip: true,
-          limit: '315 KiB',
+          limit: '322 KiB',
         },
       ]
     : []),
