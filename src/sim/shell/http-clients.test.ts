@@ -1,7 +1,7 @@
 /**
  * `testdata/http-clients.jsonl` holds a set-up line, then command lines with the requests and
- * output of the real curl 7.88.1, Wget 1.21.3 and HTTPie 3.2.4. Their server answered `ok`, with the
- * status that the path starts with, and redirected to `/next`.
+ * output of the real curl 7.88.1, Wget 1.21.3 and HTTPie 3.2.4. Their server answered `ok`,
+ * with the status that the path starts with, and redirected to `/next`.
  */
 
 import { readFileSync } from 'node:fs';
