@@ -164,7 +164,7 @@ describe('simulated programs in a shell', () => {
       '2\n',
     ],
     [
-      'curl -s -o /none/x http://127.0.0.1:2379/version; echo $?; curl -s -d @none http://127.0.0.1:2379/v3/kv/range 2>&1 | head -1',
+      'curl -s -o /none/x http://127.0.0.1:2379/version; echo $?; curl --no-progress-meter -d @none http://127.0.0.1:2379/v3/kv/range 2>&1 | head -1',
       '23\nWarning: Couldn\'t read data from file "none", this makes an empty POST.\n',
     ],
     ['seq 3 | xargs -I{} etcdctl put x{} {}', 'OK\nOK\nOK\n'],
