@@ -13,6 +13,8 @@ const LAG_MICROS_MAX = 50_000;
  * stall again while the simulation is catching up.
  */
 const SLICES_MAX = 400;
+/** A slice in which the lag grows counts this many times, so that an overload is noticed sooner. */
+const LOSING_SLICE_COST = 5;
 /** How long an overloaded simulation must keep up before input is made to wait for it again. */
 const RECOVERY_MICROS = 10_000_000;
 
@@ -21,12 +23,12 @@ export type LagVerdict = 'on-time' | 'catch-up' | 'drop';
 
 /** Mutable; one per run. */
 export class LagPolicy {
-  /** The time slice in which catching up started, while it lasts. */
-  #firstSlice: number | undefined;
+  /** While catching up: the current time slice, the lag at its start, and the slices used. */
+  #progress: { readonly slice: number; readonly lag: number; readonly used: number } | undefined;
   #overloadedUntil = -Infinity;
 
   get isCatchingUp(): boolean {
-    return this.#firstSlice !== undefined;
+    return this.#progress !== undefined;
   }
 
   /**
@@ -35,13 +37,16 @@ export class LagPolicy {
    * @param slice the number of times that the clock has yielded to the event loop
    */
   judge(due: number, now: number, slice: number): LagVerdict {
-    if (now - due <= (this.isCatchingUp ? 0 : LAG_MICROS_MAX)) {
-      this.#firstSlice = undefined;
+    const lag = now - due;
+    if (lag <= (this.isCatchingUp ? 0 : LAG_MICROS_MAX)) {
+      this.#progress = undefined;
       return 'on-time';
     }
-    this.#firstSlice ??= slice;
-    if (due >= this.#overloadedUntil && slice - this.#firstSlice < SLICES_MAX) return 'catch-up';
-    this.#firstSlice = undefined;
+    const before = this.#progress ?? { slice, lag, used: 0 };
+    const cost = lag > before.lag ? LOSING_SLICE_COST : 1;
+    this.#progress = slice === before.slice ? before : { slice, lag, used: before.used + cost };
+    if (due >= this.#overloadedUntil && this.#progress.used < SLICES_MAX) return 'catch-up';
+    this.#progress = undefined;
     this.#overloadedUntil = due + RECOVERY_MICROS;
     return 'drop';
   }
