@@ -109,3 +109,23 @@ test('markup in a log stays text, and the report can mask addresses', async ({ p
   expect(masked).toContain('address already in use');
   expect(masked).not.toContain('10.4.0.7');
 });
+
+test('alternative repairs have separate headings and numbered steps', async ({ page }) => {
+  await page.goto('./?page=analyze');
+  await page
+    .getByLabel('Choose files…')
+    .setInputFiles('testdata/diagnose/advice/kubeadm-only-member.log');
+  const cause = causeOn(page);
+  await expect(cause.getByRole('heading', { name: /^Alternative/ })).toHaveText(
+    [/1: Replace the member/, /2: Rebuild the cluster/, /3: Restore the cluster/],
+    { timeout: 60_000 },
+  );
+  const removal = cause.getByText('member remove <member-id>');
+  await expect(removal).toBeHidden();
+  await cause
+    .getByText(/^Show \d+ steps$/)
+    .first()
+    .click();
+  await expect(removal).toBeVisible();
+  expect(await axeViolations(page)).toEqual([]);
+});

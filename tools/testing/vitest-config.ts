@@ -6,7 +6,7 @@ const TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx', 'tools/**/*.test.ts'];
 /** Tests that talk to real programs over real sockets, in wall-clock time. */
 const SOCKET_TESTS = [
   'src/node/server/**/*.test.ts',
-  'src/node/{api,cli/playground,differential}/*.test.ts',
+  'src/node/{api,cli/playground,cli/diagnose/procedures,differential}/*.test.ts',
   'src/node/conformance/**/ports*.test.ts',
 ];
 const SKIPPED_TESTS = process.env['SKIP_SLOW_TESTS'] === '1' ? SLOW_TESTS : [];

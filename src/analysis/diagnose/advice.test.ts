@@ -6,10 +6,23 @@ import { RULES } from '#analysis/diagnose/rules/table.ts';
 import type { Advice } from '#analysis/findings/advice.ts';
 import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
 import { CHINESE_ADVICE } from '#analysis/findings/advice/zh-CN/catalog.ts';
+import { PROCEDURES_BY_RULE } from '#analysis/findings/procedures/by-rule.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
-const LOSES_DATA =
-  /(?:^|[\s;&|])(?:rm|mv|truncate|dd|shred|mkfs\S*|fsck\S*) |-delete\b|--vacuum|\bprune\b|member remove|snapshot restore|--force-new-cluster|etcdctl .*\b(?:del|compact|compaction|revoke)\b|bbolt surgery|kubeadm reset|delete pvc|volume rm|down (?:-v|--volumes)/;
+/** The commands that may appear outside a procedure. Add only those that cannot lose data. */
+const HARMLESS = [
+  /^etcdctl (?:--\S+ )+(?:endpoint \w+|member list|alarm list|get|auth status|(?:user|role) get|user passwd|role grant-permission)(?: |$)/,
+  /^(?:etcd --(?:help|version)|etcdutl check|bbolt check|docker ps|kubectl (?:get|scale) statefulset)\b/,
+  /^systemctl (?:cat|show|daemon-reload|restart)\b/,
+  /^curl (?:-s )?\{\w+\}\S*$/,
+  /^(?:openssl (?:verify|x509|s_client)|journalctl -k|ip -brief|date -u|timedatectl)\b/,
+  /^diff <\(openssl x509 [^()]+\) <\(openssl pkey [^()]+\)$/,
+  /^(?:ls|df|du|namei|findmnt|fuser -v|ausearch|ss|nc|dig|getent|grep|uname|ulimit|iostat|pidstat|vmstat) /,
+  /^(?:chown (?:-R )?\{etcdUser\}|chmod 700|ionice) /,
+];
+
+const isHarmless = (command: string) =>
+  command.split(/ && |; | \| /).every((part) => HARMLESS.some((pattern) => pattern.test(part)));
 
 const placeholders = (text = '') =>
   [
@@ -26,6 +39,9 @@ const textsOf = (advice: Advice) =>
     ...stepsOf(advice).flatMap(({ text, warning }) => [text, warning]),
   ].filter((text) => text !== undefined);
 
+const sentencesIn = (value: object | string): string[] =>
+  typeof value === 'string' ? [value] : Object.values(value).flatMap(sentencesIn);
+
 /** Everything about a rule's advice that must not depend on the language. */
 const shapeOf = (advice: Advice) => ({
   title: advice.title.map(placeholders),
@@ -41,8 +57,8 @@ const shapeOf = (advice: Advice) => ({
 });
 
 describe.each([
-  ['English', ENGLISH_ADVICE],
-  ['Chinese', CHINESE_ADVICE],
+  ['English', ENGLISH_ADVICE.rules],
+  ['Chinese', CHINESE_ADVICE.rules],
 ])('the %s advice', (_, catalog) => {
   const entries = nonEmpty(Object.entries(catalog), 'advice');
   const rulesWhere = (isWrong: (advice: Advice) => boolean) =>
@@ -67,24 +83,43 @@ describe.each([
     expect(rulesWhere((advice) => textsOf(advice).some(isOpen))).toEqual([]);
   });
 
-  it('warns before every command that can lose data', () => {
-    const risky = entries.flatMap(([rule, advice]) =>
-      stepsOf(advice)
-        .filter(({ command = '' }) => LOSES_DATA.test(command))
-        .map((step) => ({ rule, ...step })),
+  it('leaves every command that can lose data to a procedure', () => {
+    const commands = entries.flatMap(([, advice]) =>
+      stepsOf(advice).flatMap(({ command }) => command ?? []),
     );
-    expect(nonEmpty(risky, 'steps').filter(({ warning }) => warning === undefined)).toEqual([]);
+    expect(nonEmpty(commands, 'commands').filter((command) => !isHarmless(command))).toEqual([]);
   });
 });
 
 it('has the same placeholders, commands and warnings in both languages', () => {
-  const [english, chinese] = [ENGLISH_ADVICE, CHINESE_ADVICE].map((catalog) =>
+  const [english, chinese] = [ENGLISH_ADVICE.rules, CHINESE_ADVICE.rules].map((catalog) =>
     Object.fromEntries(Object.entries(catalog).map(([rule, advice]) => [rule, shapeOf(advice)])),
   );
   expect(chinese).toEqual(english);
 });
 
 it('has no untranslated text', () => {
-  const texts = Object.values(CHINESE_ADVICE).flatMap(textsOf);
+  const texts = [
+    ...Object.values(CHINESE_ADVICE.rules).flatMap(textsOf),
+    ...sentencesIn(CHINESE_ADVICE.procedures),
+  ];
   expect(texts.filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
+});
+
+it('offers procedures only for rules that exist', () => {
+  expect(
+    [...PROCEDURES_BY_RULE.keys()].filter((id) => !RULES.some((rule) => rule.id === id)),
+  ).toEqual([]);
+});
+
+it('has the same code in the sentences of the procedures in both languages', () => {
+  const [english, chinese] = [ENGLISH_ADVICE, CHINESE_ADVICE].map(({ procedures }) =>
+    sentencesIn(procedures).map((text) =>
+      text
+        .match(/`[^`]*`|\{\w+\}/g)
+        ?.filter((code) => !/brackets|括号/.test(code))
+        .toSorted(),
+    ),
+  );
+  expect(chinese).toEqual(english);
 });

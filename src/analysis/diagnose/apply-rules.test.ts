@@ -7,6 +7,9 @@ import type { Cause } from '#analysis/findings/cause.ts';
 
 const FACTS: Facts = {
   occurrences: () => [],
+  isWriterCertain: () => false,
+  files: [],
+  signs: { platforms: [], units: [] },
   logEntries: 0,
   members: [],
   incident: undefined,

@@ -8,12 +8,20 @@ import {
   rankFindings,
   type Candidate,
 } from '#analysis/diagnose/rank-findings.ts';
+import { clientFiles, detectSetup } from '#analysis/diagnose/repair/detect-setup.ts';
+import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
 import type { Finding, KnownMember, Values } from '#analysis/findings/diagnosis.ts';
+import type { Setup } from '#analysis/findings/setup.ts';
 
 /** Causes that concern the whole cluster, however many members report them. */
-const CLUSTER_WIDE: ReadonlySet<Cause> = new Set(['no-quorum', 'separate-clusters', 'quota-full']);
+const CLUSTER_WIDE: ReadonlySet<Cause> = new Set([
+  'no-quorum',
+  'separate-clusters',
+  'quota-full',
+  'data-inconsistent',
+]);
 /** Causes whose rules describe different problems, each with its own fix. */
 const VARIED: ReadonlySet<Cause> = new Set(['bad-config', 'tls', 'auth']);
 /** A merged finding quotes at most this many lines. */
@@ -22,20 +30,22 @@ const EVIDENCE_MAX = 6;
 const list = (items: readonly string[]): string | undefined =>
   items.length === 0 ? undefined : items.join(',');
 
-/** The values that every finding's commands can use. */
-function commonValues(name: string | undefined, members: readonly KnownMember[]): Values {
+/** The values that every finding's sentences and harmless commands can use. */
+function commonValues(
+  name: string | undefined,
+  members: readonly KnownMember[],
+  setup: Setup,
+): Values {
   const member = findMember(members, name);
   const others = members.filter((one) => one !== member);
   return {
+    ...clientFiles(member === undefined ? members : [member, ...others], setup),
     memberId: member?.id,
     dataDir: member?.flags['data-dir'],
     version: member?.version,
     peerUrls: list(member?.peerUrls ?? []),
     endpoint: member?.clientUrls[0],
     otherEndpoints: list(others.flatMap(({ clientUrls }) => clientUrls.slice(0, 1))),
-    allPeers: members.every(({ peerUrls, id, name: own }) => peerUrls.length > 0 && id !== own)
-      ? list(members.flatMap((one) => one.peerUrls.map((url) => `${one.name}=${url}`)))
-      : undefined,
     endpoints: list(members.flatMap(({ clientUrls }) => clientUrls.slice(0, 1))),
   };
 }
@@ -77,18 +87,21 @@ function mergeDuplicates(candidates: readonly Candidate[]): Candidate[] {
 export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
   const all = rules.flatMap((rule) => rule.detect(facts).map((found) => ({ rule, ...found })));
   const kept = all.filter((one) => !all.some((other) => replaces(other, one)));
-  return rankFindings(mergeDuplicates(kept)).map(
-    ({ rule: { id, cause }, member, role, evidence, values, isCertain }) => {
-      const known = Object.entries(values ?? {}).filter(([, value]) => value !== undefined);
-      return {
-        rule: id,
-        cause,
-        member,
-        role,
-        isCertain: isCertain ?? true,
-        values: { ...commonValues(member, facts.members), ...Object.fromEntries(known) },
-        evidence,
-      };
-    },
-  );
+  const ranked = rankFindings(mergeDuplicates(kept));
+  const setup = detectSetup(facts);
+  return ranked.map((found) => {
+    const { rule, member, role, evidence, values = {}, isCertain = true } = found;
+    const known = Object.entries(values).filter(([, value]) => value !== undefined);
+    return {
+      rule: rule.id,
+      cause: rule.cause,
+      member,
+      role,
+      isCertain: isCertain && found.isMemberUncertain !== true,
+      values: { ...commonValues(member, facts.members, setup), ...Object.fromEntries(known) },
+      targets: proveTargets(found, ranked, facts, setup),
+      setup,
+      evidence,
+    };
+  });
 }

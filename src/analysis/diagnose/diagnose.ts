@@ -70,11 +70,14 @@ function* diagnoseFiles(
   };
   const { found } = collector;
   const fileNames = given.map(({ name }) => name);
-  const { members, writerOf } = identifyMembers({ ...known, found, fileNames });
+  const { members, writerOf, isWriterCertain } = identifyMembers({ ...known, found, fileNames });
   const facts: Facts = {
     ...known,
     logEntries: input.logEntries,
+    files,
+    signs: input.signs,
     members,
+    isWriterCertain,
     occurrences: (...messages) =>
       messages
         .flatMap((message) => assertDefined(found.get(message), `${message.pattern} in a rule`))

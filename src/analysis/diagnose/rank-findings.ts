@@ -77,9 +77,16 @@ const isSuspectedDelay = (one: Candidate): boolean =>
 export const outweighs = (origin: Candidate, effect: Candidate): boolean =>
   (isCertain(origin) && origin.isMinor !== true) || !isCertain(effect);
 
+/** Returns whether the log shows that one problem was over before the first sign of another. */
+const wasOverBefore = (one: Candidate, other: Candidate, slack: number): boolean =>
+  timesOf(other).length > 0 && (one.endedAt ?? Infinity) + slack < Math.min(...timesOf(other));
+
 function explains(origin: Candidate, effect: Candidate): boolean {
   const { cause } = effect.rule;
   if (cause === 'no-quorum' && isSuspectedDelay(origin)) return false;
+  // A member logs its failure at once, while other problems are often logged when they end.
+  if (MEMBER_FAILURES.includes(origin.rule.cause) && wasOverBefore(effect, origin, 0)) return false;
+  if (wasOverBefore(origin, effect, LOGGING_DELAY)) return false;
   const isRelated =
     origin.member === effect.member || origin.member === undefined || effect.member === undefined;
   const canLead =

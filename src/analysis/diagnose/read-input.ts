@@ -1,6 +1,7 @@
 /** Sorts the input into log records, configuration and status output, in one pass. */
 
 import { LogTally } from '#analysis/diagnose/input/log-tally.ts';
+import { findPlatformSigns, type PlatformSigns } from '#analysis/diagnose/input/platform-signs.ts';
 import { splitSections, type KnownSection } from '#analysis/diagnose/input/split-sections.ts';
 import type { Section } from '#analysis/diagnose/section.ts';
 import { statusLines } from '#analysis/diagnose/status/read-status.ts';
@@ -27,6 +28,7 @@ export interface Input {
   readonly logEntries: number;
   readonly configs: readonly Section[];
   readonly statuses: readonly Section[];
+  readonly signs: PlatformSigns;
 }
 
 /** Returns whether a rule knows the record's message. */
@@ -64,6 +66,8 @@ interface OneFile {
   readonly observed: ObservedFile;
   readonly logEntries: number;
   readonly sections: readonly KnownSection[];
+  /** Its beginning, which is all of a short file. */
+  readonly text: string;
   /** Why the file is of no use, in case that is true of all files. */
   readonly problem: LogReadError;
 }
@@ -119,7 +123,14 @@ function* readFile(
   };
   const observed = yield* observer.end(reader.lines);
   const logEntries = isLog ? tally.entries : 0;
-  return { summary, observed, logEntries, sections, problem: error ?? { type: 'no-log', kind } };
+  return {
+    summary,
+    observed,
+    logEntries,
+    sections,
+    text,
+    problem: error ?? { type: 'no-log', kind },
+  };
 }
 
 /**
@@ -154,5 +165,6 @@ export function* readInput(
     logEntries: all.reduce((sum, { logEntries }) => sum + logEntries, 0),
     configs: sectionsOf('config'),
     statuses: sectionsOf('status'),
+    signs: findPlatformSigns(all.flatMap(({ summary, text }) => [summary.name, text])),
   };
 }

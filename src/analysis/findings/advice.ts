@@ -5,6 +5,11 @@
  * `{count|time|times}` for a number followed by its singular or plural noun.
  */
 
+import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import type { StepId, StepWith } from '#analysis/findings/procedures/steps.ts';
+import type { Platform } from '#analysis/findings/setup.ts';
+
+/** A step that cannot lose data. All others belong in a procedure. */
 export interface Step {
   /** The step is left out if this text needs an unknown value. */
   readonly text: string;
@@ -26,4 +31,25 @@ export interface Advice {
 }
 
 /** Advice by rule ID. */
-export type AdviceCatalog = Readonly<Record<string, Advice>>;
+export type RuleAdvice = Readonly<Record<string, Advice>>;
+
+/** The sentences of the procedures. Their steps and commands are the same in every language. */
+export interface ProcedureText {
+  /** `when` says in which situation to choose the procedure. */
+  readonly headings: Readonly<Record<ProcedureId, { title: string; when: string }>>;
+  /** Says which platform the steps are for, or that etcd's own steps do not apply. */
+  readonly platforms: Readonly<Record<Platform, string>>;
+  readonly notes: Readonly<
+    Record<'member' | 'everyMember' | 'placeholders' | 'allEndpoints', string>
+  >;
+  readonly steps: {
+    readonly [Id in StepId]: Id extends StepWith<'destroys'>
+      ? { readonly text: string; readonly warning: string }
+      : string;
+  };
+}
+
+export interface AdviceCatalog {
+  readonly rules: RuleAdvice;
+  readonly procedures: ProcedureText;
+}

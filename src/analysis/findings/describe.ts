@@ -1,9 +1,12 @@
 /** Puts a finding into words. The command line, the page and the report all use this text. */
 
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { AdviceCatalog, ProcedureText, Step } from '#analysis/findings/advice.ts';
+import { fillCommand, PLACEHOLDER, placeholdersIn, unknown } from '#analysis/findings/commands.ts';
 import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
+import { planProcedures, type Plan } from '#analysis/findings/procedures/plan.ts';
+import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import type { StepId } from '#analysis/findings/procedures/steps.ts';
 import { assertDefined } from '#base/assert.ts';
-import { quoteWord } from '#base/text/shell-quote.ts';
 
 /** A run of text. Values from the input never become markup, whatever they contain. */
 export interface Span {
@@ -19,21 +22,26 @@ export interface DescribedStep {
   readonly warning: Text | undefined;
 }
 
+export interface DescribedProcedure {
+  readonly id: ProcedureId;
+  readonly title: Text;
+  /** Sentences that say when to choose it, and where to run its steps. */
+  readonly intro: readonly Text[];
+  readonly steps: readonly (DescribedStep & { readonly id: StepId })[];
+}
+
 export interface Description {
   readonly title: Text;
   readonly what: readonly Text[];
   readonly doubt: Text | undefined;
   readonly check: readonly DescribedStep[];
   readonly fix: readonly DescribedStep[];
+  /** Alternatives, for problems that the steps in `fix` do not solve. */
+  readonly procedures: readonly DescribedProcedure[];
 }
 
-const PLACEHOLDER = /\{([a-z][A-Za-z]*)(?:\|([^|{}]+)\|([^|{}]+))?\}/g;
-
 const canFill = (template: string, values: Values): boolean =>
-  [...template.matchAll(PLACEHOLDER)].every(([, name = '']) => values[name] !== undefined);
-
-const unknown = (name: string): string =>
-  `<${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}>`;
+  placeholdersIn(template).every((name) => values[name] !== undefined);
 
 const fill = (template: string, values: Values): Text =>
   template.split('`').map((part, index) => ({
@@ -44,17 +52,43 @@ const fill = (template: string, values: Values): Text =>
     }),
   }));
 
-/** Quotes each value, because users paste these commands into a root shell. */
-const fillCommand = (template: string, values: Values): string =>
-  template.replaceAll(PLACEHOLDER, (_, name: string) => {
-    const value = values[name];
-    return value === undefined ? unknown(name) : quoteWord(`${value}`);
-  });
-
 export const plainText = (text: Text): string => text.map((span) => span.text).join('');
 
+function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): DescribedProcedure {
+  const { id, targets } = plan;
+  const { platform } = finding.setup;
+  const { title, when } = text.headings[id];
+  const isOwn = !plan.isManaged;
+  const controlsMember = !['reclaim-space', 'update-peer-url'].includes(id);
+  const open = plan.steps
+    .flatMap(({ command = '' }) => placeholdersIn(command))
+    .filter((name) => !canFill(`{${name}}`, targets));
+  const intro = [
+    when,
+    ...(plan.isManaged || controlsMember ? [text.platforms[platform]] : []),
+    ...(isOwn && plan.isOnEveryMember ? [text.notes.everyMember] : []),
+    ...(isOwn && controlsMember ? [text.notes.member] : []),
+    ...(isOwn && open.length > 0 ? [text.notes.placeholders] : []),
+    ...(open.includes('allEndpoints') ? [text.notes.allEndpoints] : []),
+  ];
+  return {
+    id,
+    title: fill(title, targets),
+    intro: intro.filter((one) => canFill(one, targets)).map((one) => fill(one, targets)),
+    steps: plan.steps.map(({ id: step, command }) => {
+      const words = text.steps[step];
+      return {
+        id: step,
+        text: fill(typeof words === 'string' ? words : words.text, targets),
+        command: command === undefined ? undefined : fillCommand(command, targets, finding),
+        warning: typeof words === 'string' ? undefined : fill(words.warning, targets),
+      };
+    }),
+  };
+}
+
 export function describeFinding(finding: Finding, catalog: AdviceCatalog): Description {
-  const advice = assertDefined(catalog[finding.rule], `advice for rule ${finding.rule}`);
+  const advice = assertDefined(catalog.rules[finding.rule], `advice for rule ${finding.rule}`);
   const values: Values = { member: finding.member, ...finding.values };
   const usable = (template: string): boolean => canFill(template, values);
   const optional = (template: string | undefined): Text | undefined =>
@@ -64,7 +98,7 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
       .filter(({ text }) => usable(text))
       .map(({ text, command, warning }) => ({
         text: fill(text, values),
-        command: command === undefined ? undefined : fillCommand(command, values),
+        command: command === undefined ? undefined : fillCommand(command, values, finding),
         warning: optional(warning),
       }));
   return {
@@ -73,5 +107,8 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
     doubt: finding.isCertain ? undefined : optional(advice.doubt),
     check: steps(advice.check),
     fix: steps(advice.fix),
+    procedures: planProcedures(finding).map((plan) =>
+      describeProcedure(plan, finding, catalog.procedures),
+    ),
   };
 }

@@ -1,6 +1,8 @@
 /** The result of a diagnosis, as plain data without prose. `describe.ts` puts it into words. */
 
 import type { Cause } from '#analysis/findings/cause.ts';
+import type { ProvenTargets } from '#analysis/findings/procedures/targets.ts';
+import type { Setup } from '#analysis/findings/setup.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
 import type { LogReadError } from '#analysis/incident/log/read-logs.ts';
@@ -33,6 +35,9 @@ export interface Finding {
   /** If false, the evidence allows other explanations, and the text says what would settle it. */
   readonly isCertain: boolean;
   readonly values: Values;
+  /** The only values that the commands of its procedures may use. */
+  readonly targets: ProvenTargets;
+  readonly setup: Setup;
   readonly evidence: readonly Evidence[];
 }
 

@@ -2,15 +2,20 @@ import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
 import type { Diagnosis, Values } from '#analysis/findings/diagnosis.ts';
 import { markdownReport } from '#analysis/findings/markdown-report.ts';
+import { bareFinding } from '#analysis/findings/testing/bare-diagnosis.ts';
 
 const ADVICE: AdviceCatalog = {
-  sample: {
-    title: ['{member} cannot reach {target}.', '{member} has a problem.'],
-    what: ['The error is `{target}`.', 'The key is {key}.'],
-    check: [{ text: 'Test it.', command: 'curl {target}' }],
-    fix: [{ text: 'Remove it.', warning: 'Data is lost.' }],
+  procedures: ENGLISH_ADVICE.procedures,
+  rules: {
+    sample: {
+      title: ['{member} cannot reach {target}.', '{member} has a problem.'],
+      what: ['The error is `{target}`.', 'The key is {key}.'],
+      check: [{ text: 'Test it.', command: 'curl {target}' }],
+      fix: [{ text: 'Remove it.', warning: 'Data is lost.' }],
+    },
   },
 };
 
@@ -19,7 +24,7 @@ function diagnosisOf(lines: readonly string[], values: Values = {}): Diagnosis {
   const counts = { lines: 40, notUnderstood: 3, otherPrograms: 0 };
   const urls = { peerUrls: ['https://10.8.0.2:2380'], clientUrls: [] };
   const flags = { 'initial-cluster-token': 'plum-7' };
-  const finding = { rule: 'sample', cause: 'network', role: 'cause', isCertain: true } as const;
+  const finding = bareFinding('network', { rule: 'sample' });
   const evidence = lines.map((text, at) => ({ file: 0, line: at + 1, time: 0, text, count: 2 }));
   return {
     files: [{ name: '/home/kim/oak-2.log', ...file, ...counts }],
@@ -56,6 +61,16 @@ it.each([
     return html.match(/<(?!code)\w+/g);
   };
   expect(tags(text)).toEqual(tags('plain'));
+});
+
+it.each([
+  'request "ID:7 Method:"PUT" Path:"/a" Val:"plum "pie" with result x" " with result "" took too long (3s) to execute',
+  'request "ID:7 Method:"PUT" Path:"/a" PrevValue:"plum" " with result "" took too long (3s) to execute',
+  'apply request took too long took=3s request=ID:7 Method:"PUT" Path:"/a/very/lo…end of plum"',
+  'request "header:<ID:7 > put:<key:"a" value:"plum" > " took too long (3s) to execute',
+])('removes the stored value from %s', (line) => {
+  expect(quoted(false, line)).toContain('REDACTED');
+  expect(quoted(false, line)).not.toMatch(/plum|pie/);
 });
 
 describe('masking', () => {

@@ -49,15 +49,24 @@ function block(language: string, lines: readonly string[], indent = ''): string 
   return [fence + language, ...lines.map(printable), fence].map((one) => indent + one).join('\n');
 }
 
-function stepList(label: string, steps: readonly DescribedStep[], labels: ReportLabels): string[] {
-  const items = steps.flatMap(({ text, command, warning }) => [
+function stepItem(
+  { text, command, warning }: DescribedStep,
+  marker: string,
+  labels: ReportLabels,
+): string[] {
+  const indent = ' '.repeat(marker.length);
+  return [
     ...(warning === undefined
-      ? [`- ${inline(text)}`]
-      : [`- **${labels.warning}**${labels.colon}${inline(warning)}`, `  ${inline(text)}`]),
-    ...(command === undefined ? [] : [block('sh', command.split('\n'), '  ')]),
-  ]);
-  return items.length === 0 ? [] : [`**${label}**`, ...items];
+      ? [marker + inline(text)]
+      : [`${marker}**${labels.warning}**${labels.colon}${inline(warning)}`, indent + inline(text)]),
+    ...(command === undefined ? [] : [block('sh', command.split('\n'), indent)]),
+  ];
 }
+
+const stepList = (label: string, steps: readonly DescribedStep[], labels: ReportLabels): string[] =>
+  steps.length === 0
+    ? []
+    : [`**${label}**`, ...steps.flatMap((step) => stepItem(step, '- ', labels))];
 
 function findingBlocks(
   finding: Finding,
@@ -65,7 +74,7 @@ function findingBlocks(
   advice: AdviceCatalog,
   labels: ReportLabels,
 ): string[] {
-  const { title, what, doubt, check, fix } = describeFinding(finding, advice);
+  const { title, what, doubt, check, fix, procedures } = describeFinding(finding, advice);
   const evidence = finding.evidence.map((one) => evidenceLine(one, files));
   return [
     `### ${labels[finding.role]}${labels.colon}${inline(title)}`,
@@ -74,6 +83,11 @@ function findingBlocks(
     ...(evidence.length === 0 ? [] : [block('text', evidence)]),
     ...stepList(labels.check, check, labels),
     ...stepList(labels.fix, fix, labels),
+    ...procedures.flatMap((procedure, index) => [
+      `#### ${labels.procedure(index, procedures.length)}${labels.colon}${inline(procedure.title)}`,
+      procedure.intro.map(inline).join(labels.space),
+      ...procedure.steps.flatMap((step, at) => stepItem(step, `${at + 1}. `, labels)),
+    ]),
   ];
 }
 

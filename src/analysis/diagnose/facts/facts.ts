@@ -2,13 +2,18 @@
 
 import type { ConfiguredMember } from '#analysis/diagnose/config/configured-member.ts';
 import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { PlatformSigns } from '#analysis/diagnose/input/platform-signs.ts';
 import type { StatusReport } from '#analysis/diagnose/status/status-report.ts';
-import type { KnownMember } from '#analysis/findings/diagnosis.ts';
+import type { FileSummary, KnownMember } from '#analysis/findings/diagnosis.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 
 export interface Facts {
   /** Returns the occurrences of any of the messages, in the order of the input. */
   occurrences(...messages: readonly LogMessage[]): readonly Occurrence[];
+  /** Returns whether the line names its writer, or comes from a log that only one member wrote. */
+  isWriterCertain(occurrence: Occurrence): boolean;
+  readonly files: readonly FileSummary[];
+  readonly signs: PlatformSigns;
   /** The number of entries in all logs. A wrapped line or a stack trace counts once. */
   readonly logEntries: number;
   readonly members: readonly KnownMember[];

@@ -9,6 +9,19 @@ import { goMillis } from '#analysis/incident/log/time.ts';
 /** The ID of every member that starts with etcd's default peer URL and token. */
 export const DEFAULT_MEMBER_ID = '8e9e05c52164694d';
 
+/** k3s and RKE2 first run a temporary server on a copy of the data in this directory. */
+export const TEMPORARY_DIRECTORY = /\/etcd-tmp\b/;
+
+/** Drops the settings of that server, which are not the member's. */
+export const withoutTemporaryServer = (flags: Record<string, string>): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(flags).filter(
+      ([flag, value]) =>
+        flag === 'name' ||
+        !(TEMPORARY_DIRECTORY.test(flags['data-dir'] ?? '') || /:(?:2399|2400)\b/.test(value)),
+    ),
+  );
+
 const LOGGED_FLAGS = [
   'data-dir',
   'wal-dir',
@@ -114,6 +127,8 @@ export const OTHER_IDENTIFYING_MESSAGES: readonly LogMessage[] = [
       'advertise-client-urls': 'advertise-client-urls',
     },
   },
+  { pattern: /^starting with client TLS/, fields: { clientTls: 'tls-info' } },
+  { pattern: /^ClientTLS: (?<clientTls>cert = .*)/ },
   // rafthttp/transport.go
   {
     pattern: /^added remote peer/,
@@ -147,12 +162,16 @@ const inFlagSyntax = (flag: string, value: string): string =>
 
 /** Returns the settings that an identifying message reveals about its writer, including `name`. */
 export function flagsOf({ values }: Occurrence): Record<string, string> {
-  const { args, variable, label, value, attributes } = values;
+  const { args, variable, label, value, attributes, clientTls = '' } = values;
   const published = /^\{Name:(\S+) ClientURLs:\[([^\]]*)/.exec(attributes ?? '');
   const pairs: (readonly [string | undefined, string | undefined])[] = [
     ...LOGGED_FLAGS.map((flag) => [flag, values[flag]] as const),
     ...flagsOfArguments(args ?? ''),
     [variable === undefined ? FLAG_BY_LABEL[label ?? ''] : flagOfVariable(variable), value],
+    ...['cert', 'key', 'trusted-ca'].map(
+      (name) =>
+        [`${name}-file`, new RegExp(`(?:^|, )${name} = ([^,]*)`).exec(clientTls)?.[1]] as const,
+    ),
     ['name', values.selfName ?? published?.[1]],
     ['advertise-client-urls', (values.clientUrls ?? published?.[2])?.replaceAll(' ', ',')],
   ];

@@ -11,8 +11,10 @@ import {
   NAME,
   OTHER_IDENTIFYING_MESSAGES,
   SERVER_SETTINGS,
+  TEMPORARY_DIRECTORY,
   VARIABLE,
   VERSION,
+  withoutTemporaryServer,
 } from '#analysis/diagnose/facts/identifying-messages.ts';
 import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
 import {
@@ -51,6 +53,7 @@ export interface MemberSources {
 export interface Membership {
   readonly members: readonly KnownMember[];
   readonly writerOf: (occurrence: Occurrence) => string | undefined;
+  readonly isWriterCertain: (occurrence: Occurrence) => boolean;
 }
 
 /** An occurrence of an identifying message. */
@@ -66,10 +69,13 @@ type Draft = { -readonly [K in keyof KnownMember]: KnownMember[K] };
 const urlsIn = (text: string | undefined): string[] => text?.match(/[^, ]+/g) ?? [];
 
 function statementsOf({ found }: MemberSources): Statement[] {
+  const hasTemporaryServer = (found.get(SERVER_SETTINGS) ?? []).some(({ values }) =>
+    TEMPORARY_DIRECTORY.test(values['data-dir'] ?? ''),
+  );
   return IDENTIFYING_MESSAGES.flatMap((message) =>
     (found.get(message) ?? []).map((occurrence) => ({
       occurrence,
-      flags: flagsOf(occurrence),
+      flags: hasTemporaryServer ? withoutTemporaryServer(flagsOf(occurrence)) : flagsOf(occurrence),
       isBeforeName: message === VERSION || message === VARIABLE || message === COMMAND_LINE,
     })),
   ).toSorted(
@@ -243,8 +249,13 @@ export function identifyMembers(sources: MemberSources): Membership {
     if (isNew || known?.peerUrls.length === 0) roster.add(name, { peerUrls: [url] });
   }
 
+  const writerCounts = new Map(
+    [...streams].map(([key, { signatures }]) => [key, new Set(signatures.map(signer)).size]),
+  );
   return {
     members: roster.members,
+    isWriterCertain: (occurrence) =>
+      (occurrence.writerId ?? '0') !== '0' || writerCounts.get(streamKey(occurrence)) === 1,
     writerOf: (occurrence) => {
       const writer = findWriter(occurrence, false);
       return writer === undefined ? undefined : (roster.find(writer) ?? writer);

@@ -8,10 +8,19 @@ import type { Evidence, Values } from '#analysis/findings/diagnosis.ts';
 export interface Detection {
   readonly member: string | undefined;
   readonly evidence: readonly Evidence[];
-  /** The member's ID, data directory and addresses are added to these automatically. */
+  /**
+   * For sentences and harmless commands, never for procedures. The member's ID, data directory and
+   * addresses are added automatically.
+   */
   readonly values?: Values;
   /** The default is true. */
   readonly isCertain?: boolean;
+  /** Whether the problem is certain, but a different member may have it. */
+  readonly isMemberUncertain?: boolean;
+  /** The errors with which the member stopped. Only these can prove that it must be replaced. */
+  readonly errors?: readonly Occurrence[];
+  /** When the log shows that the problem was over, in Unix milliseconds. */
+  readonly endedAt?: number | undefined;
   /** Whether it affects so little that it should follow the other certain findings. */
   readonly isMinor?: boolean;
   /** The time of its last sign, in Unix milliseconds, if that is later than the quoted lines. */

@@ -3,12 +3,22 @@ import { DATA_LOSS_RULES } from '#analysis/diagnose/rules/storage/data-loss.ts';
 import { DATABASE_RULES } from '#analysis/diagnose/rules/storage/database.ts';
 import { FILE_SYSTEM_RULES } from '#analysis/diagnose/rules/storage/file-system.ts';
 import { INCONSISTENCY_RULES } from '#analysis/diagnose/rules/storage/inconsistency.ts';
+import { restartedEmptyRules } from '#analysis/diagnose/rules/storage/restarted-empty.ts';
+import { withTemporaryCopy } from '#analysis/diagnose/rules/storage/temporary-copy.ts';
 import { WAL_RULES } from '#analysis/diagnose/rules/storage/wal.ts';
+
+const DAMAGE_RULES = [
+  ...withTemporaryCopy({ id: 'wal-temporary-copy', cause: 'wal-damaged' }, WAL_RULES),
+  ...withTemporaryCopy({ id: 'db-temporary-copy', cause: 'db-damaged' }, DATABASE_RULES),
+  ...DATA_LOSS_RULES,
+];
 
 export const STORAGE_RULES: readonly Rule[] = [
   ...FILE_SYSTEM_RULES,
-  ...WAL_RULES,
-  ...DATABASE_RULES,
-  ...DATA_LOSS_RULES,
+  ...DAMAGE_RULES,
+  ...restartedEmptyRules([
+    ...FILE_SYSTEM_RULES.filter(({ cause }) => cause === 'disk-failing'),
+    ...DAMAGE_RULES,
+  ]),
   ...INCONSISTENCY_RULES,
 ];

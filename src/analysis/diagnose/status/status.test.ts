@@ -114,7 +114,7 @@ it.each([
 });
 
 it.each([
-  [`${LIST}memberID:${BigInt(`0x${ID[2]}`)} alarm:CORRUPT`, 'status-corrupt-alarm m2'],
+  [`${LIST}memberID:${BigInt(`0x${ID[2]}`)} alarm:CORRUPT`, 'status-corrupt-alarm m2?'],
   ['{"health":"false","reason":"ALARM NOSPACE"}', 'status-nospace-alarm -'],
   [newRow('2.1 GB', '2.1 GB'), `status-at-quota ${ID[1]}`],
   [

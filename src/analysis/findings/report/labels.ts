@@ -10,6 +10,8 @@ export interface ReportLabels {
   readonly evidence: string;
   readonly check: string;
   readonly fix: string;
+  /** Labels a procedure by its position among `count` alternatives. */
+  readonly procedure: (index: number, count: number) => string;
   readonly warning: string;
   /** Follows a label, and includes the space before the text. */
   readonly colon: string;
@@ -31,6 +33,7 @@ export const ENGLISH_LABELS: ReportLabels = {
   evidence: 'Evidence',
   check: 'Check',
   fix: 'Fix',
+  procedure: (index, count) => (count === 1 ? 'Procedure' : `Alternative ${index + 1} of ${count}`),
   warning: 'Warning',
   colon: ': ',
   space: ' ',
@@ -55,6 +58,8 @@ export const CHINESE_LABELS: ReportLabels = {
   evidence: '证据',
   check: '检查',
   fix: '修复',
+  procedure: (index, count) =>
+    count === 1 ? '操作流程' : `方案 ${index + 1}（共 ${count} 个，只选其一）`,
   warning: '警告',
   colon: '：',
   space: '',

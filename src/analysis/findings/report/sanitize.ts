@@ -32,6 +32,12 @@ function rewriteText(diagnosis: Diagnosis, rewrite: Rewrite): Diagnosis {
           typeof value === 'string' ? rewrite(value, name) : value,
         ]),
       ),
+      targets: Object.fromEntries(
+        Object.entries(finding.targets).map(([name, value]) => [
+          name,
+          value && rewrite(value, name),
+        ]),
+      ),
       evidence: finding.evidence.map((one) => ({ ...one, text: rewrite(one.text) })),
     })),
     timeline: undefined,

@@ -21,6 +21,10 @@ const SECRETS: readonly RegExp[] = [
   /(^|[^\w-])eyJ[\w-]+(?:\.[\w-]*){0,2}/g,
   /(^|\W)[A-Za-z]{16}\.\d+\b/g,
   /(invalid auth token: |deleting token )\S+/g,
+  // A stored value in a slow request. It may contain anything, including quotes.
+  /(\b(?:Val|PrevValue|value):\\{0,3}")[^]*?(?= with result "[^"]*" took too long \([^()]*\) to execute$|$)/g,
+  // A long v2 request is quoted without its middle, which may have included `Val:`.
+  /(\bMethod:\\{0,3}"(?:PUT|POST|DELETE)[^…]{0,400}…)[^]*?(?= with result "[^"]*" took too long \([^()]*\) to execute$|$)/g,
 ];
 
 export const redactSecrets = (text: string): string =>

@@ -2,6 +2,15 @@
 
 import type { Cause } from '#analysis/findings/cause.ts';
 import type { Diagnosis, Finding, KnownMember } from '#analysis/findings/diagnosis.ts';
+import type { Setup } from '#analysis/findings/setup.ts';
+
+export const BARE_SETUP: Setup = {
+  platform: 'unknown',
+  version: undefined,
+  tls: 'none',
+  hasWalDir: false,
+  isOnlyMember: false,
+};
 
 export const bareFinding = (cause: Cause, parts: Partial<Finding> = {}): Finding => ({
   rule: '',
@@ -10,6 +19,8 @@ export const bareFinding = (cause: Cause, parts: Partial<Finding> = {}): Finding
   role: 'cause',
   isCertain: true,
   values: {},
+  targets: {},
+  setup: BARE_SETUP,
   evidence: [],
   ...parts,
 });

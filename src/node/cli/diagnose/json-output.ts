@@ -1,7 +1,12 @@
 /** The output of `--json`, as documented in docs/reference/cli.md. Fields may only be added. */
 
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
-import { describeFinding, plainText, type DescribedStep } from '#analysis/findings/describe.ts';
+import {
+  describeFinding,
+  plainText,
+  type DescribedProcedure,
+  type DescribedStep,
+} from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { printable } from '#analysis/findings/report/lines.ts';
 import { elementAt } from '#base/assert.ts';
@@ -12,8 +17,15 @@ const stepJson = ({ text, command, warning }: DescribedStep): object => ({
   warning: warning === undefined ? null : plainText(warning),
 });
 
+/** Scripts expect every step in `fix`, so it repeats each procedure after its heading. */
+const flattened = ({ id, title, intro, steps }: DescribedProcedure): object[] =>
+  [
+    { text: [title, ...intro].map(plainText).join('\n'), command: null, warning: null },
+    ...steps.map(stepJson),
+  ].map((step) => ({ ...step, procedure: id }));
+
 function findingJson(finding: Finding, { files }: Diagnosis, advice: AdviceCatalog): object {
-  const { title, what, doubt, check, fix } = describeFinding(finding, advice);
+  const { title, what, doubt, check, fix, procedures } = describeFinding(finding, advice);
   return {
     cause: finding.cause,
     member: finding.member ?? null,
@@ -30,7 +42,14 @@ function findingJson(finding: Finding, { files }: Diagnosis, advice: AdviceCatal
       count,
     })),
     check: check.map(stepJson),
-    fix: fix.map(stepJson),
+    fix: [...fix.map(stepJson), ...procedures.flatMap(flattened)],
+    platform: finding.setup.platform,
+    procedures: procedures.map((procedure) => ({
+      id: procedure.id,
+      title: plainText(procedure.title),
+      explanation: procedure.intro.map(plainText),
+      steps: procedure.steps.map(stepJson),
+    })),
   };
 }
 

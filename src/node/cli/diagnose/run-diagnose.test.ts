@@ -61,7 +61,7 @@ it.each([[], ['--json'], ['--report']])(
 it('prints the documented JSON', async () => {
   const output = JSON.parse((await run(FULL, '--json')).stdout) as { findings: object[] };
   expect(Object.keys(output.findings[0] ?? {}).join()).toBe(
-    'cause,member,role,certain,title,explanation,doubt,evidence,check,fix',
+    'cause,member,role,certain,title,explanation,doubt,evidence,check,fix,platform,procedures',
   );
   expect(output).toMatchObject({
     findings: [

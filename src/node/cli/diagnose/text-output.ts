@@ -14,12 +14,19 @@ import {
 const section = (label: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [label, ...lines.map((line) => `  ${line}`)];
 
-const stepLines = ({ text, command, warning }: DescribedStep, labels: ReportLabels): string[] => [
-  ...(warning === undefined
-    ? [`- ${plainText(text)}`]
-    : [`- ${labels.warning}${labels.colon}${plainText(warning)}`, `  ${plainText(text)}`]),
-  ...(command?.split('\n').map((line) => `    ${line}`) ?? []),
-];
+function stepLines(
+  { text, command, warning }: DescribedStep,
+  marker: string,
+  labels: ReportLabels,
+): string[] {
+  const indent = ' '.repeat(marker.length);
+  return [
+    ...(warning === undefined
+      ? [marker + plainText(text)]
+      : [marker + labels.warning + labels.colon + plainText(warning), indent + plainText(text)]),
+    ...(command?.split('\n').map((line) => `${indent}  ${line}`) ?? []),
+  ];
+}
 
 function findingLines(
   finding: Finding,
@@ -27,11 +34,11 @@ function findingLines(
   advice: AdviceCatalog,
   labels: ReportLabels,
 ): string[] {
-  const { title, what, doubt, check, fix } = describeFinding(finding, advice);
+  const { title, what, doubt, check, fix, procedures } = describeFinding(finding, advice);
   const member = finding.member?.replaceAll(/\s/g, '_') ?? '';
   const role = finding.role === 'consequence' ? labels.consequence + labels.colon : '';
   const steps = (all: readonly DescribedStep[]): string[] =>
-    all.flatMap((step) => stepLines(step, labels));
+    all.flatMap((step) => stepLines(step, '- ', labels));
   const evidence = finding.evidence.map((one) => `> ${evidenceLine(one, files)}`);
   const details = [
     ...what.map(plainText),
@@ -39,6 +46,15 @@ function findingLines(
     ...section(labels.evidence, evidence),
     ...section(labels.check, steps(check)),
     ...section(labels.fix, steps(fix)),
+    ...procedures.flatMap((procedure, index) =>
+      section(
+        labels.procedure(index, procedures.length) + labels.colon + plainText(procedure.title),
+        [
+          ...procedure.intro.map(plainText),
+          ...procedure.steps.flatMap((step, at) => stepLines(step, `${at + 1}. `, labels)),
+        ],
+      ),
+    ),
   ];
   return [
     `finding ${finding.cause} ${member === '' ? '-' : member} ${role}${plainText(title)}`,

@@ -4,6 +4,13 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { DEFAULT_MEMBER_ID, MEMBER_START } from '#analysis/diagnose/facts/identifying-messages.ts';
 import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import {
+  emptyStartOf,
+  isAfter,
+  SERVING,
+  STARTED_ALONE,
+  startsOf,
+} from '#analysis/diagnose/facts/starts.ts';
 import { activityOf } from '#analysis/diagnose/rules/peers/activity.ts';
 import { SHUTDOWN } from '#analysis/diagnose/rules/peers/messages.ts';
 import {
@@ -13,6 +20,7 @@ import {
   type Detection,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
+import type { Values } from '#analysis/findings/diagnosis.ts';
 
 const MISMATCH_FIELDS = {
   peerId: ['remote-peer-id', 'remote-peer-server-name'],
@@ -65,18 +73,43 @@ function membersByCluster(facts: Facts, all: readonly Occurrence[]) {
 const listOf = (names: readonly (string | undefined)[]): string | undefined =>
   names.length === 0 || names.includes(undefined) ? undefined : names.join(', ');
 
-function endpointsOf(
-  { members }: Facts,
-  names: readonly (string | undefined)[],
-): string | undefined {
-  const urls = names.flatMap((name) => findMember(members, name)?.clientUrls[0] ?? []);
-  return urls.length === 0 ? undefined : urls.join(',');
+/** Members that first start within this many milliseconds are taken to be equally old. */
+const SAME_ROLLOUT = 30_000;
+
+/** Tells which of two clusters was created while the other had data. It may be the larger one. */
+function compareAges(facts: Facts, clusters: readonly (readonly (string | undefined)[])[]): Values {
+  const [first, second, third] = clusters;
+  if (first === undefined || second === undefined || third !== undefined) return {};
+  const isOlder = (older: typeof first, newer: typeof first): boolean => {
+    const births = newer.flatMap((name) => emptyStartOf(facts, name)?.line ?? []);
+    const hadData = (name: string | undefined): boolean => {
+      const starts = startsOf(facts, name);
+      const birth = starts.findLast(({ kind }) => kind !== 'restart')?.line;
+      if (birth === undefined) return starts.length > 0;
+      return facts
+        .occurrences(SERVING)
+        .some(
+          (one) =>
+            one.member === name &&
+            isAfter(one, birth) &&
+            births.every((other) => (other.time ?? 0) - (one.time ?? Infinity) > SAME_ROLLOUT),
+        );
+    };
+    const keptData = (name: string | undefined): boolean =>
+      startsOf(facts, name).length > 0 && emptyStartOf(facts, name) === undefined;
+    return births.length > 0 && !newer.some(keptData) && older.some(hadData);
+  };
+  if (isOlder(first, second)) return { olderMembers: listOf(first), newerMembers: listOf(second) };
+  return isOlder(second, first)
+    ? { olderMembers: listOf(second), newerMembers: listOf(first) }
+    : {};
 }
 
 function detectMismatch(facts: Facts): Detection[] {
   const all = facts.occurrences(...MISMATCHES);
   if (all.length === 0) return [];
-  const [largest, ...rest] = membersByCluster(facts, all);
+  const clusters = membersByCluster(facts, all);
+  const [largest, ...rest] = clusters;
   const hasMajority =
     largest !== undefined && largest.members.length > (rest[0]?.members.length ?? Infinity);
   const odd = hasMajority ? rest.flatMap(({ members }) => members) : [];
@@ -101,25 +134,16 @@ function detectMismatch(facts: Facts): Detection[] {
               others: listOf(largest.members),
             }
           : { localCluster: stated?.localCluster, remoteCluster: stated?.remoteCluster }),
-        // The majority knows the member by a different ID than the member itself uses.
-        listedMemberId: facts
-          .occurrences(REQUEST_IGNORED)
-          .find(
-            ({ values }) =>
-              member !== undefined && nameOfMember(facts.members, values.peerId ?? '') === member,
-          )?.values.peerId,
-        keptEndpoints: hasMajority ? endpointsOf(facts, largest.members) : undefined,
+        ...compareAges(
+          facts,
+          clusters.map(({ members }) => members),
+        ),
         ...(token === otherToken ? {} : { token, otherToken }),
       },
       until: all.at(-1)?.time,
     },
   ];
 }
-
-/** etcdserver/server.go */
-const STARTED_ALONE: LogMessage = {
-  pattern: /^(?:started|[0-9a-f]+) as single-node; fast-forwarding/,
-};
 
 /** raft.go in the Raft library. */
 const BECAME_LEADER: LogMessage = { pattern: /^(?<selfId>[0-9a-f]+) became leader at term/ };
@@ -185,12 +209,10 @@ function detectSeparateClusters(facts: Facts): Detection[] {
       evidence,
       values: {
         count: clusters.length,
-        keptEndpoints: isOneOut
-          ? endpointsOf(
-              facts,
-              largest.map(({ name }) => name),
-            )
-          : undefined,
+        ...compareAges(
+          facts,
+          clusters.map((members) => members.map(({ name }) => name)),
+        ),
         groups: clusters
           .map((members) => `[${members.map(({ name }) => name).join(', ')}]`)
           .join(' '),

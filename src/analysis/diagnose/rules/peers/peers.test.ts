@@ -120,13 +120,11 @@ const mismatch = (peer: string) =>
   capnslog(0, `request sent was ignored (cluster ID mismatch: peer[${peer}]=e2, local=e1)`);
 
 describe('cluster IDs', () => {
-  it('removes the odd member by the ID that the majority has on record', () => {
+  it('does not call either cluster older if both were created together', () => {
     const folder = 'testdata/diagnose/incidents/different-cluster-token';
     const [finding] = diagnoseText(logsIn(folder)).findings;
-    expect(finding?.values).toMatchObject({
-      memberId: '30568fa851e6e809',
-      listedMemberId: '327777dd924aa1ce',
-    });
+    expect(finding?.values.memberId).toBe('30568fa851e6e809');
+    expect(finding?.values.olderMembers).toBeUndefined();
   });
 
   check([

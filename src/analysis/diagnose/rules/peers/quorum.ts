@@ -249,6 +249,7 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
       },
       isCertain,
       until: last.time,
+      endedAt: spell.end?.message === LEADER_KNOWN ? spell.end.time : undefined,
       // One log cannot tell a lost quorum from a member that its own problem keeps out.
       unlessAnywhere:
         isCertain && hasOwnProof
@@ -264,13 +265,16 @@ const SPELLS_MAX = 20;
 function detectLostQuorum(facts: Facts): Detection[] {
   const activity = activityOf(facts);
   const all = [...activity.entries.values()].flatMap(spellsOf);
+  // An outage that certainly continues matters more than a longer one that is over.
+  const urgency = ({ isCertain, endedAt }: Detection): number =>
+    isCertain === true ? 1 + Number(endedAt === undefined) : 0;
   return all
     .filter((spell) => isOutage(spell, activity))
     .toSorted((a, b) => durationOf(b) - durationOf(a))
     .slice(0, SPELLS_MAX)
     .flatMap((spell) => describeSpell(spell, all, activity))
     .filter(({ evidence }) => evidence.length > 0)
-    .toSorted((a, b) => Number(b.isCertain) - Number(a.isCertain))
+    .toSorted((a, b) => urgency(b) - urgency(a))
     .slice(0, 1);
 }
 

@@ -9,13 +9,14 @@ import {
   quote,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
+import { releaseOrder } from '#analysis/findings/setup.ts';
 
 // etcdserver/server.go
 const EXCEEDED: LogMessage = {
   pattern: /message exceeded backend quota/,
   fields: { quota: 'quota-size' },
 };
-// etcdserver/apply.go. The same messages are used for the CORRUPT alarm.
+// etcdserver/apply.go. The same messages are used for the CORRUPT alarm. 3.6 logs neither.
 const RAISED: LogMessage = {
   pattern: /alarm raised|alarm (?<alarm>NOSPACE) raised by peer (?<from>[\da-f]+)/,
   fields: { alarm: 'alarm', from: 'from' },
@@ -64,6 +65,9 @@ function detect(facts: Facts): Detection[] {
         quota: firstValues([...exceeded, ...facts.occurrences(QUOTA_SETTING)])['quota'],
         count: rejected.length === 0 ? undefined : countOf(rejected),
         raisedAt: clockTime(raised[0]?.time),
+        silentVersion: facts.members.find(
+          ({ version }) => releaseOrder(version) >= releaseOrder('3.6'),
+        )?.version,
         clearedAt: isCleared ? clockTime(clearedAt) : undefined,
       },
       evidence: [

@@ -1,7 +1,15 @@
 /** Helpers for the rules about errors that stop a member. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { TEMPORARY_DIRECTORY } from '#analysis/diagnose/facts/identifying-messages.ts';
 import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import {
+  emptyStartOf,
+  isAfter,
+  latest,
+  SERVING,
+  STARTED_ALONE,
+} from '#analysis/diagnose/facts/starts.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import {
   firstValues,
@@ -10,48 +18,64 @@ import {
   type Detection,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
-import type { Values } from '#analysis/findings/diagnosis.ts';
+import type { Cause } from '#analysis/findings/cause.ts';
+import { assertDefined } from '#base/assert.ts';
 
 /** For errors that only etcd produces, because programs that embed it log them as their own. */
 export const ANY_PROGRAM = ['etcd', 'other'] as const;
 
-/** embed/serve.go and etcdserver/server.go. A member logs these once it has joined a quorum. */
-export const SERVING: LogMessage = {
-  pattern: /^(?:ready to serve client requests|published (?:local member|\{Name:))/,
-};
-
-/** Compares by time if possible, because `journalctl -r` lists the newest line first. */
-export function isAfter(one: Occurrence, other: Occurrence): boolean {
-  if (one.time !== undefined && other.time !== undefined && one.time !== other.time)
-    return one.time > other.time;
-  return one.file === other.file && one.line > other.line;
-}
+/** Causes that only a member that has run before can have. */
+const OWN_DATA: readonly Cause[] = [
+  'wal-damaged',
+  'db-damaged',
+  'data-lost',
+  'member-removed',
+  'data-inconsistent',
+];
 
 /** Returns when the member next served clients, if it did so after all of its errors. */
-function recovery(facts: Facts, errors: readonly Occurrence[]): Values {
-  const last = errors.reduce((latest, one) => (isAfter(one, latest) ? one : latest));
+function recovery(
+  facts: Facts,
+  errors: readonly Occurrence[],
+  cause: Cause,
+): Pick<Detection, 'endedAt' | 'values' | 'isMinor'> {
+  const last = assertDefined(latest(errors), 'an error');
   const serving = facts
     .occurrences(SERVING)
     .find((one) => one.member === last.member && isAfter(one, last));
-  return serving?.time === undefined
-    ? { recoveredLine: serving?.line }
-    : { recoveredAt: clockTime(serving.time) };
+  if (serving === undefined) return {};
+  const empty = emptyStartOf(facts, last.member)?.line;
+  // After a failed first start, a start without data is the recovery.
+  const hadData =
+    OWN_DATA.includes(cause) ||
+    facts.occurrences(SERVING).some((one) => one.member === last.member && isAfter(last, one));
+  if (empty !== undefined && isAfter(empty, last) && hadData)
+    return { values: { emptyLine: empty.line }, isMinor: true };
+  return {
+    endedAt: serving.time,
+    values:
+      serving.time === undefined
+        ? { recoveredLine: serving.line }
+        : { recoveredAt: clockTime(serving.time) },
+  };
 }
 
 /** Returns the data directory if an error names a file in it. Excerpts often omit the settings. */
 const dataDirIn = (errors: readonly Occurrence[]): string | undefined =>
   errors
     .map(({ text }) => /[ ("=](\/[\w./-]{1,200})\/member\/(?:snap|wal)\b/.exec(text)?.[1])
-    // k3s and RKE2 first start etcd on a temporary copy.
-    .find((path) => path !== undefined && !path.endsWith('/etcd-tmp'));
+    .find((path) => path !== undefined && !TEMPORARY_DIRECTORY.test(path));
 
 /** Reports a member's errors, and quotes up to three that differ. */
-export function reportErrors(facts: Facts, errors: readonly Occurrence[]): Detection {
+export function reportErrors(facts: Facts, errors: readonly Occurrence[], cause: Cause): Detection {
   const lines = [...new Map(errors.map((one) => [`${one.file} ${one.line}`, one])).values()];
   const kinds = groupBy(lines, ({ text }) => text.replace(/^panic: /, '').replaceAll(/\d+/g, ''));
+  const { values, ...ending } = recovery(facts, errors, cause);
   return {
     member: errors[0]?.member,
-    values: { dataDir: dataDirIn(errors), ...firstValues(errors), ...recovery(facts, errors) },
+    errors,
+    ...ending,
+    values: { dataDir: dataDirIn(errors), ...firstValues(errors), ...values },
     evidence: [...kinds.values()].slice(0, 3).flatMap((similar) => quote(similar)),
   };
 }
@@ -69,10 +93,10 @@ interface Failure extends Omit<Rule, 'detect'> {
 /** Completes a rule that blames the member that logs its messages, and notes a later recovery. */
 export const failure = ({ isCertain = true, ...rule }: Failure): Rule => ({
   ...rule,
-  messages: [...rule.messages, SERVING],
+  messages: [...rule.messages, SERVING, STARTED_ALONE],
   detect: (facts) =>
     byMember(facts, ...rule.messages).map((errors) => ({
-      ...reportErrors(facts, errors),
+      ...reportErrors(facts, errors, rule.cause),
       isCertain,
     })),
 });

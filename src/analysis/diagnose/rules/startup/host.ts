@@ -2,15 +2,14 @@
 
 import { MEMBER_START } from '#analysis/diagnose/facts/identifying-messages.ts';
 import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
+import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   byMember,
   failure,
   firstThatApplies,
-  isAfter,
   reportErrors,
-  SERVING,
 } from '#analysis/diagnose/rules/startup/failed-start.ts';
 
 /** etcdserver/backend.go, after 10 seconds. A large database can also take that long to open. */
@@ -38,7 +37,7 @@ const LOCK_RULES = firstThatApplies([
         const hasOpened = facts
           .occurrences(MEMBER_START, SERVING)
           .some((one) => one.member === last.member && isAfter(one, last));
-        return hasOpened ? [] : [{ ...reportErrors(facts, waits), isCertain: false }];
+        return hasOpened ? [] : [{ ...reportErrors(facts, waits, 'bad-config'), isCertain: false }];
       }),
   },
 ]);

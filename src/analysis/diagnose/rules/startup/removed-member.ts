@@ -7,6 +7,7 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { MEMBER_START } from '#analysis/diagnose/facts/identifying-messages.ts';
 import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import {
   countOf,
   groupBy,
@@ -18,9 +19,7 @@ import {
   ANY_PROGRAM,
   byMember,
   firstThatApplies,
-  isAfter,
   reportErrors,
-  SERVING,
 } from '#analysis/diagnose/rules/startup/failed-start.ts';
 
 /** etcdserver/server.go. A process logs this once, and exits. */
@@ -73,7 +72,7 @@ function detectRestart(facts: Facts, errors: readonly Occurrence[]): Detection[]
     own(START_ABORTED).some((one) => isAfter(one, serving ?? start ?? errors[0] ?? last)) ||
     (start !== undefined && !wasServing);
   if (!isRestart && (wasServing || facts.occurrences(REMOVAL).length > 0)) return [];
-  return [{ ...reportErrors(facts, errors), isCertain: isRestart }];
+  return [{ ...reportErrors(facts, errors, 'member-removed'), isCertain: isRestart }];
 }
 
 function detectRejections(facts: Facts): Detection[] {
@@ -113,7 +112,7 @@ export const REMOVED_MEMBER_RULES: readonly Rule[] = firstThatApplies([
       facts.occurrences(UPDATING).length === 0
         ? []
         : byMember(facts, EMPTY_ID).map((errors) => ({
-            ...reportErrors(facts, errors),
+            ...reportErrors(facts, errors, 'member-removed'),
             isCertain: false,
           })),
   },

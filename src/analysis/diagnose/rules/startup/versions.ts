@@ -53,6 +53,7 @@ export const VERSION_RULES: readonly Rule[] = firstThatApplies([
     // rafthttp/http.go, stream.go and util.go
     messages: [
       { pattern: /^request version incompatibility|^failed to check version compatibility/ },
+      { pattern: /^failed version compatibility check/ },
       { pattern: /^request sent was ignored .*server version incompatib/ },
     ],
   }),

@@ -76,7 +76,11 @@ export const DATABASE_RULES: readonly StatusRule[] = [
   {
     id: 'status-corrupt-alarm',
     cause: 'data-inconsistent',
-    detect: (facts) => detectAlarm(facts, 'CORRUPT'),
+    detect: (facts) =>
+      detectAlarm(facts, 'CORRUPT').map((found) => ({
+        ...found,
+        isMemberUncertain: found.member !== undefined,
+      })),
   },
   {
     id: 'status-nospace-alarm',

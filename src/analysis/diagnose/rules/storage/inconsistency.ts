@@ -19,13 +19,13 @@ const AT_START = failure({
   ],
 });
 
-const follower = { suspect: ['follower-peer-id', 'peer-ids'] };
+const FOLLOWER = { suspect: ['follower-peer-id', 'peer-ids'] };
 
 /** The leader's periodic checks, and the effects of the alarm that they raise. */
 const MISMATCHES: readonly LogMessage[] = [
-  { pattern: /^(?:compact )?revision from follower must be less than/, fields: follower },
-  { pattern: /^(?:same compact revision then hashes|failed compaction hash)/, fields: follower },
-  { pattern: /^Detected compaction hash mismatch/, fields: follower },
+  { pattern: /^(?:compact )?revision from follower must be less than/, fields: FOLLOWER },
+  { pattern: /^(?:same compact revision then hashes|failed compaction hash)/, fields: FOLLOWER },
+  { pattern: /^Detected compaction hash mismatch/, fields: FOLLOWER },
   { pattern: /^(?:hash \d+ at |compact )?revision \d+ from member (?<suspect>\w+), expected/ },
   { pattern: /^found hash mismatch|^mismatched hashes \d+ and/ },
   // etcdserver/apply.go
@@ -41,21 +41,42 @@ const MISMATCHES: readonly LogMessage[] = [
 const suspectOf = ({ values: { suspect = '' } }: Occurrence): string | undefined =>
   /^[0-9a-f]{2,}$/.test(suspect) ? suspect : undefined;
 
+/**
+ * The leader reports each follower that differs from itself, and the alarm may name the first of
+ * them. So a damaged leader blames healthy members.
+ */
 function detectMismatches(facts: Facts): Detection[] {
   const lines = facts
     .occurrences(...MISMATCHES)
     .filter(({ values: { alarm } }) => alarm === undefined || alarm.includes('CORRUPT'));
-  const suspects = groupBy(lines, suspectOf);
-  if (suspects.size > 1) suspects.delete(undefined);
-  return [...suspects].map(([id, similar]) => ({
-    member: id === undefined ? undefined : nameOfMember(facts.members, id),
-    values: { memberId: id },
-    evidence: quote(similar),
-  }));
+  if (lines.length === 0) return [];
+  const bySuspect = groupBy(lines, suspectOf);
+  if (bySuspect.size > 1) bySuspect.delete(undefined);
+  const [first, second] = bySuspect.keys();
+  const comparisons = lines.filter((one) => suspectOf(one) && !one.text.startsWith('alarm'));
+  const [leader] = [...groupBy(comparisons, ({ member }) => member)].flatMap(([writer, own]) => {
+    const differing = new Set(own.map(suspectOf)).size;
+    return differing > 1 && 2 * differing > facts.members.length ? [writer] : [];
+  });
+  const follower =
+    first !== undefined && second === undefined ? nameOfMember(facts.members, first) : undefined;
+  const member = leader ?? follower;
+  return [
+    {
+      member,
+      values: { leader },
+      isMemberUncertain: member !== undefined,
+      evidence: [...bySuspect.values()].slice(0, 4).flatMap((similar) => quote(similar)),
+    },
+  ];
 }
 
 export const INCONSISTENCY_RULES: readonly Rule[] = [
-  AT_START,
+  {
+    ...AT_START,
+    detect: (facts) =>
+      AT_START.detect(facts).map((found) => ({ ...found, isMemberUncertain: true })),
+  },
   asFallback(
     {
       id: 'hash-mismatch',

@@ -4,15 +4,14 @@
  */
 
 import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
+import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   byMember,
   failure,
   firstThatApplies,
-  isAfter,
   reportErrors,
-  SERVING,
 } from '#analysis/diagnose/rules/startup/failed-start.ts';
 import { COMMIT_BEYOND_LOG } from '#analysis/diagnose/rules/storage/data-loss.ts';
 
@@ -96,7 +95,7 @@ export const WAL_RULES: readonly Rule[] = firstThatApplies([
         const [repair, serving] = [before(REPAIRED), before(SERVING)];
         // A member that served clients after the repair lost its entries in some other way.
         if (repair === undefined || (serving !== undefined && isAfter(serving, repair))) return [];
-        return [reportErrors(facts, [repair, ...panics])];
+        return [reportErrors(facts, [repair, ...panics], 'wal-damaged')];
       }),
   },
 ]);

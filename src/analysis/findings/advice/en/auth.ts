@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 
 const HOW_OFTEN = 'This happened {count|time|times}.';
 
@@ -13,7 +13,7 @@ const LOG_IN_AGAIN: Step = {
     'it to get a new token.',
 };
 
-export const auth: AdviceCatalog = {
+export const auth: RuleAdvice = {
   'auth-password': {
     title: ['etcd rejects the login of user {user}.', 'etcd rejects a user name or password.'],
     what: [

@@ -7,14 +7,18 @@ import { requests } from '#analysis/findings/advice/en/requests.ts';
 import { auth } from '#analysis/findings/advice/en/auth.ts';
 import { status } from '#analysis/findings/advice/en/status.ts';
 import { config } from '#analysis/findings/advice/en/config.ts';
+import { procedures } from '#analysis/findings/advice/en/procedures.ts';
 
 export const ENGLISH_ADVICE: AdviceCatalog = {
-  ...storage,
-  ...startup,
-  ...peers,
-  ...performance,
-  ...requests,
-  ...auth,
-  ...status,
-  ...config,
+  rules: {
+    ...storage,
+    ...startup,
+    ...peers,
+    ...performance,
+    ...requests,
+    ...auth,
+    ...status,
+    ...config,
+  },
+  procedures,
 };

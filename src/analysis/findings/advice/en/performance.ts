@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 
 const LOST_AT = 'It stepped down as the leader at {lostAt}.';
 
@@ -72,7 +72,7 @@ const SYNC_CLOCK: Step = {
   command: 'timedatectl set-ntp true',
 };
 
-export const performance: AdviceCatalog = {
+export const performance: RuleAdvice = {
   'disk-slow-wal': {
     title: [
       'The disk of {member} is too slow, which caused {losses|leader election|leader ' +

@@ -1,87 +1,327 @@
-/** Steps that the advice of several rules shares. They follow etcd's operations guide. */
+/** The sentences of the procedures in `findings/procedures`. */
 
-import type { Step } from '#analysis/findings/advice.ts';
+import type { ProcedureText } from '#analysis/findings/advice.ts';
 
-export const CHECK_STATUS: Step = {
-  text: 'Compare the leader, Raft index and database size of all members.',
-  command: 'etcdctl --endpoints={endpoints} endpoint status -w table',
-};
-
-export const CHECK_HEALTH: Step = {
-  text: 'Check which members can commit a request.',
-  command: 'etcdctl --endpoints={endpoints} endpoint health',
-};
-
-export const CHECK_OTHERS_HEALTH: Step = {
-  text:
-    'Check whether the other members are healthy and have a quorum. With TLS, add ' +
-    '`--cacert`, `--cert` and `--key`, or healthy members will appear to be down.',
-  command: 'etcdctl --endpoints={otherEndpoints} endpoint health',
-};
-
-export const LIST_MEMBERS: Step = {
-  text:
-    'List the members and peer URLs that the cluster has on record. Since etcd 3.5, this ' +
-    'needs a quorum.',
-  command: 'etcdctl --endpoints={otherEndpoints} member list -w table',
-};
-
-/** For a member that is not, or no longer, on the cluster's member list. */
-export const JOIN_AS_NEW_MEMBER: readonly Step[] = [
-  {
-    text: 'Stop etcd on this member and move its data aside.',
-    command: 'mv {dataDir}/member {dataDir}/member.old',
-    warning:
-      'The member loses its copy of the data. Continue only if the other members are healthy, ' +
-      'and keep the old files until it has caught up. Move a separate `--wal-dir` aside too.',
+export const procedures: ProcedureText = {
+  headings: {
+    'replace-member': {
+      title: 'Replace the member',
+      when:
+        'Choose this if the member cannot run with its data, and the other members have a ' +
+        'quorum.',
+    },
+    'replace-inconsistent-member': {
+      title: 'Replace the member whose data differs',
+      when: 'Choose this if a majority of the members has the same hash.',
+    },
+    'add-member': {
+      title: 'Add the member to the cluster',
+      when: 'Choose this if the member is not on the member list, and the cluster has a quorum.',
+    },
+    'move-member': {
+      title: 'Move a member to the cluster that you keep',
+      when:
+        'Choose this if the members already run as different clusters, and the one whose ' +
+        'data you keep has a quorum. Move one member at a time.',
+    },
+    'update-peer-url': {
+      title: 'Change a member’s peer URL',
+      when:
+        'Choose this only if the member list has an outdated URL, and the other members have ' +
+        'a quorum. Changing `--initial-cluster` has no effect once a member has data.',
+    },
+    'rebuild-from-member': {
+      title: 'Rebuild the cluster from a member’s database',
+      when:
+        'Choose this if the members with your data cannot regain a quorum, but one has an ' +
+        'undamaged database. It is usually newer than your last backup.',
+    },
+    'restore-backup': {
+      title: 'Restore the cluster from a backup',
+      when: 'Choose this only if no member has a database that you can use.',
+    },
+    'reclaim-space': {
+      title: 'Free space in the database',
+      when:
+        'Choose this if the members are running, and old revisions or deleted keys fill the ' +
+        'database.',
+    },
   },
-  {
-    text:
-      'Add it as a new member, which requires all other members to be connected. Replace ' +
-      'its old settings with those that this command prints, including ' +
-      '`--initial-cluster-state=existing`. Start it promptly, because it already counts ' +
-      'toward the quorum.',
-    command: 'etcdctl --endpoints={otherEndpoints} member add {member} --peer-urls={peerUrls}',
+  platforms: {
+    kubeadm: 'These steps are for a kubeadm static pod. Run them as root.',
+    systemd: 'These steps are for a systemd service. Run them as root.',
+    compose: 'These steps are for Docker Compose. Run them as root, in the project’s directory.',
+    unknown:
+      'The input does not show what runs etcd. These steps do not apply to k3s, RKE2, ' +
+      'Talos, OpenShift, Helm charts or operators, which have their own.',
+    k3s: 'k3s manages this etcd, so the usual steps with etcdctl do not apply.',
+    rke2: 'RKE2 manages this etcd, so the usual steps with etcdctl do not apply.',
+    talos: 'Talos manages this etcd, so the usual steps with etcdctl do not apply.',
+    openshift: 'An OpenShift operator manages this etcd, so the usual steps do not apply.',
+    controller:
+      'A StatefulSet, an operator or a Kubernetes distribution manages this etcd, so the ' +
+      'usual steps do not apply.',
   },
-];
-
-export const REPLACE_MEMBER: readonly Step[] = [
-  {
-    text:
-      'If the other members have a quorum, replace this member. First save a snapshot from ' +
-      'a healthy one.',
-    command: 'etcdctl --endpoints={healthyEndpoint} snapshot save {newSnapshotFile}',
+  notes: {
+    member: 'The commands are for {memberName}. Run them on its machine.',
+    everyMember:
+      'Finish each step on every member, with that member’s own values, before you take ' +
+      'the next.',
+    allEndpoints: '`<all-endpoints>` lists the client URL of every member, separated by commas.',
+    placeholders:
+      'The input does not prove the values in `<angle-brackets>`. The steps show how to ' +
+      'find them.',
   },
-  {
-    text: 'Remove this member from the cluster.',
-    command: 'etcdctl --endpoints={otherEndpoints} member remove {memberId}',
-    warning: 'A removed member can never rejoin with its old data. Replace one member at a time.',
+  steps: {
+    findHealthy:
+      'Choose a member that responds and has a leader, other than the one that you repair. ' +
+      'Its address is `<healthy-endpoint>`.',
+    findMember: 'Read the ID, name and peer URLs of the member that you repair.',
+    findRevision: 'Read the current `revision`.',
+    findSharedRevision: 'Read the current `revision`. If the members differ, take the lowest.',
+    findOddHash:
+      'Compare the hashes. Repair only a member that differs from the majority, even if it ' +
+      'is the leader. The address of a member in the majority is `<healthy-endpoint>`. If ' +
+      'no majority agrees, stop here.',
+    chooseCluster:
+      'Compare the `cluster_id` and `revision` of all members, and decide whose data to ' +
+      'keep. The larger cluster may be the empty one. Use a member of the cluster that you ' +
+      'keep as `<healthy-endpoint>`, and the member that must move as `<other-endpoint>`.',
+    findLeader: 'Note which member is the leader, and the addresses and IDs of the followers.',
+    findInManifest:
+      'On the member’s node, read its settings. `<member-data-dir>` is the `hostPath` that ' +
+      'is mounted at its `--data-dir`.',
+    findInUnit:
+      'On the member’s machine, read its name, peer URLs and directories from the unit or ' +
+      'the files that it names.',
+    findService: 'Find the member’s service, with its name and peer URLs.',
+    findMounts:
+      'Find the data directory on the host, below the `Source` of its mount. If no mount ' +
+      'contains it, stop here: recreating the container would delete the data.',
+    findInLog:
+      'Read the member’s name, peer URLs and directories from the log of its last start. ' +
+      'For a container, use the matching directories on the host.',
+    saveSnapshot: 'Save a snapshot, on a disk with enough room. Continue only if this succeeds.',
+    saveOtherCluster:
+      'Save the data of the member that must move, and point its clients at the cluster ' +
+      'that you keep. If it does not respond, its data survives only in the directory that ' +
+      'you move aside.',
+    copyData: 'Copy the data directory, if there is one, to a disk with enough room.',
+    stopPod:
+      'Stop the static pod by moving its manifest away, even if it keeps crashing. ' +
+      'Otherwise, the kubelet restarts it.',
+    confirmPodStopped:
+      'Wait at least 20 seconds for the kubelet to notice, and until this lists no ' + 'container.',
+    startPod: 'Put the manifest back, so that the kubelet starts etcd.',
+    stopUnit: 'Stop the service, even if it keeps crashing. Continue only if this succeeds.',
+    startUnit: 'Start the service.',
+    stopService: 'Stop the container, even if it keeps crashing.',
+    startService: 'Start the container with its current settings.',
+    stopByHand:
+      'Stop etcd so that nothing restarts it, even if it keeps crashing. Stop its service ' +
+      'or container. For a static pod, move its manifest out of ' +
+      '`/etc/kubernetes/manifests`.',
+    confirmStopped: 'Wait until this no longer lists the member.',
+    startByHand: 'Start etcd again. For a static pod, put its manifest back.',
+    removeMember: {
+      text:
+        'Remove the member. After an election or "unhealthy cluster", wait a few seconds and ' +
+        'try again. If it keeps failing, stop here.',
+      warning: 'A removed member can never rejoin with its old data. Replace one member at a time.',
+    },
+    removeIfListed: {
+      text:
+        'If the cluster that you keep lists the peer URL of the member that must move, ' +
+        'remove that entry. Use the ID in that list. If this keeps failing, stop here.',
+      warning:
+        'Keys that exist only in the other cluster do not reach the one that you keep. Copy ' +
+        'the ones that you need first.',
+    },
+    addLearner:
+      'Add the member as a learner, which does not count toward the quorum. Note the new ' +
+      'ID and the settings that this prints. After "unhealthy cluster", wait until all ' +
+      'other members are connected. etcd 3.3 has no learners, so leave out the flag and ' +
+      'the promotion there.',
+    addVoter:
+      'Add the member, and note the settings that this prints. After "unhealthy cluster", ' +
+      'wait until all other members are connected. It counts toward the quorum at once, so ' +
+      'finish the next steps promptly.',
+    configurePod:
+      'In `/etc/kubernetes/etcd.yaml`, set `--initial-cluster` to the printed value, set ' +
+      '`--initial-cluster-state=existing`, and remove any `--force-new-cluster`. With its ' +
+      'old settings, the member could start an empty cluster.',
+    configure:
+      'In the member’s settings, set `--initial-cluster` to the printed value, set ' +
+      '`--initial-cluster-state=existing`, and remove any `--force-new-cluster` or ' +
+      'discovery flags. With its old settings, the member could start an empty cluster.',
+    moveDataAside: {
+      text: 'Move the old data aside, if there is any. A separate `--wal-dir` must be moved too.',
+      warning:
+        'The member loses its copy of the data, including any keys that only it has. Keep ' +
+        'the old files until the last check has passed.',
+    },
+    moveWalAside: {
+      text: 'Move the separate WAL directory aside, if the member has one.',
+      warning: 'The member loses its Raft log. Keep the old files until the last check has passed.',
+    },
+    promote:
+      'Promote the learner to a voting member. This fails until it has caught up, so ' +
+      'repeat it.',
+    updatePeerUrl: {
+      text: 'Record the URL at which the other members can reach it.',
+      warning:
+        'A wrong ID or URL cuts off a working member, which can cost the cluster its quorum.',
+    },
+    useNewPeerUrl:
+      'Make `--listen-peer-urls` and `--initial-advertise-peer-urls` of that member match ' +
+      'the URL, and restart it with its data.',
+    chooseDatabase:
+      'Check `member/snap/db` in each copy. Among the undamaged ones from the cluster ' +
+      'whose data you keep, choose the highest revision. Put that one file on every ' +
+      'member, as `<database-copy>`.',
+    chooseSnapshot:
+      'Check your backups, and choose the latest good one. To undo an upgrade, it must be ' +
+      'from before the upgrade. Put that one file on every member, as `<snapshot-file>`.',
+    restoreDatabase: {
+      text:
+        'Restore the file. `<initial-cluster>` lists `name=peer-url` for each member that ' +
+        'you restore, separated by commas. Use one new token for all of them. If the command ' +
+        'rejects a flag, use a newer patch release.',
+      warning:
+        'Writes that are not in this file are lost: those that its member had not yet ' +
+        'received or saved, and those made to a different cluster.',
+    },
+    restoreSnapshot: {
+      text:
+        'Restore the snapshot. `<initial-cluster>` lists `name=peer-url` for each member ' +
+        'that you restore, separated by commas. Use one new token for all of them. If the ' +
+        'command rejects a flag, use a newer patch release.',
+      warning: 'Every write made after the snapshot is lost.',
+    },
+    useRestored:
+      'Put the restored data in place, and remove any `--force-new-cluster` from the settings. ' +
+      'Continue only if this succeeds, because etcd would start an empty cluster without data.',
+    useRestoredWal: 'If the member has a separate WAL directory, move the restored WAL there.',
+    compact: {
+      text: 'Compact the history up to that revision.',
+      warning:
+        'Older versions of all keys are discarded, and watchers that still need them must ' +
+        'start over. Current values are kept.',
+    },
+    defragmentFollowers:
+      'Defragment each follower in turn. It serves no requests meanwhile, and needs disk ' +
+      'space for a second copy of its data.',
+    moveLeader:
+      'Transfer leadership to a follower. A leader cannot renew leases while it is ' +
+      'defragmented, so they could expire.',
+    defragmentFormerLeader: 'Defragment the remaining member.',
+    listAlarms: 'List the alarms. If one is CORRUPT, stop here and diagnose it first.',
+    disarm: {
+      text: 'Clear the alarms.',
+      warning:
+        'This clears every alarm. While the hashes of the members differ, clients would read ' +
+        'wrong data and write it back.',
+    },
+    compareHashes:
+      'Check that every member is listed with the same hash, which shows that all have the ' +
+      'same data.',
+    checkHealth: 'Check that every member is healthy.',
+    checkRestored:
+      'Check that all members have the same `cluster_id` and leader, and a `revision` at ' +
+      'least as high as in the data that you kept. After a restore, restart clients that ' +
+      'cache keys, such as the Kubernetes API servers.',
+    saveK3s:
+      'Save a snapshot on a healthy server. If there is none, stop k3s and copy ' +
+      '`/var/lib/rancher/k3s/server`, which includes the token that a restore needs.',
+    saveRke2:
+      'Save a snapshot on a healthy server. If there is none, stop RKE2 and its pods, and ' +
+      'copy `/var/lib/rancher/rke2/server`, which includes the token that a restore needs.',
+    saveTalos:
+      'Save a snapshot from a healthy control plane node. If there is none, copy ' +
+      '`/var/lib/etcd/member/snap/db` from each with `talosctl cp`.',
+    saveOpenShift:
+      'As root on a healthy control plane node, save a backup to a new directory. If there ' +
+      'is none, copy `/var/lib/etcd` on each.',
+    saveVolumes:
+      'Save a snapshot from a healthy member with `etcdctl snapshot save`, and copy it off ' +
+      'the pod. If there is none, back up the volume of every member.',
+    replaceOnK3s: {
+      text:
+        'Remove the server and join it again, as the k3s documentation describes under "High ' +
+        'Availability Embedded etcd". Before it starts without data, its `server` setting ' +
+        'must name a healthy server. With only `cluster-init`, it creates an empty cluster.',
+      warning:
+        'The member loses its copy of the data. Replace one member at a time, and only while ' +
+        'the others have a quorum.',
+    },
+    restoreOnK3s: {
+      text:
+        'Follow the page "k3s etcd-snapshot" of the k3s documentation. On one server, ' +
+        '`--cluster-reset` keeps that server’s data, and `--cluster-reset-restore-path` ' +
+        'replaces it with a snapshot. The other servers then join it again.',
+      warning: 'Every write that the chosen server or snapshot lacks is lost.',
+    },
+    replaceOnRke2: {
+      text:
+        'Remove the server and join it again, as the RKE2 documentation describes under ' +
+        '"High Availability". Stopping the service leaves the etcd pod running. Before the ' +
+        'server starts without data, its `server` setting must name a healthy server, or it ' +
+        'creates an empty cluster.',
+      warning:
+        'The member loses its copy of the data. Replace one member at a time, and only while ' +
+        'the others have a quorum.',
+    },
+    restoreOnRke2: {
+      text:
+        'Follow the page "Backup and Restore" of the RKE2 documentation. On one server, ' +
+        '`--cluster-reset` keeps that server’s data, and `--cluster-reset-restore-path` ' +
+        'replaces it with a snapshot. The other servers then join it again.',
+      warning: 'Every write that the chosen server or snapshot lacks is lost.',
+    },
+    replaceOnTalos: {
+      text:
+        'Remove the member and reset its node with talosctl, as the Talos documentation ' +
+        'describes under "etcd Maintenance". The node then joins automatically. Do not ' +
+        'bootstrap it, because that creates an empty cluster.',
+      warning:
+        'The member loses its copy of the data. Replace one member at a time, and only while ' +
+        'the others have a quorum.',
+    },
+    restoreOnTalos: {
+      text:
+        'Follow the page "Disaster Recovery" of the Talos documentation. It resets the ' +
+        'control plane nodes, and bootstraps one from a snapshot or a copied database.',
+      warning: 'Every write that the chosen file lacks is lost.',
+    },
+    reclaimOnTalos:
+      'Follow the page "etcd Maintenance" of the Talos documentation, which defragments ' +
+      'the members and clears the alarm with talosctl.',
+    replaceOnOpenShift: {
+      text:
+        'Follow "Replacing an unhealthy etcd member" in the documentation of your OpenShift ' +
+        'release.',
+      warning:
+        'The member loses its copy of the data. Replace one member at a time, and only while ' +
+        'the others have a quorum.',
+    },
+    restoreOnOpenShift: {
+      text:
+        'Follow "Disaster recovery" in the documentation of your OpenShift release. Prefer ' +
+        'restoring the quorum from a surviving node, if your release supports that.',
+      warning: 'Every write that the chosen node or backup lacks is lost.',
+    },
+    reclaimOnOpenShift:
+      'Follow "Defragmenting etcd data" in the documentation of your OpenShift release.',
+    followController: {
+      text:
+        'Follow the procedure of that chart, operator or distribution. It restarts members ' +
+        'and sets their cluster flags itself, so changes by hand can start an empty cluster.',
+      warning:
+        'A member loses its data with its volume, and a restore loses every write made after ' +
+        'the snapshot.',
+    },
+    checkApiServer: 'Check that the API server reaches etcd, and still lists all your nodes.',
+    checkTalos: 'Check that every control plane node reports the same leader and no errors.',
+    checkOpenShift: 'Check that the operator is available and not degraded.',
   },
-  ...JOIN_AS_NEW_MEMBER,
-];
-
-export const COPY_SURVIVOR_DATABASE: Step = {
-  text:
-    'If a majority is lost for good, a surviving member usually has newer data than your ' +
-    'last backup. Stop the one with the highest applied index and copy its database. ' +
-    'Restore the copy in the next step, with `--skip-hash-check`.',
-  command: 'cp {dataDir}/member/snap/db {newSnapshotFile}',
-  warning: 'The copy lacks any writes that this member had not applied and saved.',
-};
-
-/** With the old token, the restored cluster can get its old IDs and accept unrestored members. */
-export const RESTORE_SNAPSHOT: Step = {
-  text:
-    'If this is the only member, or a quorum cannot be recovered, stop all members. ' +
-    'Restore the same snapshot on each, with its own name and peer URL and one new token ' +
-    'for all. Give the new directories to the user that runs etcd, and start the members ' +
-    'on them. Before etcd 3.5, use `etcdctl` instead of `etcdutl`. For Kubernetes, use a ' +
-    'recent patch release and add `--bump-revision=1000000000 --mark-compacted`.',
-  command:
-    'etcdutl snapshot restore {snapshotFile} --name={member} --data-dir={newDataDir} ' +
-    '--initial-cluster={allPeers} --initial-advertise-peer-urls={peerUrls} ' +
-    '--initial-cluster-token={newToken}',
-  warning:
-    'Every write made after the snapshot is lost. Keep the old data directories, but do ' +
-    'not start a member on one.',
 };

@@ -1,5 +1,6 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import { CHECK_HEALTH, CHECK_STATUS } from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_HEALTH, CHECK_STATUS } from '#analysis/findings/advice/en/checks.ts';
+import { AUTO_COMPACT, RAISE_QUOTA } from '#analysis/findings/advice/en/status/steps.ts';
 
 const HOW_MANY =
   '{count|request|requests} took longer than etcd expects, which is 100 ms by default.';
@@ -30,7 +31,7 @@ const SLOW_DOUBT =
   'A slow disk, a lack of CPU and a slow network all look like this. The logs of all ' +
   'members from the same minutes and the output of `/metrics` would settle it.';
 
-export const requests: AdviceCatalog = {
+export const requests: RuleAdvice = {
   'quota-exceeded': {
     title: [
       'The database of {member} has exceeded its space quota.',
@@ -41,6 +42,8 @@ export const requests: AdviceCatalog = {
       'The NOSPACE alarm was raised at {raisedAt}.',
       'Until the alarm is disarmed, the whole cluster rejects new data, even after a restart.',
       'It was disarmed at {clearedAt}, but it will return if the database keeps growing.',
+      'etcd {silentVersion} does not log when an alarm is disarmed, so it may no longer be ' +
+        'active.',
     ],
     check: [
       {
@@ -52,36 +55,7 @@ export const requests: AdviceCatalog = {
         command: 'etcdctl --endpoints={endpoints} endpoint status -w json',
       },
     ],
-    fix: [
-      {
-        text:
-          'If the machines have memory and disk space to spare, raise `--quota-backend-bytes` ' +
-          'on every member (8 GiB is the suggested maximum), restart them one at a time, and ' +
-          'then disarm the alarm. Otherwise, free space as follows.',
-      },
-      {
-        text: 'Compact the history up to the current revision.',
-        command:
-          'etcdctl --endpoints={endpoints} --command-timeout=5m compact --physical {revision}',
-        warning:
-          'Compaction permanently discards older versions of all keys, and cancels watches ' +
-          'that still need them. Save a snapshot first.',
-      },
-      {
-        text:
-          'Defragment each member in turn by changing the endpoint, and do the leader last. A ' +
-          'member serves no requests meanwhile, and needs disk space for a second copy of its ' +
-          'data.',
-        command: 'etcdctl --endpoints={endpoint} --command-timeout=5m defrag',
-      },
-      {
-        text:
-          'When every member is below its quota, disarm the alarm. To keep it from returning, ' +
-          'set `--auto-compaction-retention`, unless a client such as Kubernetes already ' +
-          'compacts.',
-        command: 'etcdctl --endpoints={endpoints} alarm disarm',
-      },
-    ],
+    fix: [RAISE_QUOTA, AUTO_COMPACT],
   },
   'requests-slow-disk': {
     title: [

@@ -1,6 +1,6 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import { availability } from '#analysis/findings/advice/en/status/availability.ts';
 import { data } from '#analysis/findings/advice/en/status/data.ts';
 import { progress } from '#analysis/findings/advice/en/status/progress.ts';
 
-export const status: AdviceCatalog = { ...data, ...availability, ...progress };
+export const status: RuleAdvice = { ...data, ...availability, ...progress };

@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 
 const HOW_OFTEN = '这种情况发生了 {count} 次。';
 
@@ -11,7 +11,7 @@ const LOG_IN_AGAIN: Step = {
   text: '让客户端在收到这个错误后重新登录。可以升级它的 etcd 客户端库，或重启它以获取新令牌。',
 };
 
-export const auth: AdviceCatalog = {
+export const auth: RuleAdvice = {
   'auth-password': {
     title: ['etcd 拒绝了用户 {user} 的登录。', 'etcd 拒绝了用户名或密码。'],
     what: ['密码错误、用户不存在，或该用户只能用证书登录。', HOW_OFTEN],

@@ -7,14 +7,18 @@ import { requests } from '#analysis/findings/advice/zh-CN/requests.ts';
 import { auth } from '#analysis/findings/advice/zh-CN/auth.ts';
 import { status } from '#analysis/findings/advice/zh-CN/status.ts';
 import { config } from '#analysis/findings/advice/zh-CN/config.ts';
+import { procedures } from '#analysis/findings/advice/zh-CN/procedures.ts';
 
 export const CHINESE_ADVICE: AdviceCatalog = {
-  ...storage,
-  ...startup,
-  ...peers,
-  ...performance,
-  ...requests,
-  ...auth,
-  ...status,
-  ...config,
+  rules: {
+    ...storage,
+    ...startup,
+    ...peers,
+    ...performance,
+    ...requests,
+    ...auth,
+    ...status,
+    ...config,
+  },
+  procedures,
 };

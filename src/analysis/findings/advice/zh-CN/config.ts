@@ -1,5 +1,5 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import { cluster } from '#analysis/findings/advice/zh-CN/config/cluster.ts';
 import { startup } from '#analysis/findings/advice/zh-CN/config/startup.ts';
 
-export const config: AdviceCatalog = { ...startup, ...cluster };
+export const config: RuleAdvice = { ...startup, ...cluster };

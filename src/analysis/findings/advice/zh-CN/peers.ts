@@ -1,6 +1,6 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import { cluster } from '#analysis/findings/advice/zh-CN/peers/cluster.ts';
 import { network } from '#analysis/findings/advice/zh-CN/peers/network.ts';
 import { tls } from '#analysis/findings/advice/zh-CN/peers/tls.ts';
 
-export const peers: AdviceCatalog = { ...tls, ...cluster, ...network };
+export const peers: RuleAdvice = { ...tls, ...cluster, ...network };

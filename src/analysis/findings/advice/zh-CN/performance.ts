@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 
 const LOST_AT = '它在 {lostAt} 卸任领导者。';
 
@@ -63,7 +63,7 @@ const SYNC_CLOCK: Step = {
   command: 'timedatectl set-ntp true',
 };
 
-export const performance: AdviceCatalog = {
+export const performance: RuleAdvice = {
   'disk-slow-wal': {
     title: [
       '{member} 的磁盘太慢，导致集群重新选举了 {losses} 次。',

@@ -1,80 +1,274 @@
-/** Steps that the advice of several rules shares. They follow etcd's operations guide. */
+/** The sentences of the procedures in `findings/procedures`. */
 
-import type { Step } from '#analysis/findings/advice.ts';
+import type { ProcedureText } from '#analysis/findings/advice.ts';
 
-export const CHECK_STATUS: Step = {
-  text: '比较各成员的领导者、Raft 索引和数据库大小。',
-  command: 'etcdctl --endpoints={endpoints} endpoint status -w table',
-};
-
-export const CHECK_HEALTH: Step = {
-  text: '检查哪些成员能够提交请求。',
-  command: 'etcdctl --endpoints={endpoints} endpoint health',
-};
-
-export const CHECK_OTHERS_HEALTH: Step = {
-  text:
-    '检查其他成员是否健康，能否构成多数派。如果启用了 TLS，请加上 `--cacert`、`--cert` ' +
-    '和 `--key`，否则健康的成员也会显示为故障。',
-  command: 'etcdctl --endpoints={otherEndpoints} endpoint health',
-};
-
-export const LIST_MEMBERS: Step = {
-  text: '列出集群中登记的成员及其 peer URL。从 etcd 3.5 起，该命令需要多数派。',
-  command: 'etcdctl --endpoints={otherEndpoints} member list -w table',
-};
-
-/** For a member that is not, or no longer, on the cluster's member list. */
-export const JOIN_AS_NEW_MEMBER: readonly Step[] = [
-  {
-    text: '停止该成员上的 etcd，并把它的数据移到别处。',
-    command: 'mv {dataDir}/member {dataDir}/member.old',
-    warning:
-      '该成员将失去自己的数据副本。请确认其他成员健康后再继续，并在它追上进度之前保留旧文件。' +
-      '如果单独设置了 `--wal-dir`，也要一并移走。',
+export const procedures: ProcedureText = {
+  headings: {
+    'replace-member': {
+      title: '替换成员',
+      when: '如果该成员无法用现有数据运行，而其他成员仍构成多数派，请选择此方案。',
+    },
+    'replace-inconsistent-member': {
+      title: '替换数据不一致的成员',
+      when: '如果多数派成员的哈希值相同，请选择此方案。',
+    },
+    'add-member': {
+      title: '把成员加入集群',
+      when: '如果成员列表中没有该成员，且集群拥有多数派，请选择此方案。',
+    },
+    'move-member': {
+      title: '把成员迁入要保留的集群',
+      when:
+        '如果各成员已经作为不同的集群运行，且要保留数据的那个集群拥有多数派，请选择此方案。' +
+        '每次只迁移一个成员。',
+    },
+    'update-peer-url': {
+      title: '修改成员的 peer URL',
+      when:
+        '只有成员列表中的 URL 已过时，且其他成员构成多数派时，才选择此方案。' +
+        '成员有了数据之后，修改 `--initial-cluster` 不会生效。',
+    },
+    'rebuild-from-member': {
+      title: '用某个成员的数据库重建集群',
+      when:
+        '如果持有数据的成员已无法恢复多数派，但其中一个的数据库完好，请选择此方案。' +
+        '它的数据通常比最近的备份新。',
+    },
+    'restore-backup': {
+      title: '从备份恢复集群',
+      when: '只有所有成员的数据库都不可用时，才选择此方案。',
+    },
+    'reclaim-space': {
+      title: '释放数据库空间',
+      when: '如果各成员都在运行，而数据库被旧的修订版本或已删除的键占满，请选择此方案。',
+    },
   },
-  {
-    text:
-      '把它添加为新成员，这要求其他成员全部在线。用这条命令输出的设置替换原有设置，' +
-      '其中包括 `--initial-cluster-state=existing`。它此时已计入多数派所需的成员数，' +
-      '请尽快启动。',
-    command: 'etcdctl --endpoints={otherEndpoints} member add {member} --peer-urls={peerUrls}',
+  platforms: {
+    kubeadm: '以下步骤适用于 kubeadm 的静态 Pod，请以 root 身份执行。',
+    systemd: '以下步骤适用于 systemd 服务，请以 root 身份执行。',
+    compose: '以下步骤适用于 Docker Compose，请以 root 身份在项目目录中执行。',
+    unknown:
+      '从输入中看不出 etcd 由什么运行。以下步骤不适用于 k3s、RKE2、Talos、OpenShift、' +
+      'Helm chart 和 Operator，它们有各自的流程。',
+    k3s: '这个 etcd 由 k3s 管理，常规的 etcdctl 步骤不适用。',
+    rke2: '这个 etcd 由 RKE2 管理，常规的 etcdctl 步骤不适用。',
+    talos: '这个 etcd 由 Talos 管理，常规的 etcdctl 步骤不适用。',
+    openshift: '这个 etcd 由 OpenShift 的 Operator 管理，常规步骤不适用。',
+    controller: '这个 etcd 由 StatefulSet、Operator 或 Kubernetes 发行版管理，常规步骤不适用。',
   },
-];
-
-export const REPLACE_MEMBER: readonly Step[] = [
-  {
-    text: '如果其他成员仍构成多数派，就替换该成员。先从一个健康的成员保存快照。',
-    command: 'etcdctl --endpoints={healthyEndpoint} snapshot save {newSnapshotFile}',
+  notes: {
+    member: '这些命令针对 {memberName}，请在它所在的机器上执行。',
+    everyMember: '每一步都要用各成员自己的值在所有成员上完成，然后再执行下一步。',
+    allEndpoints: '`<all-endpoints>` 是所有成员的客户端 URL，以逗号分隔。',
+    placeholders: '输入无法证实 `<尖括号>` 中的值，各步骤会说明如何查到它们。',
   },
-  {
-    text: '把该成员从集群中移除。',
-    command: 'etcdctl --endpoints={otherEndpoints} member remove {memberId}',
-    warning: '成员被移除后，不能再带着旧数据重新加入。每次只替换一个成员。',
+  steps: {
+    findHealthy:
+      '选择一个有响应且有领导者的成员，不要选待修复的那个。' +
+      '它的地址就是 `<healthy-endpoint>`。',
+    findMember: '查出待修复成员的 ID、名称和 peer URL。',
+    findRevision: '查出当前的 `revision`。',
+    findSharedRevision: '查出当前的 `revision`。如果各成员不同，取最小的。',
+    findOddHash:
+      '比较哈希值。只修复与多数派不同的成员，即使它是领导者。' +
+      '多数派中任一成员的地址就是 `<healthy-endpoint>`。如果没有哈希值一致的多数派，' +
+      '请到此为止。',
+    chooseCluster:
+      '比较各成员的 `cluster_id` 和 `revision`，决定保留哪一方的数据。' +
+      '成员较多的集群也可能是空的。要保留的集群中任一成员的地址是 `<healthy-endpoint>`，' +
+      '待迁移成员的地址是 `<other-endpoint>`。',
+    findLeader: '记下哪个成员是领导者，以及各跟随者的地址和 ID。',
+    findInManifest:
+      '在该成员的节点上查看它的设置。' +
+      '`<member-data-dir>` 是挂载到 `--data-dir` 的那个 `hostPath`。',
+    findInUnit: '在该成员的机器上，从 unit 文件或它引用的文件中查出成员的名称、peer URL 和目录。',
+    findService: '找到该成员对应的服务，以及它的名称和 peer URL。',
+    findMounts:
+      '在挂载项的 `Source` 之下找到宿主机上的数据目录。如果它不在任何挂载项中，请到此为止，' +
+      '因为重建容器会删除数据。',
+    findInLog:
+      '从该成员最近一次启动的日志中查出它的名称、peer URL 和目录。如果使用容器，' +
+      '请换成宿主机上对应的目录。',
+    saveSnapshot: '在空间充足的磁盘上保存一份快照。成功之后才能继续。',
+    saveOtherCluster:
+      '保存待迁移成员的数据，并把它的客户端指向要保留的集群。如果它没有响应，' +
+      '它的数据只会留在稍后移走的目录中。',
+    copyData: '如果数据目录存在，把它复制到空间充足的磁盘上。',
+    stopPod: '移走清单文件以停止静态 Pod。即使它一直在崩溃也要这样做，否则 kubelet 会重启它。',
+    confirmPodStopped: '至少等待 20 秒让 kubelet 察觉，直到这条命令不再列出容器。',
+    startPod: '把清单文件放回原处，kubelet 就会启动 etcd。',
+    stopUnit: '停止服务。即使它一直在崩溃也要这样做，成功之后才能继续。',
+    startUnit: '启动服务。',
+    stopService: '停止容器。即使它一直在崩溃也要这样做。',
+    startService: '用当前设置启动容器。',
+    stopByHand:
+      '停止 etcd，并确保它不会被重启，即使它一直在崩溃也要这样做。请停止它的服务或容器；' +
+      '如果是静态 Pod，请把清单文件移出 `/etc/kubernetes/manifests`。',
+    confirmStopped: '等到这条命令不再列出该成员。',
+    startByHand: '重新启动 etcd。如果是静态 Pod，请把清单文件放回原处。',
+    removeMember: {
+      text:
+        '移除该成员。如果刚发生过选举或提示 "unhealthy cluster"，请等几秒再试。如果一直失败，' +
+        '请到此为止。',
+      warning: '成员被移除后，不能再带着旧数据重新加入。每次只替换一个成员。',
+    },
+    removeIfListed: {
+      text:
+        '如果要保留的集群的成员列表中有待迁移成员的 peer URL，请用该列表中的 ID 移除这一项。' +
+        '如果一直失败，请到此为止。',
+      warning: '只存在于另一个集群中的键不会进入要保留的集群。请先复制需要的键。',
+    },
+    addLearner:
+      '把该成员添加为学习者，学习者不计入多数派。记下命令输出的新 ID 和设置。' +
+      '如果提示 "unhealthy cluster"，请等其他成员全部连通后再试。etcd 3.3 没有学习者，' +
+      '请去掉该参数并跳过提升。',
+    addVoter:
+      '添加该成员，并记下命令输出的设置。如果提示 "unhealthy cluster"，' +
+      '请等其他成员全部连通后再试。它会立即计入多数派，请尽快完成后面的步骤。',
+    configurePod:
+      '在 `/etc/kubernetes/etcd.yaml` 中，把 `--initial-cluster` 设为刚才输出的值，' +
+      '设置 `--initial-cluster-state=existing`，并删除 `--force-new-cluster`（如果有）。' +
+      '沿用旧设置可能会启动一个空集群。',
+    configure:
+      '在该成员的设置中，把 `--initial-cluster` 设为刚才输出的值，' +
+      '设置 `--initial-cluster-state=existing`，' +
+      '并删除 `--force-new-cluster` 和服务发现参数（如果有）。' +
+      '沿用旧设置可能会启动一个空集群。',
+    moveDataAside: {
+      text: '如果有旧数据，把它移到一旁。单独设置的 `--wal-dir` 也必须移走。',
+      warning:
+        '该成员将失去自己的数据副本，包括只有它才有的键。在最后的检查通过之前，请保留旧文件。',
+    },
+    moveWalAside: {
+      text: '如果该成员有单独的 WAL 目录，把它移到一旁。',
+      warning: '该成员将失去自己的 Raft 日志。在最后的检查通过之前，请保留旧文件。',
+    },
+    promote: '把学习者提升为有投票权的成员。它追上进度之前该命令会失败，请重试。',
+    updatePeerUrl: {
+      text: '登记其他成员能够访问到它的 URL。',
+      warning: 'ID 或 URL 有误会使正常的成员失联，集群可能因此失去多数派。',
+    },
+    useNewPeerUrl:
+      '让该成员的 `--listen-peer-urls` 和 `--initial-advertise-peer-urls` 与这个 URL 一致，' +
+      '再带着原有数据重启它。',
+    chooseDatabase:
+      '检查每份副本中的 `member/snap/db`。在属于要保留的集群且完好的文件中，' +
+      '选择修订版本最高的一个，把它放到每个成员上，作为 `<database-copy>`。',
+    chooseSnapshot:
+      '检查各份备份，选择最新且完好的一份；如果要撤销升级，备份必须早于升级。' +
+      '把这个文件放到每个成员上，作为 `<snapshot-file>`。',
+    restoreDatabase: {
+      text:
+        '恢复该文件。`<initial-cluster>` 是所有待恢复成员的 `name=peer-url`，以逗号分隔。' +
+        '所有成员使用同一个新令牌。如果命令不认识某个参数，请换用较新的补丁版本。',
+      warning:
+        '不在该文件中的写入都会丢失，包括该成员尚未收到或保存的写入，以及写到其他集群的数据。',
+    },
+    restoreSnapshot: {
+      text:
+        '恢复快照。`<initial-cluster>` 是所有待恢复成员的 `name=peer-url`，以逗号分隔。' +
+        '所有成员使用同一个新令牌。如果命令不认识某个参数，请换用较新的补丁版本。',
+      warning: '快照之后的所有写入都会丢失。',
+    },
+    useRestored:
+      '把恢复出的数据放到原位，并从设置中删除 `--force-new-cluster`（如果有）。' +
+      '成功之后才能继续，因为没有数据时 etcd 会启动一个空集群。',
+    useRestoredWal: '如果该成员有单独的 WAL 目录，把恢复出的 WAL 移到那里。',
+    compact: {
+      text: '把历史压缩到该修订版本。',
+      warning: '所有键的旧版本都会被丢弃，仍需要它们的监听必须重新开始。当前值会保留。',
+    },
+    defragmentFollowers:
+      '逐个对跟随者做碎片整理。其间该成员不处理请求，并且需要能容纳第二份数据的磁盘空间。',
+    moveLeader: '把领导权转移给一个跟随者。领导者在碎片整理期间无法为租约续约，租约可能因此过期。',
+    defragmentFormerLeader: '对剩下的那个成员做碎片整理。',
+    listAlarms: '列出告警。如果其中有 CORRUPT，请到此为止，先诊断该问题。',
+    disarm: {
+      text: '解除告警。',
+      warning:
+        '该命令会解除所有告警。如果各成员的哈希值仍不一致，客户端会读到错误的数据并把它写回。',
+    },
+    compareHashes: '确认所有成员都已列出且哈希值相同，这说明它们的数据一致。',
+    checkHealth: '确认每个成员都健康。',
+    checkRestored:
+      '确认所有成员的 `cluster_id` 和领导者相同，且 `revision` 不低于所保留的数据。' +
+      '如果做过恢复，请重启缓存了键的客户端，例如 Kubernetes API 服务器。',
+    saveK3s:
+      '在健康的 server 节点上保存快照。如果没有健康的节点，' +
+      '请停止 k3s 并复制 `/var/lib/rancher/k3s/server`，其中有恢复所需的令牌。',
+    saveRke2:
+      '在健康的 server 节点上保存快照。如果没有健康的节点，请停止 RKE2 及其 Pod，' +
+      '并复制 `/var/lib/rancher/rke2/server`，其中有恢复所需的令牌。',
+    saveTalos:
+      '从健康的控制平面节点保存快照。如果没有健康的节点，' +
+      '请用 `talosctl cp` 复制各节点的 `/var/lib/etcd/member/snap/db`。',
+    saveOpenShift:
+      '在健康的控制平面节点上，以 root 身份把备份保存到一个新目录。如果没有健康的节点，' +
+      '请复制各节点的 `/var/lib/etcd`。',
+    saveVolumes:
+      '用 `etcdctl snapshot save` 从健康的成员保存快照，并把它复制到 Pod 之外。' +
+      '如果没有健康的成员，请备份每个成员的卷。',
+    replaceOnK3s: {
+      text:
+        '按照 k3s 文档 "High Availability Embedded etcd" 的说明，' +
+        '移除该 server 节点并重新加入。在它以空数据启动之前，' +
+        '`server` 设置必须指向一个健康的节点。如果只有 `cluster-init`，它会创建一个空集群。',
+      warning: '该成员将失去自己的数据副本。每次只替换一个成员，并且其他成员必须构成多数派。',
+    },
+    restoreOnK3s: {
+      text:
+        '按照 k3s 文档中的 "k3s etcd-snapshot" 页面操作。在一个 server 节点上，' +
+        '`--cluster-reset` 会保留该节点的数据，' +
+        '`--cluster-reset-restore-path` 则用快照替换它。之后其他节点重新加入。',
+      warning: '所选节点或快照中没有的写入都会丢失。',
+    },
+    replaceOnRke2: {
+      text:
+        '按照 RKE2 文档 "High Availability" 的说明，移除该 server 节点并重新加入。' +
+        '停止服务后 etcd Pod 仍会运行。在它以空数据启动之前，' +
+        '`server` 设置必须指向一个健康的节点，否则它会创建一个空集群。',
+      warning: '该成员将失去自己的数据副本。每次只替换一个成员，并且其他成员必须构成多数派。',
+    },
+    restoreOnRke2: {
+      text:
+        '按照 RKE2 文档中的 "Backup and Restore" 页面操作。在一个 server 节点上，' +
+        '`--cluster-reset` 会保留该节点的数据，' +
+        '`--cluster-reset-restore-path` 则用快照替换它。之后其他节点重新加入。',
+      warning: '所选节点或快照中没有的写入都会丢失。',
+    },
+    replaceOnTalos: {
+      text:
+        '按照 Talos 文档 "etcd Maintenance" 的说明，用 talosctl 移除该成员并重置其节点，' +
+        '节点随后会自动加入。不要对它执行 bootstrap，那样会创建一个空集群。',
+      warning: '该成员将失去自己的数据副本。每次只替换一个成员，并且其他成员必须构成多数派。',
+    },
+    restoreOnTalos: {
+      text:
+        '按照 Talos 文档中的 "Disaster Recovery" 页面操作。该流程会重置控制平面节点，' +
+        '再用快照或复制出的数据库引导其中一个。',
+      warning: '所选文件中没有的写入都会丢失。',
+    },
+    reclaimOnTalos:
+      '按照 Talos 文档中的 "etcd Maintenance" 页面，用 talosctl 做碎片整理并解除告警。',
+    replaceOnOpenShift: {
+      text: '按照所用 OpenShift 版本文档中的 "Replacing an unhealthy etcd member" 操作。',
+      warning: '该成员将失去自己的数据副本。每次只替换一个成员，并且其他成员必须构成多数派。',
+    },
+    restoreOnOpenShift: {
+      text:
+        '按照所用 OpenShift 版本文档中的 "Disaster recovery" 操作。如果该版本支持，' +
+        '请优先从幸存节点恢复多数派。',
+      warning: '所选节点或备份中没有的写入都会丢失。',
+    },
+    reclaimOnOpenShift: '按照所用 OpenShift 版本文档中的 "Defragmenting etcd data" 操作。',
+    followController: {
+      text:
+        '按照该 chart、Operator 或发行版自己的流程操作。它会自行重启成员并设置集群参数，' +
+        '手动修改可能会启动一个空集群。',
+      warning: '删除卷会使成员失去数据，恢复快照会丢失快照之后的所有写入。',
+    },
+    checkApiServer: '确认 API 服务器能访问 etcd，并且仍能列出所有节点。',
+    checkTalos: '确认每个控制平面节点报告的领导者相同，且没有错误。',
+    checkOpenShift: '确认 Operator 可用，且没有降级。',
   },
-  ...JOIN_AS_NEW_MEMBER,
-];
-
-export const COPY_SURVIVOR_DATABASE: Step = {
-  text:
-    '如果多数派已永久丢失，幸存成员的数据通常比最近的备份更新。' +
-    '请停止已应用索引最高的那个成员，复制它的数据库，并在下一步加上 `--skip-hash-check` ' +
-    '恢复这份副本。',
-  command: 'cp {dataDir}/member/snap/db {newSnapshotFile}',
-  warning: '副本不包含该成员尚未应用并保存的写入。',
-};
-
-/** With the old token, the restored cluster can get its old IDs and accept unrestored members. */
-export const RESTORE_SNAPSHOT: Step = {
-  text:
-    '如果这是唯一的成员，或者多数派已无法恢复，请停止所有成员，' +
-    '在每个成员上恢复同一份快照。名称和 peer URL 用各成员自己的，令牌则统一换成一个新的。' +
-    '把新目录的属主改为运行 etcd 的用户，再用新目录启动。etcd 3.5 之前的版本用 `etcdctl` ' +
-    '代替 `etcdutl`。用于 Kubernetes 时，请使用较新的补丁版本，并加上 ' +
-    '`--bump-revision=1000000000 --mark-compacted`。',
-  command:
-    'etcdutl snapshot restore {snapshotFile} --name={member} --data-dir={newDataDir} ' +
-    '--initial-cluster={allPeers} --initial-advertise-peer-urls={peerUrls} ' +
-    '--initial-cluster-token={newToken}',
-  warning: '快照之后的所有写入都会丢失。请保留旧的数据目录，但不要再用它们启动成员。',
 };

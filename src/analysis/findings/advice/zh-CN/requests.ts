@@ -1,5 +1,6 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import { CHECK_HEALTH, CHECK_STATUS } from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_HEALTH, CHECK_STATUS } from '#analysis/findings/advice/zh-CN/checks.ts';
+import { AUTO_COMPACT, RAISE_QUOTA } from '#analysis/findings/advice/zh-CN/status/steps.ts';
 
 const HOW_MANY = '有 {count} 个请求的耗时超出了 etcd 的预期（默认为 100 ms）。';
 
@@ -25,7 +26,7 @@ const SLOW_DOUBT =
   '磁盘慢、CPU 不足和网络慢都会造成这种现象。提供所有成员同一时段的日志和 `/metrics` ' +
   '输出即可确定。';
 
-export const requests: AdviceCatalog = {
+export const requests: RuleAdvice = {
   'quota-exceeded': {
     title: ['{member} 的数据库超出了空间配额。', '数据库超出了空间配额。'],
     what: [
@@ -33,6 +34,7 @@ export const requests: AdviceCatalog = {
       'NOSPACE 告警在 {raisedAt} 触发。',
       '告警解除之前，整个集群都会拒绝写入新数据，重启也无济于事。',
       '告警已在 {clearedAt} 解除，但如果数据库继续增长，还会再次触发。',
+      'etcd {silentVersion} 解除告警时不会记录日志，因此告警可能已经解除。',
     ],
     check: [
       {
@@ -44,32 +46,7 @@ export const requests: AdviceCatalog = {
         command: 'etcdctl --endpoints={endpoints} endpoint status -w json',
       },
     ],
-    fix: [
-      {
-        text:
-          '如果机器的内存和磁盘空间充足，可以在每个成员上调大 ' +
-          '`--quota-backend-bytes`（建议不超过 8 GiB），逐个重启成员，然后解除告警。' +
-          '否则按以下步骤释放空间。',
-      },
-      {
-        text: '把历史压缩到当前修订版本。',
-        command:
-          'etcdctl --endpoints={endpoints} --command-timeout=5m compact --physical {revision}',
-        warning: '压缩会永久丢弃所有键的旧版本，并取消仍需要这些版本的监听。请先保存快照。',
-      },
-      {
-        text:
-          '更换端点，逐个对所有成员做碎片整理，领导者放在最后。整理期间该成员不处理请求，' +
-          '磁盘还要能容纳数据的另一份副本。',
-        command: 'etcdctl --endpoints={endpoint} --command-timeout=5m defrag',
-      },
-      {
-        text:
-          '每个成员都低于配额后，解除告警。为避免再次触发，请设置 ' +
-          '`--auto-compaction-retention`，除非 Kubernetes 等客户端已经在定期压缩。',
-        command: 'etcdctl --endpoints={endpoints} alarm disarm',
-      },
-    ],
+    fix: [RAISE_QUOTA, AUTO_COMPACT],
   },
   'requests-slow-disk': {
     title: [

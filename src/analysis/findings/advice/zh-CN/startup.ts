@@ -1,4 +1,4 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import {
   LIST_FLAGS,
   RECOVERED,
@@ -11,7 +11,7 @@ import { removedMember } from '#analysis/findings/advice/zh-CN/startup/removed-m
 import { versions } from '#analysis/findings/advice/zh-CN/startup/versions.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
-export const startup: AdviceCatalog = {
+export const startup: RuleAdvice = {
   ...removedMember,
   ...versions,
   ...host,

@@ -80,7 +80,8 @@ function Remedies({
   ...subject
 }: FindingProps & { readonly description: Description }): JSX.Element | undefined {
   const { showSteps } = useDiagnosisMessages().finding;
-  if (description.check.length + description.fix.length === 0) return undefined;
+  const { check, fix, procedures } = description;
+  if (check.length + fix.length + procedures.length === 0) return undefined;
   return (
     <details>
       <summary>{showSteps}</summary>

@@ -1,7 +1,12 @@
 /** The parts of a finding. Text from the input is only ever rendered as text. */
 
 import { Fragment, type JSX } from 'react';
-import type { DescribedStep, Description, Text } from '#analysis/findings/describe.ts';
+import type {
+  DescribedProcedure,
+  DescribedStep,
+  Description,
+  Text,
+} from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { formatLogTime } from '#analysis/incident/log/time.ts';
 import { elementAt } from '#base/assert.ts';
@@ -25,6 +30,26 @@ export function Spans({ text }: { readonly text: Text }): JSX.Element {
   );
 }
 
+function Paragraph({
+  sentences,
+  className,
+}: {
+  readonly sentences: readonly Text[];
+  readonly className?: string;
+}): JSX.Element {
+  const { sentenceGap } = useDiagnosisMessages().finding;
+  return (
+    <p className={className}>
+      {sentences.map((sentence, at) => (
+        <Fragment key={at}>
+          {at > 0 && sentenceGap}
+          <Spans text={sentence} />
+        </Fragment>
+      ))}
+    </p>
+  );
+}
+
 interface AccountProps {
   readonly finding: Finding;
   readonly description: Description;
@@ -37,16 +62,7 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
   const { what, doubt } = description;
   return (
     <>
-      {what.length > 0 && (
-        <p className="finding-what">
-          {what.map((sentence, at) => (
-            <Fragment key={at}>
-              {at > 0 && messages.sentenceGap}
-              <Spans text={sentence} />
-            </Fragment>
-          ))}
-        </p>
-      )}
+      {what.length > 0 && <Paragraph sentences={what} className="finding-what" />}
       {finding.evidence.length > 0 && (
         <ul className="finding-evidence" aria-label={messages.evidence}>
           {finding.evidence.map(({ file, line, time, text, count }, at) => (
@@ -71,6 +87,23 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
   );
 }
 
+function StepItems({ steps }: { readonly steps: readonly DescribedStep[] }): JSX.Element[] {
+  const messages = useDiagnosisMessages().finding;
+  return steps.map(({ text, command, warning }, at) => (
+    <li key={at}>
+      {warning !== undefined && (
+        <p className="finding-warning">
+          <strong>{messages.warning}</strong> <Spans text={warning} />
+        </p>
+      )}
+      <p>
+        <Spans text={text} />
+      </p>
+      {command !== undefined && <Command line={command} />}
+    </li>
+  ));
+}
+
 function StepList({
   title,
   steps,
@@ -78,36 +111,60 @@ function StepList({
   readonly title: string;
   readonly steps: readonly DescribedStep[];
 }): JSX.Element | undefined {
-  const messages = useDiagnosisMessages().finding;
   if (steps.length === 0) return undefined;
   return (
     <div className="finding-steps">
       <h3>{title}</h3>
       <ul>
-        {steps.map(({ text, command, warning }, at) => (
-          <li key={at}>
-            {warning !== undefined && (
-              <p className="finding-warning">
-                <strong>{messages.warning}</strong> <Spans text={warning} />
-              </p>
-            )}
-            <p>
-              <Spans text={text} />
-            </p>
-            {command !== undefined && <Command line={command} />}
-          </li>
-        ))}
+        <StepItems steps={steps} />
       </ul>
     </div>
   );
 }
 
+/** The steps stay closed, so that the alternatives can be compared before one is followed. */
+function Procedure({
+  label,
+  procedure: { title, intro, steps },
+}: {
+  readonly label: string;
+  readonly procedure: DescribedProcedure;
+}): JSX.Element {
+  const messages = useDiagnosisMessages().finding;
+  return (
+    <div className="finding-procedure">
+      <h3>
+        {label}
+        <Spans text={title} />
+      </h3>
+      <Paragraph sentences={intro.slice(0, 1)} />
+      <details>
+        <summary>{messages.showProcedure(steps.length)}</summary>
+        <div className="finding-details">
+          {intro.length > 1 && <Paragraph sentences={intro.slice(1)} />}
+          <ol>
+            <StepItems steps={steps} />
+          </ol>
+        </div>
+      </details>
+    </div>
+  );
+}
+
 export function Steps({ description }: { readonly description: Description }): JSX.Element {
-  const { check, fix } = useDiagnosisMessages().finding;
+  const messages = useDiagnosisMessages().finding;
+  const { check, fix, procedures } = description;
   return (
     <>
-      <StepList title={check} steps={description.check} />
-      <StepList title={fix} steps={description.fix} />
+      <StepList title={messages.check} steps={check} />
+      <StepList title={messages.fix} steps={fix} />
+      {procedures.map((procedure, index) => (
+        <Procedure
+          key={procedure.id}
+          label={procedures.length > 1 ? messages.alternative(index + 1) : ''}
+          procedure={procedure}
+        />
+      ))}
     </>
   );
 }

@@ -10,7 +10,7 @@ function withEnglishFallback(load: () => Promise<AdviceCatalog>): Promise<Advice
   const advice =
     loading.get(load) ??
     load().then(
-      (translated) => ({ ...ENGLISH_ADVICE, ...translated }),
+      (translated) => ({ ...translated, rules: { ...ENGLISH_ADVICE.rules, ...translated.rules } }),
       () => ENGLISH_ADVICE,
     );
   loading.set(load, advice);

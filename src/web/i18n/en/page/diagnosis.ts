@@ -64,6 +64,8 @@ export const englishDiagnosis = {
     doubt: 'Not certain:',
     check: 'Check',
     fix: 'Fix',
+    alternative: (position: number): string => `Alternative ${position}: `,
+    showProcedure: (steps: number): string => `Show ${steps} steps`,
     warning: 'Risk of data loss:',
     showLines: 'Show lines',
     hideLines: 'Hide lines',

@@ -61,6 +61,8 @@ export const chineseDiagnosis: typeof englishDiagnosis = {
     doubt: '尚不确定：',
     check: '检查',
     fix: '修复',
+    alternative: (position) => `方案 ${position}：`,
+    showProcedure: (steps) => `显示 ${steps} 个步骤`,
     warning: '可能丢失数据：',
     showLines: '显示相关行',
     hideLines: '隐藏相关行',

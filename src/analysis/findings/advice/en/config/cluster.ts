@@ -1,18 +1,15 @@
 /** Advice for configurations whose members start, but do not work together. */
 
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import {
   COMPARE_FILES,
   COMPARE_IDS,
   LIST_SOCKETS,
   REQUEST_PEER_URL,
-  START_OVER,
   UNIT_MAY_SET_IT,
-  UPDATE_PEER_URL,
 } from '#analysis/findings/advice/en/config/shared.ts';
-import { REPLACE_MEMBER } from '#analysis/findings/advice/en/procedures.ts';
 
-export const cluster: AdviceCatalog = {
+export const cluster: RuleAdvice = {
   'config-wrong-scheme': {
     title: [
       '{member} advertises a different scheme than it serves',
@@ -54,7 +51,6 @@ export const cluster: AdviceCatalog = {
       {
         text: 'Use one scheme for all peer URLs, and the same `--initial-cluster` on all members.',
       },
-      UPDATE_PEER_URL,
     ],
   },
   'config-no-peer-tls': {
@@ -87,7 +83,7 @@ export const cluster: AdviceCatalog = {
         'other with `cluster ID mismatch`.',
     ],
     check: [COMPARE_FILES],
-    fix: [{ text: 'Use the same `--initial-cluster-token` on all members.' }, START_OVER],
+    fix: [{ text: 'Use the same `--initial-cluster-token` on all members.' }],
   },
   'config-different-peers': {
     title: [
@@ -107,7 +103,6 @@ export const cluster: AdviceCatalog = {
           'running cluster, use `etcdctl member add` and `--initial-cluster-state=existing` ' +
           'instead.',
       },
-      START_OVER,
     ],
   },
   'config-separate-clusters': {
@@ -128,15 +123,6 @@ export const cluster: AdviceCatalog = {
           'To create one cluster, start all members for the first time with ' +
           '`--initial-cluster={initialCluster}`.',
       },
-      {
-        text:
-          'If they already have data, keep one cluster. Join each other member to it with ' +
-          '`etcdctl member add`, an empty data directory and ' +
-          '`--initial-cluster-state=existing`.',
-        warning:
-          'The keys of the other clusters are lost. Save a snapshot of each, and copy the keys ' +
-          'that you need first.',
-      },
     ],
   },
   'config-force-new-cluster': {
@@ -156,18 +142,15 @@ export const cluster: AdviceCatalog = {
     ],
     fix: [
       {
-        text: 'Remove `--force-new-cluster`. It is meant for a single start during disaster recovery.',
+        text:
+          'Remove `--force-new-cluster`. It is meant for a single start during disaster ' +
+          'recovery.',
       },
       {
         text:
-          'If you used the flag to recover the cluster, keep the data of this member, and add ' +
-          'the other members to it with empty data directories. Take the next steps only if ' +
-          'they kept running without it.',
-        warning:
-          'Keys that were written only to the side that you give up are lost. Save a snapshot ' +
-          'of each side first.',
+          'If you used the flag to recover the cluster, keep the data of this member. If the ' +
+          'others kept running without it, theirs is probably the data to keep.',
       },
-      ...REPLACE_MEMBER,
     ],
   },
   'config-loopback-listener': {
@@ -218,7 +201,6 @@ export const cluster: AdviceCatalog = {
           'Use the machine’s address or the service’s name in `--initial-advertise-peer-urls` ' +
           'and in every member’s `--initial-cluster`.',
       },
-      UPDATE_PEER_URL,
     ],
   },
   'config-unknown-service': {

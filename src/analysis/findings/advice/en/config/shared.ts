@@ -28,19 +28,3 @@ export const LIST_SOCKETS: Step = {
   text: 'List the addresses on which etcd listens.',
   command: 'ss -ltnp | grep etcd',
 };
-
-export const START_OVER: Step = {
-  text:
-    'etcd reads these settings only on the first start. If the member has already ' +
-    'started and does not work with the others, stop it and move its data aside. If they ' +
-    'have a quorum, remove it and add it again before you start it.',
-  command: 'mv {dataDir}/member {dataDir}/member.old',
-  warning:
-    'The member loses its data. Save a snapshot first if clients have written to it, ' +
-    'because separate clusters cannot be merged.',
-};
-
-export const UPDATE_PEER_URL: Step = {
-  text: 'If the cluster has already started, also change the peer URL that it has on record.',
-  command: 'etcdctl --endpoints={otherEndpoints} member update {memberId} --peer-urls={newPeerUrl}',
-};

@@ -1,16 +1,15 @@
 /** Advice for configurations with which a member does not start. */
 
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import {
   COMPARE_FILES,
   EXITS,
   LIST_SOCKETS,
   READ_LOG,
-  START_OVER,
   UNIT_MAY_SET_IT,
 } from '#analysis/findings/advice/en/config/shared.ts';
 
-export const startup: AdviceCatalog = {
+export const startup: RuleAdvice = {
   'config-published-port': {
     title: ['{member} and {peer} both publish port {port}', 'Two containers publish the same port'],
     what: [
@@ -275,10 +274,7 @@ export const startup: AdviceCatalog = {
         'other entries.',
     ],
     check: [COMPARE_FILES],
-    fix: [
-      { text: 'Give each machine the name and URLs from its entry in `--initial-cluster`.' },
-      START_OVER,
-    ],
+    fix: [{ text: 'Give each machine the name and URLs from its entry in `--initial-cluster`.' }],
   },
   'config-nothing-to-join': {
     title: ['Every member is set to join an existing cluster'],

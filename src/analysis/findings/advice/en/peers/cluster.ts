@@ -1,14 +1,26 @@
 /** Advice for a lost quorum, and for members that belong to different clusters. */
 
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  COPY_SURVIVOR_DATABASE,
-  LIST_MEMBERS,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { LIST_MEMBERS } from '#analysis/findings/advice/en/checks.ts';
+import { titles } from '#analysis/findings/advice/titles.ts';
+
+const OLDER_DATA =
+  '{newerMembers} started without data when {olderMembers} already had some, so the older ' +
+  'data is probably on {olderMembers}.';
+
+const CHOOSE_CLUSTER: Step = {
+  text:
+    'etcd cannot merge clusters. Decide whose data to keep, and point all clients at ' +
+    'that cluster.',
+};
 
 const COMPARE_CLUSTER_IDS: Step = {
   text: 'Compare the `cluster_id` that each member reports.',
+  command: 'etcdctl --endpoints={endpoints} endpoint status -w json',
+};
+
+const COMPARE_REVISIONS: Step = {
+  text: 'Compare the `revision` of all members. A new cluster starts at 1.',
   command: 'etcdctl --endpoints={endpoints} endpoint status -w json',
 };
 
@@ -18,22 +30,7 @@ const COMPARE_FLAGS: Step = {
     'effect only on the first start, with an empty data directory.',
 };
 
-const MOVE_DATA_ASIDE: Step = {
-  text: 'Stop etcd on the member that must rejoin, and move its data aside.',
-  command: 'mv {dataDir}/member {dataDir}/member.old',
-  warning:
-    'Any keys that were written only to this member’s cluster are lost. Keep the old ' +
-    'files, and move a separate `--wal-dir` aside too.',
-};
-
-const ADD_TO_KEPT_CLUSTER: Step = {
-  text:
-    'Add it to the cluster that you keep. Then start it with the settings that this ' +
-    'command prints, including `--initial-cluster-state=existing`.',
-  command: 'etcdctl --endpoints={keptEndpoints} member add {member} --peer-urls={peerUrls}',
-};
-
-export const cluster: AdviceCatalog = {
+export const cluster: RuleAdvice = {
   'cluster-id-rejected': {
     title: [
       '{member} belongs to a different cluster than its peers.',
@@ -46,26 +43,16 @@ export const cluster: AdviceCatalog = {
       'A member keeps the ID from its first start. The IDs differ if it was bootstrapped ' +
         'with other settings, was added with `--initial-cluster-state=new`, or has another ' +
         'cluster’s data.',
+      OLDER_DATA,
     ],
     check: [COMPARE_CLUSTER_IDS, COMPARE_FLAGS, LIST_MEMBERS],
     fix: [
-      {
-        text: 'If the requests come from a leftover member of an old cluster, stop that member.',
-      },
+      { text: 'If the requests come from a leftover member of an old cluster, stop that member.' },
       {
         text:
-          'Otherwise decide which cluster has the data to keep, and let the other member join ' +
-          'it again. Correcting the flags alone does not change the ID.',
+          'Otherwise, decide which cluster has the data to keep. Correcting the flags alone ' +
+          'does not change the ID.',
       },
-      {
-        text: 'If the cluster that you keep lists that member, remove it by the ID in that list.',
-        command: 'etcdctl --endpoints={keptEndpoints} member remove {listedMemberId}',
-        warning:
-          'The remaining members must have a quorum. A removed member can never rejoin with ' +
-          'its old data.',
-      },
-      MOVE_DATA_ASIDE,
-      ADD_TO_KEPT_CLUSTER,
     ],
   },
   'clusters-running-apart': {
@@ -74,24 +61,13 @@ export const cluster: AdviceCatalog = {
       'There are {count|cluster|clusters}: {groups}.',
       'Each elects its own leader and stores its own data, so no log shows an error. ' +
         'Clients see different keys depending on the member that they reach.',
+      OLDER_DATA,
     ],
     doubt:
       'This is fine if they are meant to be separate. The `--initial-cluster` setting of ' +
       'each member would settle it.',
     check: [COMPARE_CLUSTER_IDS, COMPARE_FLAGS],
-    fix: [
-      {
-        text:
-          'Point all clients at the cluster that you want to keep. etcd cannot merge clusters, ' +
-          'so save a snapshot of each and copy any keys that you need.',
-        command: 'etcdctl --endpoints={endpoint} snapshot save {newSnapshotFile}',
-      },
-      {
-        text: 'Then move the other members into that cluster, one at a time.',
-      },
-      MOVE_DATA_ASIDE,
-      ADD_TO_KEPT_CLUSTER,
-    ],
+    fix: [CHOOSE_CLUSTER],
   },
   'quorum-lost': {
     title: [
@@ -123,8 +99,44 @@ export const cluster: AdviceCatalog = {
           'cluster recovers automatically once a majority is connected. Members cannot be ' +
           'added or removed until then.',
       },
-      COPY_SURVIVOR_DATABASE,
-      RESTORE_SNAPSHOT,
+    ],
+  },
+  'restarted-alone': {
+    title: titles('{member} lost its data and now runs as a separate, empty cluster.'),
+    what: [
+      'It started without data while its `--initial-cluster` listed only itself, so it ' +
+        'created a new cluster instead of joining the others.',
+      'This start was at {emptyAt} UTC.',
+      'It looks healthy, accepts writes and can even have its old cluster ID, but its ' +
+        'clients see none of the old keys.',
+    ],
+    check: [COMPARE_REVISIONS],
+    fix: [
+      {
+        text:
+          'Stop the clients of this member now, such as the Kubernetes API server on its node. ' +
+          'Correcting the flags does not help, because etcd ignores them once it has data.',
+      },
+    ],
+  },
+  'restarted-empty': {
+    title: titles('{member} started a new, empty cluster after its data was damaged or lost.'),
+    what: [
+      'It found no data and bootstrapped again. It may look healthy, but it has none of ' +
+        'the old keys.',
+      'This start was at {emptyAt} UTC.',
+    ],
+    doubt:
+      'If other members kept their data, it may have received a copy from them. Their logs ' +
+      'would settle it.',
+    check: [COMPARE_REVISIONS],
+    fix: [
+      {
+        text:
+          'If that was not intended, stop its clients now, and keep any old data directory. If ' +
+          'other members still have the data, add their logs to this diagnosis before you ' +
+          'restore anything.',
+      },
     ],
   },
 };

@@ -1,11 +1,7 @@
 /** Advice for peers that cannot be reached. */
 
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  CHECK_HEALTH,
-  CHECK_STATUS,
-  LIST_MEMBERS,
-} from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_HEALTH, CHECK_STATUS, LIST_MEMBERS } from '#analysis/findings/advice/en/checks.ts';
 
 const REPORTERS = '{reporters} could not connect to it.';
 
@@ -35,13 +31,6 @@ const OPEN_PORT: Step = {
     'firewalls, security groups and network policies.',
 };
 
-const UPDATE_URL: Step = {
-  text: 'If a member’s address has changed, update its peer URL. This needs a quorum.',
-  command:
-    'etcdctl --endpoints={otherEndpoints} member update {movedMemberId} ' +
-    '--peer-urls={newPeerUrl}',
-};
-
 const LOOK_UP: Step = {
   text: 'Look up the name on the machine, or in the container, that logs the error.',
   command: 'getent hosts {host}',
@@ -59,7 +48,7 @@ const CHECK_ROUND_TRIP: Step = {
     'the members.',
 };
 
-export const network: AdviceCatalog = {
+export const network: RuleAdvice = {
   'peer-dns': {
     title: [
       'The host name of {member} cannot be resolved by {reporters}.',
@@ -70,7 +59,7 @@ export const network: AdviceCatalog = {
       'In Kubernetes and Docker, a name also disappears while its container is stopped. ' +
       'The peer’s own log would settle it.',
     check: [LOOK_UP, LIST_MEMBERS],
-    fix: [FIX_DNS, UPDATE_URL],
+    fix: [FIX_DNS],
   },
   'peer-no-route': {
     title: ['There is no route between {member} and its peers.', 'There is no route to a peer.'],
@@ -87,7 +76,6 @@ export const network: AdviceCatalog = {
         text: 'Start the machine if it is off.',
       },
       OPEN_PORT,
-      UPDATE_URL,
     ],
   },
   'peer-timeout': {
@@ -109,7 +97,6 @@ export const network: AdviceCatalog = {
       {
         text: 'Repair the link if it is down. The member catches up automatically.',
       },
-      UPDATE_URL,
     ],
   },
   'peer-refused': {
@@ -134,7 +121,6 @@ export const network: AdviceCatalog = {
           'Make `--listen-peer-urls` cover the advertised address and port. Other machines ' +
           'cannot reach `localhost`.',
       },
-      UPDATE_URL,
     ],
   },
   partition: {
@@ -244,10 +230,7 @@ export const network: AdviceCatalog = {
     ],
     fix: [
       { text: 'Start the peer, or repair the network to it. It catches up automatically.' },
-      {
-        text: 'If its machine is gone for good, remove the member and add a new one.',
-        warning: 'A removed member can never rejoin with its old data.',
-      },
+      { text: 'Replace the member only if its machine is gone for good.' },
     ],
   },
   'peer-overloaded': {

@@ -1,7 +1,7 @@
 /** Advice for certificates and TLS handshakes. */
 
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import { LIST_MEMBERS } from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { LIST_MEMBERS } from '#analysis/findings/advice/en/checks.ts';
 
 const COUNT = 'The error occurs {count|time|times}.';
 
@@ -25,7 +25,7 @@ const SHOW_EXTENSIONS: Step = {
   command: 'openssl x509 -in {certFile} -noout -subject -ext subjectAltName,extendedKeyUsage',
 };
 
-export const tls: AdviceCatalog = {
+export const tls: RuleAdvice = {
   'tls-files': {
     title: [
       '{member} cannot load its TLS certificate or key.',
@@ -256,13 +256,6 @@ export const tls: AdviceCatalog = {
     fix: [
       {
         text: 'Use the same scheme on both sides. For `https`, clients also need the CA file.',
-      },
-      {
-        text:
-          'If the member list has an outdated peer URL, update it. Changing ' +
-          '`--initial-cluster` has no effect once a member has data.',
-        command:
-          'etcdctl --endpoints={otherEndpoints} member update {memberId} --peer-urls={newPeerUrl}',
       },
     ],
   },

@@ -1,5 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import { CHECK_OTHERS_HEALTH, LIST_MEMBERS } from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH, LIST_MEMBERS } from '#analysis/findings/advice/en/checks.ts';
 import { RECOVERED, SHOW_SETTINGS } from '#analysis/findings/advice/en/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -15,7 +15,7 @@ const LIST_ALL_MEMBERS: Step = {
     'including this member.',
 };
 
-export const bootstrap: AdviceCatalog = {
+export const bootstrap: RuleAdvice = {
   'start-name-not-listed': {
     title: titles('The name of {member} is missing from `--initial-cluster`.'),
     what: [
@@ -78,15 +78,7 @@ export const bootstrap: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_MEMBERS],
-    fix: [
-      {
-        text:
-          'If this member is not on the list, add it first. In a cluster of one, this stops ' +
-          'writes until the new member runs.',
-        command: 'etcdctl --endpoints={otherEndpoints} member add {member} --peer-urls={peerUrls}',
-      },
-      LIST_ALL_MEMBERS,
-    ],
+    fix: [LIST_ALL_MEMBERS],
   },
   'start-member-urls': {
     title: titles('{member} cannot join, because `--initial-cluster` does not match the cluster.'),
@@ -96,15 +88,7 @@ export const bootstrap: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_MEMBERS],
-    fix: [
-      LIST_ALL_MEMBERS,
-      {
-        text: 'If the cluster has a wrong URL on record for this member, correct it.',
-        command:
-          'etcdctl --endpoints={otherEndpoints} member update {memberId} ' +
-          '--peer-urls={peerUrls}',
-      },
-    ],
+    fix: [LIST_ALL_MEMBERS],
   },
   'start-no-cluster-to-join': {
     title: titles('{member} found no running cluster to join.'),

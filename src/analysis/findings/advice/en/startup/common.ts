@@ -6,6 +6,7 @@ import type { Step } from '#analysis/findings/advice.ts';
 export const RECOVERED = [
   'A later start succeeded at {recoveredAt} UTC, so this may already be fixed.',
   'A later start succeeded (line {recoveredLine}), so this may already be fixed.',
+  'It later started without its data (line {emptyLine}), which does not repair ' + 'anything.',
 ];
 
 export const LIST_FILES: Step = {

@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 import {
   LISTEN_LOCALLY,
   LIST_FLAGS,
@@ -12,7 +12,7 @@ const CORRECT_VALUE: Step = {
     'Correct the value. URLs need a scheme and a port, and sizes are plain numbers of ' + 'bytes.',
 };
 
-export const flags: AdviceCatalog = {
+export const flags: RuleAdvice = {
   'start-unknown-flag': {
     title: titles('{member} was started with a flag that it does not know.'),
     what: [

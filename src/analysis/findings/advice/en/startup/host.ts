@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 import {
   LISTEN_LOCALLY,
   RECOVERED,
@@ -22,7 +22,7 @@ const STOP_LOCK_HOLDER: Step = {
     'the locked files.',
 };
 
-export const host: AdviceCatalog = {
+export const host: RuleAdvice = {
   'port-in-use': {
     title: titles(
       '{member} cannot start, because port {port} is already in use.',

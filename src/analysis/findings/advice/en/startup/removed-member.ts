@@ -1,15 +1,15 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import { JOIN_AS_NEW_MEMBER, LIST_MEMBERS } from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { LIST_MEMBERS } from '#analysis/findings/advice/en/checks.ts';
 import { RECOVERED } from '#analysis/findings/advice/en/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
 const STOP_IF_INTENDED: Step = {
   text:
     'If the removal was intended, stop and disable etcd on that machine. Otherwise, ' +
-    'take the next steps.',
+    'add it again.',
 };
 
-export const removedMember: AdviceCatalog = {
+export const removedMember: RuleAdvice = {
   'removed-member-started': {
     title: titles('{member} was removed from the cluster, but is still being started.'),
     what: [
@@ -28,7 +28,7 @@ export const removedMember: AdviceCatalog = {
           'pod stops.',
       },
     ],
-    fix: [STOP_IF_INTENDED, ...JOIN_AS_NEW_MEMBER],
+    fix: [STOP_IF_INTENDED],
   },
   'removed-member-no-id': {
     title: titles('{member} may have been removed from the cluster.'),
@@ -48,8 +48,7 @@ export const removedMember: AdviceCatalog = {
           'If the member is listed, keep its data. If its data directory has an empty ' +
           '`member_id` file, write the listed ID into it. Then restart the pod.',
       },
-      { text: 'Only if the member is not listed, take the next steps.' },
-      ...JOIN_AS_NEW_MEMBER,
+      { text: 'Only if the member is not listed, add it again.' },
     ],
   },
   'removed-member-rejected': {
@@ -62,6 +61,6 @@ export const removedMember: AdviceCatalog = {
       'These lines are normal for a few seconds after a removal. The log of the removed ' +
       'member would show whether it keeps starting.',
     check: [LIST_MEMBERS],
-    fix: [STOP_IF_INTENDED, ...JOIN_AS_NEW_MEMBER],
+    fix: [STOP_IF_INTENDED],
   },
 };

@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 import { RECOVERED } from '#analysis/findings/advice/en/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -16,7 +16,7 @@ const UPGRADE_IN_STEPS: Step = {
   text: 'Upgrade one minor release at a time, and finish each step on all members.',
 };
 
-export const versions: AdviceCatalog = {
+export const versions: RuleAdvice = {
   'version-downgrade': {
     title: titles('{member} runs a release that is too old for its data.'),
     what: [
@@ -33,12 +33,6 @@ export const versions: AdviceCatalog = {
         text:
           'To downgrade, follow the downgrade guide for that release while the cluster is ' +
           'healthy.',
-      },
-      {
-        text:
-          'If there is no such guide, restore a snapshot from before the upgrade on all ' +
-          'members.',
-        warning: 'Every write made after the snapshot is lost.',
       },
     ],
   },

@@ -1,13 +1,8 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
-import {
-  CHECK_STATUS,
-  COPY_SURVIVOR_DATABASE,
-  LIST_MEMBERS,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
+import { CHECK_STATUS, LIST_MEMBERS } from '#analysis/findings/advice/en/checks.ts';
 import { CHECK_PEER_PORT } from '#analysis/findings/advice/en/status/steps.ts';
 
-export const availability: AdviceCatalog = {
+export const availability: RuleAdvice = {
   'status-member-isolated': {
     title: ['{member} is cut off from the leader.', 'One member is cut off from the leader.'],
     what: [
@@ -71,14 +66,6 @@ export const availability: AdviceCatalog = {
           'Start the new member with that peer URL and `--initial-cluster-state=existing`. ' +
           'Next time, add it with `--learner`.',
       },
-      {
-        text:
-          'If it cannot start, restart one existing member with `--force-new-cluster`. Remove ' +
-          'the flag before its next restart.',
-        warning:
-          'This removes all other members, and loses writes that this member lacks. Stop them ' +
-          'and copy the data directory first.',
-      },
     ],
   },
   'status-no-leader': {
@@ -99,8 +86,6 @@ export const availability: AdviceCatalog = {
           'Start the stopped members with their existing data, and open the peer ports between ' +
           'them. A majority elects a leader automatically.',
       },
-      COPY_SURVIVOR_DATABASE,
-      RESTORE_SNAPSHOT,
     ],
   },
 };

@@ -1,24 +1,25 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
-import { REPLACE_MEMBER } from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import {
   AUTO_COMPACT,
   CHECK_EACH_LIST,
   CHECK_IN_USE,
-  MERGE_CLUSTERS,
-  RECLAIM_SPACE,
+  RAISE_QUOTA,
 } from '#analysis/findings/advice/en/status/steps.ts';
 
-export const data: AdviceCatalog = {
+export const data: RuleAdvice = {
   'status-corrupt-alarm': {
     title: [
-      'The data of {member} differs from that of the other members.',
-      "The members' data differs, and etcd has raised the CORRUPT alarm.",
+      'The members’ data differs, and the CORRUPT alarm names {member}.',
+      'The members’ data differs, and etcd has raised the CORRUPT alarm.',
     ],
     what: [
       'A corruption check found different hashes for the same revision.',
       'While the CORRUPT alarm is active, the cluster rejects writes, but reads can still ' +
         'return wrong data.',
     ],
+    doubt:
+      'The alarm can name a healthy member if the leader is the damaged one. The hashes of ' +
+      'all members would settle it.',
     check: [
       {
         text:
@@ -27,14 +28,7 @@ export const data: AdviceCatalog = {
         command: 'etcdctl --endpoints={endpoints} endpoint hashkv --rev={revision} -w table',
       },
     ],
-    fix: [
-      ...REPLACE_MEMBER,
-      {
-        text: 'When all hashes agree, clear the alarm.',
-        command: 'etcdctl --endpoints={endpoints} alarm disarm',
-        warning: 'If the hashes still differ, clients will read and overwrite wrong data.',
-      },
-    ],
+    fix: [],
   },
   'status-nospace-alarm': {
     title: [
@@ -49,14 +43,7 @@ export const data: AdviceCatalog = {
       'The quota is {quota}.',
     ],
     check: [CHECK_IN_USE],
-    fix: [
-      ...RECLAIM_SPACE,
-      {
-        text: 'When every member is below its quota, clear the alarm.',
-        command: 'etcdctl --endpoints={endpoints} alarm disarm',
-      },
-      AUTO_COMPACT,
-    ],
+    fix: [RAISE_QUOTA, AUTO_COMPACT],
   },
   'status-at-quota': {
     title: [
@@ -78,7 +65,7 @@ export const data: AdviceCatalog = {
       },
       CHECK_IN_USE,
     ],
-    fix: [...RECLAIM_SPACE, AUTO_COMPACT],
+    fix: [RAISE_QUOTA, AUTO_COMPACT],
   },
   'status-separate-clusters': {
     title: [
@@ -95,7 +82,7 @@ export const data: AdviceCatalog = {
       'different clusters, or if the cluster was restored in between. One `endpoint status ' +
       '-w json` for all endpoints would settle it.',
     check: [CHECK_EACH_LIST],
-    fix: [...MERGE_CLUSTERS],
+    fix: [],
   },
   'status-several-leaders': {
     title: [
@@ -111,6 +98,6 @@ export const data: AdviceCatalog = {
       'The leader may have changed while etcdctl ran, or one member may have several ' +
       'addresses. The member list of each endpoint would settle it.',
     check: [CHECK_EACH_LIST],
-    fix: [...MERGE_CLUSTERS],
+    fix: [],
   },
 };

@@ -1,4 +1,4 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import {
   CHECK_DISK_LOAD,
   CHECK_IN_USE,
@@ -6,7 +6,7 @@ import {
   FASTER_DISK,
 } from '#analysis/findings/advice/en/status/steps.ts';
 
-export const progress: AdviceCatalog = {
+export const progress: RuleAdvice = {
   'status-slow-fsync': {
     title: ['The disk of {member} is too slow for the WAL.', 'The disk is too slow for the WAL.'],
     what: [

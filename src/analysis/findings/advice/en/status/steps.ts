@@ -2,28 +2,12 @@
 
 import type { Step } from '#analysis/findings/advice.ts';
 
-export const RECLAIM_SPACE: readonly Step[] = [
-  {
-    text:
-      'Compact the history up to the current revision, which `endpoint status -w json` ' + 'shows.',
-    command: 'etcdctl --endpoints={endpoints} --command-timeout=5m compact --physical {revision}',
-    warning:
-      'Older revisions can no longer be read, and watchers that are behind must start ' +
-      'over. Save a snapshot first.',
-  },
-  {
-    text:
-      'Defragment each member in turn by changing the endpoint, and do the leader last. A ' +
-      'member serves no requests meanwhile, and needs disk space for a second copy of its ' +
-      'data.',
-    command: 'etcdctl --endpoints={endpoint} --command-timeout=5m defrag',
-  },
-  {
-    text:
-      'If the data still does not fit, raise `--quota-backend-bytes` on every member and ' +
-      'restart them one at a time. etcd suggests at most 8 GiB.',
-  },
-];
+export const RAISE_QUOTA: Step = {
+  text:
+    'If the machines have memory and disk space to spare, raise `--quota-backend-bytes` ' +
+    'on every member and restart them one at a time. etcd suggests at most 8 GiB. An ' +
+    'active alarm must still be disarmed.',
+};
 
 export const CHECK_IN_USE: Step = {
   text: 'Compare `dbSize` with `dbSizeInUse`. Defragmentation frees the difference.',
@@ -42,22 +26,6 @@ export const CHECK_EACH_LIST: Step = {
     'everywhere.',
   command: 'etcdctl --endpoints={endpoint} member list -w table',
 };
-
-export const MERGE_CLUSTERS: readonly Step[] = [
-  {
-    text:
-      'Clusters cannot be merged. Save a snapshot of each to a separate file, and choose ' +
-      'the one whose data you keep.',
-    command: 'etcdctl --endpoints={endpoint} snapshot save {newSnapshotFile}',
-  },
-  {
-    text:
-      'One at a time, stop each other member, move its data directory aside and add it to ' +
-      'that cluster. Start it with the settings that this command prints.',
-    command: 'etcdctl --endpoints={keptEndpoint} member add {name} --peer-urls={peerUrls}',
-    warning: 'Keys that exist only in the other clusters are lost. Copy them first.',
-  },
-];
 
 export const CHECK_PEER_PORT: Step = {
   text:

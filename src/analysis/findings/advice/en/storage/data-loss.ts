@@ -1,10 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  CHECK_OTHERS_HEALTH,
-  LIST_MEMBERS,
-  REPLACE_MEMBER,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH, LIST_MEMBERS } from '#analysis/findings/advice/en/checks.ts';
 import { LIST_FILES, RECOVERED } from '#analysis/findings/advice/en/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -21,7 +16,7 @@ const USE_LATEST_DATA: Step = {
     'directory. Do not use an older copy.',
 };
 
-export const dataLoss: AdviceCatalog = {
+export const dataLoss: RuleAdvice = {
   'data-dir-empty': {
     title: titles('{member} came back with an empty data directory.'),
     what: [
@@ -30,7 +25,7 @@ export const dataLoss: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_MOUNT, CHECK_OTHERS_HEALTH],
-    fix: [USE_LATEST_DATA, ...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [USE_LATEST_DATA],
   },
   'data-dir-older': {
     title: titles('{member} has lost log entries that it had acknowledged.'),
@@ -42,7 +37,7 @@ export const dataLoss: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_MOUNT, LIST_FILES, CHECK_OTHERS_HEALTH],
-    fix: [USE_LATEST_DATA, ...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [USE_LATEST_DATA],
   },
   'already-bootstrapped': {
     title: titles('{member} has no data, but the cluster already knows it as a member.'),
@@ -54,7 +49,7 @@ export const dataLoss: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_MOUNT, LIST_MEMBERS],
-    fix: [USE_LATEST_DATA, ...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [USE_LATEST_DATA],
   },
   'files-deleted': {
     title: titles('The data directory of {member} disappeared while it was running.'),
@@ -67,6 +62,6 @@ export const dataLoss: AdviceCatalog = {
       CHECK_MOUNT,
       { text: 'Look for cleanup jobs that cover the directory, especially under `/tmp`.' },
     ],
-    fix: [USE_LATEST_DATA, ...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [USE_LATEST_DATA],
   },
 };

@@ -1,9 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  CHECK_OTHERS_HEALTH,
-  REPLACE_MEMBER,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/en/procedures.ts';
+import type { Advice, RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH } from '#analysis/findings/advice/en/checks.ts';
 import {
   CHECK_KERNEL_LOG,
   LIST_FILES,
@@ -21,7 +17,28 @@ const CHECK_FILE: Step = {
   command: 'bbolt check {dataDir}/member/snap/db',
 };
 
-export const database: AdviceCatalog = {
+const TEMPORARY_COPY: Advice = {
+  title: titles('{member} crashed on a temporary copy of its data.'),
+  what: [
+    'At startup, k3s and RKE2 copy the data directory and run a temporary etcd on the ' +
+      'copy. A copy that is made while etcd is running can be damaged although the ' +
+      'original is intact.',
+    ...RECOVERED,
+  ],
+  doubt:
+    'The original is damaged only if the crash repeats while no other etcd is running on ' +
+    'this machine.',
+  check: [CHECK_KERNEL_LOG],
+  fix: [
+    {
+      text:
+        'Restart the k3s or RKE2 service first. If it crashes again, reboot the machine, ' +
+        'which also stops a leftover etcd pod. If it starts, no repair is needed.',
+    },
+  ],
+};
+
+export const database: RuleAdvice = {
   'db-header': {
     title: titles('The database file of {member} is damaged.'),
     what: [
@@ -30,7 +47,7 @@ export const database: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_FILES, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'db-pages': {
     title: titles('The database file of {member} is damaged.'),
@@ -41,7 +58,7 @@ export const database: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_FILE, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'db-behind-snapshot': {
     title: titles('The database of {member} is missing or older than its last snapshot.'),
@@ -54,7 +71,7 @@ export const database: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_FILES, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'db-fault': {
     title: titles('The database file of {member} is truncated or damaged.'),
@@ -65,7 +82,7 @@ export const database: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_FILE, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'db-crash': {
     title: titles('The database file of {member} is probably damaged.'),
@@ -83,8 +100,6 @@ export const database: AdviceCatalog = {
           'Restart the member. If it runs and `bbolt check` found no errors, no repair is ' +
           'needed.',
       },
-      ...REPLACE_MEMBER,
-      RESTORE_SNAPSHOT,
     ],
   },
   'db-contents': {
@@ -94,11 +109,7 @@ export const database: AdviceCatalog = {
       'Bugs in older releases cause some of these errors too. If the log of the next ' +
       'start shows the same error, the file is damaged.',
     check: [CHECK_FILE, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [
-      { text: 'Install the latest patch release, and restart the member.' },
-      ...REPLACE_MEMBER,
-      RESTORE_SNAPSHOT,
-    ],
+    fix: [{ text: 'Install the latest patch release, and restart the member.' }],
   },
   'db-not-opened': {
     title: titles('{member} cannot open its database file.'),
@@ -114,9 +125,11 @@ export const database: AdviceCatalog = {
     fix: [
       {
         text:
-          'Replace the member or restore a snapshot only after the check has confirmed the ' +
-          'damage.',
+          'Add the log line with the reason to this diagnosis before you replace or restore ' +
+          'anything.',
       },
     ],
   },
+  'db-temporary-copy': TEMPORARY_COPY,
+  'wal-temporary-copy': TEMPORARY_COPY,
 };

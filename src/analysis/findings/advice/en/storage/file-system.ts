@@ -1,9 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  CHECK_OTHERS_HEALTH,
-  REPLACE_MEMBER,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH } from '#analysis/findings/advice/en/checks.ts';
 import { CHECK_KERNEL_LOG, RECOVERED } from '#analysis/findings/advice/en/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -33,7 +29,7 @@ const CHANGE_CONTAINER_OWNER: Step = {
     '`fsGroup` in Kubernetes.',
 };
 
-export const fileSystem: AdviceCatalog = {
+export const fileSystem: RuleAdvice = {
   'disk-full': {
     title: titles('The disk of {member} is full.'),
     what: [
@@ -55,12 +51,6 @@ export const fileSystem: AdviceCatalog = {
           'Do not delete anything under `member/`. The member cannot start without those ' +
           'files.',
       },
-      {
-        text:
-          'If the database is much larger than its data, defragment it. This blocks the ' +
-          'member, and needs room for a second copy.',
-        command: 'etcdctl --endpoints={endpoint} defrag',
-      },
       { text: 'Give etcd its own volume, so that logs and images cannot fill it.' },
     ],
   },
@@ -75,11 +65,9 @@ export const fileSystem: AdviceCatalog = {
     fix: [
       {
         text:
-          'Repair or reattach the storage, then start etcd. Take the next steps only if its ' +
+          'Repair or reattach the storage, then start etcd. Replace the member only if its ' +
           'files turn out to be damaged.',
       },
-      ...REPLACE_MEMBER,
-      RESTORE_SNAPSHOT,
     ],
   },
   'read-only-file-system': {

@@ -1,5 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import { CHECK_STATUS, REPLACE_MEMBER } from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_STATUS } from '#analysis/findings/advice/en/checks.ts';
 import { RECOVERED } from '#analysis/findings/advice/en/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -10,34 +10,41 @@ const COMPARE_HASHES: Step = {
 
 const UPGRADE: Step = {
   text:
-    'Then install the latest patch release, one member at a time. etcd 3.5.0 to 3.5.2 ' +
-    'can become inconsistent after a crash.',
+    'After the repair, install the latest patch release, one member at a time. etcd ' +
+    '3.5.0 to 3.5.2 can become inconsistent after a crash.',
 };
 
-export const inconsistency: AdviceCatalog = {
+const WHICH_MEMBER =
+  'The log shows that members differ, but does not prove which one is damaged. The ' +
+  'hashes of all members would settle it.';
+
+export const inconsistency: RuleAdvice = {
   'inconsistent-at-start': {
-    title: titles('The data of {member} differs from that of its peers.'),
+    title: titles('The data of {member} differs from that of a peer.'),
     what: [
       'At startup, its keys had a different hash than those of a peer at the same ' +
         'revision, so it refused to serve clients.',
-      'If the other members also differ from each other, one of them may be the damaged ' + 'one.',
+      'One damaged peer is enough to stop a healthy member in this way.',
       ...RECOVERED,
     ],
+    doubt: WHICH_MEMBER,
     check: [COMPARE_HASHES, CHECK_STATUS],
-    fix: [...REPLACE_MEMBER, UPGRADE],
+    fix: [UPGRADE],
   },
   'hash-mismatch': {
     title: [
-      'The data of {member} differs from that of the other members.',
+      'The data of the leader, {leader}, differs from that of most members.',
+      'The data of {member} differs from that of the leader.',
       'The members do not all have the same data.',
     ],
     what: [
       'A corruption check found different contents at the same revision.',
       'While the CORRUPT alarm is active, the cluster rejects writes, but reads can still ' +
         'return wrong data.',
-      'The leader compares the others with itself, so it may be the faulty one. Replace ' +
-        'only the member whose hash differs from the majority.',
+      'The leader compares the others with itself, so a damaged leader reports healthy ' +
+        'members.',
     ],
+    doubt: WHICH_MEMBER,
     check: [
       COMPARE_HASHES,
       CHECK_STATUS,
@@ -46,14 +53,6 @@ export const inconsistency: AdviceCatalog = {
         command: 'etcdctl --endpoints={endpoints} alarm list',
       },
     ],
-    fix: [
-      ...REPLACE_MEMBER,
-      {
-        text: 'When the hashes agree, clear the alarm.',
-        command: 'etcdctl --endpoints={endpoints} alarm disarm',
-        warning: 'If you clear it earlier, clients can read wrong data and write it back.',
-      },
-      UPGRADE,
-    ],
+    fix: [UPGRADE],
   },
 };

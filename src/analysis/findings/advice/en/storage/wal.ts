@@ -1,9 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  CHECK_OTHERS_HEALTH,
-  REPLACE_MEMBER,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/en/procedures.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH } from '#analysis/findings/advice/en/checks.ts';
 import {
   CHECK_KERNEL_LOG,
   LIST_FILES,
@@ -15,16 +11,7 @@ const KEEP_THE_WAL =
   'Do not delete or edit WAL files to get the member started: it would forget its ' +
   'votes and the entries that it acknowledged.';
 
-const COPY_DATABASE: Step = {
-  text:
-    'If this is the only member, its database may be intact and newer than your last ' +
-    'backup. With etcd stopped, copy it. Restore the copy in the next step, with ' +
-    '`--skip-hash-check`.',
-  command: 'cp {dataDir}/member/snap/db {newSnapshotFile}',
-  warning: 'The copy lacks the latest writes if they had only reached the WAL.',
-};
-
-export const wal: AdviceCatalog = {
+export const wal: RuleAdvice = {
   'wal-checksum': {
     title: titles('The write-ahead log of {member} is damaged.'),
     what: [
@@ -34,7 +21,7 @@ export const wal: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_FILES, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, COPY_DATABASE, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'wal-record': {
     title: titles('The write-ahead log of {member} is damaged.'),
@@ -51,9 +38,6 @@ export const wal: AdviceCatalog = {
           'If the error is "max entry size limit exceeded", copy the data directory and try ' +
           'the latest patch release, which can repair an incomplete last record.',
       },
-      ...REPLACE_MEMBER,
-      COPY_DATABASE,
-      RESTORE_SNAPSHOT,
     ],
   },
   'snap-file': {
@@ -68,12 +52,8 @@ export const wal: AdviceCatalog = {
     fix: [
       {
         text:
-          'If the member starts, its data needs no repair. Take the next steps only if it ' +
-          'does not.',
+          'If the member starts, its data needs no repair. Replace it only if it ' + 'does not.',
       },
-      ...REPLACE_MEMBER,
-      COPY_DATABASE,
-      RESTORE_SNAPSHOT,
     ],
   },
   'wal-incomplete': {
@@ -90,12 +70,7 @@ export const wal: AdviceCatalog = {
       { text: 'Check that `--wal-dir`, if you use it, has not changed and is mounted.' },
       CHECK_OTHERS_HEALTH,
     ],
-    fix: [
-      { text: 'If files were only moved, stop etcd and put them back.' },
-      ...REPLACE_MEMBER,
-      COPY_DATABASE,
-      RESTORE_SNAPSHOT,
-    ],
+    fix: [{ text: 'If files were only moved, stop etcd and put them back.' }],
   },
   'wal-unreadable': {
     title: titles('The write-ahead log of {member} is damaged.'),
@@ -105,7 +80,7 @@ export const wal: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_FILES, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, COPY_DATABASE, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'wal-truncated': {
     title: titles('The write-ahead log of {member} was cut short.'),
@@ -120,6 +95,6 @@ export const wal: AdviceCatalog = {
       CHECK_KERNEL_LOG,
       CHECK_OTHERS_HEALTH,
     ],
-    fix: [...REPLACE_MEMBER, COPY_DATABASE, RESTORE_SNAPSHOT],
+    fix: [],
   },
 };

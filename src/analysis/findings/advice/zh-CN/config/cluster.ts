@@ -1,18 +1,15 @@
 /** Advice for configurations whose members start, but do not work together. */
 
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import {
   COMPARE_FILES,
   COMPARE_IDS,
   LIST_SOCKETS,
   REQUEST_PEER_URL,
-  START_OVER,
   UNIT_MAY_SET_IT,
-  UPDATE_PEER_URL,
 } from '#analysis/findings/advice/zh-CN/config/shared.ts';
-import { REPLACE_MEMBER } from '#analysis/findings/advice/zh-CN/procedures.ts';
 
-export const cluster: AdviceCatalog = {
+export const cluster: RuleAdvice = {
   'config-wrong-scheme': {
     title: ['{member} 公布的协议与实际监听的协议不一致', '有成员公布的协议与实际监听的协议不一致'],
     what: [
@@ -41,7 +38,6 @@ export const cluster: AdviceCatalog = {
     check: [COMPARE_FILES],
     fix: [
       { text: '让所有 peer URL 使用同一种协议，并在所有成员上使用相同的 `--initial-cluster`。' },
-      UPDATE_PEER_URL,
     ],
   },
   'config-no-peer-tls': {
@@ -64,7 +60,7 @@ export const cluster: AdviceCatalog = {
       '集群 ID 在首次启动时由令牌计算得出，因此它们会以 `cluster ID mismatch` 互相拒绝。',
     ],
     check: [COMPARE_FILES],
-    fix: [{ text: '在所有成员上使用相同的 `--initial-cluster-token`。' }, START_OVER],
+    fix: [{ text: '在所有成员上使用相同的 `--initial-cluster-token`。' }],
   },
   'config-different-peers': {
     title: ['{member} 的 `--initial-cluster` 与 {peer} 不同', '各成员的 `--initial-cluster` 不同'],
@@ -79,7 +75,6 @@ export const cluster: AdviceCatalog = {
           '新建集群时，在所有成员上使用相同的 `--initial-cluster`。如果是扩容运行中的集群，' +
           '请改用 `etcdctl member add` 和 `--initial-cluster-state=existing`。',
       },
-      START_OVER,
     ],
   },
   'config-separate-clusters': {
@@ -92,12 +87,6 @@ export const cluster: AdviceCatalog = {
     check: [COMPARE_IDS],
     fix: [
       { text: '要建立一个集群，请在所有成员首次启动时使用 `--initial-cluster={initialCluster}`。' },
-      {
-        text:
-          '如果它们已经有数据，请保留其中一个集群，再通过 `etcdctl member add`、空的数据目录和 ' +
-          '`--initial-cluster-state=existing` 把其余成员逐个加入。',
-        warning: '其他集群中的键会丢失。请先为每个集群保存快照，并复制需要保留的键。',
-      },
     ],
   },
   'config-force-new-cluster': {
@@ -116,11 +105,9 @@ export const cluster: AdviceCatalog = {
       { text: '删除 `--force-new-cluster`。它只应在灾难恢复时使用一次。' },
       {
         text:
-          '如果用这个参数是为了恢复集群，请保留该成员的数据，让其他成员以空的数据目录加入它。' +
-          '只有当其他成员一直在脱离它运行时，才执行后面的步骤。',
-        warning: '只写入被放弃一方的键都会丢失。请先为双方各保存一份快照。',
+          '如果你是用该参数来恢复集群，请保留该成员的数据。如果其他成员一直在脱离它运行，' +
+          '应保留的多半是它们的数据。',
       },
-      ...REPLACE_MEMBER,
     ],
   },
   'config-loopback-listener': {
@@ -150,7 +137,6 @@ export const cluster: AdviceCatalog = {
           '在 `--initial-advertise-peer-urls` 和每个成员的 `--initial-cluster` ' +
           '中使用机器的地址或服务名。',
       },
-      UPDATE_PEER_URL,
     ],
   },
   'config-unknown-service': {

@@ -28,16 +28,3 @@ export const LIST_SOCKETS: Step = {
   text: '列出 etcd 正在监听的地址。',
   command: 'ss -ltnp | grep etcd',
 };
-
-export const START_OVER: Step = {
-  text:
-    'etcd 只在首次启动时读取这些设置。如果该成员已经启动过，且无法与其他成员协同工作，' +
-    '请停止它并移走它的数据。如果其他成员构成多数派，请先移除并重新添加该成员，再启动它。',
-  command: 'mv {dataDir}/member {dataDir}/member.old',
-  warning: '该成员会丢失数据。如果客户端向它写入过数据，请先保存快照，因为不同的集群无法合并。',
-};
-
-export const UPDATE_PEER_URL: Step = {
-  text: '如果集群已经启动过，还需要修改集群中记录的 peer URL。',
-  command: 'etcdctl --endpoints={otherEndpoints} member update {memberId} --peer-urls={newPeerUrl}',
-};

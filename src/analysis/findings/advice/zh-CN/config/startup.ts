@@ -1,16 +1,15 @@
 /** Advice for configurations with which a member does not start. */
 
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import {
   COMPARE_FILES,
   EXITS,
   LIST_SOCKETS,
   READ_LOG,
-  START_OVER,
   UNIT_MAY_SET_IT,
 } from '#analysis/findings/advice/zh-CN/config/shared.ts';
 
-export const startup: AdviceCatalog = {
+export const startup: RuleAdvice = {
   'config-published-port': {
     title: ['{member} 和 {peer} 都发布了端口 {port}', '两个容器发布了同一个端口'],
     what: [
@@ -207,7 +206,7 @@ export const startup: AdviceCatalog = {
     title: ['有两个成员都叫 {member}', '有两个成员的名称相同'],
     what: ['两者对应 `--initial-cluster` 中的同一个条目，而另有一个条目没有对应的配置。'],
     check: [COMPARE_FILES],
-    fix: [{ text: '让每台机器使用它自己在 `--initial-cluster` 中的名称和 URL。' }, START_OVER],
+    fix: [{ text: '让每台机器使用它自己在 `--initial-cluster` 中的名称和 URL。' }],
   },
   'config-nothing-to-join': {
     title: ['所有成员都被设置为加入现有集群'],

@@ -1,11 +1,11 @@
 /** Advice for peers that cannot be reached. */
 
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 import {
   CHECK_HEALTH,
   CHECK_STATUS,
   LIST_MEMBERS,
-} from '#analysis/findings/advice/zh-CN/procedures.ts';
+} from '#analysis/findings/advice/zh-CN/checks.ts';
 
 const REPORTERS = '{reporters} 无法与它通信。';
 
@@ -30,13 +30,6 @@ const OPEN_PORT: Step = {
   text: '在防火墙、安全组和网络策略中，放行所有成员之间发往对等端口（默认 2380）的 TCP 流量。',
 };
 
-const UPDATE_URL: Step = {
-  text: '如果成员的地址已改变，请更新它的 peer URL。此操作需要多数派可用。',
-  command:
-    'etcdctl --endpoints={otherEndpoints} member update {movedMemberId} ' +
-    '--peer-urls={newPeerUrl}',
-};
-
 const LOOK_UP: Step = {
   text: '在报错的机器或容器中解析该名称。',
   command: 'getent hosts {host}',
@@ -52,7 +45,7 @@ const CHECK_ROUND_TRIP: Step = {
   text: '查看 `etcd_network_peer_round_trip_time_seconds`，并检查成员之间是否丢包。',
 };
 
-export const network: AdviceCatalog = {
+export const network: RuleAdvice = {
   'peer-dns': {
     title: ['{reporters} 无法解析 {member} 的主机名。', '无法解析对等成员的主机名。'],
     what: ['解析 `{host}` 失败，因此无法发起连接。', PEERS, SINCE],
@@ -60,7 +53,7 @@ export const network: AdviceCatalog = {
       '在 Kubernetes 和 Docker 中，容器停止期间其名称同样无法解析。' +
       '查看该对等成员自己的日志即可确定。',
     check: [LOOK_UP, LIST_MEMBERS],
-    fix: [FIX_DNS, UPDATE_URL],
+    fix: [FIX_DNS],
   },
   'peer-no-route': {
     title: ['{member} 与对等成员之间没有可用的路由。', '没有通往对等成员的路由。'],
@@ -72,7 +65,6 @@ export const network: AdviceCatalog = {
         text: '如果机器已关机，请启动它。',
       },
       OPEN_PORT,
-      UPDATE_URL,
     ],
   },
   'peer-timeout': {
@@ -85,7 +77,6 @@ export const network: AdviceCatalog = {
       {
         text: '如果链路中断，请修复它。之后成员会自动追上进度。',
       },
-      UPDATE_URL,
     ],
   },
   'peer-refused': {
@@ -105,7 +96,6 @@ export const network: AdviceCatalog = {
       {
         text: '让 `--listen-peer-urls` 覆盖对外公布的地址和端口。其他机器无法访问 `localhost`。',
       },
-      UPDATE_URL,
     ],
   },
   partition: {
@@ -192,10 +182,7 @@ export const network: AdviceCatalog = {
     ],
     fix: [
       { text: '启动该成员，或修复通往它的网络。它会自动追上进度。' },
-      {
-        text: '如果它的机器已永久丢失，请移除该成员并添加一个新成员。',
-        warning: '被移除的成员永远无法再用旧数据重新加入。',
-      },
+      { text: '只有它的机器已永久丢失时，才替换该成员。' },
     ],
   },
   'peer-overloaded': {

@@ -1,7 +1,7 @@
 /** Advice for certificates and TLS handshakes. */
 
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import { LIST_MEMBERS } from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { LIST_MEMBERS } from '#analysis/findings/advice/zh-CN/checks.ts';
 
 const COUNT = '该错误出现了 {count} 次。';
 
@@ -23,7 +23,7 @@ const SHOW_EXTENSIONS: Step = {
   command: 'openssl x509 -in {certFile} -noout -subject -ext subjectAltName,extendedKeyUsage',
 };
 
-export const tls: AdviceCatalog = {
+export const tls: RuleAdvice = {
   'tls-files': {
     title: ['{member} 无法加载 TLS 证书或私钥。', '无法加载 TLS 证书或私钥。'],
     what: ['`https` URL 需要 PEM 格式的证书以及与之匹配的私钥。', '`{path}` 不存在或不是文件。'],
@@ -202,13 +202,6 @@ export const tls: AdviceCatalog = {
     fix: [
       {
         text: '两端使用相同的协议。使用 `https` 时，客户端还需要 CA 文件。',
-      },
-      {
-        text:
-          '如果成员列表中的 peer URL 已过时，请更新它。成员已有数据后，修改 `--initial-cluster` ' +
-          '不会生效。',
-        command:
-          'etcdctl --endpoints={otherEndpoints} member update {memberId} --peer-urls={newPeerUrl}',
       },
     ],
   },

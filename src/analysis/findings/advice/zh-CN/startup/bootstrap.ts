@@ -1,5 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import { CHECK_OTHERS_HEALTH, LIST_MEMBERS } from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH, LIST_MEMBERS } from '#analysis/findings/advice/zh-CN/checks.ts';
 import { RECOVERED, SHOW_SETTINGS } from '#analysis/findings/advice/zh-CN/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -13,7 +13,7 @@ const LIST_ALL_MEMBERS: Step = {
   text: '让 `--initial-cluster` 与列表中的成员和 peer URL 完全一致，包括该成员自己。',
 };
 
-export const bootstrap: AdviceCatalog = {
+export const bootstrap: RuleAdvice = {
   'start-name-not-listed': {
     title: titles('`--initial-cluster` 中没有 {member} 的名称。'),
     what: [
@@ -68,29 +68,13 @@ export const bootstrap: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_MEMBERS],
-    fix: [
-      {
-        text:
-          '如果列表中没有该成员，请先添加它。对于单成员集群，' +
-          '添加后到新成员运行之前将无法写入。',
-        command: 'etcdctl --endpoints={otherEndpoints} member add {member} --peer-urls={peerUrls}',
-      },
-      LIST_ALL_MEMBERS,
-    ],
+    fix: [LIST_ALL_MEMBERS],
   },
   'start-member-urls': {
     title: titles('{member} 无法加入，因为 `--initial-cluster` 与集群不一致。'),
     what: ['加入集群的成员必须准确列出集群中登记的 peer URL，并且能够解析它们。', ...RECOVERED],
     check: [LIST_MEMBERS],
-    fix: [
-      LIST_ALL_MEMBERS,
-      {
-        text: '如果集群中登记的该成员 URL 有误，请更正它。',
-        command:
-          'etcdctl --endpoints={otherEndpoints} member update {memberId} ' +
-          '--peer-urls={peerUrls}',
-      },
-    ],
+    fix: [LIST_ALL_MEMBERS],
   },
   'start-no-cluster-to-join': {
     title: titles('{member} 没有找到可以加入的集群。'),

@@ -6,6 +6,7 @@ import type { Step } from '#analysis/findings/advice.ts';
 export const RECOVERED = [
   '之后在 {recoveredAt} UTC 启动成功，问题可能已经解决。',
   '之后有一次启动成功（第 {recoveredLine} 行），问题可能已经解决。',
+  '它后来在没有数据的情况下启动过（第 {emptyLine} 行），这并不是修复。',
 ];
 
 export const LIST_FILES: Step = {

@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 import {
   LISTEN_LOCALLY,
   LIST_FLAGS,
@@ -11,7 +11,7 @@ const CORRECT_VALUE: Step = {
   text: '更正该值。URL 必须包含协议和端口，大小必须是以字节为单位的纯数字。',
 };
 
-export const flags: AdviceCatalog = {
+export const flags: RuleAdvice = {
   'start-unknown-flag': {
     title: titles('{member} 启动时带有它不认识的参数。'),
     what: [

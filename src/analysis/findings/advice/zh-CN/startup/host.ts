@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 import {
   LISTEN_LOCALLY,
   RECOVERED,
@@ -17,7 +17,7 @@ const STOP_LOCK_HOLDER: Step = {
   text: '停止那个进程，或者为每个成员指定各自的 `--data-dir`。不要删除被锁定的文件。',
 };
 
-export const host: AdviceCatalog = {
+export const host: RuleAdvice = {
   'port-in-use': {
     title: titles(
       '{member} 无法启动，因为端口 {port} 已被占用。',

@@ -1,4 +1,4 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
 import { RECOVERED } from '#analysis/findings/advice/zh-CN/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -14,7 +14,7 @@ const CHECK_OTHER_VERSIONS: Step = {
 
 const UPGRADE_IN_STEPS: Step = { text: '每次只升级一个次版本，并在所有成员上完成后再继续。' };
 
-export const versions: AdviceCatalog = {
+export const versions: RuleAdvice = {
   'version-downgrade': {
     title: titles('{member} 运行的版本太旧，无法使用现有数据。'),
     what: [
@@ -27,10 +27,6 @@ export const versions: AdviceCatalog = {
     fix: [
       { text: '用集群最近运行的版本启动该成员。它的数据是完好的。' },
       { text: '如需降级，请在集群健康时按该版本的降级指南操作。' },
-      {
-        text: '如果没有降级指南，请在所有成员上恢复升级前的快照。',
-        warning: '快照之后的所有写入都会丢失。',
-      },
     ],
   },
   'version-cannot-join': {

@@ -1,13 +1,8 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
-import {
-  CHECK_STATUS,
-  COPY_SURVIVOR_DATABASE,
-  LIST_MEMBERS,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
+import { CHECK_STATUS, LIST_MEMBERS } from '#analysis/findings/advice/zh-CN/checks.ts';
 import { CHECK_PEER_PORT } from '#analysis/findings/advice/zh-CN/status/steps.ts';
 
-export const availability: AdviceCatalog = {
+export const availability: RuleAdvice = {
   'status-member-isolated': {
     title: ['{member} 与领导者失去了联系。', '有一个成员与领导者失去了联系。'],
     what: [
@@ -67,12 +62,6 @@ export const availability: AdviceCatalog = {
           '用该 peer URL 和 `--initial-cluster-state=existing` 启动新成员。下次请用 `--learner` ' +
           '添加。',
       },
-      {
-        text:
-          '如果它无法启动，请带 `--force-new-cluster` 重启某个现有成员，' +
-          '并在下次重启前删除该参数。',
-        warning: '这会移除所有其他成员，并丢失该成员没有的写入。请先停止它们并备份数据目录。',
-      },
     ],
   },
   'status-no-leader': {
@@ -88,8 +77,6 @@ export const availability: AdviceCatalog = {
       {
         text: '用现有数据启动已停止的成员，并放通它们之间的对等端口。多数派会自动选出领导者。',
       },
-      COPY_SURVIVOR_DATABASE,
-      RESTORE_SNAPSHOT,
     ],
   },
 };

@@ -1,37 +1,29 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
-import { REPLACE_MEMBER } from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import {
   AUTO_COMPACT,
   CHECK_EACH_LIST,
   CHECK_IN_USE,
-  MERGE_CLUSTERS,
-  RECLAIM_SPACE,
+  RAISE_QUOTA,
 } from '#analysis/findings/advice/zh-CN/status/steps.ts';
 
-export const data: AdviceCatalog = {
+export const data: RuleAdvice = {
   'status-corrupt-alarm': {
     title: [
-      '{member} 的数据与其他成员不一致。',
+      '成员之间的数据不一致，CORRUPT 告警指向 {member}。',
       '成员之间的数据不一致，etcd 已触发 CORRUPT 告警。',
     ],
     what: [
       '损坏检查发现同一修订版本的哈希值不同。',
       'CORRUPT 告警生效期间，集群会拒绝写入，但读取仍可能返回错误的数据。',
     ],
+    doubt: '如果受损的是领导者，告警可能指向健康的成员。比较所有成员的哈希值即可确定。',
     check: [
       {
         text: '比较同一修订版本的哈希值。与多数派不同的成员就是受损的成员。',
         command: 'etcdctl --endpoints={endpoints} endpoint hashkv --rev={revision} -w table',
       },
     ],
-    fix: [
-      ...REPLACE_MEMBER,
-      {
-        text: '所有哈希值一致后，解除告警。',
-        command: 'etcdctl --endpoints={endpoints} alarm disarm',
-        warning: '如果哈希值仍不一致，客户端会读到错误的数据并据此写入。',
-      },
-    ],
+    fix: [],
   },
   'status-nospace-alarm': {
     title: [
@@ -45,14 +37,7 @@ export const data: AdviceCatalog = {
       '配额为 {quota}。',
     ],
     check: [CHECK_IN_USE],
-    fix: [
-      ...RECLAIM_SPACE,
-      {
-        text: '每个成员都低于配额后，解除告警。',
-        command: 'etcdctl --endpoints={endpoints} alarm disarm',
-      },
-      AUTO_COMPACT,
-    ],
+    fix: [RAISE_QUOTA, AUTO_COMPACT],
   },
   'status-at-quota': {
     title: ['{member} 的数据库已用掉至少 95% 的配额。', '数据库已用掉至少 95% 的配额。'],
@@ -69,7 +54,7 @@ export const data: AdviceCatalog = {
       },
       CHECK_IN_USE,
     ],
-    fix: [...RECLAIM_SPACE, AUTO_COMPACT],
+    fix: [RAISE_QUOTA, AUTO_COMPACT],
   },
   'status-separate-clusters': {
     title: ['这些成员分属 {count} 个独立的集群。', '这些成员分属不同的集群。'],
@@ -81,7 +66,7 @@ export const data: AdviceCatalog = {
       '这些输出来自不同的命令。如果它们本就针对不同的集群，或者其间恢复过集群，请忽略此项。' +
       '对所有端点运行一次 `endpoint status -w json` 即可确定。',
     check: [CHECK_EACH_LIST],
-    fix: [...MERGE_CLUSTERS],
+    fix: [],
   },
   'status-several-leaders': {
     title: [
@@ -97,6 +82,6 @@ export const data: AdviceCatalog = {
       '也可能是 etcdctl 运行期间领导者发生了变更，或者同一个成员有多个地址。' +
       '查看每个端点的成员列表即可确定。',
     check: [CHECK_EACH_LIST],
-    fix: [...MERGE_CLUSTERS],
+    fix: [],
   },
 };

@@ -1,4 +1,4 @@
-import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
 import {
   CHECK_DISK_LOAD,
   CHECK_IN_USE,
@@ -6,7 +6,7 @@ import {
   FASTER_DISK,
 } from '#analysis/findings/advice/zh-CN/status/steps.ts';
 
-export const progress: AdviceCatalog = {
+export const progress: RuleAdvice = {
   'status-slow-fsync': {
     title: ['{member} 的磁盘写 WAL 太慢。', '磁盘写 WAL 太慢。'],
     what: [

@@ -2,24 +2,12 @@
 
 import type { Step } from '#analysis/findings/advice.ts';
 
-export const RECLAIM_SPACE: readonly Step[] = [
-  {
-    text: '把历史压缩到当前修订版本，该值可用 `endpoint status -w json` 查看。',
-    command: 'etcdctl --endpoints={endpoints} --command-timeout=5m compact --physical {revision}',
-    warning: '更早的修订版本将无法再读取，落后的监听者必须重新开始。请先保存快照。',
-  },
-  {
-    text:
-      '更换端点，逐个对所有成员做碎片整理，领导者放在最后。整理期间该成员不处理请求，' +
-      '磁盘还要能容纳数据的另一份副本。',
-    command: 'etcdctl --endpoints={endpoint} --command-timeout=5m defrag',
-  },
-  {
-    text:
-      '如果数据仍然放不下，请在每个成员上调高 `--quota-backend-bytes`，并逐个重启。etcd ' +
-      '建议不超过 8 GiB。',
-  },
-];
+export const RAISE_QUOTA: Step = {
+  text:
+    '如果机器的内存和磁盘空间有富余，' +
+    '可以调大每个成员的 `--quota-backend-bytes` 并逐个重启。etcd 建议不超过 8 GiB。' +
+    '已触发的告警仍需手动解除。',
+};
 
 export const CHECK_IN_USE: Step = {
   text: '比较 `dbSize` 和 `dbSizeInUse`，两者之差就是碎片整理能释放的空间。',
@@ -35,18 +23,6 @@ export const CHECK_EACH_LIST: Step = {
   text: '分别向每个端点查询成员列表。同一个集群在各处给出的列表相同。',
   command: 'etcdctl --endpoints={endpoint} member list -w table',
 };
-
-export const MERGE_CLUSTERS: readonly Step[] = [
-  {
-    text: '集群无法合并。请把每个集群的快照保存到不同的文件，再选定要保留哪一个的数据。',
-    command: 'etcdctl --endpoints={endpoint} snapshot save {newSnapshotFile}',
-  },
-  {
-    text: '逐个停止其余成员，移走其数据目录，再把它加入该集群，然后用这条命令输出的设置启动它。',
-    command: 'etcdctl --endpoints={keptEndpoint} member add {name} --peer-urls={peerUrls}',
-    warning: '只存在于其他集群中的键会丢失，请先把它们复制出来。',
-  },
-];
 
 export const CHECK_PEER_PORT: Step = {
   text:

@@ -1,10 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  CHECK_OTHERS_HEALTH,
-  LIST_MEMBERS,
-  REPLACE_MEMBER,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH, LIST_MEMBERS } from '#analysis/findings/advice/zh-CN/checks.ts';
 import { LIST_FILES, RECOVERED } from '#analysis/findings/advice/zh-CN/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -17,7 +12,7 @@ const USE_LATEST_DATA: Step = {
   text: '如果最新的数据目录还在，请停止 etcd，再用该目录启动。不要使用较旧的副本。',
 };
 
-export const dataLoss: AdviceCatalog = {
+export const dataLoss: RuleAdvice = {
   'data-dir-empty': {
     title: titles('{member} 重新启动时，数据目录是空的。'),
     what: [
@@ -26,7 +21,7 @@ export const dataLoss: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_MOUNT, CHECK_OTHERS_HEALTH],
-    fix: [USE_LATEST_DATA, ...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [USE_LATEST_DATA],
   },
   'data-dir-older': {
     title: titles('{member} 丢失了已经确认过的日志条目。'),
@@ -36,7 +31,7 @@ export const dataLoss: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_MOUNT, LIST_FILES, CHECK_OTHERS_HEALTH],
-    fix: [USE_LATEST_DATA, ...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [USE_LATEST_DATA],
   },
   'already-bootstrapped': {
     title: titles('{member} 没有数据，但集群中已经登记了这个成员。'),
@@ -47,7 +42,7 @@ export const dataLoss: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_MOUNT, LIST_MEMBERS],
-    fix: [USE_LATEST_DATA, ...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [USE_LATEST_DATA],
   },
   'files-deleted': {
     title: titles('{member} 的数据目录在运行期间消失了。'),
@@ -56,6 +51,6 @@ export const dataLoss: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_MOUNT, { text: '检查是否有清理任务涉及该目录，尤其是位于 `/tmp` 下时。' }],
-    fix: [USE_LATEST_DATA, ...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [USE_LATEST_DATA],
   },
 };

@@ -1,9 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  CHECK_OTHERS_HEALTH,
-  REPLACE_MEMBER,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { Advice, RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH } from '#analysis/findings/advice/zh-CN/checks.ts';
 import {
   CHECK_KERNEL_LOG,
   LIST_FILES,
@@ -19,7 +15,25 @@ const CHECK_FILE: Step = {
   command: 'bbolt check {dataDir}/member/snap/db',
 };
 
-export const database: AdviceCatalog = {
+const TEMPORARY_COPY: Advice = {
+  title: titles('{member} 在数据的临时副本上崩溃了。'),
+  what: [
+    'k3s 和 RKE2 启动时会复制数据目录，并在副本上运行一个临时的 etcd。' +
+      '如果复制时 etcd 正在运行，即使原数据完好，副本也可能损坏。',
+    ...RECOVERED,
+  ],
+  doubt: '只有在这台机器上没有其他 etcd 运行时仍然崩溃，才说明原数据已损坏。',
+  check: [CHECK_KERNEL_LOG],
+  fix: [
+    {
+      text:
+        '请先重启 k3s 或 RKE2 服务。如果再次崩溃，请重启机器，这也会停止遗留的 etcd Pod。' +
+        '只要能启动，就不需要修复。',
+    },
+  ],
+};
+
+export const database: RuleAdvice = {
   'db-header': {
     title: titles('{member} 的数据库文件已损坏。'),
     what: [
@@ -28,7 +42,7 @@ export const database: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_FILES, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'db-pages': {
     title: titles('{member} 的数据库文件已损坏。'),
@@ -38,7 +52,7 @@ export const database: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_FILE, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'db-behind-snapshot': {
     title: titles('{member} 的数据库缺失，或者比它最近的快照还旧。'),
@@ -49,7 +63,7 @@ export const database: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_FILES, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'db-fault': {
     title: titles('{member} 的数据库文件被截断或已损坏。'),
@@ -59,7 +73,7 @@ export const database: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [CHECK_FILE, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'db-crash': {
     title: titles('{member} 的数据库文件很可能已损坏。'),
@@ -68,11 +82,7 @@ export const database: AdviceCatalog = {
       '程序缺陷或内存故障也会导致同样的崩溃。如果下一次启动的日志中出现相同的堆栈，' +
       '就说明文件已损坏。',
     check: [CHECK_FILE, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [
-      { text: '重启该成员。如果能正常运行，且 `bbolt check` 没有报错，就不需要修复。' },
-      ...REPLACE_MEMBER,
-      RESTORE_SNAPSHOT,
-    ],
+    fix: [{ text: '重启该成员。如果能正常运行，且 `bbolt check` 没有报错，就不需要修复。' }],
   },
   'db-contents': {
     title: titles('{member} 的数据库文件很可能已损坏。'),
@@ -81,7 +91,7 @@ export const database: AdviceCatalog = {
       '旧版本的缺陷也会导致其中一些错误。如果下一次启动的日志中出现相同的错误，' +
       '就说明文件已损坏。',
     check: [CHECK_FILE, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [{ text: '安装最新的补丁版本，再重启该成员。' }, ...REPLACE_MEMBER, RESTORE_SNAPSHOT],
+    fix: [{ text: '安装最新的补丁版本，再重启该成员。' }],
   },
   'db-not-opened': {
     title: titles('{member} 无法打开数据库文件。'),
@@ -90,6 +100,8 @@ export const database: AdviceCatalog = {
       '权限错误或内存不足也会导致同样的 panic。请补充它前面的那行日志，其中的 `error` ' +
       '字段给出了原因。',
     check: [LIST_FILES, CHECK_FILE],
-    fix: [{ text: '只有在检查确认文件损坏后，才替换成员或恢复快照。' }],
+    fix: [{ text: '在替换成员或恢复快照之前，请先把写明原因的那行日志加入诊断。' }],
   },
+  'db-temporary-copy': TEMPORARY_COPY,
+  'wal-temporary-copy': TEMPORARY_COPY,
 };

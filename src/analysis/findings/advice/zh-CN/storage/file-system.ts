@@ -1,9 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  CHECK_OTHERS_HEALTH,
-  REPLACE_MEMBER,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH } from '#analysis/findings/advice/zh-CN/checks.ts';
 import { CHECK_KERNEL_LOG, RECOVERED } from '#analysis/findings/advice/zh-CN/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -33,7 +29,7 @@ const CHANGE_CONTAINER_OWNER: Step = {
     '`fsGroup`。',
 };
 
-export const fileSystem: AdviceCatalog = {
+export const fileSystem: RuleAdvice = {
   'disk-full': {
     title: titles('{member} 的磁盘已满。'),
     what: [
@@ -50,12 +46,6 @@ export const fileSystem: AdviceCatalog = {
         text: '扩容该卷或移走其他文件，再启动 etcd。每个新的 WAL 文件需要 64 MB。',
         warning: '不要删除 `member/` 下的任何文件，缺少它们该成员就无法启动。',
       },
-      {
-        text:
-          '如果数据库远大于实际数据，可以整理碎片。整理期间该成员会阻塞，' +
-          '并且需要能容纳一份副本的空间。',
-        command: 'etcdctl --endpoints={endpoint} defrag',
-      },
       { text: '为 etcd 使用独立的卷，避免被日志和镜像占满。' },
     ],
   },
@@ -63,11 +53,7 @@ export const fileSystem: AdviceCatalog = {
     title: titles('{member} 的存储返回了 I/O 错误。'),
     what: ['操作系统无法读写文件。磁盘、文件系统或者与网络存储的连接出现了故障。', ...RECOVERED],
     check: [CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [
-      { text: '修复或重新挂载存储，再启动 etcd。只有发现文件损坏时，才执行后面的步骤。' },
-      ...REPLACE_MEMBER,
-      RESTORE_SNAPSHOT,
-    ],
+    fix: [{ text: '修复或重新挂载存储，再启动 etcd。只有发现文件损坏时，才替换该成员。' }],
   },
   'read-only-file-system': {
     title: titles('{member} 无法写入，因为文件系统是只读的。'),

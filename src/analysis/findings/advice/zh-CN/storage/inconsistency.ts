@@ -1,5 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import { CHECK_STATUS, REPLACE_MEMBER } from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { RuleAdvice, Step } from '#analysis/findings/advice.ts';
+import { CHECK_STATUS } from '#analysis/findings/advice/zh-CN/checks.ts';
 import { RECOVERED } from '#analysis/findings/advice/zh-CN/startup/common.ts';
 import { titles } from '#analysis/findings/advice/titles.ts';
 
@@ -9,28 +9,37 @@ const COMPARE_HASHES: Step = {
 };
 
 const UPGRADE: Step = {
-  text: '之后逐个成员安装最新的补丁版本。etcd 3.5.0 至 3.5.2 在崩溃后可能出现数据不一致。',
+  text:
+    '修复之后，逐个成员安装最新的补丁版本。' + 'etcd 3.5.0 至 3.5.2 在崩溃后可能出现数据不一致。',
 };
 
-export const inconsistency: AdviceCatalog = {
+const WHICH_MEMBER =
+  '日志表明成员之间存在差异，但无法证实受损的是哪一个。比较所有成员的哈希值即可确定。';
+
+export const inconsistency: RuleAdvice = {
   'inconsistent-at-start': {
-    title: titles('{member} 的数据与其他成员不一致。'),
+    title: titles('{member} 的数据与另一个成员不一致。'),
     what: [
-      '启动时，它的键在同一修订版本上的哈希值与另一个成员不同，' + '因此它拒绝为客户端提供服务。',
-      '如果其他成员之间也不一致，出问题的可能是它们中的一个。',
+      '启动时，它的键在同一修订版本上的哈希值与另一个成员不同，因此它拒绝为客户端提供服务。',
+      '只要有一个成员受损，健康的成员也会因此无法启动。',
       ...RECOVERED,
     ],
+    doubt: WHICH_MEMBER,
     check: [COMPARE_HASHES, CHECK_STATUS],
-    fix: [...REPLACE_MEMBER, UPGRADE],
+    fix: [UPGRADE],
   },
   'hash-mismatch': {
-    title: ['{member} 的数据与其他成员不一致。', '各成员的数据不一致。'],
+    title: [
+      '领导者 {leader} 的数据与多数派不一致。',
+      '{member} 的数据与领导者不一致。',
+      '各成员的数据不一致。',
+    ],
     what: [
       '数据损坏检查发现，同一修订版本上的内容不同。',
       'CORRUPT 告警生效期间，集群会拒绝写入，但读取仍可能返回错误的数据。',
-      '领导者是拿其他成员与自己比较，因此出问题的也可能是领导者。' +
-        '只替换哈希值与多数派不同的那个成员。',
+      '领导者是拿其他成员与自己比较，因此受损的领导者会报告健康的成员。',
     ],
+    doubt: WHICH_MEMBER,
     check: [
       COMPARE_HASHES,
       CHECK_STATUS,
@@ -39,14 +48,6 @@ export const inconsistency: AdviceCatalog = {
         command: 'etcdctl --endpoints={endpoints} alarm list',
       },
     ],
-    fix: [
-      ...REPLACE_MEMBER,
-      {
-        text: '哈希值一致后，解除告警。',
-        command: 'etcdctl --endpoints={endpoints} alarm disarm',
-        warning: '如果提前解除，客户端可能读到错误的数据并把它写回。',
-      },
-      UPGRADE,
-    ],
+    fix: [UPGRADE],
   },
 };

@@ -1,9 +1,5 @@
-import type { AdviceCatalog, Step } from '#analysis/findings/advice.ts';
-import {
-  CHECK_OTHERS_HEALTH,
-  REPLACE_MEMBER,
-  RESTORE_SNAPSHOT,
-} from '#analysis/findings/advice/zh-CN/procedures.ts';
+import type { RuleAdvice } from '#analysis/findings/advice.ts';
+import { CHECK_OTHERS_HEALTH } from '#analysis/findings/advice/zh-CN/checks.ts';
 import {
   CHECK_KERNEL_LOG,
   LIST_FILES,
@@ -14,15 +10,7 @@ import { titles } from '#analysis/findings/advice/titles.ts';
 const KEEP_THE_WAL =
   '不要为了启动而删除或修改 WAL 文件，否则该成员会忘记自己投过的票和确认过的条目。';
 
-const COPY_DATABASE: Step = {
-  text:
-    '如果这是唯一的成员，它的数据库可能仍然完好，而且比最近的备份更新。请停止 etcd ' +
-    '后复制数据库，并在下一步加上 `--skip-hash-check` 恢复这份副本。',
-  command: 'cp {dataDir}/member/snap/db {newSnapshotFile}',
-  warning: '副本不包含只写入了 WAL 的最新数据。',
-};
-
-export const wal: AdviceCatalog = {
+export const wal: RuleAdvice = {
   'wal-checksum': {
     title: titles('{member} 的预写日志（WAL）已损坏。'),
     what: [
@@ -31,7 +19,7 @@ export const wal: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_FILES, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, COPY_DATABASE, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'wal-record': {
     title: titles('{member} 的预写日志（WAL）已损坏。'),
@@ -47,9 +35,6 @@ export const wal: AdviceCatalog = {
           '如果错误是“max entry size limit exceeded”，请先复制数据目录，再尝试最新的补丁版本，' +
           '它能修复不完整的最后一条记录。',
       },
-      ...REPLACE_MEMBER,
-      COPY_DATABASE,
-      RESTORE_SNAPSHOT,
     ],
   },
   'snap-file': {
@@ -60,12 +45,7 @@ export const wal: AdviceCatalog = {
       ...RECOVERED,
     ],
     check: [LIST_FILES, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [
-      { text: '如果该成员能够启动，数据就不需要修复。只有无法启动时，才执行后面的步骤。' },
-      ...REPLACE_MEMBER,
-      COPY_DATABASE,
-      RESTORE_SNAPSHOT,
-    ],
+    fix: [{ text: '如果该成员能够启动，数据就不需要修复。只有无法启动时，才替换它。' }],
   },
   'wal-incomplete': {
     title: titles('{member} 的预写日志（WAL）缺少一部分。'),
@@ -79,18 +59,13 @@ export const wal: AdviceCatalog = {
       { text: '如果使用了 `--wal-dir`，确认它没有改变并且已挂载。' },
       CHECK_OTHERS_HEALTH,
     ],
-    fix: [
-      { text: '如果文件只是被移走了，请停止 etcd 并把它们放回原处。' },
-      ...REPLACE_MEMBER,
-      COPY_DATABASE,
-      RESTORE_SNAPSHOT,
-    ],
+    fix: [{ text: '如果文件只是被移走了，请停止 etcd 并把它们放回原处。' }],
   },
   'wal-unreadable': {
     title: titles('{member} 的预写日志（WAL）已损坏。'),
     what: ['etcd 既无法读取也无法修复 WAL，因此拒绝启动。', KEEP_THE_WAL, ...RECOVERED],
     check: [LIST_FILES, CHECK_KERNEL_LOG, CHECK_OTHERS_HEALTH],
-    fix: [...REPLACE_MEMBER, COPY_DATABASE, RESTORE_SNAPSHOT],
+    fix: [],
   },
   'wal-truncated': {
     title: titles('{member} 的预写日志（WAL）被截断了。'),
@@ -104,6 +79,6 @@ export const wal: AdviceCatalog = {
       CHECK_KERNEL_LOG,
       CHECK_OTHERS_HEALTH,
     ],
-    fix: [...REPLACE_MEMBER, COPY_DATABASE, RESTORE_SNAPSHOT],
+    fix: [],
   },
 };

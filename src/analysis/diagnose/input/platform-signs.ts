@@ -1,0 +1,38 @@
+/** Finds the paths and program names that show what runs etcd. */
+
+import type { Platform } from '#analysis/findings/setup.ts';
+
+const SIGNS: readonly (readonly [Platform, RegExp])[] = [
+  ['rke2', /\/rancher\/rke2\/|\brke2\[\d+\]:|\brke2-server\b/],
+  ['k3s', /\/rancher\/k3s\/|\/server\/db\/etcd-tmp\b|\bk3s\[\d+\]:|\bk3s\.service\b/],
+  ['talos', /\/system\/secrets\/etcd\/|\btalosctl |\[talos\]/],
+  ['openshift', /\bopenshift-etcd\b|\/etc\/kubernetes\/static-pod-(?:certs|resources)\//],
+  // k0s, MicroK8s, kOps and RKE
+  [
+    'controller',
+    /\/var\/lib\/k0s\/|\bk0s\[\d+\]:|\bmicrok8s[./]|\/pki\/etcd-manager|\/mnt\/master-vol|\/var\/lib\/rancher\/etcd\b/,
+  ],
+  [
+    'kubeadm',
+    /\/etc\/kubernetes\/(?:pki\/etcd\/|manifests\/etcd)|kubeadm\.kubernetes\.io\/etcd|\/minikube\/certs\/etcd\//,
+  ],
+  ['systemd', /\betcd\[\d+\]: |\betcd[\w@-]{0,40}\.service\b|^ExecStart=\S{0,200}\/etcd\b/m],
+  // goreman's prefix, which would otherwise pass for that of Compose
+  ['unknown', /^\d\d:\d\d:\d\d {1,40}[\w.-]{2,100} {1,40}\| /m],
+];
+
+export interface PlatformSigns {
+  /** The more specific platform comes first. */
+  readonly platforms: readonly Platform[];
+  /** The systemd units that are named after etcd. */
+  readonly units: readonly string[];
+}
+
+export const findPlatformSigns = (texts: readonly string[]): PlatformSigns => ({
+  platforms: SIGNS.flatMap(([name, sign]) => (texts.some((text) => sign.test(text)) ? [name] : [])),
+  units: [
+    ...new Set(
+      texts.flatMap((text) => text.match(/(?<![\w.-])etcd[\w@-]{0,40}(?=\.service\b)/g) ?? []),
+    ),
+  ],
+});

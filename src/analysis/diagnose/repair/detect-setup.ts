@@ -1,0 +1,81 @@
+/** Works out how the cluster is run. */
+
+import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import type { KnownMember, Values } from '#analysis/findings/diagnosis.ts';
+import { isManaged, releaseOrder, type Platform, type Setup } from '#analysis/findings/setup.ts';
+
+/** The address of a pod behind a headless Service. */
+const POD_ADDRESS = /\.svc[.:]|-headless[.:]/;
+
+export const hasFormat = ({ files }: Facts, ...names: readonly string[]): boolean =>
+  files.some(({ formats }) => formats.some((format) => names.includes(format)));
+
+function detectPlatform(facts: Facts): Platform {
+  const { signs, configured, members } = facts;
+  const managed = signs.platforms.find(isManaged);
+  if (managed !== undefined) return managed;
+  const isStatefulSet =
+    configured.some(({ process }) => process.statefulSet !== undefined) ||
+    members.some(({ peerUrls }) => peerUrls.some((url) => POD_ADDRESS.test(url)));
+  if (isStatefulSet) return 'controller';
+  const compose = hasFormat(facts, 'Compose', 'Docker Compose') ? (['compose'] as const) : [];
+  // With conflicting signs, such as a systemd unit that uses kubeadm's certificates, do not guess.
+  const [only = 'unknown', other] = [...signs.platforms, ...compose];
+  return other === undefined ? only : 'unknown';
+}
+
+function detectTls({ members }: Facts, platform: Platform): Setup['tls'] {
+  const urls = members.flatMap(({ clientUrls }) => clientUrls.slice(0, 1));
+  const hasCertificate = members.some(({ flags }) => flags['cert-file'] !== undefined);
+  const isAlwaysSecure = ['kubeadm', 'k3s', 'rke2'].includes(platform);
+  const isSecure =
+    urls.length > 0
+      ? urls.some((url) => url.startsWith('https:'))
+      : hasCertificate || isAlwaysSecure;
+  if (!isSecure) return 'none';
+  // etcd asks for a client certificate whenever it has a CA.
+  const hasCa = members.some(({ flags }) => flags['trusted-ca-file'] !== undefined);
+  return hasCertificate && !hasCa ? 'server' : 'mutual';
+}
+
+/** Returns the WAL directory of a member, unless it moves with the `member` directory. */
+export function separateWalDir({ flags }: KnownMember): string | undefined {
+  const path = flags['wal-dir']?.replace(/\/$/, '');
+  return path === '' || path?.endsWith('/member/wal') === true ? undefined : path;
+}
+
+export function detectSetup(facts: Facts): Setup {
+  const { members, files, configured, status } = facts;
+  const platform = detectPlatform(facts);
+  const [version] = [...members, ...files, ...configured]
+    .flatMap((one) => (Number.isNaN(releaseOrder(one.version)) ? [] : (one.version ?? [])))
+    .toSorted((a, b) => releaseOrder(a) - releaseOrder(b));
+  return {
+    platform,
+    version,
+    tls: detectTls(facts, platform),
+    hasWalDir: members.some((member) => separateWalDir(member) !== undefined),
+    isOnlyMember: members.length === 1 && status.memberLists.at(-1)?.length === 1,
+  };
+}
+
+const rancherFiles = (program: string): string[] =>
+  ['server-ca.crt', 'client.crt', 'client.key'].map(
+    (file) => `/var/lib/rancher/${program}/server/tls/etcd/${file}`,
+  );
+
+const CLIENT_FILES: Partial<Record<Platform, readonly string[]>> = {
+  k3s: rancherFiles('k3s'),
+  rke2: rancherFiles('rke2'),
+  kubeadm: ['ca.crt', 'server.crt', 'server.key'].map((file) => `/etc/kubernetes/pki/etcd/${file}`),
+};
+
+/** Returns the files with which etcdctl can connect from a member's machine. */
+export function clientFiles(members: readonly KnownMember[], { platform }: Setup): Values {
+  const flags = members.find((one) => one.flags['cert-file'] !== undefined)?.flags;
+  const [clientCaFile, clientCertFile, clientKeyFile] =
+    flags === undefined
+      ? (CLIENT_FILES[platform] ?? [])
+      : [flags['trusted-ca-file'], flags['cert-file'], flags['key-file']];
+  return { clientCaFile, clientCertFile, clientKeyFile };
+}

@@ -1,0 +1,100 @@
+/** Members that had data, and then created a new cluster. etcd logs no error for this. */
+
+import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { MEMBER_ADDED, MEMBER_START } from '#analysis/diagnose/facts/identifying-messages.ts';
+import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import {
+  emptyStartOf,
+  isAfter,
+  latest,
+  SERVING,
+  STARTED_ALONE,
+  type Start,
+} from '#analysis/diagnose/facts/starts.ts';
+import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
+import { quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
+
+/** etcdserver/server.go and rafthttp/http.go: a member of the same cluster that this one lacks. */
+const UNKNOWN_PEER: LogMessage = {
+  pattern:
+    /^rejected Raft message to mismatch member|^failed to find (?:remote peer|member [\da-f]+) in cluster/,
+};
+
+/** Returns the lines with which the writer of a start records other members. */
+function peersOf(facts: Facts, start: Occurrence): Occurrence[] {
+  const id = start.writerId ?? start.values.selfId;
+  return facts
+    .occurrences(MEMBER_ADDED)
+    .filter(({ member, values }) => member === start.member && (values.peerId ?? id) !== id);
+}
+
+/** Returns lines which show that a cluster of one has other members that it no longer knows. */
+function signsOfPeers(facts: Facts, { line, isAlone }: Start): Occurrence[] {
+  if (!isAlone) return [];
+  const peers = peersOf(facts, line);
+  if (peers.some((one) => isAfter(one, line))) return [];
+  const contacts = facts
+    .occurrences(UNKNOWN_PEER)
+    .filter((one) => one.member === line.member && isAfter(one, line));
+  return contacts.length > 0 ? contacts : peers;
+}
+
+function emptyStarts(facts: Facts): Start[] {
+  const writers = new Set(facts.occurrences(MEMBER_START).map(({ member }) => member));
+  const serving = facts.occurrences(SERVING);
+  return [...writers]
+    .flatMap((member) => emptyStartOf(facts, member) ?? [])
+    .filter(
+      ({ kind, line }) =>
+        kind === 'bootstrap' &&
+        serving.some((one) => one.member === line.member && isAfter(one, line)),
+    );
+}
+
+const report = ({ line }: Start, signs: readonly Occurrence[]): Detection => ({
+  member: line.member,
+  evidence: [...quote([line]), ...quote(signs)],
+  values: { emptyAt: clockTime(line.time) },
+  until: Infinity,
+});
+
+/** @param damageRules the rules that show that a member's data was damaged or lost */
+export function restartedEmptyRules(damageRules: readonly Rule[]): Rule[] {
+  function detectEmpty(facts: Facts): Detection[] {
+    const starts = emptyStarts(facts).filter((start) => signsOfPeers(facts, start).length === 0);
+    if (starts.length === 0) return [];
+    const errors = damageRules
+      .flatMap((rule) => rule.detect(facts))
+      .flatMap((one) => one.errors ?? []);
+    return starts.flatMap((start) => {
+      const { line, isAlone } = start;
+      const error = latest(
+        errors.filter((one) => one.member === line.member && isAfter(line, one)),
+      );
+      if (error === undefined) return [];
+      // Among peers that kept their data, an empty member may have received a copy.
+      const others = facts.members.filter(({ name, hasLog }) => hasLog && name !== line.member);
+      const areAllEmpty = others.every(({ name }) =>
+        starts.some((one) => one.line.member === name && isAfter(one.line, error)),
+      );
+      if (!isAlone && !areAllEmpty) return [];
+      const isCertain = isAlone
+        ? !peersOf(facts, line).some((one) => isAfter(one, line))
+        : others.length > 0;
+      return [{ ...report(start, []), isCertain }];
+    });
+  }
+  return [
+    {
+      id: 'restarted-alone',
+      cause: 'separate-clusters',
+      messages: [UNKNOWN_PEER, SERVING, STARTED_ALONE],
+      detect: (facts) =>
+        emptyStarts(facts).flatMap((start) => {
+          const signs = signsOfPeers(facts, start);
+          return signs.length === 0 ? [] : [report(start, signs)];
+        }),
+    },
+    { id: 'restarted-empty', cause: 'data-lost', messages: [], detect: detectEmpty },
+  ];
+}

@@ -1,0 +1,43 @@
+/** Turns the templates of shell commands into lines that can be pasted. */
+
+import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
+import { isBefore } from '#analysis/findings/setup.ts';
+import { quoteWord } from '#base/text/shell-quote.ts';
+
+export const PLACEHOLDER = /\{([a-z][A-Za-z]*)(?:\|([^|{}]+)\|([^|{}]+))?\}/g;
+
+export const placeholdersIn = (template: string): string[] =>
+  [...template.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
+
+/** A shell reads this as input from a missing file, and does not run the command. */
+export const unknown = (name: string): string =>
+  `<${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}>`;
+
+/** Quotes each value, because users paste these commands into a root shell. */
+const fill = (template: string, values: Values): string =>
+  template.replaceAll(PLACEHOLDER, (_, name: string) => {
+    const value = values[name];
+    return value === undefined ? unknown(name) : quoteWord(`${value}`);
+  });
+
+/** A request to a client port, up to the place for its TLS flags. */
+const CLIENT_REQUEST = /^etcdctl --endpoints=\S+|^curl(?= (?:-s )?\{endpoint\})/;
+
+function tlsFlags(template: string, { setup, values }: Finding): string {
+  if (setup.tls === 'none' || template.includes('--cacert')) return '';
+  const flags = ['--cacert={clientCaFile}', '--cert={clientCertFile}', '--key={clientKeyFile}'];
+  const needed = flags.slice(0, setup.tls === 'mutual' ? 3 : 1).join(' ');
+  return ` ${fill(template.startsWith('curl') ? needed.replaceAll('=', ' ') : needed, values)}`;
+}
+
+/** Fills in the values, and adds what the cluster's release and TLS settings require. */
+export function fillCommand(template: string, values: Values, finding: Finding): string {
+  const [request = ''] = CLIENT_REQUEST.exec(template) ?? [];
+  const isV2Default = template.startsWith('etcdctl ') && isBefore(finding.setup, '3.4');
+  return (
+    (isV2Default ? 'ETCDCTL_API=3 ' : '') +
+    fill(request, values) +
+    (request === '' ? '' : tlsFlags(template, finding)) +
+    fill(template.slice(request.length), values)
+  );
+}

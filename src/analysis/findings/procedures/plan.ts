@@ -1,0 +1,87 @@
+/** Chooses a finding's procedures and their steps, independently of the language. */
+
+import { placeholdersIn } from '#analysis/findings/commands.ts';
+import type { Finding } from '#analysis/findings/diagnosis.ts';
+import { PROCEDURES_BY_RULE } from '#analysis/findings/procedures/by-rule.ts';
+import { managedProcedure, type Task } from '#analysis/findings/procedures/managed.ts';
+import type { Procedure, ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import { selfManagedProcedure } from '#analysis/findings/procedures/self-managed.ts';
+import { STEPS, type StepDefinition, type StepId } from '#analysis/findings/procedures/steps.ts';
+import type { ProvenTargets } from '#analysis/findings/procedures/targets.ts';
+import { isManaged, type Setup } from '#analysis/findings/setup.ts';
+
+interface PlannedStep {
+  readonly id: StepId;
+  /** Its targets are not filled in yet. */
+  readonly command: string | undefined;
+}
+
+export interface Plan {
+  readonly id: ProcedureId;
+  /** Whether it refers to the platform's own procedure. */
+  readonly isManaged: boolean;
+  /** Whether each step is done on every member. */
+  readonly isOnEveryMember: boolean;
+  readonly targets: ProvenTargets;
+  readonly steps: readonly PlannedStep[];
+}
+
+/** A managed platform sets the peer URLs itself, so it has no task for changing one. */
+const TASKS: Readonly<Record<ProcedureId, Task | undefined>> = {
+  'replace-member': 'replace',
+  'replace-inconsistent-member': 'replace',
+  'add-member': 'replace',
+  'move-member': 'replace',
+  'update-peer-url': undefined,
+  'rebuild-from-member': 'restore',
+  'restore-backup': 'restore',
+  'reclaim-space': 'reclaim',
+};
+
+/** Leaves out each lookup whose results are proven, or that no later step needs. */
+function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): PlannedStep[] {
+  const { prepare, backup, repair, check } = procedure;
+  const proven = Object.entries(targets).flatMap(([name, value]) => (value ? [name] : []));
+  const needed = new Set<string>();
+  const steps: PlannedStep[] = [];
+  for (const id of [...prepare, ...backup, ...repair, check].toReversed()) {
+    const { effect, command: written, reveals = [] }: StepDefinition = STEPS[id];
+    if (effect === 'looks-up' && !reveals.some((name) => needed.has(name))) continue;
+    const command = typeof written === 'function' ? written(setup) : written;
+    for (const name of placeholdersIn(command ?? '')) if (!proven.includes(name)) needed.add(name);
+    steps.unshift({ id, command });
+  }
+  return steps;
+}
+
+function planOf(id: ProcedureId, { setup, targets: all }: Finding): Plan[] {
+  const { platform, isOnlyMember } = setup;
+  const task = TASKS[id];
+  if (isOnlyMember && id.startsWith('replace-')) return [];
+  const isOnEveryMember = task === 'restore' && !isOnlyMember;
+  // One member's name and paths would be wrong on the others.
+  const targets = isOnEveryMember ? { allEndpoints: all.allEndpoints, unit: all.unit } : all;
+  const plan = (procedure: Procedure, isReferral: boolean): Plan[] => [
+    {
+      id,
+      isManaged: isReferral,
+      isOnEveryMember,
+      targets,
+      steps: stepsOf(procedure, setup, targets),
+    },
+  ];
+  if (!isManaged(platform)) return plan(selfManagedProcedure(id, platform, setup), false);
+  if (task === undefined) return [];
+  const referral = managedProcedure(task, platform);
+  if (referral === undefined) return plan(selfManagedProcedure(id, 'unknown', setup), false);
+  // The platform's own tools do not tell which member differs.
+  const isOddOneOut = id === 'replace-inconsistent-member';
+  const prepare = isOddOneOut ? (['findSharedRevision', 'findOddHash'] as const) : [];
+  return plan({ ...referral, prepare }, true);
+}
+
+export function planProcedures(finding: Finding): Plan[] {
+  // A cluster that has regained its quorum must not be rolled back.
+  if (finding.values['recovered'] !== undefined) return [];
+  return (PROCEDURES_BY_RULE.get(finding.rule) ?? []).flatMap((id) => planOf(id, finding));
+}

@@ -1,0 +1,226 @@
+/** The steps of all procedures, without their sentences. Those are in each language's advice. */
+
+import type { Target } from '#analysis/findings/procedures/targets.ts';
+import { isBefore, type Setup } from '#analysis/findings/setup.ts';
+
+export interface StepDefinition {
+  /**
+   * A step that `looks-up` is shown only if it reveals a target that is needed and not proven. One
+   * that `destroys` must have a warning in every language.
+   */
+  readonly effect: 'looks-up' | 'checks' | 'saves' | 'changes' | 'destroys';
+  /** Missing if the step is done by hand. Join commands only with `&&`, so that a failure stops. */
+  readonly command?: string | ((setup: Setup) => string);
+  /** The targets that its output shows, or that its sentence explains how to choose. */
+  readonly reveals?: readonly Target[];
+}
+
+/** Keeps a second attempt from overwriting what the first one saved. */
+const STAMP = '$(date +%s)';
+
+const ETCDCTL = 'etcdctl --endpoints={healthyEndpoint}';
+const ON_ALL = 'etcdctl --endpoints={allEndpoints}';
+const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml';
+const PARKED_MANIFEST = '/etc/kubernetes/etcd.yaml';
+const SETTINGS = ['memberName', 'peerUrls', 'memberDataDir', 'memberWalDir'] as const;
+const MOVE_ASIDE = `mv {memberDataDir}/member {memberDataDir}/member.old-${STAMP}`;
+const MOVE_WAL_ASIDE = `mv {memberWalDir} {memberWalDir}.old-${STAMP}`;
+
+const snapshotTool = (setup: Setup): string => (isBefore(setup, '3.5') ? 'etcdctl' : 'etcdutl');
+
+/** With the old token, the restored cluster can get its old IDs and accept unrestored members. */
+const restoreFrom = (source: string) => (setup: Setup) =>
+  `${snapshotTool(setup)} snapshot restore ${source} --data-dir={memberDataDir}/restored ` +
+  '--name={memberName} --initial-advertise-peer-urls={peerUrls} ' +
+  '--initial-cluster={initialCluster} --initial-cluster-token={newToken}' +
+  (isBefore(setup, '3.5.10') ? '' : ' --bump-revision=1000000000 --mark-compacted');
+
+export const STEPS = {
+  findHealthy: {
+    effect: 'looks-up',
+    command: `${ON_ALL} endpoint status -w table`,
+    reveals: ['healthyEndpoint'],
+  },
+  findMember: {
+    effect: 'looks-up',
+    command: `${ETCDCTL} member list -w table`,
+    reveals: ['memberId', 'memberName', 'peerUrls'],
+  },
+  findRevision: {
+    effect: 'looks-up',
+    command: `${ETCDCTL} endpoint status -w json`,
+    reveals: ['revision'],
+  },
+  findSharedRevision: {
+    effect: 'looks-up',
+    command: `${ON_ALL} endpoint status -w json`,
+    reveals: ['revision'],
+  },
+  findOddHash: {
+    effect: 'checks',
+    command: `${ON_ALL} endpoint hashkv --cluster --rev={revision} -w table`,
+    reveals: ['healthyEndpoint'],
+  },
+  chooseCluster: {
+    effect: 'looks-up',
+    command: `${ON_ALL} endpoint status -w json`,
+    reveals: ['healthyEndpoint', 'otherEndpoint'],
+  },
+  findLeader: {
+    effect: 'looks-up',
+    command: `${ETCDCTL} endpoint status --cluster -w table`,
+    reveals: ['leaderEndpoint', 'followerEndpoint', 'followerId'],
+  },
+  findInManifest: {
+    effect: 'looks-up',
+    command: `grep -E -e '--(name|data-dir|wal-dir|initial-advertise-peer-urls)=|[pP]ath:' ${MANIFEST}`,
+    reveals: SETTINGS,
+  },
+  findInUnit: { effect: 'looks-up', command: 'systemctl cat {unit}', reveals: SETTINGS },
+  findService: { effect: 'looks-up', command: 'docker compose config', reveals: ['service'] },
+  findMounts: {
+    effect: 'looks-up',
+    command: "docker inspect --format '{{json .Mounts}}' $(docker compose ps -aq {service})",
+    reveals: SETTINGS,
+  },
+  findInLog: {
+    effect: 'looks-up',
+    command: "grep -E 'data.dir|WAL dir|name = |advertise peer' {logFile}",
+    reveals: [...SETTINGS, 'logFile'],
+  },
+
+  saveSnapshot: { effect: 'saves', command: `${ETCDCTL} snapshot save etcd-backup-${STAMP}.db` },
+  saveOtherCluster: {
+    effect: 'saves',
+    command: `etcdctl --endpoints={otherEndpoint} snapshot save etcd-other-${STAMP}.db`,
+  },
+  copyData: { effect: 'saves', command: `cp -a {memberDataDir} etcd-backup-${STAMP}` },
+
+  stopPod: { effect: 'changes', command: `mv ${MANIFEST} ${PARKED_MANIFEST}` },
+  confirmPodStopped: { effect: 'checks', command: "crictl ps --name '^etcd$'" },
+  startPod: { effect: 'changes', command: `mv ${PARKED_MANIFEST} ${MANIFEST}` },
+  stopUnit: { effect: 'changes', command: 'systemctl stop {unit}' },
+  startUnit: {
+    effect: 'changes',
+    command: 'systemctl daemon-reload && systemctl start --no-block {unit}',
+  },
+  stopService: { effect: 'changes', command: 'docker compose stop {service}' },
+  startService: { effect: 'changes', command: 'docker compose up -d {service}' },
+  stopByHand: { effect: 'changes' },
+  confirmStopped: { effect: 'checks', command: 'pgrep -ax etcd' },
+  startByHand: { effect: 'changes' },
+
+  removeMember: { effect: 'destroys', command: `${ETCDCTL} member remove {memberId}` },
+  removeIfListed: { effect: 'destroys', command: `${ETCDCTL} member remove {memberId}` },
+  addLearner: {
+    effect: 'changes',
+    command: `${ETCDCTL} member add {memberName} --peer-urls={peerUrls} --learner`,
+    reveals: ['newMemberId'],
+  },
+  addVoter: {
+    effect: 'changes',
+    command: `${ETCDCTL} member add {memberName} --peer-urls={peerUrls}`,
+  },
+  configurePod: { effect: 'changes' },
+  configure: { effect: 'changes' },
+  moveDataAside: { effect: 'destroys', command: MOVE_ASIDE },
+  moveWalAside: { effect: 'destroys', command: MOVE_WAL_ASIDE },
+  promote: { effect: 'changes', command: `${ETCDCTL} member promote {newMemberId}` },
+  updatePeerUrl: {
+    effect: 'destroys',
+    command: `${ETCDCTL} member update {memberId} --peer-urls={newPeerUrl}`,
+    reveals: ['newPeerUrl'],
+  },
+  useNewPeerUrl: { effect: 'changes' },
+
+  chooseDatabase: {
+    effect: 'checks',
+    command: (setup) => `${snapshotTool(setup)} snapshot status {databaseCopy} -w table`,
+    reveals: ['databaseCopy'],
+  },
+  chooseSnapshot: {
+    effect: 'checks',
+    command: (setup) => `${snapshotTool(setup)} snapshot status {snapshotFile} -w table`,
+    reveals: ['snapshotFile'],
+  },
+  restoreDatabase: {
+    effect: 'destroys',
+    command: restoreFrom('{databaseCopy} --skip-hash-check'),
+    reveals: ['initialCluster', 'newToken'],
+  },
+  restoreSnapshot: {
+    effect: 'destroys',
+    command: restoreFrom('{snapshotFile}'),
+    reveals: ['initialCluster', 'newToken'],
+  },
+  useRestored: {
+    effect: 'changes',
+    command:
+      'mv -T {memberDataDir}/restored/member {memberDataDir}/member && ' +
+      'chown -R --reference={memberDataDir} {memberDataDir}/member',
+  },
+  useRestoredWal: { effect: 'changes', command: 'mv -T {memberDataDir}/member/wal {memberWalDir}' },
+
+  compact: {
+    effect: 'destroys',
+    command: `${ETCDCTL} --command-timeout=5m compact --physical {revision}`,
+  },
+  defragmentFollowers: {
+    effect: 'changes',
+    command: 'etcdctl --endpoints={followerEndpoint} --command-timeout=5m defrag',
+  },
+  moveLeader: {
+    effect: 'changes',
+    command: 'etcdctl --endpoints={leaderEndpoint} move-leader {followerId}',
+  },
+  defragmentFormerLeader: {
+    effect: 'changes',
+    command: 'etcdctl --endpoints={leaderEndpoint} --command-timeout=5m defrag',
+  },
+  listAlarms: { effect: 'checks', command: `${ETCDCTL} alarm list` },
+  disarm: { effect: 'destroys', command: `${ETCDCTL} alarm disarm` },
+
+  compareHashes: {
+    effect: 'checks',
+    command: `${ETCDCTL} endpoint hashkv --cluster --rev={revision} -w table`,
+  },
+  checkHealth: { effect: 'checks', command: `${ETCDCTL} endpoint health --cluster` },
+  checkRestored: { effect: 'checks', command: `${ON_ALL} endpoint status --cluster -w json` },
+
+  saveK3s: { effect: 'saves', command: 'k3s etcd-snapshot save' },
+  saveRke2: { effect: 'saves', command: 'rke2 etcd-snapshot save' },
+  saveTalos: {
+    effect: 'saves',
+    command: `talosctl -n {nodeAddress} etcd snapshot etcd-backup-${STAMP}.db`,
+    reveals: ['nodeAddress'],
+  },
+  saveOpenShift: {
+    effect: 'saves',
+    command: '/usr/local/bin/cluster-backup.sh {backupDir}',
+    reveals: ['backupDir'],
+  },
+  saveVolumes: { effect: 'saves' },
+  replaceOnK3s: { effect: 'destroys' },
+  restoreOnK3s: { effect: 'destroys' },
+  replaceOnRke2: { effect: 'destroys' },
+  restoreOnRke2: { effect: 'destroys' },
+  replaceOnTalos: { effect: 'destroys' },
+  restoreOnTalos: { effect: 'destroys' },
+  reclaimOnTalos: { effect: 'changes' },
+  replaceOnOpenShift: { effect: 'destroys' },
+  restoreOnOpenShift: { effect: 'destroys' },
+  reclaimOnOpenShift: { effect: 'changes' },
+  followController: { effect: 'destroys' },
+  checkApiServer: {
+    effect: 'checks',
+    command: 'kubectl get --raw=/readyz/etcd && kubectl get nodes',
+  },
+  checkTalos: { effect: 'checks', command: 'talosctl -n {nodeAddress} etcd status' },
+  checkOpenShift: { effect: 'checks', command: 'oc get clusteroperator etcd' },
+} as const satisfies Record<string, StepDefinition>;
+
+export type StepId = keyof typeof STEPS;
+
+export type StepWith<Effect extends StepDefinition['effect']> = {
+  [Id in StepId]: (typeof STEPS)[Id]['effect'] extends Effect ? Id : never;
+}[StepId];

@@ -1,0 +1,183 @@
+/**
+ * A directory that stands in for one member's machine. It runs real etcd and real shell commands,
+ * with stand-ins for the kubelet, systemd and Docker.
+ */
+
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+
+import type { SelfManagedPlatform } from '#analysis/findings/setup.ts';
+import { assertDefined } from '#base/assert.ts';
+
+/** Only these programs can run, so that no command reaches the real service manager. */
+const PROGRAMS = ['bash', 'cat', 'chown', 'cp', 'date', 'grep', 'mv', 'rm', 'touch'];
+
+const STAND_INS: Readonly<Record<string, string>> = {
+  systemctl: `case "$*" in
+    'stop etcd') rm -f enabled;; 'start --no-block etcd') touch enabled;;
+    'cat etcd') cat settings;; daemon-reload) ;; *) exit 1;; esac`,
+  docker: `case "$*" in
+    "compose stop $MEMBER") rm -f enabled;; "compose up -d $MEMBER") touch enabled;;
+    "compose ps -aq $MEMBER") echo c0ffee;; 'compose config' | inspect*c0ffee) cat settings;;
+    *) exit 1;; esac`,
+  crictl: 'cat processes',
+  pgrep: 'cat processes',
+};
+
+/** Repeats an attempt until it has a result. The limit only keeps a failure from hanging. */
+export async function eventually<T>(
+  what: () => string,
+  attempt: () => Promise<T | undefined> | T | undefined,
+  pauseMillis = 250,
+): Promise<T> {
+  for (let waited = 0; waited < 120_000; waited += pauseMillis) {
+    const result = await attempt();
+    if (result !== undefined) return result;
+    await setTimeout(pauseMillis);
+  }
+  throw new Error(`gave up waiting for ${what()}`);
+}
+
+function locate(program: string): string {
+  const paths = (process.env['PATH'] ?? '').split(':').map((folder) => join(folder, program));
+  return assertDefined(paths.find(existsSync), program);
+}
+
+export interface Outcome {
+  readonly isOk: boolean;
+  readonly stdout: string;
+  /** Standard output and standard error. */
+  readonly output: string;
+}
+
+export class Machine {
+  /** What the platform's log command would print. */
+  log = '';
+  readonly dataDir: string;
+  readonly manifest: string;
+  #child: ChildProcess | undefined;
+
+  constructor(
+    readonly name: string,
+    readonly root: string,
+    readonly platform: SelfManagedPlatform,
+    readonly program: string,
+  ) {
+    this.dataDir = join(root, 'data');
+    this.manifest = join(root, 'etc/kubernetes/manifests/etcd.yaml');
+    for (const folder of [dirname(this.manifest), join(root, 'bin')])
+      mkdirSync(folder, { recursive: true });
+    const tools = ['etcdctl', 'etcdutl'].map(
+      (tool) => [tool, join(dirname(program), tool)] as const,
+    );
+    for (const [tool, path] of [...PROGRAMS.map((one) => [one, locate(one)] as const), ...tools])
+      symlinkSync(path, join(root, 'bin', tool));
+    for (const [tool, script] of Object.entries(STAND_INS))
+      writeFileSync(join(root, 'bin', tool), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    writeFileSync(join(root, 'processes'), '');
+  }
+
+  get isRunning(): boolean {
+    return this.#child !== undefined;
+  }
+
+  /** etcd is restarted for as long as this file exists. */
+  get #switch(): string {
+    return this.platform === 'kubeadm' ? this.manifest : join(this.root, 'enabled');
+  }
+
+  get #settingsFile(): string {
+    if (this.platform !== 'kubeadm') return join(this.root, 'settings');
+    const parked = join(this.root, 'etc/kubernetes/etcd.yaml');
+    return existsSync(parked) ? parked : this.manifest;
+  }
+
+  get flags(): Record<string, string> {
+    const text = existsSync(this.#settingsFile) ? readFileSync(this.#settingsFile, 'utf8') : '';
+    const lines = [...text.matchAll(/^- --([^=]+)=(.*)$/gm)];
+    return Object.fromEntries(lines.map(([, flag = '', value = '']) => [flag, value]));
+  }
+
+  flag(name: string): string {
+    return assertDefined(this.flags[name], `--${name} of ${this.name}`);
+  }
+
+  configure(changes: Readonly<Record<string, string>>): void {
+    const lines = Object.entries({ ...this.flags, ...changes }).map(
+      ([flag, value]) => `- --${flag}=${value}\n`,
+    );
+    writeFileSync(this.#settingsFile, lines.join(''));
+  }
+
+  /** Turns a service or container on or off. A static pod depends on its manifest instead. */
+  setEnabled(isEnabled: boolean): void {
+    if (isEnabled) writeFileSync(join(this.root, 'enabled'), '');
+    else rmSync(join(this.root, 'enabled'), { force: true });
+  }
+
+  /** Does one round of the supervisor, which restarts etcd at the worst moment: at every chance. */
+  async supervise(): Promise<void> {
+    if (!existsSync(this.#switch)) return this.stop('SIGTERM');
+    if (this.isRunning) return undefined;
+    const from = this.log.length;
+    this.#start();
+    const hasReadData = (): boolean =>
+      !this.isRunning || this.log.includes('became follower', from);
+    await eventually(
+      () => `the start of ${this.name}`,
+      () => hasReadData() || undefined,
+      50,
+    );
+    return undefined;
+  }
+
+  async stop(signal: NodeJS.Signals): Promise<void> {
+    const child = this.#child;
+    if (child === undefined) return;
+    child.kill(signal);
+    await once(child, 'close');
+  }
+
+  #start(): void {
+    const args = Object.entries(this.flags).map(([flag, value]) => `--${flag}=${value}`);
+    const child = spawn(this.program, args, {
+      env: { TZ: 'UTC' },
+      stdio: ['ignore', 'ignore', 'pipe'],
+    });
+    this.#child = child;
+    writeFileSync(join(this.root, 'processes'), `${child.pid} etcd\n`);
+    let rest = '';
+    child.stderr.setEncoding('utf8').on('data', (chunk: string) => {
+      const lines = (rest + chunk).split('\n');
+      rest = lines.pop() ?? '';
+      for (const line of lines) this.log += `${this.#logPrefix()}${line}\n`;
+    });
+    child.once('close', () => {
+      this.#child = undefined;
+      writeFileSync(join(this.root, 'processes'), '');
+    });
+  }
+
+  #logPrefix(): string {
+    if (this.platform === 'compose') return `${this.name}  | `;
+    const time = `${new Date().toISOString().slice(0, 19)}+0000`;
+    return this.platform === 'systemd' ? `${time} ${this.name} etcd[7]: ` : '';
+  }
+
+  shell(command: string): Promise<Outcome> {
+    const env = { PATH: join(this.root, 'bin'), MEMBER: this.name };
+    return new Promise((resolve) => {
+      const child = execFile(
+        'bash',
+        ['--norc', '-c', command],
+        { cwd: this.root, env },
+        (error, stdout, stderr) =>
+          resolve({ isOk: error === null, stdout, output: stdout + stderr }),
+      );
+      child.stdin?.end();
+    });
+  }
+}
