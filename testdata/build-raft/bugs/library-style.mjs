@@ -194,6 +194,73 @@ const bugs = [
       ['function propose(s, ctx, command) {\n', 'function propose(s, ctx, command) {\n  const proposed = (s.volatile.extra.proposed ??= {});\n  if (command !== null && proposed[command.clientId] === command.seq && s.volatile.extra.sessions[command.clientId]?.seq !== command.seq) return;\n  if (command !== null) proposed[command.clientId] = command.seq;\n'],
     ],
   },
+  {
+    name: 'step5-requester-confirms-round.ts',
+    bug: 'The follower that asks for a read index counts as a confirmation, even for earlier reads.',
+    edits: [
+      ['acks: [] });\n', 'acks: [] });\n  if (origin !== ctx.id) onConfirmReply(s, ctx, origin, tag);\n'],
+    ],
+  },
+  {
+    name: 'step5-read-index-from-next-heartbeat.ts',
+    bug: 'A follower takes its read index from the next AppendEntries, which may be an old one.',
+    edits: [
+      ["  else ctx.send(v.leaderId, { type: 'ReadIndex', term, id });\n", ''],
+      ['  commit(s, ctx, Math.min(m.leaderCommit, index));\n', '  commit(s, ctx, Math.min(m.leaderCommit, index));\n  if (log[m.leaderCommit]?.term === term) for (const { id } of [...s.volatile.extra.asked]) onReadIndex(s, ctx, id, m.leaderCommit);\n'],
+    ],
+  },
+  {
+    name: 'step5-read-floor-from-first-leadership.ts',
+    bug: 'Reads wait for the no-op of the first term that the member led.',
+    edits: [
+      ['  v.extra.noOpIndex = p.log.length;\n', '  v.extra.noOpIndex = p.log.length;\n  v.extra.readFloor ??= p.log.length;\n'],
+      ['Math.max(commitIndex, x.noOpIndex)', 'Math.max(commitIndex, x.readFloor)'],
+    ],
+  },
+  {
+    name: 'step5-follower-acknowledges-by-index.ts',
+    bug: 'A follower acknowledges a forwarded write once its index is applied, whatever is there by then.',
+    edits: [
+      ["return v.role === 'leader' && propose(s, ctx, m.request);", "if (v.role !== 'leader') return;\n      ctx.send(from, { type: 'Proposed', term, request: m.request, index: p.log.length });\n      return propose(s, ctx, m.request);\n    case 'Proposed':\n      return ((x.writes ??= {})[m.index] = m.request);"],
+      ['    if (request === null) continue;\n', '    const own = v.extra.writes?.[v.lastApplied];\n    if (own && (own.clientId !== request?.clientId || own.seq !== request.seq)) ctx.reply(own, { ok: true, value: ctx.read(own.operation.key) });\n    if (request === null) continue;\n'],
+    ],
+  },
+  {
+    name: 'step5-confirms-with-fixed-quorum.ts',
+    bug: 'A leader asks only its first peers for confirmation, whether or not they are reachable.',
+    edits: [
+      ['if (last) for (const peer of ctx.peers)', 'if (last) for (const peer of ctx.peers.slice(0, (ctx.peers.length + 1) >> 1))'],
+    ],
+  },
+  {
+    name: 'step5-busy-flag-survives-leadership.ts',
+    bug: 'A leader that is deposed during a confirmation round never starts another.',
+    edits: [
+      ['  const tag = newId(s);\n', '  if (x.isConfirming) return;\n  x.isConfirming = true;\n  const tag = newId(s);\n'],
+      ['  for (const { origin, id, index } of', '  s.volatile.extra.isConfirming = false;\n  for (const { origin, id, index } of'],
+    ],
+  },
+  {
+    name: 'step3-pre-vote-compares-length.ts',
+    bug: 'A pre-vote compares the lengths of the logs only.',
+    edits: [
+      ['!hasLeader && isUpToDate;', '!hasLeader && m.lastLogIndex >= own.lastLogIndex;'],
+    ],
+  },
+  {
+    name: 'step3-pre-vote-for-next-term-only.ts',
+    bug: 'A pre-vote is ignored unless it is for exactly the next term.',
+    edits: [
+      ['  const term = p.currentTerm;\n  if (m.term < term) {', "  const term = p.currentTerm;\n  if (m.type === 'PreVote' && m.term !== term + 1) return;\n  if (m.term < term) {"],
+    ],
+  },
+  {
+    name: 'step3-lease-hides-higher-term.ts',
+    bug: 'A member that trusts a leader ignores all higher terms, except from a new leader.',
+    edits: [
+      ['  if (m.term > p.currentTerm && !isFuture)', "  if (m.term > p.currentTerm && v.leaderId !== null && m.type !== 'AppendEntries') return;\n  if (m.term > p.currentTerm && !isFuture)"],
+    ],
+  },
 ];
 
 export default bugs.map((bug) => ({ ...bug, base: 'library-style.ts' }));

@@ -177,4 +177,45 @@ export default [
       ['let n = volatile.commitIndex + 1;', 'let n = volatile.commitIndex + 2;'],
     ],
   },
+  {
+    name: 'step5-forwarding-read-id-is-client.ts',
+    bug: 'A read index is matched to a read by its client alone.',
+    base: 'forwarding.ts',
+    edits: [
+      ['if (same(read.request, m.id))', 'if (read.request.clientId === m.id.clientId)'],
+    ],
+  },
+  {
+    name: 'step5-forwarding-reads-before-no-op.ts',
+    bug: 'A new leader gives followers a read index before it has committed in its term.',
+    base: 'forwarding.ts',
+    edits: [
+      ['    if (persistent.log[volatile.commitIndex].term !== m.term) return;\n', '    const isReady = persistent.log[volatile.commitIndex].term === m.term;\n'],
+      ['({ asker, id, probe }) => {\n', '({ asker, id, probe }) => {\n      if (asker === ctx.id && !isReady) return true;\n'],
+    ],
+  },
+  {
+    name: 'step5-forwarding-asks-once.ts',
+    bug: 'A member asks for a read index only for the first attempt of a read.',
+    base: 'forwarding.ts',
+    edits: [
+      ['if (!extra.reads.some((read) => same(read.request, request))) extra.reads.push({ request });', 'if (extra.reads.some((read) => same(read.request, request))) return;\n  extra.reads.push({ request });'],
+    ],
+  },
+  {
+    name: 'step5-forwarding-waits-for-commit-only.ts',
+    bug: 'A follower answers a read once the read index is committed, but not yet applied.',
+    base: 'forwarding.ts',
+    edits: [
+      ['index > volatile.lastApplied) return true', "index > (volatile.role === 'leader' ? volatile.lastApplied : volatile.commitIndex)) return true"],
+    ],
+  },
+  {
+    name: 'step5-forwarding-index-for-all-reads.ts',
+    bug: 'A read index serves every waiting read of the follower.',
+    base: 'forwarding.ts',
+    edits: [
+      ['if (same(read.request, m.id)) read.index', 'if (node.volatile.extra.reads.some((one) => same(one.request, m.id))) read.index'],
+    ],
+  },
 ];

@@ -32,6 +32,7 @@ import {
 } from '#analysis/build-raft/suite/steps/replication.ts';
 import {
   duplicateRequests,
+  forwardedWrite,
   lostReply,
   readFromNewLeader,
   readWithoutWrites,
@@ -101,10 +102,11 @@ export const TESTS: readonly RaftTest[] = [
   test(4, 'random-crashes', 4, ANY_SIZE, randomFaults),
 
   test(5, 'duplicate-requests', 60, [3], directed(duplicateRequests)),
+  test(5, 'forwarded-write', 8, [3, 5], directed(forwardedWrite)),
   test(5, 'stale-leader', 50, [3, 4, 5, 5], directed(staleLeader)),
   test(5, 'read-from-new-leader', 50, [3, 3, 5], directed(readFromNewLeader)),
   test(5, 'read-from-lagging-follower', 60, [3, 3, 3, 5], directed(readFromLaggingFollower)),
-  test(5, 'read-under-new-leader', 15, [3, 3, 5], directed(readUnderNewLeader)),
+  test(5, 'read-under-new-leader', 24, [3, 3, 5], directed(readUnderNewLeader)),
   test(5, 'reads-in-old-term', 40, [3, 5], directed(readsInOldTerm)),
   test(5, 'read-without-writes', 2, [3], directed(readWithoutWrites)),
   test(5, 'lost-reply', 2, [3], directed(lostReply)),

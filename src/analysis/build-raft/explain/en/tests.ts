@@ -32,6 +32,7 @@ export const TEST_TITLES = {
   'any-majority': 'Any bare majority recovers',
   'random-crashes': 'Random crashes and restarts',
   'duplicate-requests': 'Repeated client requests',
+  'forwarded-write': 'A write at a follower is overtaken by a new leader',
   'stale-leader': 'Reading from a replaced leader',
   'read-from-new-leader': 'Reading from a new leader',
   'read-from-lagging-follower': 'Reading from a follower that missed a write',

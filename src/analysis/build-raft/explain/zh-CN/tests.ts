@@ -32,6 +32,7 @@ export const TEST_TITLES = {
   'any-majority': '任意一个最小多数派都能恢复',
   'random-crashes': '随机的崩溃和重启',
   'duplicate-requests': '重复的客户端请求',
+  'forwarded-write': '发给跟随者的写入遇上领导者更替',
   'stale-leader': '从被取代的领导者读取',
   'read-from-new-leader': '从新领导者读取',
   'read-from-lagging-follower': '从错过写入的跟随者读取',

@@ -102,16 +102,19 @@ export function readFromLaggingFollower(director: Director): void {
   director.serve(leader, director.except(leader), ticket);
 }
 
-/** Followers receive reads before their new leader knows that the last write is committed. */
+/** Members receive reads before their new leader knows that the last write is committed. */
 export function readUnderNewLeader(director: Director): void {
   const { dice, links } = director;
+  // What a member knew during its first leadership must not count in its second.
+  const former = dice.chance(0.4) ? director.member(1) : undefined;
+  if (former !== undefined) establish(director, former, 1);
   const holders = hideLastCommit(director);
-  const leader = dice.pick(holders);
+  const leader = former ?? dice.pick(holders);
   if (leader === director.member(0)) director.restart([leader]);
   director.elect(leader);
   const followers = director.except(leader);
   announce(director, leader, followers);
-  const tickets = dice.some(followers, 2).map((follower) => director.read(follower));
+  const tickets = dice.some(director.members, 2).map((member) => director.read(member));
   // No clock runs, so only messages about the reads are sent.
   links.deliver(oneWay(followers, [leader]));
   const lagging = director.except(...holders);

@@ -2,7 +2,7 @@
 
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import type { Director } from '#analysis/build-raft/suite/director/director.ts';
-import { bothWays, oneWay } from '#analysis/build-raft/suite/director/held-links.ts';
+import { bothWays, everywhere, oneWay } from '#analysis/build-raft/suite/director/held-links.ts';
 import type { Ticket } from '#analysis/build-raft/suite/director/scripted-clients.ts';
 import { establish } from '#analysis/build-raft/suite/steps/replication.ts';
 
@@ -50,6 +50,34 @@ export function duplicateRequests(director: Director): void {
   clients.deliver(ticket, leader);
   director.serve(leader, director.except(leader), director.read(leader));
   director.catchUp(leader);
+}
+
+/**
+ * A follower receives a write, and any forwarded copy ends up in an entry that a new leader
+ * replaces. The old messages about it arrive again after the client's next write.
+ */
+export function forwardedWrite(director: Director): void {
+  const { clients, dice, links } = director;
+  const [old, follower, leader] = [director.member(0), director.member(1), director.member(2)];
+  const others = director.except(leader);
+  establish(director, old, 1);
+  links.setAside();
+  const since = links.bookmark;
+  const ticket = director.write(follower);
+  links.deliver(oneWay([follower], [old]));
+  links.deliver(oneWay([old], [follower]), undefined, dice.between(1, 2));
+  links.setAside();
+  const before = links.bookmark;
+
+  // In a small cluster, the follower's copy of the entry can prevent this.
+  if (!director.tryToElect(leader, others)) return;
+  completeWrite(director, leader, others);
+  director.catchUp(leader);
+  clients.deliver(ticket, dice.pick([follower, leader]));
+  director.serve(leader, others, ticket);
+  completeWrite(director, leader, others);
+  links.replay(everywhere, 12, before, since);
+  director.serve(leader, others, director.read(follower));
 }
 
 /** A client must get an answer when it repeats a write that has already been applied. */
