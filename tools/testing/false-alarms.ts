@@ -37,7 +37,7 @@ for (const { name, step, program } of chosen) {
       events += cluster.events.length;
       for (const { state } of cluster.members)
         longestLog = Math.max(longestLog, state.persistent.log.length - 1);
-      const violation = cluster.violation ?? checkPurity(cluster)?.violation;
+      const violation = cluster.violation ?? checkPurity(cluster)?.report.violation;
       if (violation === undefined) continue;
       alarms++;
       console.log(`${name} failed ${test.id}, seed ${seed}: ${JSON.stringify(violation)}`);

@@ -70,8 +70,8 @@ export function* checkSolution(
     const impure = isRepeated || hasFailed ? checkPurity(run.cluster) : undefined;
     if (hasFailed || impure !== undefined) {
       const shrunk =
-        impure ?? (yield* shrinkFailure(run, seed, { phase: 'shrinking', tests } as const));
-      const eventsBeforeShrinking = run.cluster.events.length;
+        impure?.report ?? (yield* shrinkFailure(run, seed, { phase: 'shrinking', tests } as const));
+      const eventsBeforeShrinking = impure?.length ?? run.cluster.events.length;
       const failure = { step: test.step, test: test.id, seed, eventsBeforeShrinking, ...shrunk };
       return { tests, failure };
     }

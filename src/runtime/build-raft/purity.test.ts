@@ -35,6 +35,7 @@ it('fails members that share a log, and names the variable', async () => {
   const { failure, variables } = await check(SHARED, 'first-election');
   expect(failure).toMatchObject({ violation: { rule: 'pure-handlers' }, isUnrepeatable: true });
   expect(failure?.run.events.at(-1)?.id).toBe(failure?.violation.facts[0]?.event);
+  expect(failure?.eventsBeforeShrinking).toBe(failure?.run.events.length);
   expect(variables).toEqual(['world']);
 });
 

@@ -83,8 +83,10 @@ function judge(cluster: Cluster, ran: HandlerRan, result: HandlerResult): Violat
   };
 }
 
-/** Returns the run up to the earliest call that is answered differently, if there is one. */
-export function checkPurity(cluster: Cluster): Shrunk | undefined {
+/** Reports the run up to the earliest call that is answered differently, with that length. */
+export function checkPurity(
+  cluster: Cluster,
+): { readonly report: Shrunk; readonly length: number } | undefined {
   const { program, events } = cluster;
   if (program.reload === undefined || isExhausted(cluster.violation?.problem)) return undefined;
   for (const order of ordersOf(sampleOf(answeredCalls(cluster)))) {
@@ -100,11 +102,10 @@ export function checkPurity(cluster: Cluster): Shrunk | undefined {
     }
     if (earliest === undefined) continue;
     const { ran, violation } = earliest;
-    const run = { ids: cluster.ids, events: events.slice(0, events.indexOf(ran) + 1) };
-    return {
-      ...reportRun({ cluster: run }, violation),
-      isUnrepeatable: violation.rule === 'pure-handlers',
-    };
+    const length = events.indexOf(ran) + 1;
+    const run = { ids: cluster.ids, events: events.slice(0, length) };
+    const isUnrepeatable = violation.rule === 'pure-handlers';
+    return { report: { ...reportRun({ cluster: run }, violation), isUnrepeatable }, length };
   }
   return undefined;
 }
