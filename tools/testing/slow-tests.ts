@@ -50,6 +50,8 @@ export const SLOW_TESTS: readonly string[] = [
   'src/sim/external-clients/external-clients.test.ts',
   'src/runtime/time-travel/checkpoint-cache.test.ts',
   'src/sim/shell/runbooks.test.ts',
+  'src/sim/shell/server/unavailable-peers.test.ts',
+  'src/sim/shell/server/restart.test.ts',
   'src/etcd/server/http/fuzz.test.ts',
   'src/sim/shell/server/alerts.test.ts',
   'src/sim/faults/crash-points.test.ts',
