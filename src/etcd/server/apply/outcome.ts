@@ -13,7 +13,7 @@ import type { PendingProposal } from '#etcd/server/state/proposals.ts';
 import { respondToDowngrade } from '#etcd/server/cluster/downgrade.ts';
 import { completeV2Call } from '#etcd/server/v2/success.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { dropForwarded } from '#etcd/server/cluster/forwarded-calls.ts';
+import { dropForwarded } from '#etcd/server/proposals/forwarded-calls.ts';
 
 /** Responds to a call with the state machine's result. */
 export function respondToProposal(

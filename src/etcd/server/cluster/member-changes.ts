@@ -41,7 +41,7 @@ import {
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { registerProposal } from '#etcd/server/proposals/propose.ts';
 import { wallMillis } from '#etcd/server/contract/wall-clock.ts';
-import { removeForwarded } from '#etcd/server/cluster/forwarded-calls.ts';
+import { removeForwarded } from '#etcd/server/proposals/forwarded-calls.ts';
 import type { ForwardedCall } from '#etcd/server/state/waits.ts';
 
 export type MembershipCheckResult = ApiError | undefined;

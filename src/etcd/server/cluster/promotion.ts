@@ -2,7 +2,7 @@
  * Forwarding of learner promotions. Only the leader knows a learner's progress, so other members
  * forward the request to it (etcd posts to `/members/promote` on the leader's peer port). Transient
  * errors are not returned to the client. The member retries until the request times out
- * (forwarded-calls.ts).
+ * (proposals/forwarded-calls.ts).
  */
 
 import type { ForwardedCall } from '#etcd/server/state/waits.ts';
@@ -24,7 +24,7 @@ import {
   forwardDeadline,
   removeForwarded,
   retryLater,
-} from '#etcd/server/cluster/forwarded-calls.ts';
+} from '#etcd/server/proposals/forwarded-calls.ts';
 
 /** Leading byte of promotion messages. No Raft message starts with it. */
 export const PROMOTE_MESSAGE = 0xf2;

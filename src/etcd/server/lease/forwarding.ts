@@ -1,7 +1,7 @@
 /**
  * Forwarding of lease requests between members. etcd sends these over the peer HTTP port. Here they
  * are separate peer messages, distinguished from Raft messages by their first byte.
- * cluster/forwarded-calls.ts decides where and when a request is sent.
+ * proposals/forwarded-calls.ts decides where and when a request is sent.
  */
 
 import type { LeaseQueryResult, LeaseQuery, LeaseWait } from '#etcd/server/state/waits.ts';
@@ -30,7 +30,7 @@ import {
   isSameCall,
   removeForwarded,
   retryLater,
-} from '#etcd/server/cluster/forwarded-calls.ts';
+} from '#etcd/server/proposals/forwarded-calls.ts';
 
 /** Leading byte of lease messages. No Raft message starts with it. */
 export const LEASE_MESSAGE = 0xf0;

@@ -32,7 +32,7 @@ import { scheduleNextTick, onFastForwardTimer, onTick } from '#etcd/server/loop/
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { skipCompactedWatchers } from '#etcd/server/kv/injected-bugs.ts';
 import { onProgressTimers } from '#etcd/server/watch/streams.ts';
-import { nextForwardTimer, takeDueForwarded } from '#etcd/server/cluster/forwarded-calls.ts';
+import { nextForwardTimer, takeDueForwarded } from '#etcd/server/proposals/forwarded-calls.ts';
 import { retryPromotion } from '#etcd/server/cluster/member-changes.ts';
 
 /** Delay before retrying a commit while the backend is busy, in µs. */

@@ -62,7 +62,7 @@ import { startServerState } from '#etcd/server/start/start.ts';
 import { drive, onSaved, releaseTick, setElectionTimer } from '#etcd/server/loop/storage-loop.ts';
 import { nextWake, onTimers } from '#etcd/server/loop/timers.ts';
 import { restoreBackendIfDue } from '#etcd/server/backend/stored.ts';
-import { onLeaderUnreachable } from '#etcd/server/cluster/forwarded-calls.ts';
+import { onLeaderUnreachable } from '#etcd/server/proposals/forwarded-calls.ts';
 
 export class Member {
   readonly #parts: ServerState;
