@@ -7,7 +7,7 @@ import { isJoint } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
 import type { MsgReadIndex } from '#etcd/raft/message.ts';
 import type { ReadRequest } from '#etcd/raft/reads/read-only.ts';
-import { readNumberOf } from '#etcd/raft/reads/heartbeat-context.ts';
+import { readNumberOf } from '#etcd/raft/replication/heartbeat-context.ts';
 import { broadcastHeartbeat } from '#etcd/raft/replication/replicate.ts';
 import { send } from '#etcd/raft/send.ts';
 

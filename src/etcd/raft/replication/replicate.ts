@@ -13,7 +13,7 @@ import {
   type Progress,
   type ProgressView,
 } from '#etcd/raft/replication/progress.ts';
-import { heartbeatContext } from '#etcd/raft/reads/heartbeat-context.ts';
+import { heartbeatContext } from '#etcd/raft/replication/heartbeat-context.ts';
 import { send } from '#etcd/raft/send.ts';
 
 /** Returns a view of a peer's progress, for events and status. */
