@@ -255,7 +255,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     ),
     preferences:
       seen === state.preferences.seen ? state.preferences : { ...state.preferences, seen },
-    needsTime: state.needsTime && !frame.playing,
+    needsTime: state.needsTime && !frame.playing && !frame.looking,
     lastCommand: keepsLastCommand(state, update, fresh) ? state.lastCommand : undefined,
     selected: fresh || !isThere(state.selected, frame) ? undefined : state.selected,
     choosing: fresh ? undefined : state.choosing,

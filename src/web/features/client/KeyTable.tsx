@@ -2,6 +2,7 @@
 
 import { useMemo, type JSX } from 'react';
 import { COPIED_KEYS_MAX, type KeyCopies, type KeyCopy } from '#protocol/data/key-copies.ts';
+import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { keyCopiesQuery, keyCopiesVersion } from '#web/features/client/key-table-query.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
@@ -73,9 +74,12 @@ export function KeyTable(): JSX.Element | undefined {
   const isPutting = useShownRequests().some(
     ({ input, output }) => input.method === 'put' && output.busy,
   );
-  const isPartitioned = useAppState(
-    ({ frame }) => frame?.headline.type === 'leader' && frame.partition.length > 1,
-  );
+  // A put to a leader in the minority would not commit, so no copy would become stale.
+  const canLeaveBehind = useAppState(({ frame }) => {
+    if (frame?.headline.type !== 'leader' || frame.partition.length < 2) return false;
+    const { cutOff } = summarizeCluster(frame);
+    return cutOff.length > 0 && !cutOff.includes(frame.headline.leader);
+  });
   const { members = [], rows = [] } = table ?? {};
   if (rows.length === 0) {
     const isAllDown = members.length > 0 && members.every(({ isDown }) => isDown);
@@ -89,7 +93,7 @@ export function KeyTable(): JSX.Element | undefined {
   const hasReadable = rows.some(({ key, copies }) =>
     copies.some((copy, at) => canRead({ copy, keyName: key, member: members[at] })),
   );
-  const caption = isPartitioned ? 'putHint' : 'caption';
+  const caption = canLeaveBehind ? 'putHint' : 'caption';
   return (
     <div className="key-table">
       <div className="key-table-scroll" role="group" aria-label={client.copies.title} tabIndex={0}>
