@@ -67,7 +67,7 @@ const test = (
 export const TESTS: readonly RaftTest[] = [
   test(1, 'first-election', 2, ANY_SIZE, noFaults),
   test(1, 'rival-candidates', 150, ANY_SIZE, directed(rivalCandidates)),
-  test(1, 'split-vote', 2, ANY_SIZE, directed(splitVote)),
+  test(1, 'split-vote', 8, ANY_SIZE, directed(splitVote)),
   test(1, 'deposed-leaders', 2, [3], directed(deposedLeaders)),
   test(1, 'changing-leaders', 30, ANY_SIZE, directed(shortLeaderships)),
   test(1, 'random-elections', 4, ANY_SIZE, randomFaults),
@@ -87,7 +87,7 @@ export const TESTS: readonly RaftTest[] = [
   test(3, 'figure-8', 70, [3, 3, 5], directed(figure8)),
   test(3, 'one-eligible-candidate', 2, [3], directed(oneEligibleCandidate)),
   test(3, 'overtaken-candidate', 6, [3, 3, 5], directed(overtakenCandidate)),
-  test(3, 'longer-log-lower-term', 8, [3], directed(longerLogLowerTerm)),
+  test(3, 'longer-log-lower-term', 12, [3], directed(longerLogLowerTerm)),
   test(3, 'returning-candidate', 2, [3], directed(returningCandidate)),
   test(3, 'figure-7', 60, [3, 3, 4, 5], directed(shortLeaderships)),
   test(3, 'random-partitions', 3, ANY_SIZE, randomFaults),
