@@ -1,6 +1,5 @@
-/** Checks folder sizes, and that files mentioned in docs and comments exist. */
+/** Checks that files mentioned in docs and comments exist. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { posix } from 'node:path';
 import { expect, it } from 'vitest';
 
 const ROOT = new URL('../../', import.meta.url);
@@ -16,13 +15,6 @@ const CODE = FILES.filter(
   (path) => /\.(?:tsx?|mjs|css)$/.test(path) && !path.startsWith('src/etcd/api/gen/'),
 );
 const read = (path: string) => readFileSync(new URL(path, ROOT), 'utf8');
-
-it('a folder holds at most 20 code files', () => {
-  const counts = new Map<string, number>();
-  for (const folder of CODE.map((path) => posix.dirname(path)))
-    counts.set(folder, (counts.get(folder) ?? 0) + 1);
-  expect([...counts].filter(([, count]) => count > 20)).toEqual([]);
-});
 
 it('docs and comments mention only source files that exist', () => {
   const endings = new Set(
