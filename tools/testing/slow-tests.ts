@@ -71,7 +71,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/sim/simulator/script.test.ts',
   'src/runtime/controller/earlier-runs.test.ts',
   'src/web/store/requests/rewind.test.ts',
-  'src/web/app/summaries.test.ts',
+  'src/web/app/layout/summaries.test.ts',
   'src/runtime/course/keep-cluster.test.ts',
   'src/node/cli/check-raft/external-program.test.ts',
   'src/node/cli/check-raft/run-check-raft.test.ts',

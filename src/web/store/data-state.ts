@@ -5,7 +5,7 @@ import {
   shownOutput,
   type RecordedOutput,
   type TimelineState,
-} from '#web/store/recorded-output.ts';
+} from '#web/store/terminal/recorded-output.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
 
 /** A command run by a data view, with its output. */

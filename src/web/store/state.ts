@@ -26,7 +26,7 @@ import { INITIAL_DATA_STATE, type DataState } from '#web/store/data-state.ts';
 import type { Preferences, Theme } from '#web/store/saved/preferences.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
-import type { RecordedOutput } from '#web/store/recorded-output.ts';
+import type { RecordedOutput } from '#web/store/terminal/recorded-output.ts';
 import { INITIAL_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 import type { Language } from '#web/i18n/locales.ts';
 import type { Panel, SidePanel } from '#web/store/navigation/panel.ts';

@@ -15,7 +15,11 @@ import {
 import { withChangedRun } from '#web/store/data-state.ts';
 import { withFacts } from '#web/store/milestones.ts';
 import { FEED_MAX, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
-import { currentBranch, recorded, type RecordedOutput } from '#web/store/recorded-output.ts';
+import {
+  currentBranch,
+  recorded,
+  type RecordedOutput,
+} from '#web/store/terminal/recorded-output.ts';
 import { withRestoredWatch } from '#web/store/requests/restored-watch.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { withTakeoverUpdate } from '#web/store/takeover-game.ts';

@@ -1,7 +1,7 @@
 /** Decides which keys the table shows, and when it must be read again. */
 
 import type { KeyCopiesQuery } from '#protocol/data/key-copies.ts';
-import { currentBranch } from '#web/store/recorded-output.ts';
+import { currentBranch } from '#web/store/terminal/recorded-output.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 
 /** Returns undefined until a member has data, so that startup loads no query code. */

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { shownOutput } from '#web/store/recorded-output.ts';
+import { shownOutput } from '#web/store/terminal/recorded-output.ts';
 import type { RequestState } from '#web/store/state.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 

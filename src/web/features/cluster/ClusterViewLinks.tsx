@@ -8,7 +8,7 @@ import type { Point } from '#web/shared/drawing/point.ts';
 import type { LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { OneWay } from '#web/features/cluster/drawing/OneWay.tsx';
-import { SideShades } from '#web/features/cluster/drawing/SideShades.tsx';
+import { SideShades } from '#web/features/cluster/drawing/shades/SideShades.tsx';
 import { pulledLatency } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

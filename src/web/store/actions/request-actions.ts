@@ -8,7 +8,7 @@ import type { Frame } from '#protocol/frame.ts';
 import type { HistoryQuery } from '#protocol/space-time.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { requestLine, type RequestInput } from '#web/store/command-lines.ts';
-import { outputSoFar, recorded, shownOutput } from '#web/store/recorded-output.ts';
+import { outputSoFar, recorded, shownOutput } from '#web/store/terminal/recorded-output.ts';
 import { requestTarget } from '#web/store/requests/request-target.ts';
 import {
   ACTIVE_REQUESTS_MAX,

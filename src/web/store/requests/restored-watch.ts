@@ -1,5 +1,5 @@
 import type { RestoredWatch } from '#protocol/controller.ts';
-import { outputSoFar, recorded } from '#web/store/recorded-output.ts';
+import { outputSoFar, recorded } from '#web/store/terminal/recorded-output.ts';
 import type { PlaygroundState, RequestState } from '#web/store/state.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { lastShownRun } from '#web/store/data-state.ts';
-import { shownOutput } from '#web/store/recorded-output.ts';
+import { shownOutput } from '#web/store/terminal/recorded-output.ts';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
 

@@ -9,7 +9,7 @@ import type { RunIndex } from '#web/features/build-raft/replay/drawing/run-index
 import type { Playback } from '#web/features/build-raft/replay/use-playback.ts';
 import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import { ClientDrawing } from '#web/features/cluster/ClientDrawing.tsx';
-import { SideShades } from '#web/features/cluster/drawing/SideShades.tsx';
+import { SideShades } from '#web/features/cluster/drawing/shades/SideShades.tsx';
 import {
   clusterViewScene,
   type ClusterViewScene,

@@ -16,7 +16,7 @@ import { fontSizes, occupy, type Space } from '#web/features/cluster/drawing/clu
 import { cutCurves } from '#web/features/cluster/drawing/cut-line.ts';
 import { labelCuts, type CutShape } from '#web/features/cluster/drawing/cut-label.ts';
 import { linkShapes, type LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
-import { sideShades, type SideShade } from '#web/features/cluster/drawing/side-shades.ts';
+import { sideShades, type SideShade } from '#web/features/cluster/drawing/shades/side-shades.ts';
 import { between, round, rounded } from '#web/shared/drawing/point.ts';
 import {
   layOutRing,

@@ -16,7 +16,7 @@ const START = `play timeout etcd-1
 play until "leader = etcd-1 and commit >= 8 on all" --within 10s`;
 
 const contentOf = (path: string): string =>
-  readFileSync(new URL(`../../../content/${path}.play`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../../content/${path}.play`, import.meta.url), 'utf8');
 
 async function atEndOfExample(path: string): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();

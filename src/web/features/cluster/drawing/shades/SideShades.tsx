@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { SideShade } from '#web/features/cluster/drawing/side-shades.ts';
+import type { SideShade } from '#web/features/cluster/drawing/shades/side-shades.ts';
 
 /** Shades the sides of a partition that no line can separate. */
 export function SideShades({ shades }: { readonly shades: readonly SideShade[] }): JSX.Element {
