@@ -64,6 +64,7 @@ export const SERVER_SETTINGS: LogMessage = {
   fields: {
     selfName: 'name',
     version: 'etcd-version',
+    hasData: 'member-initialized',
     ...Object.fromEntries(LOGGED_FLAGS.map((flag) => [flag, flag])),
   },
 };

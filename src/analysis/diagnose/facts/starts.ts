@@ -45,11 +45,23 @@ const EMPTY_STARTS_MAX = 20;
 
 const idOf = ({ writerId, values }: Occurrence): string | undefined => writerId ?? values.selfId;
 
+/** Returns the settings of the last start if they show no data, and the start's own line is cut. */
+function cutEmptyStart(own: (message: LogMessage) => Occurrence[]): Occurrence[] {
+  const settings = latest(own(SERVER_SETTINGS));
+  if (settings?.values['hasData'] !== 'false') return [];
+  const isFollowedBy = (message: LogMessage): boolean =>
+    own(message).some((one) => isAfter(one, settings));
+  return isFollowedBy(SERVING) && !isFollowedBy(MEMBER_START) ? [settings] : [];
+}
+
 /** Returns a member's starts, oldest first. */
 export function startsOf(facts: Facts, member: string | undefined): Start[] {
   const own = (message: LogMessage): Occurrence[] =>
     facts.occurrences(message).filter((one) => one.member === member);
-  const lines = own(MEMBER_START).toSorted((a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)));
+  const cut = cutEmptyStart(own);
+  const lines = [...own(MEMBER_START), ...cut].toSorted(
+    (a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)),
+  );
   const isEmpty = ({ text }: Occurrence): boolean => text.startsWith('starting');
   const examined = lines.filter(isEmpty).slice(-EMPTY_STARTS_MAX);
   const [allSettings, allAlone] = [own(SERVER_SETTINGS), own(STARTED_ALONE)];
@@ -57,9 +69,11 @@ export function startsOf(facts: Facts, member: string | undefined): Start[] {
     if (!isEmpty(line)) return { line, kind: 'restart', isAlone: false };
     if (!examined.includes(line)) return { line, kind: 'empty', isAlone: false };
     const [previous, next] = [lines[at - 1], lines[at + 1]];
-    const settings = latest(
-      allSettings.filter((one) => isAfter(line, one) && (!previous || isAfter(one, previous))),
-    )?.values;
+    const settings = cut.includes(line)
+      ? line.values
+      : latest(
+          allSettings.filter((one) => isAfter(line, one) && (!previous || isAfter(one, previous))),
+        )?.values;
     const state = settings?.['initial-cluster-state'];
     if (state === 'existing') return { line, kind: 'join', isAlone: false };
     const listed = new Set(
@@ -76,6 +90,12 @@ export function startsOf(facts: Facts, member: string | undefined): Start[] {
     return { line, kind: isJoin ? 'join' : 'bootstrap', isAlone };
   });
 }
+
+/** Returns the lines that show a member with data. */
+export const signsOfData = (facts: Facts, member: string | undefined): Occurrence[] => [
+  ...facts.occurrences(SERVING).filter((one) => one.member === member),
+  ...startsOf(facts, member).flatMap(({ kind, line }) => (kind === 'restart' ? line : [])),
+];
 
 /** Returns the start with which a member gave up its data, unless it has got data back since. */
 export function emptyStartOf(facts: Facts, member: string | undefined): Start | undefined {

@@ -3,14 +3,17 @@
 import type { Platform } from '#analysis/findings/setup.ts';
 
 const SIGNS: readonly (readonly [Platform, RegExp])[] = [
-  ['rke2', /\/rancher\/rke2\/|\brke2\[\d+\]:|\brke2-server\b/],
-  ['k3s', /\/rancher\/k3s\/|\/server\/db\/etcd-tmp\b|\bk3s\[\d+\]:|\bk3s\.service\b/],
-  ['talos', /\/system\/secrets\/etcd\/|\btalosctl |\[talos\]/],
+  ['rke2', /\/rancher\/rke2\/|\/rke2\/server\/|\brke2\[\d+\]:|\brke2-server\b/],
+  [
+    'k3s',
+    /\/rancher\/k3s\/|\/k3s\/server\/|\/server\/db\/etcd-tmp\b|\bk3s\[\d+\]:|\bk3s\.service\b/,
+  ],
+  ['talos', /\/system\/secrets\/etcd\/|\btalosctl |\[talos\]|\btalos-[a-z\d]{3}-[a-z\d]{3}\b/],
   ['openshift', /\bopenshift-etcd\b|\/etc\/kubernetes\/static-pod-(?:certs|resources)\//],
-  // k0s, MicroK8s, kOps and RKE
+  // k0s, MicroK8s, kOps, RKE, and k3s or RKE2 with a custom data directory
   [
     'controller',
-    /\/var\/lib\/k0s\/|\bk0s\[\d+\]:|\bmicrok8s[./]|\/pki\/etcd-manager|\/mnt\/master-vol|\/var\/lib\/rancher\/etcd\b/,
+    /\/var\/lib\/k0s\/|\bk0s\[\d+\]:|\bmicrok8s[./]|\/pki\/etcd-manager|\/mnt\/master-vol|\/var\/lib\/rancher\/etcd\b|\/server\/db\/etcd\b/,
   ],
   [
     'kubeadm',

@@ -5,7 +5,13 @@
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, hostOf } from '#analysis/diagnose/facts/find-member.ts';
-import { isAfter, SERVING, startsOf } from '#analysis/diagnose/facts/starts.ts';
+import {
+  emptyStartOf,
+  isAfter,
+  SERVING,
+  signsOfData,
+  startsOf,
+} from '#analysis/diagnose/facts/starts.ts';
 import type { Candidate } from '#analysis/diagnose/rank-findings.ts';
 import { hasFormat, separateWalDir } from '#analysis/diagnose/repair/detect-setup.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
@@ -45,6 +51,16 @@ function provenFaulty(found: Candidate, facts: Facts): KnownMember | undefined {
   return isLastWord && !responds ? member : undefined;
 }
 
+/** Returns whether most of a member's peers started empty when it already had data. */
+function hasEmptiedPeers({ name }: KnownMember, { errors = [] }: Candidate, facts: Facts): boolean {
+  const signs = [...errors, ...signsOfData(facts, name)];
+  const peers = facts.members.filter((one) => one.hasLog && one.name !== name);
+  const emptied = peers
+    .flatMap((peer) => emptyStartOf(facts, peer.name) ?? [])
+    .filter(({ line }) => signs.some((sign) => isAfter(line, sign)));
+  return 2 * emptied.length > peers.length;
+}
+
 const isLocal = (url: string): boolean =>
   /^(?:127\.|localhost$|::1?$|0\.0\.0\.0$)/.test(hostOf(url));
 
@@ -58,6 +74,9 @@ function endpointOf(member: KnownMember, members: readonly KnownMember[]): strin
   );
 }
 
+/** The data directories of Bitnami's image, and of the examples for etcd's own. */
+const IMAGE_DIRECTORY = /^\/(?:bitnami|etcd-data)(?:\/|$)/;
+
 /** Returns a directory's path on the member's machine, which may differ in a container. */
 function onHost(
   path: string | undefined,
@@ -69,6 +88,7 @@ function onHost(
   const container = facts.configured.find(({ name }) => name === member.name)?.process.container;
   const isContained =
     container !== undefined ||
+    IMAGE_DIRECTORY.test(path) ||
     !['systemd', 'unknown'].includes(setup.platform) ||
     hasFormat(facts, 'CRI', 'kubectl', 'Docker json-file', 'Docker Compose', 'Bitnami script');
   const directory = path.replace(/\/$/, '');
@@ -129,7 +149,7 @@ export function proveTargets(
   );
   if (found.rule.cause === 'quota-full') return { ...shared, healthyEndpoint };
   const faulty = provenFaulty(found, facts);
-  if (faulty === undefined) return shared;
+  if (faulty === undefined || hasEmptiedPeers(faulty, found, facts)) return shared;
   // If half of the members have failed, a failed one may hold the only copy of some writes.
   const failed = new Set(
     all.flatMap(({ rule, member }) => (UNUSABLE_DATA.includes(rule.cause) ? [member] : [])),

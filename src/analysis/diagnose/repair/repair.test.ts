@@ -88,6 +88,14 @@ describe('a damaged member', () => {
     ['only a file name identifies it', { ...cluster(damage(2)), 'a.log': '', 'm1.log': damage(2) }],
     ['a majority is damaged', { ...cluster(), 'b.log': lines(start(1, 2), damage(2)) }],
     [
+      'its peers have started empty since it last served',
+      {
+        'a.log': lines(start(1, 1), serving(2), start(90, 1), damage(91)),
+        'b.log': lines(start(60, 2, NEW_CLUSTER, 'starting'), serving(61)),
+        'c.log': lines(start(60, 3, NEW_CLUSTER, 'starting'), serving(61)),
+      },
+    ],
+    [
       'the logs are of two clusters',
       cluster(lines(start(1, 1), damage(2)).replace('"c1"', '"c2"')),
     ],
@@ -107,6 +115,11 @@ describe('a damaged member', () => {
       'a path inside a container',
       'memberDataDir',
       [...start(1, 1), damage(2)].map((line) => `m1-1  | ${line}`).join('\n'),
+    ],
+    [
+      'the path of Bitnami’s image',
+      'memberDataDir',
+      cluster(lines(start(1, 1, { 'data-dir': '/bitnami/etcd/data' }), damage(2))),
     ],
     [
       'one of several IDs',
@@ -189,9 +202,41 @@ describe('a start without data', () => {
       ],
       ['restarted-alone'],
     ],
+    [
+      'data that vanished without an error',
+      [...start(1, 1), serving(2), ...start(5, 1, ALONE, 'starting'), serving(6)],
+      ['restarted-empty'],
+    ],
+    [
+      'an excerpt with only the settings of that start',
+      [
+        damage(2),
+        ...start(5, 1, { ...ALONE, 'member-initialized': false }).slice(0, 1),
+        serving(6),
+      ],
+      ['restarted-empty', 'db-header'],
+    ],
     ['a first start', [...start(5, 1, ALONE, 'starting'), serving(6)], []],
   ])('is recognized for %s', (_, log, rules) => {
     expect(findingsOf(lines(log)).map(({ rule }) => rule)).toEqual(rules);
+  });
+
+  it.each([
+    [1, []],
+    [2, [false, false]],
+    [3, [true, true, true]],
+  ])('on %i of three members gives findings with the certainties %j', (count, certainties) => {
+    const logs = [1, 2, 3].map((n): [string, string] => [
+      `${n}.log`,
+      lines(
+        start(1, n),
+        serving(2),
+        n > count ? [] : [...start(60, n, NEW_CLUSTER, 'starting'), serving(61)],
+      ),
+    ]);
+    expect(findingsOf(Object.fromEntries(logs))).toMatchObject(
+      certainties.map((isCertain) => ({ rule: 'restarted-empty', isCertain })),
+    );
   });
 
   it('is a finding on etcd 3.3 too', () => {
@@ -243,6 +288,9 @@ describe('the platform', () => {
       'systemctl stop etcd-member',
     ],
     ['k3s', [certificate('/var/lib/rancher/k3s/server/tls/etcd')], 'k3s etcd-snapshot save'],
+    ['k3s', start(1, 1, { 'data-dir': '/data/k3s/server/db/etcd' }), 'k3s etcd-snapshot save'],
+    ['controller', start(1, 1, { 'data-dir': '/data/server/db/etcd' }), 'status --cluster'],
+    ['talos', start(1, 1, { name: 'talos-x4k-9ab' }), 'talosctl'],
     ['rke2', [journal(1, 'rke2[9]', 'starting')], 'rke2 etcd-snapshot save'],
     ['controller', [journal(1, 'microk8s.daemon-etcd[9]', 'x')], 'status --cluster'],
     ['compose', [`m1-1  | ${damage(1)}`], 'docker compose stop <service>'],
@@ -322,6 +370,17 @@ it('keeps the value of a v2 write out of a report', () => {
   });
   expect(report).toContain('took too long (3.1s)');
   expect(report).not.toContain('must-not-be');
+});
+
+it('keeps a password with a quote out of a report', () => {
+  const request = JSON.stringify(String.raw`auth_user_add:<name:"u" password:"one\"hidden" > `);
+  const log = capnslog(
+    1,
+    `etcdserver: failed to apply request ${request} with response "" took (1ms) to execute, err is etcdserver: no space`,
+  );
+  const report = markdownReport(diagnoseText(log), ENGLISH_ADVICE, { mask: false });
+  expect(report).toContain('password:"REDACTED" >');
+  expect(report).not.toContain('hidden');
 });
 
 it('gives each procedure a heading in a report, and masks its commands', () => {

@@ -9,7 +9,8 @@ export const isSecretName = (name: string): boolean =>
 /** In each pattern, the first group stays and the rest of the match is the secret. */
 const SECRETS: readonly RegExp[] = [
   // Flags, variables, YAML, JSON and protobuf text. `auth token: ` is prose, followed by an error.
-  /((?:passw(?:or)?d|secret|(?<! )token| token(?==))(?:\\{0,3}["'])?(?:=|: {0,8})\\{0,3}")[^"]+?(?=\\{0,3}"|$)/gi,
+  // A quote inside the secret has more backslashes than the opening one.
+  /((?:passw(?:or)?d|secret|(?<! )token| token(?==))(?:\\{0,3}["'])?(?:=|: {0,8})(\\{0,3})")(?!\2")[^]+?(?=(?<!\\)\2"|$)/gi,
   /((?:passw(?:or)?d|secret|token)(?:=|: {0,8})')[^']+/gi,
   /((?:passw(?:or)?d|secret|token)=|(?:(?<! )password|(?:^| {2})password|[-_]secret|[-_]token): {1,8})[^\s"'\\]\S*/gi,
   /(--[\w-]{0,40}(?:password|token) {1,8})(?:"[^"]*"|'[^']*'|[^\s-]\S*)/gi,

@@ -1,13 +1,14 @@
 /** Members that had data, and then created a new cluster. etcd logs no error for this. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { MEMBER_ADDED, MEMBER_START } from '#analysis/diagnose/facts/identifying-messages.ts';
+import { MEMBER_ADDED } from '#analysis/diagnose/facts/identifying-messages.ts';
 import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
 import {
   emptyStartOf,
   isAfter,
   latest,
   SERVING,
+  signsOfData,
   STARTED_ALONE,
   type Start,
 } from '#analysis/diagnose/facts/starts.ts';
@@ -40,8 +41,8 @@ function signsOfPeers(facts: Facts, { line, isAlone }: Start): Occurrence[] {
 }
 
 function emptyStarts(facts: Facts): Start[] {
-  const writers = new Set(facts.occurrences(MEMBER_START).map(({ member }) => member));
   const serving = facts.occurrences(SERVING);
+  const writers = new Set(serving.map(({ member }) => member));
   return [...writers]
     .flatMap((member) => emptyStartOf(facts, member) ?? [])
     .filter(
@@ -68,19 +69,23 @@ export function restartedEmptyRules(damageRules: readonly Rule[]): Rule[] {
       .flatMap((one) => one.errors ?? []);
     return starts.flatMap((start) => {
       const { line, isAlone } = start;
-      const error = latest(
-        errors.filter((one) => one.member === line.member && isAfter(line, one)),
+      // Data can also vanish without an error, such as on a volume that is not persistent.
+      const lastWithData = latest(
+        [...errors, ...signsOfData(facts, line.member)].filter(
+          (one) => one.member === line.member && isAfter(line, one),
+        ),
       );
-      if (error === undefined) return [];
+      if (lastWithData === undefined) return [];
       // Among peers that kept their data, an empty member may have received a copy.
       const others = facts.members.filter(({ name, hasLog }) => hasLog && name !== line.member);
-      const areAllEmpty = others.every(({ name }) =>
-        starts.some((one) => one.line.member === name && isAfter(one.line, error)),
+      const kept = others.filter(
+        ({ name }) =>
+          !starts.some((one) => one.line.member === name && isAfter(one.line, lastWithData)),
       );
-      if (!isAlone && !areAllEmpty) return [];
+      if (!isAlone && 2 * kept.length > others.length) return [];
       const isCertain = isAlone
         ? !peersOf(facts, line).some((one) => isAfter(one, line))
-        : others.length > 0;
+        : others.length > 0 && kept.length === 0;
       return [{ ...report(start, []), isCertain }];
     });
   }

@@ -58,9 +58,7 @@ export const data: RuleAdvice = {
     ],
     check: [
       {
-        text:
-          'See whether the alarm is already active. If so, run `alarm disarm` after you free ' +
-          'space.',
+        text: 'See whether the alarm is already active.',
         command: 'etcdctl --endpoints={endpoints} alarm list',
       },
       CHECK_IN_USE,

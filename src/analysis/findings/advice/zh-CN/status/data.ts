@@ -49,7 +49,7 @@ export const data: RuleAdvice = {
     ],
     check: [
       {
-        text: '查看告警是否已经触发。如果是，请在释放空间后运行 `alarm disarm`。',
+        text: '查看告警是否已经触发。',
         command: 'etcdctl --endpoints={endpoints} alarm list',
       },
       CHECK_IN_USE,
