@@ -137,7 +137,7 @@ export function proveTargets(
   const isEnough = endpoints.length > (setup.isOnlyMember ? 0 : 1);
   const shared = {
     allEndpoints: isEnough ? endpoints.join(',') : undefined,
-    unit: signs.units.length > 1 ? undefined : (signs.units[0] ?? 'etcd'),
+    unit: signs.units.length === 1 ? signs.units[0] : undefined,
   };
   const clusterIds = new Set(members.flatMap(({ clusterId }) => clusterId ?? []));
   if (clusterIds.size > 1 || all.some(({ rule }) => DIVERGED.includes(rule.cause))) return shared;

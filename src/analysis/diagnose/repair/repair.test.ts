@@ -287,6 +287,12 @@ describe('the platform', () => {
       [journal(1, 'systemd[1]', 'etcd-member.service: Failed.')],
       'systemctl stop etcd-member',
     ],
+    [
+      'systemd',
+      ['etcd', 'etcd-events'].map((unit) => journal(1, 'systemd[1]', `${unit}.service: Failed.`)),
+      "systemctl list-units --all '*etcd*'",
+    ],
+    ['systemd', [journal(1, 'etcd[7]', zap(1, 'Running: '))], 'systemctl stop <unit>'],
     ['k3s', [certificate('/var/lib/rancher/k3s/server/tls/etcd')], 'k3s etcd-snapshot save'],
     ['k3s', start(1, 1, { 'data-dir': '/data/k3s/server/db/etcd' }), 'k3s etcd-snapshot save'],
     ['controller', start(1, 1, { 'data-dir': '/data/server/db/etcd' }), 'status --cluster'],

@@ -50,8 +50,8 @@ it('never takes a value from a rule', () => {
 
 it('shows how to find each placeholder before it is needed', () => {
   for (const { procedure } of ALL) {
-    // The introduction explains the first, and the second defaults to `etcd`.
-    const known = new Set<string>(['allEndpoints', 'unit']);
+    // The introduction explains this one.
+    const known = new Set<string>(['allEndpoints']);
     for (const { id } of procedure.steps) {
       for (const name of definitionOf(id).reveals ?? []) known.add(name);
       const missing = placeholdersIn(templateOf(id)).filter((name) => !known.has(name));

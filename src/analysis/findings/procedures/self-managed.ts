@@ -19,7 +19,7 @@ const CONTROLS: Readonly<Record<SelfManagedPlatform, Controls>> = {
     start: 'startPod',
   },
   systemd: {
-    findSettings: ['findInUnit'],
+    findSettings: ['findUnit', 'findInUnit'],
     stop: ['stopUnit'],
     configure: 'configure',
     start: 'startUnit',

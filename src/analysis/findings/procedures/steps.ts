@@ -76,6 +76,11 @@ export const STEPS = {
     command: `grep -E -e '--(name|data-dir|wal-dir|initial-advertise-peer-urls)=|[pP]ath:' ${MANIFEST}`,
     reveals: SETTINGS,
   },
+  findUnit: {
+    effect: 'looks-up',
+    command: "systemctl list-units --all '*etcd*'",
+    reveals: ['unit'],
+  },
   findInUnit: { effect: 'looks-up', command: 'systemctl cat {unit}', reveals: SETTINGS },
   findService: { effect: 'looks-up', command: 'docker compose config', reveals: ['service'] },
   findMounts: {

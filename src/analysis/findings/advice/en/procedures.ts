@@ -91,6 +91,7 @@ export const procedures: ProcedureText = {
     findInManifest:
       'On the member’s node, read its settings. `<member-data-dir>` is the `hostPath` that ' +
       'is mounted at its `--data-dir`.',
+    findUnit: 'Find the member’s unit. A machine may run more than one etcd.',
     findInUnit:
       'On the member’s machine, read its name, peer URLs and directories from the unit or ' +
       'the files that it names.',

@@ -81,6 +81,7 @@ export const procedures: ProcedureText = {
     findInManifest:
       '在该成员的节点上查看它的设置。' +
       '`<member-data-dir>` 是挂载到 `--data-dir` 的那个 `hostPath`。',
+    findUnit: '找到该成员的 unit。一台机器上可能运行着不止一个 etcd。',
     findInUnit: '在该成员的机器上，从 unit 文件或它引用的文件中查出成员的名称、peer URL 和目录。',
     findService: '找到该成员对应的服务，以及它的名称和 peer URL。',
     findMounts:

@@ -18,6 +18,7 @@ const PROGRAMS = ['bash', 'cat', 'chown', 'cp', 'date', 'grep', 'mv', 'rm', 'tou
 const STAND_INS: Readonly<Record<string, string>> = {
   systemctl: `case "$*" in
     'stop etcd') rm -f enabled;; 'start --no-block etcd') touch enabled;;
+    'list-units --all *etcd*') echo etcd.service;;
     'cat etcd') cat settings;; daemon-reload) ;; *) exit 1;; esac`,
   docker: `case "$*" in
     "compose stop $MEMBER") rm -f enabled;; "compose up -d $MEMBER") touch enabled;;

@@ -143,6 +143,7 @@ export class Operator {
   async #valueOf(name: string, machine: Machine): Promise<string> {
     const values: Record<string, () => string | Promise<string>> = {
       'member-name': () => machine.name,
+      unit: () => 'etcd',
       service: () => machine.name,
       'member-id': () => this.#idOf(machine),
       'new-member-id': () => this.#idOf(machine),
