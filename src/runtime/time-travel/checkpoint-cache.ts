@@ -1,8 +1,16 @@
 /**
  * In-memory checkpoints of one branch, for rewinding. They are deduplicated by a {@link ChunkPool}.
- * Over the limit, they are thinned so that older ones are sparser, which makes long rewinds replay
- * more. If a gap would get too long, the oldest checkpoint is evicted and times before the next one
+ * Over the limit, they are thinned so that older ones are sparser, because most rewinds are short.
+ * If a gap would get too long, the oldest checkpoint is evicted and times before the next one
  * become unreachable.
+ *
+ * Invariants:
+ * - Checkpoints are sorted by time. The one at time t includes every step up to and including t, so
+ *   a fork at t can keep it.
+ * - Every time from `floor` on is reachable. A floor of 0 needs no checkpoint, because the run can
+ *   start again from its seed. Any other floor is the time of the first checkpoint.
+ * - Each entry holds its own references to the pool, so a branch can evict a checkpoint that
+ *   another still uses.
  */
 
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';

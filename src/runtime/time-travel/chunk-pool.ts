@@ -1,7 +1,9 @@
 /**
  * Deduplicating store for similar byte strings, such as a run's checkpoints. It uses
- * content-defined chunking with a gear hash, so shifted data is still recognized. Equal chunks are
- * shared and reference-counted. Equality is decided by comparing bytes, never by hash alone.
+ * content-defined chunking with a gear hash, because one inserted byte would shift every later
+ * chunk of a fixed size. Equal chunks are shared and reference-counted, so they must never be
+ * modified. Equality is decided by comparing bytes, since a hash collision would silently corrupt a
+ * checkpoint.
  */
 
 import { assertDefined } from '#base/assert.ts';

@@ -1,8 +1,9 @@
 /**
  * The part of a run played by another engine version. The run continues from that version's
- * checkpoint. Earlier times become reachable if a replay with this engine produces the same trace
- * up to there. The replay runs while the simulation worker is idle and saves checkpoints along the
- * way.
+ * checkpoint, because its commands may lead to a different state in this engine. Earlier times
+ * become reachable only if a replay with this engine produces the same trace up to there.
+ * Otherwise, rewinding would show a past that does not lead to the present. The replay runs while
+ * the simulation worker is idle and saves checkpoints along the way.
  */
 
 import type { Branch } from '#runtime/run/branches.ts';

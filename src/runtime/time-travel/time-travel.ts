@@ -2,6 +2,19 @@
  * Rewinding. Viewing the past shows a replica. Playing or acting there restores the real members to
  * that time. Replaying up to the head gives the same result, and a command before the head starts a
  * new branch.
+ *
+ * Nothing is ever run backward. The engine is deterministic, so the state at any time follows from
+ * the seed and the branch's commands up to that time. The rest of this folder keeps these
+ * invariants:
+ *
+ * - The commands are the only source of truth. A checkpoint just shortens a replay, so evicting one
+ *   changes no result. The exception is a branch's floor, before which nothing is replayed.
+ * - A branch's past never changes. A command before the head forks it, which is why checkpoints and
+ *   trace marks up to the fork can be shared, and why none ever needs to be invalidated.
+ * - A replica has no workers and no storage, so a seek can be abandoned at any step without
+ *   cleanup.
+ * - Replays are checked against the original run. One hidden source of nondeterminism would
+ *   otherwise show a plausible past that never happened.
  */
 
 import { adoptBranchHistory } from '#runtime/time-travel/branch-history-cache.ts';
@@ -68,7 +81,10 @@ export class TimeTravel {
   #origin = 0;
   /** Whether the UI has been notified that early times are unreachable. */
   #isEvictionReported = false;
-  /** Seek counter, used to cancel the replays of superseded seeks. */
+  /**
+   * Seek counter, used to cancel the replays of superseded seeks. Dragging the timeline requests
+   * times faster than they can be replayed, and only the last one matters.
+   */
   #seekId = 0;
 
   /** Wall time of the latest seek, in µs. */
@@ -394,8 +410,8 @@ export class TimeTravel {
 
   /**
    * Replays to just before the last executed command, dropping it and any others at the same time.
-   * Returns undefined if there is none. In the result, `before` is the original command list and
-   * `at` is the replica's time.
+   * They share one step, so no state lies between them. Returns undefined if there is no command.
+   * In the result, `before` is the original command list and `at` is the replica's time.
    */
   async beforeLastCommand(run: LiveRun): Promise<UndoResult | undefined> {
     const spec = run.sim.spec();

@@ -1,7 +1,8 @@
 /**
  * Trace hashes recorded as a branch plays, so that a replay passing one is known to match up to
- * that point. A hash covers everything that members and clients did. Like checkpoints, marks are
- * kept only in memory.
+ * that point. A hash covers everything that members and clients did since the start of the run, so
+ * dropping a mark delays the detection of a mismatch but cannot hide it from later marks. Like
+ * checkpoints, marks are kept only in memory.
  */
 
 /** Interval between marks, in virtual µs. */

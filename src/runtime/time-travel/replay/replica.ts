@@ -98,7 +98,8 @@ export interface ReplayToOptions {
 
 /**
  * Verifies a replay against the original run. Replays from the checkpoint at `from` to the next one
- * at `to` (virtual µs) and compares each member's state digest with the recorded one.
+ * at `to` (virtual µs) and compares each member's state digest with the recorded one. Trace marks
+ * alone would miss state that a checkpoint failed to save, until it affected an event.
  */
 export async function verifyInterval(
   { from, to }: { readonly from: number; readonly to: number },
@@ -126,7 +127,8 @@ export async function verifyInterval(
 
 /**
  * Returns the run after all steps up to and including `at` (virtual µs), or undefined if the
- * request became stale.
+ * request became stale. A known replica can only move forward, and is used unless a checkpoint is
+ * closer.
  */
 export async function replayTo(at: number, replay: ReplayToOptions): Promise<LiveRun | undefined> {
   const { environment, spec, past, known } = replay;
