@@ -72,6 +72,14 @@ describe.each(DOCUMENTS)('%s', (document) => {
     expect(broken.map(({ href }) => href.slice(ROOT.href.length))).toEqual([]);
   });
 
+  it('links identifiers only to files that define them', () => {
+    const missing = [...text.matchAll(/\[`(\w+)`\]\(([^)\s]+\.ts)\)/g)].filter(([, name, path]) => {
+      const definition = `^(?:export )?(?:(?:function|class|interface|type|const) |  )${name}\\b`;
+      return !new RegExp(definition, 'm').test(read(new URL(path ?? '', new URL(document, ROOT))));
+    });
+    expect(missing.map(([link]) => link)).toEqual([]);
+  });
+
   it('names only npm scripts that exist', () => {
     const { scripts } = JSON.parse(read('package.json')) as {
       readonly scripts: Readonly<Record<string, string>>;

@@ -116,7 +116,12 @@ export interface LeaderRole {
   readonly reads: ReadQueue;
   /** Target of the current leadership transfer, or NO_NODE. */
   transferee: NodeId;
-  /** No configuration change may be proposed until this index is applied. Never decreases. */
+  /**
+   * No configuration change may be proposed until this index is applied. Never decreases.
+   *
+   * Majorities of two configurations are sure to overlap only if they differ by one voter. Two
+   * changes in flight could create disjoint majorities, each with its own leader.
+   */
   pendingConfIndex: LogIndex;
   /** Payload size of proposals that have not been applied yet. */
   uncommittedSize: number;
@@ -130,11 +135,15 @@ export interface RaftState {
   readonly id: NodeId;
   readonly emit: EventSink;
   readonly inflightLimits: InflightLimits;
-  /** Never decreases (paper, figure 2). */
+  /**
+   * The paper's currentTerm. It never decreases, even across a restart, so it orders leaders
+   * without a clock: whatever carries a lower term comes from a leader or candidate that has been
+   * superseded.
+   */
   term: Term;
   /**
-   * The candidate that this node voted for in `term`. Once set, it is fixed for the term (paper
-   * §5.2).
+   * The paper's votedFor. Once set, it is fixed for the term, and it is durable before the vote is
+   * sent. Any two majorities share a node, so a term cannot have two leaders (paper §5.2).
    */
   vote: NodeId;
   /**
@@ -150,7 +159,10 @@ export interface RaftState {
    * the last quorum check.
    */
   electionElapsed: number;
-  /** The election timeout chosen at the last reset. */
+  /**
+   * The election timeout chosen at the last reset. Timing affects only how soon a leader is
+   * elected. Safety does not depend on it, except with lease-based reads.
+   */
   randomizedElectionTimeout: number;
   readStates: ReadState[];
   /**

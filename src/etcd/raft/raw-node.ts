@@ -1,7 +1,8 @@
 /**
- * A Raft node with etcd-io/raft's contract: no I/O, clock or threads. The application calls {@link
- * RawNode.tick} and {@link RawNode.step}, takes pending work from {@link RawNode.ready}, performs
- * it, and then calls {@link RawNode.advance}.
+ * A Raft node with etcd-io/raft's contract: no I/O, clock or threads. The application calls `tick`
+ * and `step`, takes pending work from `ready`, performs it, and then calls `advance`.
+ *
+ * docs/internals/raft.md maps the rules of the paper to this folder.
  */
 
 import { assert } from '#base/assert.ts';

@@ -11,8 +11,9 @@ import { appendProposals } from '#etcd/raft/proposal.ts';
 import { ReadQueue } from '#etcd/raft/reads/read-only.ts';
 
 /**
- * Resets state for a term or role change. Clears the vote if the term is new, and picks a new
- * election timeout.
+ * Resets state for a term or role change, and picks a new election timeout. The vote is cleared
+ * only if the term is new: a candidate that loses and becomes a follower has already voted for
+ * itself.
  */
 function reset(raft: RaftState, term: Term): void {
   if (raft.term !== term) {
@@ -52,7 +53,10 @@ export function becomeCandidate(raft: RaftState): void {
   raft.emit({ type: 'became-candidate', term: raft.term });
 }
 
-/** Becomes a pre-candidate without changing the term or vote (dissertation §9.6). */
+/**
+ * Becomes a pre-candidate without changing the term or vote (dissertation §9.6). An isolated node
+ * therefore keeps its term, and does not depose a healthy leader when it returns.
+ */
 export function becomePreCandidate(raft: RaftState): void {
   assert(
     raft.role.type !== 'leader',
@@ -64,8 +68,12 @@ export function becomePreCandidate(raft: RaftState): void {
 }
 
 /**
- * Becomes the leader. All peers start in probe state, and the term starts with an empty entry that
- * can be committed (paper §8).
+ * Becomes the leader. It knows nothing about its peers' logs, so they start in probe state with a
+ * match index of 0.
+ *
+ * The term starts with an empty entry (paper §8). A leader may count replicas only of its own
+ * entries, so without one it could neither commit the entries that it inherited nor serve reads
+ * until a client wrote something.
  */
 export function becomeLeader(raft: RaftState): LeaderRole {
   assert(

@@ -51,8 +51,9 @@ export function startElection(raft: RaftState, reason: ElectionReason, ticks: nu
 const SCAN_PAGE_BYTES = 1 << 20;
 
 /**
- * Returns whether a committed configuration change is still unapplied, in which case this node does
- * not know the current voters.
+ * Returns whether a committed configuration change is still unapplied. A configuration takes effect
+ * when it is applied, so this node could be several changes behind, and a majority of its outdated
+ * voters might not overlap with the real one.
  */
 function hasUnappliedConfChange(raft: RaftState): boolean {
   const { log } = raft;
@@ -109,7 +110,10 @@ export function campaign(raft: RaftState, kind: 'pre-election' | 'election' | 't
   }
 }
 
-/** Records a vote response and returns the tally. Only each voter's first response counts. */
+/**
+ * Records a vote response and returns the tally. Votes are kept by voter instead of being counted,
+ * so a duplicated response cannot complete a majority.
+ */
 export function countVote(raft: RaftState, role: CandidateRole, message: MsgVoteResp): VoteResult {
   const { from, type, reject } = message;
   raft.emit({

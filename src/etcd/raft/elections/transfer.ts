@@ -13,7 +13,8 @@ const sendTimeoutNow = (raft: RaftState, to: NodeId): void =>
 
 /**
  * Starts a transfer to the message's sender. Proposals are dropped until it completes or an
- * election timeout passes.
+ * election timeout passes. The target wins an ordinary election, so its log must be up to date, and
+ * new entries would keep it behind.
  */
 export function handleTransferLeader(
   raft: RaftState,

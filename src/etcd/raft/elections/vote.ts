@@ -29,7 +29,9 @@ export function ballotOf(raft: RaftState, message: MsgVote): Ballot {
 
 /**
  * Returns whether to ignore a request, despite its higher term, because a leader was active within
- * the last election timeout.
+ * the last election timeout. Otherwise a removed or poorly connected node could depose a working
+ * leader again and again (dissertation §4.2.3). This needs CheckQuorum: a leader without a quorum
+ * must step down, or its remaining followers could block every election.
  */
 export function ignoresDuringLeaderLease(raft: RaftState, message: MsgVote): boolean {
   const { checkQuorum, electionTicks } = raft.settings;
@@ -67,7 +69,15 @@ export function rejectOldPreVote(raft: RaftState, message: MsgVote): void {
   sendVoteResponse(raft, message, message.from, raft.term, true);
 }
 
-/** Returns why the vote must be rejected, or undefined if it can be granted. */
+/**
+ * Returns why the vote must be rejected, or undefined if it can be granted. Two rules apply:
+ *
+ * - One vote per term gives Election Safety. Repeating it for the same candidate is harmless, and
+ *   covers a lost response.
+ * - The candidate's log must be at least as up to date as this one. A committed entry is on a
+ *   majority, and the winner needs a vote from one of those nodes, so every leader has every
+ *   committed entry (Leader Completeness, paper §5.4.1).
+ */
 function rejectionReason(
   raft: RaftState,
   message: MsgVote,

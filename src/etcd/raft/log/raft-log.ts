@@ -28,8 +28,9 @@ export class RaftLog {
   readonly storage: Storage;
   readonly unstable: Unstable;
   /**
-   * Highest index known to be durable on a quorum. Never exceeds the last index. Like `applying`
-   * and `applied`, it never decreases.
+   * The paper's commitIndex: every future leader has the entries up to here. Never exceeds the last
+   * index. Like `applying` and `applied`, it never decreases while the node runs. It need not be
+   * synced, because a restarted node learns it again from the leader.
    */
   committed: LogIndex;
   /** Highest index handed to the application. Never exceeds `committed`. */
@@ -90,14 +91,25 @@ export class RaftLog {
     return at.ok && at.value === id.term;
   }
 
-  /** Returns whether a log ending in `id` is at least as up to date as this one (paper §5.4.1). */
+  /**
+   * Returns whether a log ending in `id` is at least as up to date as this one (paper §5.4.1). The
+   * term comes first, because a long log may consist of entries that a deposed leader never
+   * committed.
+   */
   isUpToDate(id: EntryId): boolean {
     const last = this.lastId();
     return id.term > last.term || (id.term === last.term && id.index >= last.index);
   }
 
   /**
-   * Appends a leader's entries if the log contains `previous` (paper §5.3).
+   * Appends a leader's entries if the log contains `previous` (paper §5.3). A leader creates one
+   * entry per index in its term, so by induction this check makes the logs equal up to the last new
+   * entry (Log Matching).
+   *
+   * - The log is truncated only at a real conflict. A late or duplicated append must not remove
+   *   entries that this node has acknowledged since.
+   * - The commit index stops at the last new entry. Entries after it have not been checked, and may
+   *   be left over from another leader.
    * @returns the index of the last new entry, or undefined if `previous` does not match
    */
   maybeAppend(

@@ -50,6 +50,11 @@ export function handleReadIndex(raft: RaftState, role: LeaderRole, message: MsgR
   }
 }
 
+/**
+ * Records the commit index for a read, and asks a quorum to confirm this node's leadership. If a
+ * majority still answers in this term, no later leader had committed anything when the read
+ * arrived, so that index covers every write that had completed.
+ */
 function startRead(raft: RaftState, role: LeaderRole, request: ReadRequest): void {
   if (raft.settings.readOnly === 'lease-based' || raft.settings.broken.readWithoutQuorum === true) {
     respondToRead(raft, request, raft.log.committed, []);

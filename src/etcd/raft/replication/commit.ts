@@ -33,9 +33,12 @@ function heldBy(
 }
 
 /**
- * Advances the commit index to the quorum index if that entry is from the current term. Older
- * entries are committed only indirectly, because counting their replicas is unsafe (paper §5.4.2,
- * figure 8).
+ * Advances the commit index to the quorum index if that entry is from the current term.
+ *
+ * An entry from an earlier term can be on a majority and still be overwritten: a node whose last
+ * entry has a later term can win the votes of that majority (paper §5.4.2, figure 8). Once an entry
+ * of the current term is on a majority, only a node that has it can win. Log Matching then protects
+ * all entries before it, so they are committed with it.
  * @returns whether the commit index advanced
  */
 export function maybeCommit(raft: RaftState, role: LeaderRole): boolean {

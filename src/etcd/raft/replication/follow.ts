@@ -6,7 +6,11 @@ import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import type { MsgApp, MsgHeartbeat } from '#etcd/raft/message.ts';
 import { send, sendAfterAppend } from '#etcd/raft/send.ts';
 
-/** Acknowledges the log up to `index`. The response is sent once the entries are durable. */
+/**
+ * Acknowledges the log up to `index`. The response is sent once the entries are durable, because
+ * the leader may commit them on the strength of it. It names an index instead of saying "success",
+ * so it stays true however late or often it arrives.
+ */
 export function acknowledge(raft: RaftState, to: NodeId, index: LogIndex): void {
   sendAfterAppend(raft, {
     type: 'MsgAppResp',
@@ -98,7 +102,11 @@ function keepLocalEntries(raft: RaftState, { entries }: MsgApp): readonly Entry[
   });
 }
 
-/** Responds to a heartbeat, which may also advance the commit index. */
+/**
+ * Responds to a heartbeat, which may also advance the commit index. Unlike the paper's heartbeat,
+ * it has no consistency check. That is safe because the leader caps the commit index at this node's
+ * match index.
+ */
 export function handleHeartbeat(raft: RaftState, message: MsgHeartbeat): void {
   raft.log.commitTo(message.commit, 'told-by-leader');
   send(raft, {

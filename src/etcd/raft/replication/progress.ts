@@ -35,10 +35,16 @@ export type Flow = ProbeFlow | ReplicateFlow | SnapshotFlow;
 
 export interface Progress {
   /**
-   * Highest index known to be replicated on the peer. Never decreases, and is always below `next`.
+   * The paper's matchIndex: the peer's log is durable and equal to the leader's up to here.
+   * Commitment depends on it, so only an acknowledgment raises it. It never decreases within a
+   * term, and is always below `next`.
    */
   match: LogIndex;
-  /** First index of the next append. */
+  /**
+   * The paper's nextIndex: the first index of the next append. It is only a guess, which runs ahead
+   * of the acknowledgments in replicate state. A wrong guess costs a rejection and cannot affect
+   * safety.
+   */
   next: LogIndex;
   /** Highest commit index sent that the peer is known to be able to use. */
   sentCommit: LogIndex;

@@ -28,6 +28,11 @@ export function handleSnapshot(raft: RaftState, message: MsgSnap): void {
   acknowledge(raft, message.from, isRestored ? raft.log.lastIndex() : raft.log.committed);
 }
 
+/**
+ * Returns whether the snapshot replaced the log. It does so only if the log lacks the snapshot's
+ * last entry. Otherwise the log may continue with acknowledged entries, which must be kept (paper
+ * §7).
+ */
 function restore(raft: RaftState, snapshot: Snapshot): boolean {
   const { log } = raft;
   const { index, term: snapshotTerm, confState } = snapshot;

@@ -83,7 +83,11 @@ function stepPeer(
   }
 }
 
-/** Steps down unless a quorum has been active since the last check (dissertation §6.2). */
+/**
+ * Steps down unless a quorum has been active since the last check (dissertation §6.2). Safety does
+ * not need this, since an isolated leader can neither commit nor confirm a read. Stepping down lets
+ * its clients fail over, and its followers vote again.
+ */
 export function checkQuorum(raft: RaftState, role: LeaderRole): void {
   const heard: Votes = new Map();
   const active: NodeId[] = [];

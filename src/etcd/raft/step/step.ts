@@ -1,6 +1,8 @@
 /**
  * Entry point for all messages. Checks the term (paper §5.1), then applies the rules common to all
- * roles, then the role-specific ones.
+ * roles, then the role-specific ones. A role's handler can therefore assume that a message belongs
+ * to the current term, and a response from an earlier term can never count as a vote or an
+ * acknowledgment.
  */
 
 import { logIndex, NO_NODE, term as termOf } from '#base/brand.ts';
