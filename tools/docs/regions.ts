@@ -1,7 +1,7 @@
 /** The parts of the reference that are generated from the source. */
 
 import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
-import { USAGE } from '#node/server/arguments.ts';
+import { USAGE } from '#node/cli/playground/arguments.ts';
 import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { PLAY_HELP } from '#sim/commands/play-help.ts';

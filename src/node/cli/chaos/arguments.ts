@@ -4,7 +4,7 @@ import { parseMicros } from '#terminal/text/duration.ts';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { PROFILE_CHOICES_TEXT, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
-import { readSeedRange } from '#node/server/chaos-arguments.ts';
+import { readSeedRange } from '#node/cli/playground/chaos-arguments.ts';
 
 /** Error for a rule that no cluster run can violate, so the search is not started. */
 const NO_WHOLE_CLUSTER =

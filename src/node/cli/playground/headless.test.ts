@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { runHeadless } from '#node/cli/playground/headless.ts';
-import { readArguments } from '#node/server/arguments.ts';
+import { readArguments } from '#node/cli/playground/arguments.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';

@@ -27,7 +27,7 @@ import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import { readScript } from '#base/files/script.ts';
 import { SensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
 import { hostPortsFrom } from '#base/text/host-ports.ts';
-import type { HeadlessArguments } from '#node/server/arguments.ts';
+import type { HeadlessArguments } from '#node/cli/playground/arguments.ts';
 import { controlActions } from '#node/server/control/actions.ts';
 import { openControlPort, type ControlPort } from '#node/server/control/control-port.ts';
 import { reservePorts, type ReservedPorts } from '#node/server/ports/reserved-ports.ts';

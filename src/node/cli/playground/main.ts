@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { runHeadless } from '#node/cli/playground/headless.ts';
 import { findPackageFolder } from '#node/cli/playground/package-folder.ts';
 import type { PageSource } from '#node/cli/playground/site.ts';
-import { readArguments, USAGE } from '#node/server/arguments.ts';
+import { readArguments, USAGE } from '#node/cli/playground/arguments.ts';
 import { builtFiles } from '#node/server/page/site.ts';
 
 const packageFolder = (): string => findPackageFolder(dirname(fileURLToPath(import.meta.url)));

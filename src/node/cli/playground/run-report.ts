@@ -2,7 +2,7 @@
 
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
-import type { HeadlessArguments } from '#node/server/arguments.ts';
+import type { HeadlessArguments } from '#node/cli/playground/arguments.ts';
 import type { HeadlessResult } from '#node/server/headless.ts';
 import { writeScenario } from '#node/server/write-scenario.ts';
 import { COMMANDS_MAX } from '#sim/commands/spec.ts';

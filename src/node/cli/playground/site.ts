@@ -6,7 +6,7 @@ import { networkInterfaces } from 'node:os';
 import open from 'open';
 
 import { DEFAULT_HOST_PORT, HOST_PORTS_MAX } from '#base/text/host-ports.ts';
-import type { SiteArguments } from '#node/server/arguments.ts';
+import type { SiteArguments } from '#node/cli/playground/arguments.ts';
 import type { AttachQuery } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { readAccess } from '#node/server/attach/access.ts';

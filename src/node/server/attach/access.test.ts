@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-import { readArguments } from '#node/server/arguments.ts';
+import { readArguments } from '#node/cli/playground/arguments.ts';
 import { readData } from '#runtime/remote/read-data.ts';
 import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { runLine } from '#runtime/remote/run-line.ts';

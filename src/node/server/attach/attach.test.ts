@@ -12,7 +12,7 @@ import {
   type RemoteClusterView,
 } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
-import { readArguments } from '#node/server/arguments.ts';
+import { readArguments } from '#node/cli/playground/arguments.ts';
 import { RemoteClusterHandler } from '#node/server/attach/remote-cluster-handler.ts';
 import { readData } from '#runtime/remote/read-data.ts';
 import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';

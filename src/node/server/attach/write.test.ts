@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { GATEWAY_ROUTES } from '#etcd/api/json/gateway.ts';
-import { readArguments } from '#node/server/arguments.ts';
+import { readArguments } from '#node/cli/playground/arguments.ts';
 import { createRemoteReader } from '#node/server/attach/gateway.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';

@@ -14,7 +14,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { readArguments } from '#node/server/arguments.ts';
+import { readArguments } from '#node/cli/playground/arguments.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { validateGrpcHeaders } from '#node/server/grpc/headers.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';

@@ -16,8 +16,8 @@ import { signalExitCode, type ChildCommand } from '#node/cli/playground/child-co
 import { isWritable, runHeadless } from '#node/cli/playground/headless.ts';
 import { onInterruption } from '#node/cli/playground/interruption.ts';
 import { saveRun } from '#node/cli/playground/run-report.ts';
-import type { HeadlessArguments } from '#node/server/arguments.ts';
-import type { ChaosArguments } from '#node/server/chaos-arguments.ts';
+import type { HeadlessArguments } from '#node/cli/playground/arguments.ts';
+import type { ChaosArguments } from '#node/cli/playground/chaos-arguments.ts';
 import type { HeadlessResult } from '#node/server/headless.ts';
 import { STEPS_MAX } from '#sim/scenario/load.ts';
 

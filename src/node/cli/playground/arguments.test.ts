@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { readArguments } from '#node/server/arguments.ts';
+import { readArguments } from '#node/cli/playground/arguments.ts';
 
 describe('readArguments', () => {
   it.each([

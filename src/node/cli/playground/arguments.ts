@@ -15,7 +15,7 @@ import {
   CHAOS_FLAGS,
   readChaosArguments,
   type ChaosArguments,
-} from '#node/server/chaos-arguments.ts';
+} from '#node/cli/playground/chaos-arguments.ts';
 
 export interface HeadlessArguments {
   readonly type: 'headless';
