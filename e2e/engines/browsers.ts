@@ -7,10 +7,8 @@ import { CHROMIUM_FLAGS } from '#node/bench/measure/chromium-flags.ts';
 import { findChromium } from '../../tools/install/chromium.mjs';
 import { DEBIAN_PACKAGES } from '../../tools/install/extras.mjs';
 import { openFirefox } from './firefox.ts';
+import type { OpenBrowser } from './open-browser.ts';
 import { openWebkit } from './webkit.ts';
-
-/** Launches a browser at a URL and returns a function that closes it. */
-export type OpenBrowser = (address: string) => Promise<() => Promise<void>>;
 
 export interface Engine {
   readonly name: string;

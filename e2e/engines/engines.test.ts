@@ -1,5 +1,6 @@
 import { test } from '@playwright/test';
-import { ENGINES, type OpenBrowser } from './browsers.ts';
+import { ENGINES } from './browsers.ts';
+import type { OpenBrowser } from './open-browser.ts';
 import { openJourneyServer, type JourneyServer, type JourneyReport } from './journey-server.ts';
 
 /** A browser that has not loaded the first page within this time is considered hung. */

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startProcess } from './process.ts';
-import type { OpenBrowser } from './browsers.ts';
+import type { OpenBrowser } from './open-browser.ts';
 
 /** Skips first-run pages and blocks non-local traffic by sending it to a nonexistent proxy. */
 const PREFERENCES = {

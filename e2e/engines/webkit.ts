@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startProcess } from './process.ts';
-import type { OpenBrowser } from './browsers.ts';
+import type { OpenBrowser } from './open-browser.ts';
 
 const CALL_MILLIS = 60_000;
 

@@ -7,7 +7,7 @@ import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { PLAY_HELP } from '#sim/commands/play-help.ts';
 import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
 import { english } from '#web/i18n/en/messages.ts';
-import { COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
+import { commandLabel, COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
 
 import type { Regions } from './pages.ts';
 
@@ -64,7 +64,7 @@ function crashPoints(): string {
 function shortcuts(): string {
   const rows = PAGE_COMMANDS.flatMap((id): Row[] => {
     const { key } = COMMANDS[id];
-    return key === undefined ? [] : [[code(key), english.controls.commands[id]]];
+    return key === undefined ? [] : [[code(key), commandLabel(id, english)]];
   });
   return table(['Key', 'Action'], rows);
 }

@@ -21,9 +21,18 @@ const referencesOf = (name: string): readonly string[] =>
   tsconfig(`src/${name}/tsconfig.json`).references.map(({ path }) => posix.join(name, path));
 const groupOf = (path: string): string => path.split('/')[0] ?? '';
 
-const FILES = readdirSync(new URL('src', ROOT), { recursive: true, encoding: 'utf8' }).map((path) =>
-  path.replaceAll('\\', '/'),
-);
+const filesIn = (folder: string): string[] =>
+  readdirSync(new URL(folder, ROOT), { recursive: true, encoding: 'utf8' }).map((path) =>
+    path.replaceAll('\\', '/'),
+  );
+const FILES = filesIn('src');
+
+/** Includes type-only and dynamic imports, which oxlint's rule against cycles lets through. */
+const everyImportOf = (path: string): string[] =>
+  [...read(path).matchAll(/(?:^(?:import|export|})[^'\n]*|(?<![{<])import\()'([#.][^']+)'/gm)].map(
+    ([, target = '']) =>
+      target.startsWith('#') ? `src/${target.slice(1)}` : posix.join(path, '..', target),
+  );
 
 /** The static imports of each file other than tests. Test helpers are included. */
 const IMPORTS = new Map(
@@ -77,8 +86,15 @@ function subfolderOf(path: string): string | undefined {
 
 describe('imports', () => {
   it('form no cycle between files', () => {
-    expect(IMPORTS.size).toBeGreaterThan(500);
-    expect(findCycle(IMPORTS)).toBeUndefined();
+    const graph = new Map(
+      ['src', 'e2e', 'tools']
+        .flatMap((top) => filesIn(top).map((path) => `${top}/${path}`))
+        .filter((path) => /\.(?:tsx?|mjs)$/.test(path))
+        .map((path) => [path, everyImportOf(path)]),
+    );
+    expect(graph.get('src/web/i18n/locales.ts')).toContain('src/web/i18n/zh-CN/translation.ts');
+    expect(graph.get('e2e/engines/firefox.ts')).toContain('e2e/engines/open-browser.ts');
+    expect(findCycle(graph)).toBeUndefined();
   });
 
   it("form no cycle between a module's subfolders", () => {

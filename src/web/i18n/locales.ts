@@ -1,6 +1,6 @@
 /** Registry of the page's languages. See "Add a language" in docs/internals/extending.md. */
 
-/** `T` is the type of a translation. It depends on the catalogs, which import this file. */
+/** `T` is the type of a translation. Naming it here would make all catalogs a dependency. */
 export interface LocaleDefinition<T = unknown> {
   /** Stored in the user's preferences, so it must never change. */
   readonly id: string;
@@ -20,5 +20,5 @@ export const LOCALES = [
 
 export type Language = (typeof LOCALES)[number]['id'];
 
-/** The label of the command that switches languages, which is the same in every language. */
+/** The languages' own names, as in `English / 中文`. */
 export const LANGUAGE_NAMES: string = LOCALES.map(({ name }) => name).join(' / ');

@@ -11,6 +11,7 @@ import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { menuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
 import {
+  commandLabel,
   COMMANDS,
   isCommandAvailable,
   PAGE_COMMANDS,
@@ -59,12 +60,12 @@ export function paletteItems(
 ): readonly PaletteItem[] {
   const { frame } = state;
   if (frame === undefined) return [];
-  const { commands, palette } = messages.controls;
+  const { palette } = messages.controls;
   const own = PAGE_COMMANDS.filter((id) => id !== 'palette' && isCommandAvailable(id, state)).map(
     (command): PaletteItem => ({
       type: 'command',
       id: command,
-      text: commands[command],
+      text: commandLabel(command, messages),
       keys: COMMANDS[command].key,
       command,
     }),

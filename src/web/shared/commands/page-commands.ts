@@ -11,6 +11,7 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
+import { LANGUAGE_NAMES } from '#web/i18n/locales.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { togglePanel } from '#web/shared/commands/panels.ts';
@@ -22,7 +23,11 @@ import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
 import { nextLocale } from '#web/i18n/registry/language.ts';
 import { messagesFor } from '#web/i18n/registry/translations.ts';
 
-export type PageCommand = keyof LocaleMessages['controls']['commands'];
+export type PageCommand = keyof LocaleMessages['controls']['commands'] | 'language';
+
+/** Returns a command's label. That of the language switch is the same in every language. */
+export const commandLabel = (id: PageCommand, messages: LocaleMessages): string =>
+  id === 'language' ? LANGUAGE_NAMES : messages.controls.commands[id];
 
 interface CommandDefinition {
   /** Shortcut as displayed. */

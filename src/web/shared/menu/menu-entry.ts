@@ -4,7 +4,12 @@ import type { Selection } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { MenuTarget } from '#web/store/state.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { COMMANDS, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
+import {
+  commandLabel,
+  COMMANDS,
+  runCommand,
+  type PageCommand,
+} from '#web/shared/commands/page-commands.ts';
 
 interface Named {
   readonly id: string;
@@ -41,7 +46,7 @@ export const submenuItem = (id: string, text: string, menu: MenuTarget): MenuEnt
 /** Creates an item that runs a page command. */
 export const commandMenuItem = (id: PageCommand, messages: LocaleMessages): MenuEntry => ({
   id,
-  text: messages.controls.commands[id],
+  text: commandLabel(id, messages),
   key: COMMANDS[id].key,
   run: (playground) => void runCommand(id, playground),
 });

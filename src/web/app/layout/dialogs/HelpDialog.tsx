@@ -8,7 +8,7 @@ import type { MemberView } from '#protocol/frame.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
-import { COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
+import { commandLabel, COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { LessonKeys } from '#web/features/course/LessonKeys.tsx';
 import { Legend } from '#web/features/cluster/Legend.tsx';
@@ -119,7 +119,7 @@ export function HelpDialog(): JSX.Element {
               <dt>
                 <kbd>{key}</kbd>
               </dt>
-              <dd>{messages.controls.commands[id]}</dd>
+              <dd>{commandLabel(id, messages)}</dd>
             </div>
           );
         })}

@@ -1,7 +1,6 @@
 /** English messages for menus, presets, gestures and the command palette. */
 
 import { formatShortDuration } from '#web/i18n/measure.ts';
-import { LANGUAGE_NAMES } from '#web/i18n/locales.ts';
 
 export const englishControls = {
   actions: 'Actions',
@@ -136,7 +135,6 @@ export const englishControls = {
     docs: 'Docs',
     room: 'Presentation mode',
     theme: 'Toggle theme',
-    language: LANGUAGE_NAMES,
     help: 'Help, legend and shortcuts',
     choose: 'Select a member',
     kill: 'Kill selected member',

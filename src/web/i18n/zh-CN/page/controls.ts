@@ -2,7 +2,6 @@
 
 import type { ControlMessages } from '#web/i18n/en/page/controls.ts';
 import { formatShortDuration } from '#web/i18n/measure.ts';
-import { LANGUAGE_NAMES } from '#web/i18n/locales.ts';
 
 export const chineseControls: ControlMessages = {
   actions: '操作',
@@ -131,7 +130,6 @@ export const chineseControls: ControlMessages = {
     docs: '文档',
     room: '演示：适合投影的大字',
     theme: '浅色或深色',
-    language: LANGUAGE_NAMES,
     help: '帮助、图例和按键',
     choose: '选择成员',
     kill: '杀死所选成员',

@@ -1,0 +1,2 @@
+/** Launches a browser at a URL and returns a function that closes it. */
+export type OpenBrowser = (address: string) => Promise<() => Promise<void>>;
