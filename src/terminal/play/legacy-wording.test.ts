@@ -1,10 +1,17 @@
 import { describe, expect, it } from 'vitest';
 
 import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
+import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
 
 // The scenario and reachability tests cover the messages that a short command can trigger.
 describe('withLegacyWording', () => {
   it.each([
+    [SHELL_HELP, 'the world: kill, partition, slow down, let time pass; play help'],
+    [SHELL_HELP, 'Ctrl-C ends what runs, a second one kills it.'],
+    [
+      '# etcd-1 is using that address. Stop all members with `play kill all`, or choose other ports with the --listen-… flags.',
+      '# etcd-1 has that address here',
+    ],
     ['play: a latency range must have min <= max', 'range must not end before it begins'],
     [
       'play: this run started from the disks of an earlier run, so a script cannot reproduce it',

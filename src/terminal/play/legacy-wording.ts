@@ -4,7 +4,7 @@
  *
  * Each row maps a current phrase to its legacy phrase, and must match only text that used to have
  * the legacy phrase. `help` applies to `play help`, `errors` to the text after `play: `, and
- * `other` to all output (`play possible` results and `at NODE:` errors have no common prefix).
+ * `other` to all output (the shell's `help` and `play possible` have no common prefix).
  * `faultCommands` is the legacy order of the faults in the list of all commands.
  */
 

@@ -113,7 +113,7 @@ describe('etcd in a shell', () => {
     expect(stderr).toContain(
       '"msg":"discovery failed","error":"listen tcp 127.0.0.1:2380: bind: address already in use"',
     );
-    expect(stderr).toContain('# etcd-1 has that address here');
+    expect(stderr).toContain('# etcd-1 is using that address.');
   });
 
   it('exits when its member is killed externally', () => {

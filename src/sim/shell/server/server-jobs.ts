@@ -355,7 +355,7 @@ export class ServerJobs {
     if (taken !== null)
       yield* this.#writeStderr(
         streams,
-        `# ${taken[2] ?? ''} has that address here: \`play kill all\` frees the ports of all members, other --listen-… flags give this one its own\n`,
+        `# ${taken[2] ?? ''} is using that address. Stop all members with \`play kill all\`, or choose other ports with the --listen-… flags.\n`,
       );
     return code;
   }
