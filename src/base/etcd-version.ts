@@ -6,20 +6,36 @@ import { elementAt } from '#base/assert.ts';
 export const PROFILES = ['3.4.23', '3.5', '3.6'] as const;
 export type EtcdVersion = (typeof PROFILES)[number];
 
-/** The version strings that a release's binaries report. */
+/**
+ * What it takes to offer a release and configure a cluster of it. The page loads this at startup,
+ * so all other differences are in src/etcd/api/releases/rules.ts.
+ */
 export interface Release {
+  /** The version that the binaries report. */
   readonly version: string;
   /** API version: the binary's major and minor version. */
   readonly api: string;
+  /** Whether the v2 API exists: `--enable-v2` on the server, and `ETCDCTL_API=2` in etcdctl. */
+  readonly hasV2: boolean;
+  /** The default of `--pre-vote`. */
+  readonly preVote: boolean;
+  /** The default of `--snapshot-count`. */
+  readonly snapshotCount: number;
 }
 
 const RELEASES: Readonly<Record<EtcdVersion, Release>> = {
-  '3.4.23': { version: '3.4.23', api: '3.4' },
-  '3.5': { version: '3.5.16', api: '3.5' },
-  '3.6': { version: '3.6.14', api: '3.6' },
+  '3.4.23': { version: '3.4.23', api: '3.4', hasV2: true, preVote: false, snapshotCount: 100_000 },
+  '3.5': { version: '3.5.16', api: '3.5', hasV2: true, preVote: true, snapshotCount: 100_000 },
+  '3.6': { version: '3.6.14', api: '3.6', hasV2: false, preVote: true, snapshotCount: 10_000 },
 };
 
 export const DEFAULT_PROFILE: EtcdVersion = '3.5';
+
+/** The default, then the newer releases, then the older ones. */
+export const PROFILES_DEFAULT_FIRST: readonly EtcdVersion[] = [
+  ...PROFILES.slice(PROFILES.indexOf(DEFAULT_PROFILE)),
+  ...PROFILES.slice(0, PROFILES.indexOf(DEFAULT_PROFILE)),
+];
 
 /** Validates a profile name. Returns undefined if it is unknown. */
 export const profileOf = (name: unknown): EtcdVersion | undefined =>
@@ -34,16 +50,18 @@ export function profileOfVersion(version: string): EtcdVersion | undefined {
   return PROFILES.find((profile) => RELEASES[profile].api === api);
 }
 
-/** @param profile a validated profile name; unknown names fall back to the default */
-export const releaseOf = (profile: string): Release =>
-  RELEASES[profileOf(profile) ?? DEFAULT_PROFILE];
+type ByProfile<T> = Readonly<Record<EtcdVersion, T>>;
 
-/**
- * Returns whether `profile` is `first` or newer.
- * @param profile see {@link releaseOf}
- */
-export const isAtLeastVersion = (profile: string, first: EtcdVersion): boolean =>
-  PROFILES.indexOf(profileOf(profile) ?? DEFAULT_PROFILE) >= PROFILES.indexOf(first);
+/** Builds a table with an entry for each release. */
+export const byProfile = <T>(entry: (profile: EtcdVersion) => T): ByProfile<T> =>
+  // fromEntries loses the type of the keys.
+  Object.fromEntries(PROFILES.map((profile) => [profile, entry(profile)])) as ByProfile<T>;
+
+/** Returns a release's entry. An unknown profile name falls back to the default. */
+export const forProfile = <T>(table: ByProfile<T>, profile: string): T =>
+  table[profileOf(profile) ?? DEFAULT_PROFILE];
+
+export const releaseOf = (profile: string): Release => forProfile(RELEASES, profile);
 
 /** The valid values of `--profile`, formatted for use in a sentence. */
 export const PROFILE_CHOICES_TEXT = `${PROFILES.slice(0, -1).join(', ')} or ${elementAt(PROFILES, PROFILES.length - 1)}`;

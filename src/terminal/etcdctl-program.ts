@@ -2,12 +2,14 @@
 
 import { encodeLossless } from '#base/bytes.ts';
 import {
+  byProfile,
   DEFAULT_PROFILE,
-  isAtLeastVersion,
+  forProfile,
   profileOf,
   releaseOf,
   type EtcdVersion,
 } from '#base/etcd-version.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { endpointCommand } from '#terminal/etcdctl/commands/endpoint.ts';
 import { alarmCommand, defragCommand } from '#terminal/etcdctl/commands/maintenance.ts';
@@ -32,7 +34,6 @@ import {
   missingCommandNote,
   missingFlagNote,
   profileOfState,
-  type CommandTreesByRelease,
 } from '#terminal/etcdctl/commands/other-versions.ts';
 import { launch, resume, readsInput } from '#terminal/etcdctl/runner.ts';
 import { exit, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
@@ -152,7 +153,7 @@ const SIZE_FLAGS: readonly FlagSpec[] = [
 ];
 
 const globalFlags = (profile: string): readonly FlagSpec[] =>
-  isAtLeastVersion(profile, '3.6')
+  clientRules(profile).hasSizeFlags
     ? [...GLOBAL_FLAGS, ...SIZE_FLAGS].toSorted((a, b) => (a.name < b.name ? -1 : 1))
     : GLOBAL_FLAGS;
 
@@ -164,25 +165,23 @@ function* version(ctx: ScriptContext): Script {
 
 /** Builds the command tree in etcdctl's order, which determines the order of suggestions. */
 function buildTree(profile: EtcdVersion): Command {
-  const newer = isAtLeastVersion(profile, '3.5');
-  const newest = isAtLeastVersion(profile, '3.6');
   const children: readonly Command[] = [
     ...kvCommands(profile).filter((c) => c.name !== 'compaction'),
     txnCommand,
     ...kvCommands(profile).filter((c) => c.name === 'compaction'),
     alarmCommand,
-    defragCommand(newest),
+    defragCommand(profile),
     endpointCommand,
     moveLeaderCommand,
-    watchCommand(newer),
+    watchCommand(profile),
     { name: 'version', use: '', short: 'Prints the version of etcdctl', flags: [], run: version },
     leaseCommand,
     memberCommand(profile),
     snapshotCommand(profile),
     ...otherCommands(profile),
     ...lockCommands,
-    ...authCommands(newer),
-    ...(newest ? [downgradeCommand] : []),
+    ...authCommands(profile),
+    ...(clientRules(profile).hasDowngrade ? [downgradeCommand] : []),
   ];
   return {
     name: 'etcdctl',
@@ -193,18 +192,11 @@ function buildTree(profile: EtcdVersion): Command {
   };
 }
 
-const TREES: CommandTreesByRelease = {
-  '3.4.23': buildTree('3.4.23'),
-  '3.5': buildTree('3.5'),
-  '3.6': buildTree('3.6'),
-};
-const PHASES: Readonly<Record<EtcdVersion, ReadonlyMap<string, Phase>>> = {
-  '3.4.23': new Map([...collectPhases(TREES['3.4.23']), ...V2_PHASES]),
-  '3.5': new Map([...collectPhases(TREES['3.5']), ...V2_PHASES]),
-  '3.6': collectPhases(TREES['3.6']),
-};
-const pick = <T>(of: Readonly<Record<EtcdVersion, T>>, profile: string): T =>
-  of[profileOf(profile) ?? DEFAULT_PROFILE];
+const TREES = byProfile(buildTree);
+const PHASES = byProfile((profile): ReadonlyMap<string, Phase> => {
+  const phases = collectPhases(TREES[profile]);
+  return releaseOf(profile).hasV2 ? new Map([...phases, ...V2_PHASES]) : phases;
+});
 
 /** Commands that moved to etcdutl in 3.6. */
 const MOVED = {
@@ -240,22 +232,17 @@ function globalsFromEnv({ env, profile }: ProgramStart): readonly FlagSpec[] {
 }
 
 function startEtcdctl(start: ProgramStart): ProgramStep {
-  // 3.6 has no v2 API and ignores the variable.
-  const api = isAtLeastVersion(start.profile, '3.6') ? '3' : (start.env['ETCDCTL_API'] ?? '3');
+  // A release without the v2 API ignores the variable.
+  const api = releaseOf(start.profile).hasV2 ? (start.env['ETCDCTL_API'] ?? '3') : '3';
   if (api === '2') {
     const v2 = startV2(start, releaseOf(start.profile).version);
     return v2.type === 'say'
       ? finished(start, v2.stdout, v2.stderr, v2.code)
-      : launch(pick(PHASES, start.profile), v2.launch);
+      : launch(forProfile(PHASES, start.profile), v2.launch);
   }
   if (api !== '3' && api !== '')
-    return finished(
-      start,
-      '',
-      `unsupported API version${start.profile === '3.4.23' ? '' : ':'} ${api}\n`,
-      1,
-    );
-  const tree = pick(TREES, start.profile);
+    return finished(start, '', `${clientRules(start.profile).unsupportedApiText} ${api}\n`, 1);
+  const tree = forProfile(TREES, start.profile);
   const globals = globalsFromEnv(start);
   const found = resolve(tree, start.argv.slice(1), globals);
   const note = found.type === 'run' ? '' : noteOn(start, found);
@@ -270,7 +257,7 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
   const hasNoTimeout = found.path.some(
     (_, i) => commandAt(tree, found.path.slice(0, i + 1))?.hasNoTimeout === true,
   );
-  return launch(pick(PHASES, start.profile), {
+  return launch(forProfile(PHASES, start.profile), {
     start,
     phase: found.path.join(' '),
     args: found.args,
@@ -283,11 +270,11 @@ function startEtcdctl(start: ProgramStart): ProgramStep {
   });
 }
 
-/** Removes the duplicate usage error for 3.6. Earlier versions print it twice. */
+/** Removes the duplicate of a usage error, unless the release prints it twice. */
 const problemText = (profile: string, stderr: string): string =>
-  isAtLeastVersion(profile, '3.6')
-    ? stderr.replace(/^(Error: [^]*?)\n(|Run '.*' for usage\.)\n\1\n$/, '$1\n$2\n')
-    : stderr;
+  clientRules(profile).repeatsUsageErrors
+    ? stderr
+    : stderr.replace(/^(Error: [^]*?)\n(|Run '.*' for usage\.)\n\1\n$/, '$1\n$2\n');
 
 /** Returns a note if another release has the unknown command or flag. Only shown at a terminal. */
 function noteOn(
@@ -295,7 +282,7 @@ function noteOn(
   found: Exclude<Invocation, { readonly type: 'run' }>,
 ): string {
   if (columns === 0) return '';
-  if (env['ETCDCTL_API'] === '2' && isAtLeastVersion(profile, '3.6'))
+  if (env['ETCDCTL_API'] === '2' && !releaseOf(profile).hasV2)
     return 'note: etcd 3.6 has no v2 API, and ETCDCTL_API is not read any more: `play new --enable-v2` makes a cluster of 3.5 that has it\n';
   const own = profileOf(profile) ?? DEFAULT_PROFILE;
   const flag = /^Error: unknown flag: --([\w-]+)/.exec(found.stderr)?.[1];
@@ -307,7 +294,7 @@ function noteOn(
 /** The `etcdctl` program. */
 export const etcdctl: Program = {
   start: startEtcdctl,
-  step: (state, event, now) => resume(pick(PHASES, profileOfState(state)), state, event, now),
+  step: (state, event, now) => resume(forProfile(PHASES, profileOfState(state)), state, event, now),
   reads: readsInput,
 };
 
@@ -316,7 +303,7 @@ export function etcdctlCompletions(
   profile: string,
   words: readonly string[],
 ): { readonly commands: readonly string[]; readonly flags: readonly string[] } {
-  let command: Command = pick(TREES, profile);
+  let command: Command = forProfile(TREES, profile);
   for (const word of words) {
     const child: Command | undefined = command.children?.find((each) => each.name === word);
     if (child === undefined) break;

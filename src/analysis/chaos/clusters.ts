@@ -5,6 +5,7 @@
 
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { millis } from '#base/brand.ts';
+import { releaseOf } from '#base/etcd-version.ts';
 import { createPrng } from '#base/prng.ts';
 import { V2_EVERY } from '#analysis/chaos/traffic-plan.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
@@ -47,7 +48,7 @@ export function chaosOptions(
     nodes,
     broken,
     storage: seed % 4 === 0 ? 'async' : 'sync',
-    enableV2: seed % V2_EVERY === 0 && base.profile !== '3.6',
+    enableV2: seed % V2_EVERY === 0 && releaseOf(base.profile).hasV2,
   };
 }
 

@@ -10,6 +10,7 @@ import { writeHashInput } from '#etcd/mvcc/keys/key-value-codec.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import {
   INITIAL_COMPACTION_HASH,
+  MVCC_RULES,
   type CompactionHash,
   type PendingCompaction,
   type StoreState,
@@ -63,8 +64,9 @@ export function compactStep(
   const end = state.log.lowerBound(at + 1);
   const batch = Math.min(limit, end - state.compactionCursor);
   const changes = state.log.batch(state.compactionCursor, batch);
-  const gone = state.index.compact(changes, at, state.profile !== '3.4.23');
-  if (state.profile !== '3.4.23') state.compactionHash = hashBatch(state, changes, gone);
+  const { keepsTombstone, hashesCompactions } = MVCC_RULES[state.profile];
+  const gone = state.index.compact(changes, at, keepsTombstone);
+  if (hashesCompactions) state.compactionHash = hashBatch(state, changes, gone);
   if (gone.size > 0) {
     state.log.remove(state.compactionCursor, batch, gone);
     state.size.removed(gone);
@@ -85,7 +87,11 @@ function endPass(state: StoreState, { revision, follows }: PendingCompaction): F
   return {
     revision,
     since,
-    hash: state.profile === '3.4.23' ? undefined : hash.keeps ? hash.kept : hash.all,
+    hash: MVCC_RULES[state.profile].hashesCompactions
+      ? hash.keeps
+        ? hash.kept
+        : hash.all
+      : undefined,
     follows,
   };
 }

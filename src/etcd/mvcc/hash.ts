@@ -16,7 +16,7 @@ import {
 } from '#etcd/mvcc/keys/key-value-codec.ts';
 import { keyAt } from '#etcd/mvcc/keys/key-index.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
-import type { StoreState } from '#etcd/mvcc/store-state.ts';
+import { MVCC_RULES, type StoreState } from '#etcd/mvcc/store-state.ts';
 
 export interface HashKvResult {
   readonly type: 'hash';
@@ -47,7 +47,9 @@ const META_BUCKET = 'meta';
  */
 export function hashKv(state: StoreState, at: number): HashKvResult | MvccError {
   const { compactRevision, currentRevision } = state;
-  const refused = state.profile === '3.4.23' ? at <= compactRevision : at < compactRevision;
+  const refused = MVCC_RULES[state.profile].hashesCompactRevision
+    ? at < compactRevision
+    : at <= compactRevision;
   if (at > 0 && refused) return compactedError(compactRevision);
   if (at > currentRevision) return futureRevisionError(currentRevision);
   const upTo = at === 0 ? currentRevision : Math.max(at, 0); // a negative revision covers nothing

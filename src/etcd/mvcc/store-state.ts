@@ -13,6 +13,20 @@ import { RevisionLog } from '#etcd/mvcc/keys/revision-log.ts';
 /** The etcd release whose compaction and hash rules apply. */
 export type MvccProfile = '3.4.23' | '3.5';
 
+interface MvccRules {
+  /** Whether compaction keeps a tombstone at exactly the compact revision. */
+  readonly keepsTombstone: boolean;
+  /** Whether compaction computes a hash of the revisions that it visits. */
+  readonly hashesCompactions: boolean;
+  /** Whether HashKV accepts the compact revision itself. */
+  readonly hashesCompactRevision: boolean;
+}
+
+export const MVCC_RULES: Readonly<Record<MvccProfile, MvccRules>> = {
+  '3.4.23': { keepsTombstone: false, hashesCompactions: false, hashesCompactRevision: false },
+  '3.5': { keepsTombstone: true, hashesCompactions: true, hashesCompactRevision: true },
+};
+
 export interface StoreState {
   readonly profile: MvccProfile;
   readonly leases: LeaseLinks;

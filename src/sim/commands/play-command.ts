@@ -1,12 +1,7 @@
 /** Parses `play` commands, which act on the simulator or on the session that drives it. */
 
 import { goQuote } from '#base/text/go-quote.ts';
-import {
-  DEFAULT_PROFILE,
-  isAtLeastVersion,
-  PROFILE_CHOICES_TEXT,
-  profileOf,
-} from '#base/etcd-version.ts';
+import { DEFAULT_PROFILE, PROFILE_CHOICES_TEXT, profileOf, releaseOf } from '#base/etcd-version.ts';
 import { parseMicros } from '#terminal/text/duration.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
@@ -181,10 +176,7 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
       `--profile: the value must be ${PROFILE_CHOICES_TEXT}, not ${goQuote(profile)}`,
       head.column,
     );
-  if (
-    flagBoolean(flags, 'enable-v2') === true &&
-    isAtLeastVersion(profile ?? DEFAULT_PROFILE, '3.6')
-  )
+  if (flagBoolean(flags, 'enable-v2') === true && !releaseOf(profile ?? DEFAULT_PROFILE).hasV2)
     return syntaxError(
       '--enable-v2: etcd 3.6 removed the v2 API, so add --profile 3.5',
       head.column,

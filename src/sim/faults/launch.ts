@@ -8,12 +8,13 @@
  * - Otherwise, a new machine is created.
  */
 
+import { versionRules } from '#etcd/server/contract/versions.ts';
 import { planError, type Plan } from '#sim/state/plan.ts';
 import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
 import type { SystemCommand } from '#terminal/sim-command.ts';
 import type { MemberConfig, RemoteMember } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
-import { isAtLeastVersion, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
+import { PROFILES, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { portTlsError, type PortKind } from '#sim/network/secure.ts';
 import { listensAt } from '#sim/state/endpoint.ts';
@@ -93,8 +94,9 @@ export function checkRestart(slot: SimMember, etcd: EtcdVersion | undefined): st
   const { profile } = slot.config;
   if (etcd === profile && isRunning(slot))
     return `${slot.name} runs etcd ${releaseOf(etcd).version} already`;
-  return profile === '3.4.23' && etcd === '3.6'
-    ? `${slot.name}: cannot upgrade from 3.4 directly to 3.6 (use --etcd 3.5 first)`
+  const next = PROFILES.indexOf(profile) + 1;
+  return PROFILES.indexOf(etcd) > next
+    ? `${slot.name}: cannot upgrade from ${releaseOf(profile).api} directly to ${releaseOf(etcd).api} (use --etcd ${PROFILES[next]} first)`
     : undefined;
 }
 
@@ -129,7 +131,7 @@ function startIn(core: SimState, slot: SimMember, config: MemberConfig, cause: E
     setDatabase(slot, backend === undefined ? {} : { backend }, directory);
   }
   if (files !== undefined) {
-    const stored = isAtLeastVersion(config.profile, '3.6')
+    const stored = versionRules(config).hasStorageVersion
       ? handleStorageVersion(core, { path: directory })
       : undefined;
     if (stored?.type === 'storage') setDatabase(slot, { migratedTo: stored.version }, directory);

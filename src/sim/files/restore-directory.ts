@@ -3,6 +3,7 @@
  * until a member starts on it.
  */
 
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { RestoreResponse, RestoreRequest } from '#terminal/restore-request.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
@@ -41,13 +42,14 @@ export function restoreDirectory(
   if (refusal !== undefined) return failed(refusal);
   const folder = resolvePath(request.dataDir, cwd);
   const there = core.files.do({ type: 'list', path: folder });
+  const { restoresIntoEmptyDirectory } = clientRules(core.options.profile);
   const isEmpty =
-    there.type === 'names' && there.entries.length === 0 && core.options.profile !== '3.4.23';
+    there.type === 'names' && there.entries.length === 0 && restoresIntoEmptyDirectory;
   if (isMemberPath(core, folder) || (there.type !== 'error' && !isEmpty))
     return failed(
-      core.options.profile === '3.4.23'
-        ? `data-dir "${request.dataDir}" exists`
-        : `data-dir "${request.dataDir}" not empty or could not be read`,
+      restoresIntoEmptyDirectory
+        ? `data-dir "${request.dataDir}" not empty or could not be read`
+        : `data-dir "${request.dataDir}" exists`,
     );
   const snapshot = readForProgram(core, resolvePath(request.snapshot, cwd));
   if (snapshot.type === 'error')

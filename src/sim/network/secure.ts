@@ -4,12 +4,12 @@
  * member launched with https but no certificate uses plaintext, as in older runs.
  */
 
+import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { Connection } from '#terminal/program.ts';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { Certificate } from '#base/tls/certificate.ts';
 import { readAuthorities, readKeyPair, type TlsLoadResult } from '#base/tls/files.ts';
@@ -136,8 +136,8 @@ export const secondsAt = (
   offset: number,
 ): number => Math.floor((epochMillis + (at + offset) / 1000) / 1000);
 
-export const libraryOf = ({ profile }: MemberConfig): TlsServer['library'] =>
-  isAtLeastVersion(profile, '3.5') ? 'go' : 'go-1.19';
+export const libraryOf = (config: MemberConfig): TlsServer['library'] =>
+  versionRules(config).tlsLibrary;
 
 /** Returns a member's peer TLS configuration. */
 export function peerPort(

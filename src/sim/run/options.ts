@@ -11,9 +11,9 @@ import type { LatencyRange, RunOptionsInput } from '#terminal/sim-command.ts';
 import { MICROS_PER_SECOND, millis } from '#base/brand.ts';
 import {
   DEFAULT_PROFILE,
-  isAtLeastVersion,
   profileOf,
   PROFILES,
+  releaseOf,
   type EtcdVersion,
 } from '#base/etcd-version.ts';
 
@@ -76,18 +76,18 @@ const range = (minMs: number, maxMs: number): LatencyRange => ({
   maxMicros: millis(maxMs),
 });
 
-/** Returns a profile's defaults. 3.5 enables PreVote, and 3.6 takes snapshots more often. */
+/** Returns a profile's defaults. */
 export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOptions {
   return {
     profile,
     nodes: 3,
     epochMillis: EPOCH_MILLIS,
-    preVote: profile !== '3.4.23',
+    preVote: releaseOf(profile).preVote,
     checkQuorum: true,
     heartbeatMicros: millis(100),
     electionMicros: millis(1000),
     storage: 'sync',
-    snapshotCount: isAtLeastVersion(profile, '3.6') ? 10_000 : 100_000,
+    snapshotCount: releaseOf(profile).snapshotCount,
     snapshotCatchUpEntries: 5000,
     maxRequestBytes: 1.5 * 1024 * 1024,
     maxTxnOps: 128,

@@ -3,6 +3,7 @@
 import { assertDefined } from '#base/assert.ts';
 import { parse, YAMLParseError } from 'yaml';
 
+import { processRules } from '#etcd/api/releases/rules.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { formatFileReadError } from '#base/files/read-error.ts';
 import { decodeText } from '#base/files/text.ts';
@@ -12,7 +13,6 @@ import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { flagKindOf, type EtcdFlagKind } from '#terminal/etcd-flags/flag-table.ts';
 import { flagValueError, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { TLS_KEYS, TLS_SECTIONS } from '#terminal/etcd-flags/tls-flags.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 
 /** Maximum file length, in characters. */
@@ -64,7 +64,9 @@ export function readConfigFile(file: Bytes, profile: string): ConfigFile {
       const field = { key, kind, profile };
       values.set(key, LISTS.has(key) ? [value].flat().map(String).join(',') : textOf(field, value));
       const isSpelled =
-        kind === 'duration' && typeof value === 'string' && !isAtLeastVersion(profile, '3.6');
+        kind === 'duration' &&
+        typeof value === 'string' &&
+        !processRules(profile).readsDurationStrings;
       if (isSpelled || (LISTS.has(key) && !Array.isArray(value)))
         tolerated.push(mismatch(typeOf(value), goField(field)));
     }
@@ -171,7 +173,11 @@ interface Field {
 function goField({ key, kind, profile, section }: Field): string {
   const isApart =
     section !== undefined || /(?:peer|client|http)-urls$|^cors$|^host-whitelist$/.test(key);
-  const embedded = !isAtLeastVersion(profile, '3.5') ? '' : isApart ? 'configJSON.' : 'Config.';
+  const embedded = !processRules(profile).namesEmbeddedStructs
+    ? ''
+    : isApart
+      ? 'configJSON.'
+      : 'Config.';
   const path =
     section === undefined
       ? `configYAML.${embedded}${key}`

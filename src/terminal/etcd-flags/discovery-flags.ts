@@ -1,8 +1,8 @@
 /** Parses the cluster discovery flags and rejects conflicting combinations. */
 
+import { processRules } from '#etcd/api/releases/rules.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import type { FlagValues } from '#terminal/etcd-flags/flag-values.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 /**
  * Another cluster where members register, through either its v2 API (the token is a URL) or its v3
@@ -25,14 +25,15 @@ const OF_V3 = ['token', 'endpoints', 'cert', 'key', 'cacert', 'user', 'password'
   (name) => `discovery-${name}`,
 );
 
-function problemOf(text: (name: string) => string, isNewer: boolean): string | undefined {
+function problemOf(text: (name: string) => string, profile: string): string | undefined {
+  const { hasV2Proxy, hasV3Discovery } = processRules(profile);
   const has = (name: string): boolean => text(name) !== '';
-  if (isNewer && text('discovery-fallback') === 'proxy')
+  if (!hasV2Proxy && text('discovery-fallback') === 'proxy')
     return `v2 proxy is deprecated, and --discovery-fallback can't be configured as "proxy"`;
   if (
     ['initial-cluster', 'discovery', 'discovery-endpoints', 'discovery-srv'].filter(has).length > 1
   )
-    return `multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", "discovery"${isNewer ? ', "discovery-endpoints"' : ''} or "discovery-srv"`;
+    return `multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", "discovery"${hasV3Discovery ? ', "discovery-endpoints"' : ''} or "discovery-srv"`;
   if (OF_V2.some(has) && OF_V3.some(has))
     return `both v2 discovery settings (${OF_V2.join(', ')}) and v3 discovery settings (${OF_V3.join(', ')}) are set`;
   if (has('discovery-token') !== has('discovery-endpoints'))
@@ -45,11 +46,11 @@ function problemOf(text: (name: string) => string, isNewer: boolean): string | u
 /** @throws ServerStartError */
 export function discoveryOf(values: FlagValues, profile: string): Discovery | undefined {
   const text = (name: string): string => values.get(name) ?? '';
-  const isNewer = isAtLeastVersion(profile, '3.6');
-  const problem = problemOf(text, isNewer);
+  const problem = problemOf(text, profile);
   if (problem !== undefined) throw new ServerStartError('verify', problem);
   const token = text('discovery') || text('discovery-token');
-  const fallback = text('discovery-fallback') || (isNewer ? 'exit' : 'proxy');
+  const fallback =
+    text('discovery-fallback') || (processRules(profile).hasV2Proxy ? 'proxy' : 'exit');
   if (token !== '')
     return {
       type: 'registry',

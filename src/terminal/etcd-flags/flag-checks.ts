@@ -1,11 +1,11 @@
 /** etcd's validation of individually well-formed flags (embed.Config.Validate). */
 
+import { processRules } from '#etcd/api/releases/rules.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 const CHECKPOINT = 'experimental-enable-lease-checkpoint';
 const PERSIST = 'experimental-enable-lease-checkpoint-persist';
@@ -34,18 +34,16 @@ function checkTls(values: FlagValues): void {
     );
 }
 
-function checkListeners(values: FlagValues, isNewer: boolean): void {
+function checkListeners(values: FlagValues, prefix: string): void {
   const clients = (values.get('listen-client-urls') ?? 'http://localhost:2379').split(',');
   const shared = values
     .get('listen-client-http-urls')
     ?.split(',')
     .find((url) => clients.includes(url));
-  // The 3.5 message names flags that don't exist.
-  const flag = isNewer ? '--listen-client' : '--client-listen';
   if (shared !== undefined)
     throw new ServerStartError(
       'fatal',
-      `cannot bind both ${flag}-urls and ${flag}-http-urls on the same url ${shared}`,
+      `cannot bind both ${prefix}-urls and ${prefix}-http-urls on the same url ${shared}`,
     );
 }
 
@@ -55,8 +53,8 @@ function checkListeners(values: FlagValues, isNewer: boolean): void {
  * @throws ServerStartError
  */
 export function checkFlags(values: FlagValues, profile: string): readonly string[] {
-  if (!isAtLeastVersion(profile, '3.5')) return [];
-  const isNewer = isAtLeastVersion(profile, '3.6');
+  const { checksFlagCombinations, hasFeatureGates, listenFlagPrefix } = processRules(profile);
+  if (!checksFlagCombinations) return [];
   const isOn = (name: string): boolean => isTrue(values.get(name) ?? '');
   if (isOn(PERSIST) && !isOn(CHECKPOINT))
     throw new ServerStartError('verify', `setting ${PERSIST} requires ${CHECKPOINT}`);
@@ -64,12 +62,12 @@ export function checkFlags(values: FlagValues, profile: string): readonly string
   if (span.type === 'ok' && span.nanos <= 0)
     throw new ServerStartError(
       'verify',
-      `--${isNewer ? '' : 'experimental-'}compact-hash-check-time must be >0 (set to ${formatDuration(span.nanos)})`,
+      `--${hasFeatureGates ? '' : 'experimental-'}compact-hash-check-time must be >0 (set to ${formatDuration(span.nanos)})`,
     );
   checkTls(values);
-  checkListeners(values, isNewer);
+  checkListeners(values, listenFlagPrefix);
   if (isOn(PERSIST) || !isOn(CHECKPOINT)) return [];
   return [
-    `Detected that checkpointing is enabled without persistence. Consider enabling ${isNewer ? 'feature gate LeaseCheckpointPersist' : PERSIST}`,
+    `Detected that checkpointing is enabled without persistence. Consider enabling ${hasFeatureGates ? 'feature gate LeaseCheckpointPersist' : PERSIST}`,
   ];
 }

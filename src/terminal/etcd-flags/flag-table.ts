@@ -3,7 +3,7 @@
  * member.
  */
 
-import { isAtLeastVersion } from '#base/etcd-version.ts';
+import { processRules } from '#etcd/api/releases/rules.ts';
 
 /** A flag's value type, as parsed by Go's flag package or etcd's custom flag types. */
 export type EtcdFlagKind =
@@ -197,7 +197,7 @@ const NOOP_FLAGS_3_6: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...kinds('bool', 'discovery-insecure-transport discovery-insecure-skip-tls-verify'),
 ]);
 
-const LATEST: ReadonlyMap<string, EtcdFlagKind> = new Map([
+const OF_36: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...[...SUPPORTED_FLAGS, ...NOOP_FLAGS].filter(
     ([name]) => !REMOVED.has(name) && !ONLY_34.includes(name),
   ),
@@ -210,8 +210,10 @@ const LATEST: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...NOOP_FLAGS_3_6,
 ]);
 
+const FLAG_SETS = { '3.4': OF_34, '3.5': OF_35, '3.6': OF_36 };
+
 const flagsOf = (profile: string): ReadonlyMap<string, EtcdFlagKind> =>
-  isAtLeastVersion(profile, '3.6') ? LATEST : isAtLeastVersion(profile, '3.5') ? OF_35 : OF_34;
+  FLAG_SETS[processRules(profile).flagSet];
 
 /** Returns a flag's value type, or undefined if this etcd release lacks the flag. */
 export const flagKindOf = (name: string, profile: string): EtcdFlagKind | undefined =>

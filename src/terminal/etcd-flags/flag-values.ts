@@ -4,11 +4,11 @@
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
+import { processRules } from '#etcd/api/releases/rules.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { findUrlError } from '#base/text/member-urls.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { flagNames, flagKindOf } from '#terminal/etcd-flags/flag-table.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { parseBool } from '#base/text/go-bool.ts';
 
 /** Values by flag name, in the order given. */
@@ -27,12 +27,7 @@ export const isTrue = (text: string): boolean => parseBool(text) === true;
 function choiceProblem(name: string, text: string, profile: string): string | undefined {
   if (name === 'discovery-fallback' && text !== 'exit' && text !== 'proxy') return 'invalid value';
   if (name !== 'v2-deprecation') return undefined;
-  const stages = [
-    isAtLeastVersion(profile, '3.6') ? 'write-only-skip-check' : 'not-yet',
-    'write-only',
-    'write-only-drop-data',
-    'gone',
-  ];
+  const stages = [processRules(profile).firstV2Stage, 'write-only', 'write-only-drop-data', 'gone'];
   return stages.includes(text) ? undefined : `invalid value ${goQuote(text)}`;
 }
 

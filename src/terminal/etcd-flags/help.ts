@@ -1,6 +1,6 @@
 /** Output of `etcd --help`. */
 
-import { isAtLeastVersion } from '#base/etcd-version.ts';
+import { releaseOf } from '#base/etcd-version.ts';
 import {
   flagNames,
   isNoopFlag,
@@ -73,8 +73,8 @@ export function flagList(profile: string): string {
     const kind = flagKindOf(name, profile) ?? 'string';
     const head = `  --${name}${PLACEHOLDERS[kind] === '' ? '' : ` ${PLACEHOLDERS[kind]}`}`;
     const said =
-      name === 'snapshot-count' && isAtLeastVersion(profile, '3.6')
-        ? DESCRIPTIONS[name]?.replace('100000', '10000')
+      name === 'snapshot-count'
+        ? DESCRIPTIONS[name]?.replace('100000', String(releaseOf(profile).snapshotCount))
         : DESCRIPTIONS[name];
     return said === undefined ? head : `${head}\n      ${said}`;
   };

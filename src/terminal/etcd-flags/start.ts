@@ -3,6 +3,7 @@
  * messages to print.
  */
 
+import { processRules } from '#etcd/api/releases/rules.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
 import { readConfigFile } from '#terminal/etcd-flags/config-file.ts';
 import type { ServerStartError } from '#terminal/etcd-flags/failure.ts';
@@ -16,7 +17,6 @@ import {
 import { normalizeV36Flags } from '#terminal/etcd-flags/flags-3.6.ts';
 import { launchFlags } from '#terminal/etcd-flags/launch-flags.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { discoveryOf, type Discovery } from '#terminal/etcd-flags/discovery-flags.ts';
 import { checkFlags } from '#terminal/etcd-flags/flag-checks.ts';
@@ -92,7 +92,7 @@ function knownValues(
   given: FlagValues,
   profile: string,
 ): { readonly values: FlagValues; readonly lines: readonly ServerLine[] } {
-  const { values, warnings } = isAtLeastVersion(profile, '3.6')
+  const { values, warnings } = processRules(profile).hasFeatureGates
     ? normalizeV36Flags(given)
     : { values: given, warnings: [] };
   return {

@@ -3,9 +3,9 @@
  * working. A note shows etcd's error.
  */
 
+import { processRules } from '#etcd/api/releases/rules.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 
@@ -47,7 +47,7 @@ export function toleratedErrors(
   const checks: readonly (readonly [isWrong: boolean, error: string])[] = [
     [!LEVELS.test(text('log-level')), `unrecognized level: ${goQuote(text('log-level'))}`],
     [
-      text('logger') === 'capnslog' && isAtLeastVersion(profile, '3.5'),
+      text('logger') === 'capnslog' && processRules(profile).logsWithZap,
       '--logger=capnslog is removed in v3.5',
     ],
     [

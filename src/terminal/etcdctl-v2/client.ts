@@ -7,6 +7,7 @@
 import { base64 } from '#base/text/base64.ts';
 import { encodeLossless, EMPTY_BYTES, decodeLossless, type Bytes } from '#base/bytes.ts';
 import { goQuote } from '#base/text/go-quote.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import type { HttpOutcome } from '#terminal/etcdctl/connection/http-call.ts';
 import {
   flagBool,
@@ -236,7 +237,7 @@ const expired = (client: Client): V2ClientResult => ({
 
 /** Returns TLS settings with no client certificate and no trusted CAs. */
 const defaultTlsConfig = ({ start }: ScriptContext): ClientTlsConfig => ({
-  library: start.profile === '3.4.23' ? 'go-1.19' : 'go',
+  library: clientRules(start.profile).tlsLibrary,
   authorities: [],
   certificate: undefined,
   isTrusting: false,

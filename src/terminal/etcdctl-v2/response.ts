@@ -2,6 +2,7 @@
 
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import { fromUtf8 } from '#base/bytes.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { flagString, stop, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import type { V2Response } from '#terminal/etcdctl-v2/client.ts';
 import {
@@ -15,7 +16,7 @@ import {
 
 /** Returns the exit code for a missing argument. 3.5 uses the same code as its other commands. */
 export const badArguments = (ctx: ScriptContext): number =>
-  ctx.start.profile === '3.4.23' ? 1 : 128;
+  clientRules(ctx.start.profile).v2BadArgumentsCode;
 
 export interface Node {
   readonly key: string;

@@ -20,8 +20,6 @@ export interface Command {
   readonly children?: readonly Command[];
   /** Flags end at the first argument (`watch … -- cmd`, `lock name cmd -x`). */
   readonly flagsFirst?: boolean;
-  /** The first release that has the command. Undefined for all releases. */
-  readonly since?: '3.5';
   /** Any argument is reported as an unknown command. */
   readonly takesNone?: true;
   /** The command takes exactly one argument. A list gives the allowed values. */

@@ -2,6 +2,7 @@
  * Offline defragmentation: `etcdutl defrag --data-dir` and, up to 3.5, `etcdctl defrag --data-dir`.
  */
 
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { requestFile } from '#terminal/etcdctl/file-request.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import {
@@ -13,7 +14,6 @@ import {
   type ScriptContext,
   fail,
 } from '#terminal/etcdctl/script.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 export const DATA_DIR: FlagSpec = {
   name: 'data-dir',
@@ -29,7 +29,7 @@ export const DATA_DIR: FlagSpec = {
 export function* defragDirectory(ctx: ScriptContext): Script {
   const dir = flagString(ctx, 'data-dir');
   const found = yield* requestFile({ type: 'list', path: `${dir}/member/snap` });
-  if (found.type === 'error' && isAtLeastVersion(ctx.start.profile, '3.6'))
+  if (found.type === 'error' && clientRules(ctx.start.profile).defragChecksFile)
     return fail(
       Exit.Error,
       `Failed to defragment etcd data[${dir}] (stat ${dir}/member/snap/db: ${found.message})`,

@@ -6,7 +6,7 @@
 
 import { assertDefined } from '#base/assert.ts';
 import { encodeLossless, concatBytes, decodeLossless, type Bytes } from '#base/bytes.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { Exit, fail } from '#terminal/etcdctl/script.ts';
 
 const PLAIN_ESCAPES: ReadonlyMap<string, string> = new Map([
@@ -93,7 +93,9 @@ export function lineWords(line: string, profile: string): readonly string[] {
     line.match(/"(?:[^"\\]|\\.)*"|'[^']*'|[^'"\t\n\f\r ][^\t\n\f\r ]*[^'"\t\n\f\r ]?/gu) ?? [];
   return words.map((word) => {
     if (word.startsWith("'"))
-      return isAtLeastVersion(profile, '3.6') ? word.slice(1, -1) : truncated(word, words.length);
+      return clientRules(profile).keepsSingleQuotedWords
+        ? word.slice(1, -1)
+        : truncated(word, words.length);
     if (!word.startsWith('"')) return word;
     const quoted = scanQuoted(word);
     return quoted === undefined

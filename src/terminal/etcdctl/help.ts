@@ -47,15 +47,15 @@ export function typedFlagLine(f: FlagSpec): readonly [string, string] {
 }
 
 /** Formats the usage of a request inside a transaction, shown when one of its flags is invalid. */
-export function usageText(use: string, flags: readonly FlagSpec[], isNewer: boolean): string {
+export function usageText(use: string, flags: readonly FlagSpec[], isDetailed: boolean): string {
   const all = [
     ...flags,
-    isNewer ? { ...HELP_FLAG, usage: `help for ${elementAt(use.split(' '), 0)}` } : HELP_FLAG,
+    isDetailed ? { ...HELP_FLAG, usage: `help for ${elementAt(use.split(' '), 0)}` } : HELP_FLAG,
   ];
   const rows = all
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-    .map(isNewer ? typedFlagLine : flagLine);
-  return `Usage:\n   ${use} [flags]\n\nFlags:\n${alignedRows(rows, isNewer ? 3 : 4)}\n`;
+    .map(isDetailed ? typedFlagLine : flagLine);
+  return `Usage:\n   ${use} [flags]\n\nFlags:\n${alignedRows(rows, isDetailed ? 3 : 4)}\n`;
 }
 
 /** @param path The command path, or [] for etcdctl itself. */

@@ -5,7 +5,6 @@
 
 import { elementAt } from '#base/assert.ts';
 import { encodeLossless, type Bytes } from '#base/bytes.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import {
   DeleteRangeRequest,
   PutRequest,
@@ -13,6 +12,7 @@ import {
   RangeRequest_SortOrder,
   RangeRequest_SortTarget,
 } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { parseGoInt, type FlagSpec, type EtcdctlFlagValue } from '#terminal/etcdctl/flags.ts';
 import { Exit, fail } from '#terminal/etcdctl/script.ts';
 
@@ -81,8 +81,8 @@ const REVISION_FLAGS: readonly FlagSpec[] = [
 /** Returns the flags of get for a release. */
 export const getFlags = (profile: string): readonly FlagSpec[] => [
   ...GET_FLAGS,
-  ...(isAtLeastVersion(profile, '3.5') ? [COUNT_ONLY_FLAG] : []),
-  ...(isAtLeastVersion(profile, '3.6') ? REVISION_FLAGS : []),
+  ...(clientRules(profile).hasCountOnly ? [COUNT_ONLY_FLAG] : []),
+  ...(clientRules(profile).hasRevisionFilters ? REVISION_FLAGS : []),
 ];
 
 export const DEL_FLAGS: readonly FlagSpec[] = [

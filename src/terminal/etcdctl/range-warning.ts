@@ -3,7 +3,7 @@
  * cancel.
  */
 
-import { isAtLeastVersion } from '#base/etcd-version.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import type { Flags } from '#terminal/etcdctl/kv-ops.ts';
 import {
   stop,
@@ -24,8 +24,8 @@ export function* warnAboutRangeDelete(
 ): Generator<IoRequest, void, IoResult> {
   const { profile } = ctx.start;
   const [from = '', to] = args;
-  if (to === undefined || flags['range'] === true || !isAtLeastVersion(profile, '3.5')) return;
-  if (!isAtLeastVersion(profile, '3.6')) {
+  if (to === undefined || flags['range'] === true || !clientRules(profile).hasDelRangeFlag) return;
+  if (!clientRules(profile).delaysRangeDeletes) {
     ctx.stderr(ANNOUNCED);
     return;
   }

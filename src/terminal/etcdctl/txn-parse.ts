@@ -5,13 +5,13 @@
 
 import { elementAt } from '#base/assert.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import {
   Compare,
   Compare_CompareResult,
   Compare_CompareTarget,
   type RequestOp,
 } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { parseFlags, parseGoInt, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { lineWords, scanQuoted } from '#terminal/etcdctl/go-scan.ts';
 import { goQuoteBytes } from '#base/text/go-quote.ts';
@@ -112,7 +112,7 @@ const OPERATIONS: ReadonlyMap<
     {
       use: 'del [options] <key> [range_end]',
       flags: (profile) =>
-        isAtLeastVersion(profile, '3.6') ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS,
+        clientRules(profile).txnHasDelRangeFlag ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS,
     },
   ],
 ]);
@@ -133,12 +133,12 @@ export function* parseOperation(
   const flags = operation.flags(ctx.start.profile);
   const parsed = parseFlags(rest, flags);
   if (parsed.type === 'error') {
-    const isNewer = ctx.start.profile !== '3.4.23';
+    const { txnHasDetailedUsage } = clientRules(ctx.start.profile);
     const use =
-      isNewer && name === 'put'
+      txnHasDetailedUsage && name === 'put'
         ? `${operation.use} (<value> can also be given from stdin)`
         : operation.use;
-    ctx.stderr(usageText(use, flags, isNewer));
+    ctx.stderr(usageText(use, flags, txnHasDetailedUsage));
     return fail(Exit.InvalidInput, `invalid txn request: ${line}`);
   }
   const { args, values } = parsed;

@@ -1,5 +1,6 @@
 /** `etcdutl migrate` (3.6 and later), which changes a data directory's storage version. */
 
+import { releaseOf } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { requestFile } from '#terminal/etcdctl/file-request.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
@@ -14,7 +15,7 @@ import {
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 
-const [MINIMAL, NEWEST] = ['3.5', '3.6'];
+const MINIMAL = '3.5';
 const PLACE = 'etcdutl/migrate_command.go';
 
 const isBelow = (a: string, b: string): boolean => {
@@ -26,8 +27,13 @@ const isBelow = (a: string, b: string): boolean => {
 };
 
 /** Returns the reason a migration needs `--force`, if any. */
-function migrationError(from: string, to: string, logVersion: string): string | undefined {
-  const unknown = [from, to].find((version) => isBelow(NEWEST, version));
+function migrationError(
+  from: string,
+  to: string,
+  logVersion: string,
+  newest: string,
+): string | undefined {
+  const unknown = [from, to].find((version) => isBelow(newest, version));
   if (unknown !== undefined)
     return `cannot create migration plan: version "${unknown}" is not supported`;
   if (!isBelow(to, logVersion)) return undefined;
@@ -52,7 +58,12 @@ function* migrate(ctx: ScriptContext): Script {
     logLine(ctx, `${PLACE}:134`, 'storage version up-to-date', { 'storage-version': target });
     return exit();
   }
-  const error = migrationError(found.version, wanted, found.logVersion);
+  const error = migrationError(
+    found.version,
+    wanted,
+    found.logVersion,
+    releaseOf(ctx.start.profile).api,
+  );
   if (error !== undefined && !flagBool(ctx, 'force')) return fail(Exit.Error, error);
   const written = yield* requestFile({ type: 'storage-version', path: dir, set: wanted });
   if (written.type === 'error') return fail(Exit.Error, written.message);

@@ -4,13 +4,15 @@
 
 import { encodeLossless } from '#base/bytes.ts';
 import {
+  byProfile,
   DEFAULT_PROFILE,
-  isAtLeastVersion,
+  forProfile,
   profileOf,
   releaseOf,
   type EtcdVersion,
   type Release,
 } from '#base/etcd-version.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { collectPhases, resolve, type Command, type Phase } from '#terminal/etcdctl/command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
@@ -18,11 +20,7 @@ import { DATA_DIR, defragDirectory } from '#terminal/etcdctl/defrag-directory.ts
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { migrateCommand } from '#terminal/etcdutl/migrate.ts';
 import { usageOf } from '#terminal/etcdutl/usage.ts';
-import {
-  missingCommandNote,
-  profileOfState,
-  type CommandTreesByRelease,
-} from '#terminal/etcdctl/commands/other-versions.ts';
+import { missingCommandNote, profileOfState } from '#terminal/etcdctl/commands/other-versions.ts';
 import { launch, resume } from '#terminal/etcdctl/runner.ts';
 import { exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import {
@@ -45,7 +43,7 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
 
 /** Returns the etcdutl release for a profile. A 3.4 cluster uses the earliest one, 3.5. */
 const utilityOf = (profile: string): Release =>
-  releaseOf(isAtLeastVersion(profile, '3.5') ? profile : '3.5');
+  releaseOf(clientRules(profile).hasEtcdutl ? profile : '3.5');
 
 function* version(ctx: ScriptContext): Script {
   const { version: number, api } = utilityOf(ctx.start.profile);
@@ -75,8 +73,7 @@ const BACKUP: Command = {
   ),
 };
 
-/** Commands added in 3.6. */
-const LATEST: readonly Command[] = [
+const STORAGE_COMMANDS: readonly Command[] = [
   {
     name: 'hashkv',
     use: '<filename>',
@@ -107,7 +104,7 @@ const treeOf = (profile: EtcdVersion): Command => ({
   short: 'An administrative command line tool for etcd3.',
   flags: [],
   children: [
-    ...(profile === '3.6' ? [] : [BACKUP]),
+    ...(clientRules(profile).utlHasBackup ? [BACKUP] : []),
     {
       name: 'defrag',
       use: '',
@@ -127,7 +124,7 @@ const treeOf = (profile: EtcdVersion): Command => ({
           short: 'Restores a data directory from a snapshot',
           flags: [
             ...RESTORE_FLAGS.map((flag) =>
-              flag.name === 'data-dir' && profile !== '3.6'
+              flag.name === 'data-dir' && clientRules(profile).utlRequiresDataDir
                 ? { ...flag, isRequired: true as const }
                 : flag,
             ),
@@ -142,23 +139,17 @@ const treeOf = (profile: EtcdVersion): Command => ({
           flags: [],
           run: status,
         },
-        ...(profile === '3.6' ? [] : [SAVE]),
+        ...(clientRules(profile).utlHasSaveStub ? [SAVE] : []),
       ],
     },
-    ...(profile === '3.6' ? LATEST : []),
+    ...(clientRules(profile).utlHasStorageCommands ? STORAGE_COMMANDS : []),
     { name: 'version', use: '', short: 'Prints the version of etcdutl', flags: [], run: version },
     completionCommand(profile),
   ],
 });
 
-const TREES: CommandTreesByRelease = {
-  '3.4.23': treeOf('3.4.23'),
-  '3.5': treeOf('3.5'),
-  '3.6': treeOf('3.6'),
-};
-const PHASES = { older: collectPhases(TREES['3.5']), newest: collectPhases(TREES['3.6']) };
-const phasesOf = (profile: string): ReadonlyMap<string, Phase> =>
-  isAtLeastVersion(profile, '3.6') ? PHASES.newest : PHASES.older;
+const TREES = byProfile(treeOf);
+const PHASES = byProfile((profile) => collectPhases(TREES[profile]));
 
 function say(start: ProgramStart, stdout: string, stderr: string, code: number): ProgramStep {
   return {
@@ -191,7 +182,7 @@ export const etcdutl: Program = {
         : say(start, usage, `${found.stderr}${note}`, found.code);
     }
     const { path, args, flags, changed, dash } = found;
-    return launch(phasesOf(profile), {
+    return launch(PHASES[profile], {
       start,
       phase: path.join(' '),
       args,
@@ -202,5 +193,5 @@ export const etcdutl: Program = {
       timeoutMicros: 0,
     });
   },
-  step: (state, event, now) => resume(phasesOf(profileOfState(state)), state, event, now),
+  step: (state, event, now) => resume(forProfile(PHASES, profileOfState(state)), state, event, now),
 };

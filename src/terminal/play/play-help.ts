@@ -3,7 +3,9 @@
  * each fault's lines between them.
  */
 
-export const HELP_HEAD = `play new [--nodes 3] [--seed 7] [--profile 3.5|3.6|3.4.23] [--prevote=false] [--check-quorum=false]
+import { PROFILES_DEFAULT_FIRST } from '#base/etcd-version.ts';
+
+export const HELP_HEAD = `play new [--nodes 3] [--seed 7] [--profile ${PROFILES_DEFAULT_FIRST.join('|')}] [--prevote=false] [--check-quorum=false]
          [--election-timeout 1000ms] [--heartbeat 100ms] [--latency 2ms..8ms] [--disk-latency 1ms..3ms]
          [--snapshot-count N] [--catch-up-entries N] [--storage sync|async] [--enable-v2] [--client-port N]     a new cluster
          [--break RULE,…]                      … that breaks rules of Raft or etcd on purpose: watch the checks find it

@@ -11,6 +11,8 @@ import { checkWatch } from '#analysis/checker/guarantees/watch.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
 import type { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
+import { forProfile } from '#base/etcd-version.ts';
+import { SERVER_RULES } from '#etcd/api/releases/rules.ts';
 
 /** Maximum number of violations reported per history. */
 const FINDINGS_MAX = 100;
@@ -30,7 +32,7 @@ export function checkHistory(
   const claims = claimRevisions(operations, replay);
   const floors = revisionFloors(operations);
   const compactedBefore = compactionBound(operations);
-  const rules = { isOldRelease: profile === '3.4.23', compactedBefore };
+  const rules = { release: forProfile(SERVER_RULES, profile), compactedBefore };
   const found = [
     ...claims.violations,
     ...checkOrder(operations, floors, replay, claims),

@@ -7,6 +7,7 @@
 
 import { simTime } from '#base/brand.ts';
 import type { CompactionBound } from '#analysis/checker/guarantees/rejections.ts';
+import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type {
   Watch,
@@ -27,7 +28,7 @@ export interface WatchRules {
    * 3.4.23 has two known bugs, both fixed in 3.5. It responds to a progress request immediately,
    * even for an unsynced watcher, and it loses a deletion at exactly the compacted revision.
    */
-  readonly isOldRelease: boolean;
+  readonly release: VersionRules;
   readonly compactedBefore: CompactionBound;
 }
 
@@ -55,7 +56,7 @@ export function checkWatch(
   checkOrdered(delivered, report);
   checkUnique(delivered, report);
   checkAtomic(watch.answers, report);
-  if (!rules.isOldRelease) checkBookmarks(watch, replay, report);
+  if (!rules.release.progressIsImmediate) checkBookmarks(watch, replay, report);
   checkComplete(watch, delivered, replay, rules, report);
   for (const one of delivered) checkContent(watch, one, replay, rules, report);
   return violations;
@@ -161,7 +162,7 @@ function checkComplete(
       continue;
     }
     if (
-      rules.isOldRelease &&
+      !rules.release.keepsCompactedTombstones &&
       change.after === undefined &&
       rules.compactedBefore(last.at) >= change.revision
     )

@@ -4,6 +4,8 @@
  * step, and every response to a client.
  */
 
+import { forProfile } from '#base/etcd-version.ts';
+import { SERVER_RULES } from '#etcd/api/releases/rules.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { isRunning, type SimListener } from '#sim/state/sim-state.ts';
@@ -86,7 +88,7 @@ export class LiveChecks {
         cluster: slot?.cluster?.id ?? '',
       };
     });
-    this.#watches = new WatchChecks(this.board, profile === '3.4.23');
+    this.#watches = new WatchChecks(this.board, forProfile(SERVER_RULES, profile));
     this.#recorder = new HistoryRecorder(
       {
         opened: (operation) => {

@@ -12,6 +12,7 @@ import type {
 } from '#analysis/checker/history/operations.ts';
 import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import { WatchChecks } from '#analysis/checker/live/watch.ts';
+import { SERVER_RULES } from '#etcd/api/releases/rules.ts';
 
 const version = (key: string, value: string, mod: number, create = mod, count = 1): KeyVersion => ({
   key,
@@ -41,7 +42,7 @@ const get = (key: string): TxnAction => ({
 class FakeClients {
   readonly board = new PropertyTracker();
   readonly #clients = new ClientChecks(this.board);
-  readonly #watches = new WatchChecks(this.board, false);
+  readonly #watches = new WatchChecks(this.board, SERVER_RULES['3.5']);
   #call = 0;
 
   /** Records a successful operation with start and end times in ms. */

@@ -5,6 +5,7 @@
  * change was also observed some other way.
  */
 
+import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
@@ -38,13 +39,13 @@ export type SavedWatchChecks = readonly (Omit<Progress, 'lastKeys'> & {
 /** The watch checks for one run. */
 export class WatchChecks {
   readonly #board: PropertyTracker;
-  readonly #isOldRelease: boolean;
+  readonly #release: VersionRules;
   readonly #progress = new WeakMap<Watch, Progress>();
 
-  /** @param isOldRelease see `WatchRules` in analysis/checker/guarantees/watch.ts */
-  constructor(board: PropertyTracker, isOldRelease: boolean) {
+  /** @param release see `WatchRules` in analysis/checker/guarantees/watch.ts */
+  constructor(board: PropertyTracker, release: VersionRules) {
     this.#board = board;
-    this.#isOldRelease = isOldRelease;
+    this.#release = release;
   }
 
   save(open: readonly Watch[]): SavedWatchChecks {
@@ -72,7 +73,8 @@ export class WatchChecks {
     const { at, revision, events, fragment } = answer;
     if (events.length === 0) {
       this.#board.checked('watch-bookmarkable', at);
-      if (!this.#isOldRelease) progress.bookmark = Math.max(progress.bookmark, revision);
+      if (!this.#release.progressIsImmediate)
+        progress.bookmark = Math.max(progress.bookmark, revision);
       return;
     }
     if (!progress.isFragment && events[0]?.kv.mod === progress.last)
@@ -157,7 +159,7 @@ export class WatchChecks {
       before.revision >= (watch.startRevision || watch.createdRevision + 1)
     ) {
       const isWanted = before.value === undefined ? !watch.noDelete : !watch.noPut;
-      const isForgotten = this.#isOldRelease && before.value === undefined;
+      const isForgotten = !this.#release.keepsCompactedTombstones && before.value === undefined;
       if (isWanted && !isForgotten)
         this.#report(
           'watch-reliable',

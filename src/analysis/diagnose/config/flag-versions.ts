@@ -1,6 +1,12 @@
 /** Which flags exist in which releases, including the releases that are not simulated. */
 
-import { PROFILES, profileOfVersion, type EtcdVersion } from '#base/etcd-version.ts';
+import {
+  DEFAULT_PROFILE,
+  profileOfVersion,
+  PROFILES,
+  PROFILES_DEFAULT_FIRST,
+  type EtcdVersion,
+} from '#base/etcd-version.ts';
 import { flagKindOf, type EtcdFlagKind } from '#terminal/etcd-flags/flag-table.ts';
 
 /** Removed in 3.4. */
@@ -32,6 +38,8 @@ export function profileFor(version: string | undefined, flags: readonly string[]
   if (isBefore34(version)) return '3.4.23';
   const missing = (profile: EtcdVersion): number =>
     flags.filter((name) => flagKindOf(name, profile) === undefined).length;
-  const fitting = (['3.6', '3.4.23'] as const).find((profile) => missing(profile) < missing('3.5'));
-  return profileOfVersion(version ?? '') ?? fitting ?? '3.5';
+  const fitting = PROFILES_DEFAULT_FIRST.find(
+    (profile) => missing(profile) < missing(DEFAULT_PROFILE),
+  );
+  return profileOfVersion(version ?? '') ?? fitting ?? DEFAULT_PROFILE;
 }

@@ -5,7 +5,7 @@
 
 import type { Diagnosis, Finding, KnownMember } from '#analysis/findings/diagnosis.ts';
 import { goMillis } from '#analysis/incident/log/time.ts';
-import { DEFAULT_PROFILE, type EtcdVersion } from '#base/etcd-version.ts';
+import { DEFAULT_PROFILE, PROFILES, type EtcdVersion } from '#base/etcd-version.ts';
 
 const MEMBERS_MAX = 9;
 /** etcd's own limit, in milliseconds. */
@@ -47,7 +47,9 @@ export function millisOf(value: string | number | undefined, fallback: number): 
 function profileFor(version: string | undefined): EtcdVersion {
   const [, minor] = /^v?3\.(\d+)/.exec(version ?? '') ?? [];
   if (minor === undefined) return DEFAULT_PROFILE;
-  return Number(minor) <= 4 ? '3.4.23' : Number(minor) === 5 ? '3.5' : '3.6';
+  const isReached = (profile: EtcdVersion): boolean =>
+    Number(profile.split('.')[1]) <= Number(minor);
+  return PROFILES.findLast(isReached) ?? PROFILES[0];
 }
 
 /** An excerpt may mention only some members, so fewer than three need `--initial-cluster`. */

@@ -19,6 +19,8 @@ import {
   watch,
   wipe,
 } from '#analysis/findings/reproduce/steps.ts';
+import { elementAt } from '#base/assert.ts';
+import { PROFILES } from '#base/etcd-version.ts';
 
 /** What a user should look for while a scenario plays. */
 export type Sign =
@@ -127,11 +129,14 @@ export const FAULTS_BY_CAUSE: Readonly<Partial<Record<Cause, Fault>>> = {
   'version-mismatch': {
     sign: 'restart-fails',
     // The finding's version is that of the binary, so the cluster is one release ahead.
-    lines: (c) => [
-      ...healthy({ ...c, profile: c.profile === '3.4.23' ? '3.5' : '3.6' }),
-      `play restart ${c.target.name} --etcd ${c.profile === '3.4.23' ? '3.4.23' : '3.5'}`,
-      run(3000),
-    ],
+    lines: (c) => {
+      const binary = Math.min(PROFILES.indexOf(c.profile), PROFILES.length - 2);
+      return [
+        ...healthy({ ...c, profile: elementAt(PROFILES, binary + 1) }),
+        `play restart ${c.target.name} --etcd ${elementAt(PROFILES, binary)}`,
+        run(3000),
+      ];
+    },
   },
   'wal-damaged': {
     sign: 'restart-fails',

@@ -4,7 +4,7 @@
  */
 
 import { ERRORS, type ApiError, Code } from '#etcd/api/errors.ts';
-import type { VersionRules } from '#etcd/server/contract/versions.ts';
+import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
 import { hasOverlappingWrites } from '#etcd/server/kv/txn-intervals.ts';
 import {
   RangeRequest_SortOrder,

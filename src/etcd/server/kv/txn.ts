@@ -22,7 +22,7 @@ import { extended } from '#base/serializable.ts';
 import type { KeyValue } from '#etcd/mvcc/keys/record.ts';
 import type { MvccStore } from '#etcd/mvcc/store.ts';
 import type { WriteTxn } from '#etcd/mvcc/write-txn.ts';
-import type { VersionRules } from '#etcd/server/contract/versions.ts';
+import type { VersionRules } from '#etcd/api/releases/version-rules.ts';
 import {
   deleteIn,
   type LeaseLookup,

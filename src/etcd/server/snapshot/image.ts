@@ -31,7 +31,9 @@ const FORMAT_VERSIONS = { oldest: 6, newest: 6 };
  * reintroduced, it compacts like 3.4.23.
  */
 export const storeProfile = (config: MemberConfig): MvccProfile =>
-  isRuleDisabled(config, 'compact-tombstone') || config.profile === '3.4.23' ? '3.4.23' : '3.5';
+  isRuleDisabled(config, 'compact-tombstone') || !versionRules(config).keepsCompactedTombstones
+    ? '3.4.23'
+    : '3.5';
 
 /** @param clusterVersion undefined until the cluster version is set */
 export function checkpointing(config: MemberConfig, clusterVersion?: string): Checkpointing {

@@ -3,6 +3,7 @@
  * sets up the Raft core and storage loop, and publishes the member's attributes.
  */
 
+import { releaseOf } from '#base/etcd-version.ts';
 import { AutoCompactor } from '#etcd/server/state/compactor.ts';
 import { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.ts';
 import {
@@ -187,7 +188,7 @@ export function startServerState(
   const { version } = machine.cluster;
   if (version !== undefined && isOlder(versionRules(config).serverVersion, version))
     throw new StartError(OLDER_THAN_CLUSTER);
-  if (!versionRules(config).hasV2 && hasUserKeys(machine.v2)) {
+  if (!releaseOf(config.profile).hasV2 && hasUserKeys(machine.v2)) {
     if (settingsOf(config).skipV2Check !== true) {
       out.log('illegal-v2-content', { error: DISALLOWED_V2 });
       failBootstrap(out, DISALLOWED_V2);

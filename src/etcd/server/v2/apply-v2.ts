@@ -1,6 +1,7 @@
 /** Applies v2 API requests from the log (server/etcdserver/apply_v2.go). */
 
 import { decodeLossless } from '#base/bytes.ts';
+import { releaseOf } from '#base/etcd-version.ts';
 import type { Request } from '#etcd/api/gen/raft-internal.ts';
 import { nodeId, simTime, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -45,7 +46,7 @@ export function applyV2(server: ServerState, r: Request): V2Applied {
       return { what: 'publish', key: undefined, result: undefined };
     }
   }
-  if (!versionRules(server.config).hasV2) {
+  if (!releaseOf(server.config.profile).hasV2) {
     const event = server.out.log('disallowed-v2-entry', { method: r.Method });
     server.halt = {
       type: 'start',

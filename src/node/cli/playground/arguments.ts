@@ -3,7 +3,7 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
-import { PROFILE_CHOICES_TEXT, profileOf } from '#base/etcd-version.ts';
+import { PROFILE_CHOICES_TEXT, profileOf, releaseOf } from '#base/etcd-version.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import {
   TLS_FLAGS,
@@ -241,7 +241,7 @@ export function readArguments(args: readonly string[], env: Environment = {}): A
       throw new UsageError(
         `--profile must be ${PROFILE_CHOICES_TEXT}, got ${JSON.stringify(values.profile)}`,
       );
-    if (values['enable-v2'] === true && profile === '3.6')
+    if (values['enable-v2'] === true && profile !== undefined && !releaseOf(profile).hasV2)
       throw new UsageError(
         '--enable-v2 is not available in etcd 3.6, which removed the v2 API. Use --profile 3.5.',
       );

@@ -4,6 +4,7 @@ import { runChaos, type ChaosPlan } from '#analysis/chaos/run.ts';
 import { assertDefined } from '#base/assert.ts';
 import { eventActor, NO_NODE } from '#base/brand.ts';
 import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
+import { processRules } from '#etcd/api/releases/rules.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { DerivedLog } from '#sim/network/derived-log.ts';
@@ -25,7 +26,7 @@ function logsOf({ core, options }: Simulator, blocks: readonly Bytes[]): Logs {
     logs[`${slot.name}.log`] = formatMemberLog(
       // This selects zap, which real 3.4 uses with --logger=zap. Its capnslog is not simulated.
       {
-        profile: slot.config.profile === '3.6' ? '3.6' : '3.5',
+        profile: processRules(slot.config.profile).logsWithZap ? slot.config.profile : '3.5',
         epochMillis: options.epochMillis + slot.clock.offset / 1000,
       },
       concatBytes(relevant.map(({ block }) => block)),

@@ -2,12 +2,13 @@
  * Log lines that the etcd process writes before its member starts and while its listeners close.
  */
 
+import { processRules } from '#etcd/api/releases/rules.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { addressOf } from '#terminal/etcd-flags/tolerated.ts';
 import type { ServerCommand } from '#terminal/shell/host.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
-import { isAtLeastVersion, type EtcdVersion } from '#base/etcd-version.ts';
+import type { EtcdVersion } from '#base/etcd-version.ts';
 
 const DEFAULT_NAME =
   "it isn't recommended to use default name, please set a value for --name. Note that etcd might run into issue when multiple members have the same default name";
@@ -31,20 +32,19 @@ export function preStartLogLines(
   isKnown: boolean,
 ): readonly ServerLine[] {
   const running = runningLine(args);
-  if (!isAtLeastVersion(profile, '3.5')) return [running];
-  const isNewer = isAtLeastVersion(profile, '3.6');
+  const rules = processRules(profile);
+  if (!rules.logsWithZap) return [running];
   // etcd validates its flags twice and warns both times.
   const warnings = given.includes('listen-client-http-urls') ? [] : [line('warn', SINGLE_PORT)];
-  if (isNewer && name === 'default') warnings.push(line('warn', DEFAULT_NAME, { name }));
+  if (rules.warnsOfDefaultName && name === 'default')
+    warnings.push(line('warn', DEFAULT_NAME, { name }));
   const lines = [...warnings, running];
   if (!given.includes('data-dir'))
     lines.push(line('warn', "'data-dir' was empty; using default", { 'data-dir': dataDir }));
   const found = { 'data-dir': dataDir, 'dir-type': isKnown ? 'member' : 'empty' };
-  if (isKnown)
-    lines.push(
-      line('info', `server has ${isNewer ? 'already been' : 'been already'} initialized`, found),
-    );
-  else if (isNewer) lines.push(line('info', 'Initialize and start etcd server', found));
+  if (isKnown) lines.push(line('info', rules.initializedText, found));
+  else if (rules.logsEmptyDirectory)
+    lines.push(line('info', 'Initialize and start etcd server', found));
   return [...lines, ...warnings];
 }
 
@@ -52,11 +52,11 @@ export function clientPortsClosedLines({
   profile,
   listenClientUrls,
 }: MemberConfig): readonly ServerLine[] {
-  if (!isAtLeastVersion(profile, '3.5')) return [];
+  if (!processRules(profile).logsWithZap) return [];
   return listenClientUrls.flatMap((url) => {
     const closed = `accept tcp ${addressOf(url)}: use of closed network connection`;
     const kind = url.startsWith('https:') ? 'secure' : 'insecure';
-    const errors = isAtLeastVersion(profile, '3.6') ? ['http: Server closed', closed] : [];
+    const errors = processRules(profile).logsServingErrors ? ['http: Server closed', closed] : [];
     return [
       ...['stopping', 'stopped'].map((verb) =>
         line('warn', `${verb} ${kind} grpc server due to error`, { error: closed }),
@@ -72,8 +72,8 @@ export function memberStoppedLines({
   profile,
   listenPeerUrls,
 }: MemberConfig): readonly ServerLine[] {
-  if (!isAtLeastVersion(profile, '3.5')) return [];
-  const monitors = isAtLeastVersion(profile, '3.6') ? ['cluster', 'storage'] : [];
+  if (!processRules(profile).logsWithZap) return [];
+  const monitors = processRules(profile).logsStoppedMonitors ? ['cluster', 'storage'] : [];
   return [
     ...monitors.map((what) =>
       line('info', `server has stopped; stopping ${what} version's monitor`),

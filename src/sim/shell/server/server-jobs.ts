@@ -6,6 +6,7 @@
 import { assertDefined } from '#base/assert.ts';
 import * as v from 'valibot';
 
+import { processRules } from '#etcd/api/releases/rules.ts';
 import type { ServerCommand } from '#terminal/shell/host.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
 import { formatEnvConflict, type ServerStartError } from '#terminal/etcd-flags/failure.ts';
@@ -116,7 +117,7 @@ export class ServerJobs {
     const { outcome } = start;
     if (outcome.type === 'problem') {
       const { kind, message } = outcome.problem;
-      if (kind !== 'conflict' && newestRelease(this.#sim().core) !== '3.4.23')
+      if (kind !== 'conflict' && processRules(newestRelease(this.#sim().core)).logsWithZap)
         yield* this.#log(streams, runningLine(command.args));
       return yield* this.#refuse(streams, kind, message);
     }
@@ -377,11 +378,11 @@ export class ServerJobs {
 
   *#refuse(streams: Streams, kind: ServerStartError['kind'], error: string): Task<number, JobWait> {
     const fields = { error };
-    const is34 = newestRelease(this.#sim().core) === '3.4.23';
+    const usesCapnslog = !processRules(newestRelease(this.#sim().core)).logsWithZap;
     if (kind === 'conflict')
       yield* this.#log(
         streams,
-        is34
+        usesCapnslog
           ? { level: 'fatal', message: formatEnvConflict(error), fields: {} }
           : {
               level: 'fatal',
@@ -392,7 +393,7 @@ export class ServerJobs {
     else if (kind === 'verify')
       yield* this.#log(
         streams,
-        is34
+        usesCapnslog
           ? {
               level: 'error',
               message: `error verifying flags, ${error}. See 'etcd --help'.`,
@@ -400,7 +401,8 @@ export class ServerJobs {
             }
           : { level: 'warn', message: 'failed to verify flags', fields },
       );
-    else if (is34) yield* this.#log(streams, { level: 'fatal', message: error, fields: {} });
+    else if (usesCapnslog)
+      yield* this.#log(streams, { level: 'fatal', message: error, fields: {} });
     else {
       yield* this.#log(streams, { level: 'warn', message: 'failed to start etcd', fields });
       yield* this.#log(streams, { level: 'fatal', message: 'discovery failed', fields });

@@ -7,12 +7,12 @@
  * - 3.4 uses the messages of its zap logger, followed by their fields.
  */
 
+import { processRules } from '#etcd/api/releases/rules.ts';
 import type { LogStyle, ServerLine } from '#terminal/etcd-flags/start.ts';
 import { LOG_LEVELS } from '#etcd/server/contract/log-lines.ts';
 import type { NodeId } from '#base/brand.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { civilDate } from '#base/calendar.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { decodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
@@ -56,7 +56,7 @@ export function formatMemberLog(
   derived?: DerivedLog,
 ): string {
   let text = '';
-  const isOld = !isAtLeastVersion(form.profile, '3.6');
+  const { logsOwnVoteFirst } = processRules(form.profile);
   let isOwnVote = false;
   for (const event of decodeTrace(block)) {
     for (const line of derived?.linesFor(event) ?? [])
@@ -76,7 +76,7 @@ export function formatMemberLog(
       const told = decodeEvent(event.event);
       const wasOwnVote = isOwnVote;
       isOwnVote = told.type === 'vote-received' && told.peer === id;
-      for (const one of isOld
+      for (const one of logsOwnVoteFirst
         ? withOwnVote(told, id, isOwnVote || (wasOwnVote && told.type === 'votes-counted'))
         : [told]) {
         const line = logLine(one, id);
@@ -123,7 +123,7 @@ function lineOf(
 ): string {
   const { level, logger, message, fields } = entry;
   const { date, time } = stampOf(epochMillis, at);
-  if (profile !== '3.4.23') {
+  if (processRules(profile).logsWithZap) {
     if (SEVERITIES.indexOf(level) < SEVERITIES.indexOf(least)) return '';
     if (format === 'console') {
       const pairs = Object.entries(fields).map(([name, value]) => `"${name}": ${jsonOf(value)}`);

@@ -12,6 +12,7 @@ import {
   AuthUserRevokeRoleRequest,
 } from '#etcd/api/gen/rpc.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { decodeLossless } from '#base/bytes.ts';
 import {
@@ -239,11 +240,13 @@ const INTERACTIVE = {
   usage: 'ask for the password twice; false reads one line',
 } as const;
 /** @param newer Whether the simulated release is 3.5 or later. */
-export const authCommands = (newer: boolean): readonly Command[] => [
+export const authCommands = (profile: string): readonly Command[] => [
   group('auth', 'Turns authentication on and off', [
     leaf('disable', '', 'Turns it off', authDisable),
     leaf('enable', '', 'Turns it on', authEnable),
-    ...(newer ? [leaf('status', '', 'Says whether it is on', authStatus)] : []),
+    ...(clientRules(profile).hasAuthStatus
+      ? [leaf('status', '', 'Says whether it is on', authStatus)]
+      : []),
   ]),
   {
     ...group('user', 'Manages users', [

@@ -12,9 +12,9 @@ import {
   type Member,
   type MemberListResponse,
 } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { ClusterService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import {
@@ -54,19 +54,24 @@ const memberRow = (m: Member): readonly string[] => [
 ];
 
 function* list(ctx: ScriptContext): Script {
-  const consistency = isAtLeastVersion(ctx.start.profile, '3.6')
+  const consistency = clientRules(ctx.start.profile).hasMemberConsistency
     ? flagString(ctx, 'consistency')
     : 'l';
   // etcdctl mistakenly reports the default of get's flag here.
   if (consistency !== 'l' && consistency !== 's')
     fail(Exit.BadFeature, 'unknown consistency flag "l"');
   yield* connect(ctx);
-  const linearizable = ctx.start.profile !== '3.4.23' && consistency === 'l';
+  const linearizable =
+    clientRules(ctx.start.profile).listsMembersLinearizably && consistency === 'l';
   const r = yield* mustCall(ClusterService.MemberList, MemberListRequest.create({ linearizable }));
   const format = outputFormat(ctx);
   if (format === 'simple') for (const m of r.members) ctx.stdout(`${memberRow(m).join(', ')}\n`);
   else if (format === 'table') ctx.stdout(table(HEADER, r.members.map(memberRow)));
-  else if (format === 'json' && flagBool(ctx, 'hex') && ctx.start.profile !== '3.4.23')
+  else if (
+    format === 'json' &&
+    flagBool(ctx, 'hex') &&
+    clientRules(ctx.start.profile).hasHexMemberJson
+  )
     printJson(ctx, hexMembersJson(ctx, r));
   else if (format === 'json') printMessage(ctx, 'etcdserverpb.MemberListResponse', r);
   else if (format === 'fields') {
@@ -88,7 +93,7 @@ function* list(ctx: ScriptContext): Script {
  * if empty. 3.5 spells the last one `clientURLS`.
  */
 function hexMembersJson(ctx: ScriptContext, { header, members }: MemberListResponse): Json {
-  const urls = isAtLeastVersion(ctx.start.profile, '3.6') ? 'clientURLs' : 'clientURLS';
+  const urls = clientRules(ctx.start.profile).hexClientUrlsKey;
   const orNull = (list: readonly string[]): Json => (list.length === 0 ? null : list);
   return jsonObject(
     [
@@ -163,7 +168,7 @@ function* add(ctx: ScriptContext): Script {
     return exit();
   }
   const how =
-    flagBool(ctx, 'learner') && isAtLeastVersion(ctx.start.profile, '3.6')
+    flagBool(ctx, 'learner') && clientRules(ctx.start.profile).namesAddedLearners
       ? 'added as learner'
       : 'added';
   ctx.stdout(`Member ${padId(added)} ${how} to cluster ${padId(r.header?.clusterId ?? 0n)}\n`);
@@ -283,7 +288,7 @@ export const memberCommand = (profile: string): Command => ({
       name: 'list',
       use: '',
       short: 'Lists the members',
-      flags: isAtLeastVersion(profile, '3.6') ? [CONSISTENCY] : [],
+      flags: clientRules(profile).hasMemberConsistency ? [CONSISTENCY] : [],
       run: list,
     },
     {

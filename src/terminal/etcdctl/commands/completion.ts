@@ -3,7 +3,7 @@
  * nothing when sourced.
  */
 
-import { isAtLeastVersion } from '#base/etcd-version.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { exit, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 
@@ -22,7 +22,7 @@ export const completionCommand = (profile: string): Command => ({
   name: 'completion',
   short: 'Prints completions for a shell',
   flags: [],
-  ...(isAtLeastVersion(profile, '3.6')
+  ...(clientRules(profile).completionTakesShell
     ? { use: '[bash|zsh|fish|powershell]', run: completion, takesOne: SHELLS }
     : {
         use: '',

@@ -11,11 +11,11 @@ import {
   type HashKVResponse,
   type StatusResponse,
 } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { ClusterService, KVService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import {
   connect,
@@ -54,7 +54,9 @@ export function* targetEndpoints(
   if (!flagBool(ctx, 'cluster')) return ctx.endpoints;
   const result = yield* call(
     ClusterService.MemberList,
-    MemberListRequest.create({ linearizable: ctx.start.profile !== '3.4.23' }),
+    MemberListRequest.create({
+      linearizable: clientRules(ctx.start.profile).listsMembersLinearizably,
+    }),
   );
   if (!result.ok)
     return fail(
@@ -73,7 +75,7 @@ interface Health {
 
 function* health(ctx: ScriptContext): Script {
   // 3.6 requires authentication to list members.
-  const logsInFirst = flagBool(ctx, 'cluster') && isAtLeastVersion(ctx.start.profile, '3.6');
+  const logsInFirst = flagBool(ctx, 'cluster') && clientRules(ctx.start.profile).healthLogsInFirst;
   yield* logsInFirst ? connect(ctx, Exit.Error) : prepare(ctx);
   const all = yield* targetEndpoints(ctx);
   const refused = logsInFirst ? new Map<string, string>() : yield* loginAtEach(ctx, all);
@@ -95,7 +97,9 @@ function* health(ctx: ScriptContext): Script {
     // A permission error still went through consensus.
     const answered = result.ok || result.error.message === 'etcdserver: permission denied';
     const alarms =
-      answered && ctx.start.profile !== '3.4.23' ? yield* activeAlarms(a.endpoint) : '';
+      answered && clientRules(ctx.start.profile).healthChecksAlarms
+        ? yield* activeAlarms(a.endpoint)
+        : '';
     results.push({
       endpoint: a.endpoint,
       healthy: answered && alarms === '',
@@ -132,9 +136,8 @@ const ALARM_NAMES: ReadonlyMap<number, string> = new Map([
 
 function printHealth(ctx: ScriptContext, results: readonly Health[]): void {
   const format = outputFormat(ctx);
-  // 3.4 prints healthy results to stderr too.
-  const old = ctx.start.profile === '3.4.23';
-  const out = (text: string): void => (old ? ctx.stderr(text) : ctx.stdout(text));
+  const { printsHealthToStderr } = clientRules(ctx.start.profile);
+  const out = (text: string): void => (printsHealthToStderr ? ctx.stderr(text) : ctx.stdout(text));
   if (format === 'simple') {
     for (const r of results) {
       if (r.healthy)
@@ -173,7 +176,7 @@ function printHealth(ctx: ScriptContext, results: readonly Health[]): void {
 
 /** Clears the fields of a newer server that an older client does not know. */
 const withoutNewerFields = (ctx: ScriptContext, status: StatusResponse): StatusResponse =>
-  isAtLeastVersion(ctx.start.profile, '3.6')
+  clientRules(ctx.start.profile).hasStorageStatus
     ? status
     : { ...status, storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
 
@@ -267,11 +270,11 @@ const statusRow = ({ endpoint, status: s }: EndpointStatus): readonly string[] =
 
 function printStatus(ctx: ScriptContext, found: readonly EndpointStatus[]): void {
   const format = outputFormat(ctx);
-  const isNewer = isAtLeastVersion(ctx.start.profile, '3.6');
-  const row = isNewer ? newerStatusRow : statusRow;
+  const { hasStorageStatus } = clientRules(ctx.start.profile);
+  const row = hasStorageStatus ? newerStatusRow : statusRow;
   if (format === 'simple') for (const s of found) ctx.stdout(`${row(s).join(', ')}\n`);
   else if (format === 'table')
-    ctx.stdout(table(isNewer ? NEWER_STATUS_HEADER : STATUS_HEADER, found.map(row)));
+    ctx.stdout(table(hasStorageStatus ? NEWER_STATUS_HEADER : STATUS_HEADER, found.map(row)));
   else if (format === 'json')
     printJson(
       ctx,
@@ -286,10 +289,10 @@ function printStatus(ctx: ScriptContext, found: readonly EndpointStatus[]): void
     for (const { endpoint, status: s } of found) {
       printHeader(ctx, s.header);
       field(ctx, 'Version', goQuote(s.version));
-      if (isNewer) field(ctx, 'StorageVersion', goQuote(s.storageVersion));
+      if (hasStorageStatus) field(ctx, 'StorageVersion', goQuote(s.storageVersion));
       field(ctx, 'DBSize', s.dbSize);
-      if (isNewer) field(ctx, 'DBSizeInUse', s.dbSizeInUse);
-      if (isNewer) field(ctx, 'DBSizeQuota', s.dbSizeQuota);
+      if (hasStorageStatus) field(ctx, 'DBSizeInUse', s.dbSizeInUse);
+      if (hasStorageStatus) field(ctx, 'DBSizeQuota', s.dbSizeQuota);
       field(ctx, 'Leader', s.leader);
       field(ctx, 'IsLearner', s.isLearner);
       field(ctx, 'RaftIndex', s.raftIndex);
@@ -297,9 +300,9 @@ function printStatus(ctx: ScriptContext, found: readonly EndpointStatus[]): void
       field(ctx, 'RaftAppliedIndex', s.raftAppliedIndex);
       field(ctx, 'Errors', `[${s.errors.join(' ')}]`);
       field(ctx, 'Endpoint', goQuote(endpoint));
-      if (isNewer)
+      if (hasStorageStatus)
         field(ctx, 'DowngradeTargetVersion', goQuote(s.downgradeInfo?.targetVersion ?? ''));
-      if (isNewer) field(ctx, 'DowngradeEnabled', s.downgradeInfo?.enabled ?? false);
+      if (hasStorageStatus) field(ctx, 'DowngradeEnabled', s.downgradeInfo?.enabled ?? false);
       ctx.stdout('\n');
     }
   } else notSupported(format);
@@ -323,15 +326,17 @@ function* hashkv(ctx: ScriptContext): Script {
     }
   }
   const format = outputFormat(ctx);
-  const isNewer = isAtLeastVersion(ctx.start.profile, '3.6');
+  const { printsHashRevision } = clientRules(ctx.start.profile);
   const row = ({ endpoint, hash: h }: (typeof found)[number]): readonly string[] => [
     endpoint,
     String(h.hash),
-    ...(isNewer ? [String(h.hashRevision)] : []),
+    ...(printsHashRevision ? [String(h.hashRevision)] : []),
   ];
   if (format === 'simple') for (const h of found) ctx.stdout(`${row(h).join(', ')}\n`);
   else if (format === 'table')
-    ctx.stdout(table(['ENDPOINT', 'HASH', ...(isNewer ? ['HASH REVISION'] : [])], found.map(row)));
+    ctx.stdout(
+      table(['ENDPOINT', 'HASH', ...(printsHashRevision ? ['HASH REVISION'] : [])], found.map(row)),
+    );
   else if (format === 'json')
     printJson(
       ctx,
@@ -347,7 +352,7 @@ function* hashkv(ctx: ScriptContext): Script {
       printHeader(ctx, h.hash.header);
       field(ctx, 'Endpoint', goQuote(h.endpoint));
       field(ctx, 'Hash', h.hash.hash);
-      if (isNewer) field(ctx, 'HashRevision', h.hash.hashRevision);
+      if (printsHashRevision) field(ctx, 'HashRevision', h.hash.hashRevision);
       ctx.stdout('\n');
     }
   } else notSupported(format);

@@ -1,8 +1,9 @@
 /** The etcdctl put, get, del and compaction commands. */
 
 import type { Bytes } from '#base/bytes.ts';
-import { isAtLeastVersion, type EtcdVersion } from '#base/etcd-version.ts';
+import type { EtcdVersion } from '#base/etcd-version.ts';
 import { CompactionRequest } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
@@ -97,7 +98,7 @@ export const kvCommands = (profile: EtcdVersion): readonly Command[] => [
     name: 'del',
     use: '<key> [range_end]',
     short: 'Deletes a key or a range of keys',
-    flags: isAtLeastVersion(profile, '3.5') ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS,
+    flags: clientRules(profile).hasDelRangeFlag ? [...DEL_FLAGS, DEL_RANGE_FLAG] : DEL_FLAGS,
     run: del,
   },
   {

@@ -8,6 +8,7 @@ import {
   WatchRequest,
   type RangeResponse,
 } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { childError } from '#terminal/etcdctl/connection/child-error.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
@@ -132,8 +133,8 @@ function* runUnderLock(ctx: ScriptContext, data: Serializable): Script {
   yield* dropClaim(claim);
   const error = childError(ctx.args[1] ?? '', event.event, signalled);
   if (error === undefined) return exit();
-  // Since 3.5, `lock` exits with the command's exit code.
-  const passedOn = ctx.start.profile !== '3.4.23' && event.event.type === 'exit' && !signalled;
+  const passedOn =
+    clientRules(ctx.start.profile).lockPassesExitCode && event.event.type === 'exit' && !signalled;
   return fail(passedOn && event.event.type === 'exit' ? event.event.code : Exit.Error, error);
 }
 

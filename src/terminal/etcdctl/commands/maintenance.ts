@@ -1,6 +1,5 @@
 /** The etcdctl alarm and defrag commands. */
 
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import {
   AlarmRequest,
   AlarmRequest_AlarmAction,
@@ -8,6 +7,7 @@ import {
   DefragmentRequest,
   type AlarmResponse,
 } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
@@ -97,7 +97,7 @@ function* defrag(ctx: ScriptContext): Script {
   for (const endpoint of yield* targetEndpoints(ctx)) {
     yield* reauthenticate(ctx, endpoint);
     const result = yield* call(MaintenanceService.Defragment, DefragmentRequest.create(), endpoint);
-    const took = isAtLeastVersion(ctx.start.profile, '3.6')
+    const took = clientRules(ctx.start.profile).printsDefragTime
       ? `. took ${formatDuration(result.tookMicros * 1000)}`
       : '';
     if (result.ok) ctx.stdout(`Finished defragmenting etcd member[${endpoint}]${took}\n`);
@@ -123,10 +123,10 @@ export const alarmCommand: Command = {
 };
 
 /** @param newest Whether the release is 3.6, where offline operations moved to etcdutl. */
-export const defragCommand = (newest: boolean): Command => ({
+export const defragCommand = (profile: string): Command => ({
   name: 'defrag',
   use: '',
   short: 'Gives unused space of the backend file back',
-  flags: newest ? [CLUSTER_FLAG] : [CLUSTER_FLAG, DATA_DIR],
+  flags: clientRules(profile).hasOfflineDefrag ? [CLUSTER_FLAG, DATA_DIR] : [CLUSTER_FLAG],
   run: defrag,
 });

@@ -15,6 +15,7 @@ import {
   type RequestOp,
 } from '#etcd/api/gen/rpc.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { AuthService, KVService, WatchService, type Method } from '#etcd/api/rpc.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
@@ -40,7 +41,6 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import { encodeLossless, concatBytes, type Bytes } from '#base/bytes.ts';
 import { fromSerializable, type Serializable } from '#base/serializable.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 const COUNT_TIMER = 1;
 const COUNT_MICROS = 30_000_000;
@@ -347,8 +347,8 @@ export const makeMirrorCommand = (profile: string): Command => ({
   short: 'Copies keys to another cluster, and keeps the copy up to date',
   flags: [
     ...FLAGS,
-    ...(isAtLeastVersion(profile, '3.5') ? LOGIN_FLAGS : []),
-    ...(isAtLeastVersion(profile, '3.6') ? SPEED_FLAGS : []),
+    ...(clientRules(profile).hasMirrorLogin ? LOGIN_FLAGS : []),
+    ...(clientRules(profile).hasMirrorTuning ? SPEED_FLAGS : []),
   ].toSorted(byName),
   run: makeMirror,
   phases: { 'make-mirror copy': copy, 'make-mirror follow': follow },

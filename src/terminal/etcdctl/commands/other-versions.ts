@@ -5,10 +5,10 @@
 
 import { commandAt, type Command } from '#terminal/etcdctl/command.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
+import { PROFILES_DEFAULT_FIRST, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 
 /** A program's command tree for each release. */
-export type CommandTreesByRelease = Readonly<Record<EtcdVersion, Command>>;
+type CommandTreesByRelease = Readonly<Record<EtcdVersion, Command>>;
 
 const api = (profile: string): string => releaseOf(profile).api;
 
@@ -67,8 +67,7 @@ export function missingFlagNote(
 const otherWith = (
   releases: CommandTreesByRelease,
   has: (root: Command) => boolean,
-): EtcdVersion | undefined =>
-  (['3.5', '3.6', '3.4.23'] as const).find((profile) => has(releases[profile]));
+): EtcdVersion | undefined => PROFILES_DEFAULT_FIRST.find((profile) => has(releases[profile]));
 
 /** Returns the release that a running command was started with. */
 export function profileOfState(state: Serializable): string {

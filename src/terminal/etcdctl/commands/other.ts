@@ -1,10 +1,10 @@
 /** etcdctl commands that belong to no group. */
 
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { checkCommand } from '#terminal/etcdctl/commands/check-command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { makeMirrorCommand } from '#terminal/etcdctl/commands/make-mirror.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 
 function* migrate(ctx: ScriptContext): Script {
@@ -15,9 +15,8 @@ function* migrate(ctx: ScriptContext): Script {
 
 export const otherCommands = (profile: string): readonly Command[] => [
   makeMirrorCommand(profile),
-  ...(isAtLeastVersion(profile, '3.5')
-    ? []
-    : [
+  ...(clientRules(profile).hasMigrate
+    ? [
         {
           name: 'migrate',
           use: '',
@@ -25,7 +24,8 @@ export const otherCommands = (profile: string): readonly Command[] => [
           flags: [],
           run: migrate,
         },
-      ]),
+      ]
+    : []),
   checkCommand,
   completionCommand(profile),
 ];

@@ -11,6 +11,7 @@ import {
   AuthRoleRevokePermissionRequest,
   type AuthRoleGetResponse,
 } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { encodeLossless, equalBytes, decodeLossless, type Bytes } from '#base/bytes.ts';
 import {
@@ -38,7 +39,6 @@ import {
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 function* roleAdd(ctx: ScriptContext): Script {
   const [name = ''] = requireArgCount(
@@ -124,7 +124,7 @@ export function printRole(ctx: ScriptContext, role: string, r: AuthRoleGetRespon
   if (format === 'json') printMessage(ctx, 'etcdserverpb.AuthRoleGetResponse', r);
   else if (format === 'simple') {
     const perm =
-      role === 'root' && r.perm.length === 0 && isAtLeastVersion(ctx.start.profile, '3.6')
+      role === 'root' && r.perm.length === 0 && clientRules(ctx.start.profile).showsRootPermissions
         ? [EVERYTHING]
         : r.perm;
     const lines = (type: Permission['permType']): string =>

@@ -1,8 +1,9 @@
 /** The `etcdctl snapshot` commands, which work with a member's backend as a local file. */
 
 import type { Serializable } from '#base/serializable.ts';
-import { isAtLeastVersion, type EtcdVersion } from '#base/etcd-version.ts';
+import type { EtcdVersion } from '#base/etcd-version.ts';
 import { SnapshotRequest, SnapshotResponse } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
@@ -34,7 +35,7 @@ function* save(ctx: ScriptContext): Script {
   if (path === undefined || ctx.args.length !== 1)
     return fail(
       Exit.BadArgs,
-      `snapshot save expects one argument${isAtLeastVersion(ctx.start.profile, '3.6') ? ' <filename>' : ''}`,
+      `snapshot save expects one argument${clientRules(ctx.start.profile).saveNamesArgument ? ' <filename>' : ''}`,
     );
   yield* connect(ctx, Exit.Interrupted);
   if (ctx.endpoints.length !== 1)
@@ -96,7 +97,7 @@ function* savePieces(ctx: ScriptContext, told: Serializable): Script {
   if (event.error !== undefined) {
     // The 3.6 client does not translate a server's error that arrives in place of the first chunk.
     const isRaw =
-      isAtLeastVersion(ctx.start.profile, '3.6') &&
+      clientRules(ctx.start.profile).saveKeepsRawErrors &&
       told === null &&
       event.error.message.startsWith('etcdserver: ');
     return yield* abandon(path, (isRaw ? formatGrpcError : formatCallError)(event.error));
@@ -117,7 +118,7 @@ function* savePieces(ctx: ScriptContext, told: Serializable): Script {
     );
   }
   ctx.stdout(`Snapshot saved at ${path}\n`);
-  if (typeof told === 'string' && isAtLeastVersion(ctx.start.profile, '3.6'))
+  if (typeof told === 'string' && clientRules(ctx.start.profile).printsSnapshotVersion)
     ctx.stdout(`Server version ${told}\n`);
   return exit();
 }
@@ -130,20 +131,20 @@ const moved = (name: string, run: (ctx: ScriptContext) => Script) =>
   };
 
 /** Returns the offline commands, which only etcdutl has since 3.6. */
-const fileCommands = (newer: boolean): readonly Command[] => [
+const fileCommands = (hasEtcdutl: boolean): readonly Command[] => [
   {
     name: 'restore',
     use: '<filename> [options]',
     short: 'Restores a data directory from a snapshot',
-    flags: newer ? [...RESTORE_FLAGS, ...NEWER_RESTORE_FLAGS] : RESTORE_FLAGS,
-    run: newer ? moved('restore', restore) : restore,
+    flags: hasEtcdutl ? [...RESTORE_FLAGS, ...NEWER_RESTORE_FLAGS] : RESTORE_FLAGS,
+    run: hasEtcdutl ? moved('restore', restore) : restore,
   },
   {
     name: 'status',
     use: '<filename>',
     short: 'Describes a snapshot file',
     flags: [],
-    run: newer ? moved('status', status) : status,
+    run: hasEtcdutl ? moved('status', status) : status,
   },
 ];
 
@@ -153,7 +154,9 @@ export const snapshotCommand = (profile: EtcdVersion): Command => ({
   short: 'Saves and looks at snapshots of a member',
   flags: [],
   children: [
-    ...(isAtLeastVersion(profile, '3.6') ? [] : fileCommands(isAtLeastVersion(profile, '3.5'))),
+    ...(clientRules(profile).hasOfflineSnapshotCommands
+      ? fileCommands(clientRules(profile).hasEtcdutl)
+      : []),
     {
       name: 'save',
       use: '<filename>',

@@ -6,6 +6,7 @@
 import { encodeLossless, decodeLossless, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { WatchCreateRequest, WatchRequest, WatchResponse } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { goQuote } from '#base/text/go-quote.ts';
@@ -215,11 +216,7 @@ function canceled(ctx: ScriptContext, reason: string): never {
 /** Handles a line of `watch -i`: `watch [flags] key [end] [-- command]` or `progress`. */
 function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean): PhaseResult {
   // An unterminated last line is ignored.
-  if (end)
-    return fail(
-      Exit.InvalidInput,
-      `${ctx.start.profile === '3.4.23' ? 'Error' : 'error'} reading watch request line: EOF`,
-    );
+  if (end) return fail(Exit.InvalidInput, clientRules(ctx.start.profile).watchEofText);
   const words = lineWords(line, ctx.start.profile);
   const [name = '', ...rest] = words;
   const refuse = (problem: string): PhaseResult => {
@@ -240,7 +237,7 @@ function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean)
     return refuse(`Invalid command ${line} (command type or key is not provided)`);
   const parsed = parseFlags(
     rest,
-    ctx.start.profile === '3.4.23' ? FLAGS : [...FLAGS, PROGRESS_FLAG],
+    clientRules(ctx.start.profile).hasProgressNotify ? [...FLAGS, PROGRESS_FLAG] : FLAGS,
   );
   if (parsed.type === 'error') return fail(Exit.BadArgs, parsed.message);
   const { args, exec, problem } = watchArgs(parsed.args, parsed.dash, ctx.start.env);
@@ -351,11 +348,13 @@ function* watchExec(ctx: ScriptContext, plain: Serializable): Script {
 }
 
 /** @param newer Whether the simulated release is 3.5 or later. */
-export const watchCommand = (newer: boolean): Command => ({
+export const watchCommand = (profile: string): Command => ({
   name: 'watch',
   use: '[options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',
   short: 'Prints the changes of keys as they happen',
-  flags: newer ? [...FLAGS, INTERACTIVE_FLAG, PROGRESS_FLAG] : [...FLAGS, INTERACTIVE_FLAG],
+  flags: clientRules(profile).hasProgressNotify
+    ? [...FLAGS, INTERACTIVE_FLAG, PROGRESS_FLAG]
+    : [...FLAGS, INTERACTIVE_FLAG],
   run: watch,
   phases: { 'watch events': watchEvents, 'watch exec': watchExec },
 });

@@ -4,10 +4,10 @@
  */
 
 import { codeName, type ApiError } from '#etcd/api/errors.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { calendar } from '#terminal/text/dates.ts';
 import type { UnaryCall } from '#terminal/etcdctl/connection/client.ts';
 import type { ProgramStart } from '#terminal/program.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 const LEVELS: ReadonlySet<string> = new Set(['debug', 'info', 'warn']);
 
@@ -36,24 +36,20 @@ export function failureLine(
   error: ApiError,
   address: string,
 ): string {
-  const isOld = start.profile === '3.4.23';
-  const isWanted = !isOld && LEVELS.has((start.env['ETCD_CLIENT_DEBUG'] ?? '').toLowerCase());
+  const { hasClientLogger, retryCaller, retryTarget, logsRetriedCall } = clientRules(start.profile);
+  const isWanted =
+    hasClientLogger && LEVELS.has((start.env['ETCD_CLIENT_DEBUG'] ?? '').toLowerCase());
   const isUnconnected = call.failure !== undefined && codeName(error.code) === 'DeadlineExceeded';
   if (!isWanted && !isUnconnected) return '';
-  const isNewest = isAtLeastVersion(start.profile, '3.6');
   const host = (call.endpoints[0] ?? '').replace(/^[a-z]+:\/\//, '');
   return `${JSON.stringify({
     level: 'warn',
     ts: formatZapTimestamp(start, now),
-    ...(isOld ? {} : { logger: phase === 'endpoint health' ? 'client' : 'etcd-client' }),
-    caller: isOld
-      ? 'clientv3/retry_interceptor.go:62'
-      : `v3/retry_interceptor.go:${isNewest ? 68 : 63}`,
+    ...(hasClientLogger ? { logger: phase === 'endpoint health' ? 'client' : 'etcd-client' } : {}),
+    caller: retryCaller,
     msg: 'retrying of unary invoker failed',
-    target: isOld
-      ? `endpoint://client-00000000-0000-4000-8000-000000000000/${host}`
-      : `etcd-endpoints://0xc000126000/${host}`,
-    ...(isNewest ? { peer: peerOf(call, error, address), method: call.method } : {}),
+    target: `${retryTarget}/${host}`,
+    ...(logsRetriedCall ? { peer: peerOf(call, error, address), method: call.method } : {}),
     attempt: call.retries ?? 0,
     error: `rpc error: code = ${codeName(error.code)} desc = ${reasonOf(call, error, address, start.profile)}`,
   })}\n`;
@@ -61,7 +57,7 @@ export function failureLine(
 
 /** Returns whether a command's individual steps are logged too. */
 export const logsSteps = ({ profile, env }: ProgramStart): boolean =>
-  isAtLeastVersion(profile, '3.5') && /^(?:debug|info)$/i.test(env['ETCD_CLIENT_DEBUG'] ?? '');
+  clientRules(profile).hasClientLogger && /^(?:debug|info)$/i.test(env['ETCD_CLIENT_DEBUG'] ?? '');
 
 /** The running command and its start parameters. */
 interface Command {
@@ -82,11 +78,12 @@ function peerOf(call: UnaryCall, error: ApiError, address: string): string {
 
 function reasonOf(call: UnaryCall, error: ApiError, address: string, profile: string): string {
   if (wasConnected(call, error)) return error.message;
-  if (profile === '3.4.23') return 'latest balancer error: all SubConns are in TransientFailure';
+  const prefix = clientRules(profile).connectionErrorPrefix;
+  if (prefix === undefined) return 'latest balancer error: all SubConns are in TransientFailure';
   const why =
     call.failure?.message ??
     (address.startsWith('https://')
       ? 'transport: authentication handshake failed: EOF'
       : `transport: Error while dialing: dial tcp ${address.replace('localhost', '127.0.0.1')}: connect: connection refused`);
-  return `latest balancer error: ${isAtLeastVersion(profile, '3.6') ? '' : 'last connection error: '}connection error: desc = "${why}"`;
+  return `latest balancer error: ${prefix}connection error: desc = "${why}"`;
 }

@@ -4,13 +4,14 @@
  */
 
 import { AuthenticateRequest, type AuthenticateResponse } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { outputFormat } from '#terminal/etcdctl/output/display.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
 import type { LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
 import { loadClientTlsConfig } from '#terminal/etcdctl/connection/secure.ts';
 import { formatZapTimestamp } from '#terminal/etcdctl/connection/client-log.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
+import { releaseOf } from '#base/etcd-version.ts';
 import { rejectShadowedEnv } from '#terminal/etcdctl/connection/shadowed.ts';
 import { lookUpService, ZONE_FILE, ZONE_HINT } from '#terminal/dns-zone.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -40,18 +41,19 @@ const canLogin = (ctx: ScriptContext): ctx is LoginContext => 'setToken' in ctx;
  */
 function warnOfVariables(ctx: ScriptContext): void {
   const { start } = ctx;
-  if (!isAtLeastVersion(start.profile, '3.5')) return;
-  const isNewer = isAtLeastVersion(start.profile, '3.6');
+  const { unknownVariableCaller, hasSizeFlags } = clientRules(start.profile);
+  if (unknownVariableCaller === undefined) return;
   const known = [
     ...GLOBAL_NAMES,
     'watch-key',
     'watch-range-end',
-    ...(isNewer ? ['max-request-bytes', 'max-recv-bytes'] : ['api']),
+    ...(hasSizeFlags ? ['max-request-bytes', 'max-recv-bytes'] : []),
+    ...(releaseOf(start.profile).hasV2 ? ['api'] : []),
   ];
   for (const [name, value] of Object.entries(start.env)) {
     if (!name.startsWith('ETCDCTL_') || known.some((flag) => variableOf(flag) === name)) continue;
     const fields = {
-      caller: `flags/flag.go:${isNewer ? 94 : 93}`,
+      caller: unknownVariableCaller,
       msg: 'unrecognized environment variable',
       'environment-variable': `${name}=${value}`,
     };
@@ -225,6 +227,9 @@ export function* reauthenticate(
   endpoint?: string,
 ): Generator<IoRequest, void, IoResult> {
   const isAsked = flagString(ctx, 'password') === '' && !flagString(ctx, 'user').includes(':');
-  const login = ctx.start.profile === '3.4.23' || isAsked ? undefined : yield* credentials(ctx);
+  const login =
+    !clientRules(ctx.start.profile).reauthenticates || isAsked
+      ? undefined
+      : yield* credentials(ctx);
   if (login !== undefined) takeToken(ctx, yield* call(AuthService.Authenticate, login, endpoint));
 }

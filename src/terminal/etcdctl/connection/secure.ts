@@ -5,6 +5,7 @@
 
 import { readAuthorities, readKeyPair, type TlsLoadResult } from '#base/tls/files.ts';
 import { fromUtf8 } from '#base/bytes.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import {
   Exit,
   fail,
@@ -95,7 +96,7 @@ export function* loadClientTlsConfig(
 }
 
 const libraryOf = ({ start }: CommandLine): ClientTlsConfig['library'] =>
-  start.profile === '3.4.23' ? 'go-1.19' : 'go';
+  clientRules(start.profile).tlsLibrary;
 
 /**
  * Resolves an endpoint's address and connection type. `http://` never uses TLS, `https://` always

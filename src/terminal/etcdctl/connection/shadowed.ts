@@ -3,6 +3,7 @@
  * (pkg/flags/flag.go).
  */
 
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { variableOf } from '#terminal/etcdctl/flags.ts';
 import { formatZapTimestamp } from '#terminal/etcdctl/connection/client-log.ts';
 import { Exit, stop, type ScriptContext } from '#terminal/etcdctl/script.ts';
@@ -13,7 +14,7 @@ import { formatDate } from '#terminal/text/dates.ts';
 export function rejectShadowedEnv({ start, changed, phase, args, flags }: ScriptContext): void {
   const variable = changed.map(variableOf).find((name) => Object.hasOwn(start.env, name));
   if (variable === undefined) return;
-  if (start.profile === '3.4.23') {
+  if (!clientRules(start.profile).logsConflictsAsJson) {
     const time = formatDate(start.epochMillis + start.now / 1000, 0, '%F %T');
     const micros = String(start.now % 1_000_000).padStart(6, '0');
     stop(Exit.Error, `${time}.${micros} C | pkg/flags: ${formatEnvConflict(variable)}\n`);

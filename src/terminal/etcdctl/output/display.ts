@@ -4,6 +4,7 @@ import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 import type { Event, KeyValue } from '#etcd/api/gen/kv.ts';
 import type { ResponseHeader } from '#etcd/api/gen/rpc.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { METHODS } from '#etcd/api/rpc.ts';
 import type { MessageCodec } from '#etcd/api/wire.ts';
 import {
@@ -15,7 +16,6 @@ import {
   leaseHex,
 } from '#terminal/etcdctl/output/go-text.ts';
 import { Exit, fail, flagBool, flagString, type ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 export type Format = 'simple' | 'json' | 'fields' | 'table' | 'protobuf';
 
@@ -63,7 +63,7 @@ export const printJson = (ctx: ScriptContext, value: Json): void =>
   ctx.stdout(`${goJson(value)}\n`);
 /** Prints a message as Go's encoding/json does. */
 export const printMessage = (ctx: ScriptContext, type: string, message: object): void =>
-  printJson(ctx, messageJson(type, message, ctx.start.profile !== '3.4.23'));
+  printJson(ctx, messageJson(type, message, clientRules(ctx.start.profile).usesProtoOneofNames));
 
 /** Prints a key or value on one line, raw or in hex. */
 export function printBytes(ctx: ScriptContext, bytes: Bytes): void {
@@ -84,7 +84,7 @@ export const field = (
 ): void => ctx.stdout(`"${name}" : ${value}\n`);
 
 const hasHexFields = (ctx: ScriptContext): boolean =>
-  flagBool(ctx, 'hex') && isAtLeastVersion(ctx.start.profile, '3.6');
+  flagBool(ctx, 'hex') && clientRules(ctx.start.profile).hasHexFields;
 
 /** Prints a member or cluster ID. Since 3.6, `--hex` applies to these and to lease IDs. */
 export const idField = (ctx: ScriptContext, name: string, id: bigint): void =>
@@ -96,7 +96,7 @@ export function printHeader(ctx: ScriptContext, h: ResponseHeader | undefined): 
   idField(ctx, 'ClusterID', h?.clusterId ?? 0n);
   idField(ctx, 'MemberID', h?.memberId ?? 0n);
   const revision = h?.revision ?? 0n;
-  if (revision !== 0n || !isAtLeastVersion(ctx.start.profile, '3.6'))
+  if (revision !== 0n || clientRules(ctx.start.profile).printsZeroRevision)
     field(ctx, 'Revision', revision);
   field(ctx, 'RaftTerm', h?.raftTerm ?? 0n);
 }

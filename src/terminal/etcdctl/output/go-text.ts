@@ -66,9 +66,9 @@ const pascal = (name: string): string => `${name.slice(0, 1).toUpperCase()}${nam
  * Converts a message as Go's encoding/json does for etcd's generated structs. Zero fields are
  * omitted, bytes are base64, enums are numbers, and a oneof is an object with Go field names.
  * @param message A generated message of the given type.
- * @param isNewer Whether to use the .proto names for oneof cases, as 3.5 does.
+ * @param usesProtoNames Whether to use the .proto names for oneof cases, as 3.5 does.
  */
-export function messageJson(type: string, message: object, isNewer = false): JsonObject {
+export function messageJson(type: string, message: object, usesProtoNames = false): JsonObject {
   const values: ReadonlyMap<string, unknown> = new Map(Object.entries(message));
   const entries: (readonly [string, Json])[] = [];
   const unions = new Set<string>();
@@ -76,11 +76,11 @@ export function messageJson(type: string, message: object, isNewer = false): Jso
     if (field.oneof !== undefined) {
       if (unions.has(field.oneof)) continue;
       unions.add(field.oneof);
-      const union = unionJson(MESSAGES[type] ?? [], values.get(field.oneof), isNewer);
+      const union = unionJson(MESSAGES[type] ?? [], values.get(field.oneof), usesProtoNames);
       if (union !== undefined) entries.push([pascal(field.oneof), union]);
       continue;
     }
-    const json = fieldJson(field, values.get(field.prop), isNewer);
+    const json = fieldJson(field, values.get(field.prop), usesProtoNames);
     if (json !== undefined) entries.push([field.name, json]);
   }
   return new JsonObject(entries);
@@ -89,31 +89,31 @@ export function messageJson(type: string, message: object, isNewer = false): Jso
 function unionJson(
   fields: readonly FieldSchema[],
   value: unknown,
-  isNewer: boolean,
+  usesProtoNames: boolean,
 ): JsonObject | undefined {
   if (typeof value !== 'object' || value === null || !('type' in value) || !('value' in value))
     return undefined;
   const field = fields.find((f) => f.prop === value.type);
   if (field === undefined) return undefined;
   return jsonObject([
-    isNewer ? field.name : pascal(field.prop),
-    scalarJson(field, value.value, isNewer),
+    usesProtoNames ? field.name : pascal(field.prop),
+    scalarJson(field, value.value, usesProtoNames),
   ]);
 }
 
 /** Converts a field, returning undefined for a zero value. */
-function fieldJson(field: FieldSchema, value: unknown, isNewer: boolean): Json | undefined {
+function fieldJson(field: FieldSchema, value: unknown, usesProtoNames: boolean): Json | undefined {
   if (field.repeated === true)
     return Array.isArray(value) && value.length > 0
-      ? value.map((v) => scalarJson(field, v, isNewer))
+      ? value.map((v) => scalarJson(field, v, usesProtoNames))
       : undefined;
   if (value === undefined || value === 0 || value === 0n || value === false || value === '')
     return undefined;
   if (value instanceof Uint8Array && value.length === 0) return undefined;
-  return scalarJson(field, value, isNewer);
+  return scalarJson(field, value, usesProtoNames);
 }
 
-function scalarJson(field: FieldSchema, value: unknown, isNewer: boolean): Json {
+function scalarJson(field: FieldSchema, value: unknown, usesProtoNames: boolean): Json {
   if (value instanceof Uint8Array) return base64(value);
   if (
     typeof value === 'string' ||
@@ -123,6 +123,6 @@ function scalarJson(field: FieldSchema, value: unknown, isNewer: boolean): Json 
   )
     return value;
   return typeof value === 'object' && value !== null && field.type !== undefined
-    ? messageJson(field.type, value, isNewer)
+    ? messageJson(field.type, value, usesProtoNames)
     : null;
 }

@@ -3,8 +3,8 @@
  * Without a terminal width, only the numbers are shown.
  */
 
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 /**
  * Draws the bar.
@@ -12,7 +12,8 @@ import { isAtLeastVersion } from '#base/etcd-version.ts';
  */
 export function showBar(ctx: ScriptContext, done: number, total: number, passed?: number): void {
   const { profile, columns } = ctx.start;
-  if (isAtLeastVersion(profile, '3.6')) ctx.stderr(arrowLine(done, total, passed ?? done, columns));
+  if (clientRules(profile).hasArrowProgressBar)
+    ctx.stderr(arrowLine(done, total, passed ?? done, columns));
   else
     ctx.stdout(
       passed === undefined
@@ -22,7 +23,7 @@ export function showBar(ctx: ScriptContext, done: number, total: number, passed?
 }
 
 export function endBar(ctx: ScriptContext): void {
-  if (!isAtLeastVersion(ctx.start.profile, '3.6')) ctx.stdout('\n');
+  if (!clientRules(ctx.start.profile).hasArrowProgressBar) ctx.stdout('\n');
   else if (ctx.start.columns > 0) ctx.stderr('\n');
 }
 

@@ -1,6 +1,6 @@
 /** Log output of `snapshot restore`. */
 
-import { isAtLeastVersion } from '#base/etcd-version.ts';
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { logLine } from '#terminal/etcdctl/output/console-log.ts';
 import { flagInt, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import type { RestoreResponse } from '#terminal/restore-request.ts';
@@ -22,12 +22,12 @@ export function logRestore(
   }: { readonly snapshot: string; readonly dataDir: string; readonly bump: number },
 ): void {
   if (answer.type === 'refused' && !answer.isBegun) return;
-  const isNewer = isAtLeastVersion(ctx.start.profile, '3.6');
+  const { restoreLogsBackend } = clientRules(ctx.start.profile);
   const at = (line: number): string =>
-    `snapshot/v3_snapshot.go:${line + (isNewer ? LINES_ADDED : 0)}`;
+    `snapshot/v3_snapshot.go:${line + (restoreLogsBackend ? LINES_ADDED : 0)}`;
   const usual = ctx.start.argv[0] === 'etcdutl' ? MAP_BYTES : 0;
   const mapBytes =
-    isNewer && ctx.changed.includes(MAP_FLAG) ? Number(flagInt(ctx, MAP_FLAG)) : usual;
+    restoreLogsBackend && ctx.changed.includes(MAP_FLAG) ? Number(flagInt(ctx, MAP_FLAG)) : usual;
   const places = {
     path: snapshot,
     'wal-dir': `${dataDir}/member/wal`,
@@ -36,14 +36,14 @@ export function logRestore(
     [MAP_FLAG]: mapBytes,
   };
   const open = (bytes = mapBytes): void => {
-    if (isNewer) logOpening(ctx, `${dataDir}/member/snap/db`, bytes || MAP_BYTES);
+    if (restoreLogsBackend) logOpening(ctx, `${dataDir}/member/snap/db`, bytes || MAP_BYTES);
   };
   logLine(ctx, at(265), 'restoring snapshot', places);
   if (answer.type === 'refused') return;
   open();
   logLine(
     ctx,
-    isNewer ? 'schema/membership.go:138' : 'membership/store.go:141',
+    restoreLogsBackend ? 'schema/membership.go:138' : 'membership/store.go:141',
     'Trimming membership information from the backend...',
   );
   if (bump > 0) {
@@ -58,12 +58,12 @@ export function logRestore(
   }
   open();
   for (const { id, peerUrls } of answer.members)
-    logLine(ctx, `membership/cluster.go:${isNewer ? 424 : 421}`, 'added member', {
+    logLine(ctx, `membership/cluster.go:${restoreLogsBackend ? 424 : 421}`, 'added member', {
       'cluster-id': answer.clusterId,
       'local-member-id': '0',
       'added-peer-id': id,
       'added-peer-peer-urls': peerUrls,
-      ...(isNewer ? { 'added-peer-is-learner': false } : {}),
+      ...(restoreLogsBackend ? { 'added-peer-is-learner': false } : {}),
     });
   open();
   logLine(ctx, at(293), 'restored snapshot', places);

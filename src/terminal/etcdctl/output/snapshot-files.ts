@@ -3,9 +3,9 @@
  * on files and need no member.
  */
 
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import type { LaunchMember } from '#terminal/launch.ts';
 import { elementAt } from '#base/assert.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 import { field, notSupported, outputFormat, printJson } from '#terminal/etcdctl/output/display.ts';
 import { requestFile } from '#terminal/etcdctl/file-request.ts';
 import { logRestore } from '#terminal/etcdctl/output/restore-log.ts';
@@ -42,20 +42,26 @@ export function* status(ctx: ScriptContext): Script {
           : `open ${path}: ${s.message}`,
     );
   if (s.type !== 'snapshot') return fail(Exit.Error, `open ${path}: is a directory`);
-  const isNewer = isAtLeastVersion(ctx.start.profile, '3.6');
+  const { printsSnapshotVersion } = clientRules(ctx.start.profile);
   const version = s.version ?? '';
   const row = [
     hexId(BigInt(s.hash)),
     String(s.revision),
     String(s.keys),
     humanSize(BigInt(s.bytes)),
-    ...(isNewer ? [version] : []),
+    ...(printsSnapshotVersion ? [version] : []),
   ];
   if (format === 'simple') ctx.stdout(`${row.join(', ')}\n`);
   else if (format === 'table')
     ctx.stdout(
       table(
-        ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE', ...(isNewer ? ['VERSION'] : [])],
+        [
+          'HASH',
+          'REVISION',
+          'TOTAL KEYS',
+          'TOTAL SIZE',
+          ...(printsSnapshotVersion ? ['VERSION'] : []),
+        ],
         [row],
       ),
     );
@@ -67,7 +73,7 @@ export function* status(ctx: ScriptContext): Script {
         ['revision', s.revision],
         ['totalKey', s.keys],
         ['totalSize', s.bytes],
-        ['version', isNewer ? version : undefined],
+        ['version', printsSnapshotVersion ? version : undefined],
       ),
     );
   else {
@@ -75,7 +81,7 @@ export function* status(ctx: ScriptContext): Script {
     field(ctx, 'Revision', s.revision);
     field(ctx, 'Keys', s.keys);
     field(ctx, 'Size', s.bytes);
-    if (isNewer) field(ctx, 'Version', version);
+    if (printsSnapshotVersion) field(ctx, 'Version', version);
   }
   return exit();
 }
@@ -227,7 +233,7 @@ export function* restore(ctx: ScriptContext): Script {
   });
   if (answer.type !== 'restored' && answer.type !== 'refused')
     return fail(Exit.Error, answer.type === 'error' ? answer.message : answer.type);
-  if (ctx.start.argv[0] === 'etcdutl' || ctx.start.profile !== '3.4.23')
+  if (ctx.start.argv[0] === 'etcdutl' || clientRules(ctx.start.profile).hasEtcdutl)
     logRestore(ctx, answer, { snapshot, dataDir, bump: Number(bump) });
   return answer.type === 'refused' ? fail(Exit.Error, answer.message) : exit();
 }

@@ -3,10 +3,10 @@
  * command's start time.
  */
 
+import { clientRules } from '#etcd/api/releases/rules.ts';
 import { logsSteps, formatZapTimestamp } from '#terminal/etcdctl/connection/client-log.ts';
 import { humanSize } from '#terminal/etcdctl/output/go-text.ts';
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isAtLeastVersion } from '#base/etcd-version.ts';
 
 function log(ctx: ScriptContext, fields: Readonly<Record<string, string | undefined>>): void {
   if (logsSteps(ctx.start))
@@ -30,7 +30,7 @@ export function logFetching(ctx: ScriptContext, path: string): void {
 }
 
 export function logSaved(ctx: ScriptContext, path: string, bytes: number, version: string): void {
-  const last = isAtLeastVersion(ctx.start.profile, '3.6')
+  const last = clientRules(ctx.start.profile).printsSnapshotVersion
     ? { took: '0s', 'etcd-version': version }
     : { took: 'now' };
   log(ctx, {

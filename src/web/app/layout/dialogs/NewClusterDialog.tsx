@@ -6,8 +6,9 @@
 import { useState, type SubmitEvent, type JSX } from 'react';
 import {
   DEFAULT_PROFILE,
-  isAtLeastVersion,
   profileOf,
+  PROFILES_DEFAULT_FIRST,
+  releaseOf,
   type EtcdVersion,
 } from '#base/etcd-version.ts';
 import { newClusterLine, type NewClusterInput } from '#web/store/command-lines.ts';
@@ -17,8 +18,6 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const SIZES = [1, 3, 5, 7] as const;
-/** The default comes first. */
-const CHOICE: readonly EtcdVersion[] = ['3.5', '3.6', '3.4.23'];
 
 /** Advanced settings, initialized to etcd's defaults. */
 interface AdvancedOptions {
@@ -31,8 +30,7 @@ interface AdvancedOptions {
   readonly latency: string;
 }
 
-/** PreVote is on by default since 3.5. */
-const preVoteOf = (profile: EtcdVersion): boolean => isAtLeastVersion(profile, '3.5');
+const preVoteOf = (profile: EtcdVersion): boolean => releaseOf(profile).preVote;
 const DEFAULTS: AdvancedOptions = {
   profile: '3.5',
   preVote: true,
@@ -77,11 +75,11 @@ function VersionField({ more, change }: MoreProps): JSX.Element {
           change({
             profile,
             preVote: preVoteOf(profile),
-            ...(isAtLeastVersion(profile, '3.6') ? { enableV2: false } : {}),
+            ...(releaseOf(profile).hasV2 ? {} : { enableV2: false }),
           });
         }}
       >
-        {CHOICE.map((profile) => (
+        {PROFILES_DEFAULT_FIRST.map((profile) => (
           <option key={profile}>{profile}</option>
         ))}
       </select>
@@ -123,7 +121,7 @@ function MoreSettings({ more, change }: MoreProps): JSX.Element {
         </label>
       </div>
       {checks
-        .filter(([name]) => name !== 'enableV2' || !isAtLeastVersion(more.profile, '3.6'))
+        .filter(([name]) => name !== 'enableV2' || releaseOf(more.profile).hasV2)
         .map(([name, text]) => (
           <label key={name} className="check">
             <input
