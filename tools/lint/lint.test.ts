@@ -54,6 +54,18 @@ const FORBIDDEN: readonly Violation[] = [
     'export const x = (y: number): string => y as unknown as string; // A reason is not enough.',
     'playground(no-double-assertion)',
   ],
+  ...["profile === '3.6'", "'3.4.23' !== config.profile", "newestRelease(core) >= '3.5'"].map(
+    (check, i): Violation => [
+      `src/sim/profile-${i}.ts`,
+      `export const x = ${check};`,
+      'playground(no-profile-check)',
+    ],
+  ),
+  [
+    'src/terminal/profile-switch.ts',
+    "switch (start.profile) { case '3.5': break; }",
+    'playground(no-profile-check)',
+  ],
   ['src/web/wait.test.ts', "page.waitForFunction('window.ready');", 'playground(no-string-wait)'],
   ['src/etcd/raft/todo.ts', '// TODO: finish\nexport const x = 1;', 'playground(planned-todo)'],
   [

@@ -125,11 +125,44 @@ const noStringWait = {
   },
 };
 
+const isRelease = (node) =>
+  typeof node?.value === 'string' && /^3\.\d+(?:\.\d+)?$/.test(node.value);
+/** Gateway variants and the versions that a cluster reports look like profiles, but are not. */
+const isOtherVersion = (node) => /^gateway$|version$/i.test((node.property ?? node).name ?? '');
+
+/**
+ * Forbids comparing a profile with a release. The compiler cannot point out such a check when a
+ * release is added, so the new one would silently take the branch of an old one.
+ */
+const noProfileCheck = {
+  meta: {
+    type: 'problem',
+    messages: { check: 'Name this difference in src/etcd/api/releases, and ask for that rule.' },
+  },
+  create(context) {
+    const check = (subject, value) => {
+      if (isRelease(value) && !isOtherVersion(subject))
+        context.report({ node: value, messageId: 'check' });
+    };
+    return {
+      BinaryExpression({ operator, left, right }) {
+        if (!/^(?:[!=]==|[<>]=?)$/.test(operator)) return;
+        check(left, right);
+        check(right, left);
+      },
+      SwitchStatement({ discriminant, cases }) {
+        for (const { test } of cases) check(discriminant, test);
+      },
+    };
+  },
+};
+
 export default {
   meta: { name: 'playground' },
   rules: {
     'reasoned-assertion': reasonedAssertion,
     'no-double-assertion': noDoubleAssertion,
+    'no-profile-check': noProfileCheck,
     'no-string-wait': noStringWait,
     'planned-todo': plannedTodo,
     'short-comment': shortComment,
