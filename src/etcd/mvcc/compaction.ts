@@ -84,14 +84,11 @@ function endPass(state: StoreState, { revision, follows }: PendingCompaction): F
   state.compactionCursor = 0;
   state.finishedCompactRevision = revision;
   state.compactionHash = INITIAL_COMPACTION_HASH;
+  const crc = hash.keeps ? hash.kept : hash.all;
   return {
     revision,
     since,
-    hash: MVCC_RULES[state.profile].hashesCompactions
-      ? hash.keeps
-        ? hash.kept
-        : hash.all
-      : undefined,
+    hash: MVCC_RULES[state.profile].hashesCompactions ? crc : undefined,
     follows,
   };
 }

@@ -40,11 +40,14 @@ const TLS_RULES: Readonly<Record<keyof TlsOptions, Rule>> = {
   },
 };
 
+/** The annotation makes the compiler report a release that the published type lacks. */
+const PUBLIC_PROFILES: readonly ClusterOptions['profile'][] = PROFILES;
+
 const RULES: Readonly<Record<keyof ClusterOptions, Rule>> = {
   nodes: integer(1, HOST_PORTS_MAX),
   seed: integer(0, Number.MAX_SAFE_INTEGER),
   profile: {
-    expected: `one of ${PROFILES.map((profile) => inspect(profile)).join(', ')}`,
+    expected: `one of ${PUBLIC_PROFILES.map((profile) => inspect(profile)).join(', ')}`,
     accepts: (value) => profileOf(value) !== undefined,
   },
   fast: BOOLEAN,
