@@ -42,7 +42,7 @@ export function stopServers(): void {
 export function runCommand(name: 'chaos' | 'scenario', ...args: readonly string[]): string {
   const { stdout, stderr, status } = spawnSync(
     process.execPath,
-    [`${COMMANDS}/${name}.mjs`, ...args],
+    [`${COMMANDS}/etcd-playground.mjs`, name, ...args],
     { encoding: 'utf8' },
   );
   if (status !== 0) throw new Error(`${name} ended with ${status}: ${stdout}${stderr}`);

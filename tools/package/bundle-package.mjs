@@ -18,6 +18,7 @@ execFileSync(
     outDir,
     'etcd-playground',
     'src/node/api/cluster-worker.ts',
+    'src/node/cli/chaos/seed-worker.ts',
     'src/node/cli/check-raft/pipe-worker.ts',
     'src/node/cli/check-raft/sandbox-worker.ts',
   ],

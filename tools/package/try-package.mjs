@@ -1,8 +1,7 @@
 /**
  * Installs the package into a temporary folder, once from its tarball and once from a git URL (the
- * last commit). Checks that each installation serves the page, runs a cluster for a client,
- * diagnoses a file and checks a Raft solution, then removes it. The tarball also has to pass the
- * guide's Vitest example.
+ * last commit). Checks that each installation serves the page, runs a cluster for a client and runs
+ * every subcommand, then removes it. The tarball also has to pass the guide's Vitest example.
  */
 import { once } from 'node:events';
 import {
@@ -113,6 +112,33 @@ async function tryCheckRaft(command, folder) {
     throw new Error(`unexpected verdicts: ${status}, ${rule}`);
 }
 
+const INPUTS = {
+  'kill.play': 'play new --nodes 1\nplay until leader\nplay kill default\nplay run 10ms\n',
+  'history.jsonl': '{"client":"a","begin":0,"end":1,"op":"put","key":"x","value":"1"}\n',
+  'state.txt': 'S1 leader 2: 2\nS2: 2\nS3: 2\n',
+};
+
+/** The arguments of each remaining subcommand, and what it must print. */
+const SUBCOMMANDS = [
+  [['scenario', 'kill.play', '--check'], /^0 violations$/m],
+  [['scenario', join(ROOT, 'content', 'lessons', 'what-is-etcd.play')], /^ {2}1 +[\d.]+ s /m],
+  // Two jobs make it start worker processes.
+  [['chaos', '--seeds', '1..2', '--for', '1s', '--jobs', '2'], /^2 seeds, 0 violations$/m],
+  [['incident', join(ROOT, 'testdata', 'real-logs', '02-leader-killed')], / leader /],
+  [['linearizable', 'history.jsonl'], /^history\.jsonl: linearizable$/m],
+  [['possible', 'state.txt'], /^possible$/m],
+  [['decided', 'kill.play', 'dead default', '--replays', '20'], /^dead default: true from /],
+];
+
+async function trySubcommands(command, folder) {
+  for (const [name, text] of Object.entries(INPUTS)) writeFileSync(join(folder, name), text);
+  for (const [args, expected] of SUBCOMMANDS) {
+    const said = await run(command, args, folder);
+    if (!expected.test(said))
+      throw new Error(`unexpected output of ${args.join(' ')}: ${JSON.stringify(said)}`);
+  }
+}
+
 async function tryInstalled(name, source) {
   const folder = join(work, name);
   mkdirSync(folder);
@@ -132,6 +158,7 @@ async function tryInstalled(name, source) {
   await tryPage(installed);
   await tryDiagnose(command, folder);
   await tryCheckRaft(command, folder);
+  await trySubcommands(command, folder);
   console.log(`ok: ${name}`);
 }
 

@@ -4,9 +4,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 
-import { readArguments } from '#node/cli/chaos/arguments.ts';
+import { runChaosSearch } from '#node/cli/chaos/run-chaos.ts';
+import { SUBCOMMANDS } from '#node/cli/subcommand-table.ts';
 
 /** Timeout in ms. Each test spawns processes, which is slow on a busy machine. */
 const TIMEOUT_MILLIS = 300_000;
@@ -15,25 +16,28 @@ vi.setConfig({ testTimeout: TIMEOUT_MILLIS });
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'commands-'));
 beforeAll(() => {
-  const commands = ['scenario', 'conformance', 'decided', 'chaos', 'chaos/seed-worker'];
+  const commands = ['etcd-playground', 'conformance', 'chaos/seed-worker'];
   execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', folder, ...commands], {
     cwd: ROOT,
   });
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function run(command: string, ...args: string[]) {
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+function runScript(script: string, args: readonly string[], cwd = ROOT) {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [join(folder, `${command}.mjs`), ...args],
-    {
-      cwd: ROOT,
-      encoding: 'utf8',
-      timeout: TIMEOUT_MILLIS,
-    },
+    [join(folder, `${script}.mjs`), ...args],
+    { cwd, encoding: 'utf8', timeout: TIMEOUT_MILLIS },
   );
   return { status, stdout, stderr, last: stdout.trimEnd().split('\n').at(-1) ?? '' };
 }
+
+const run = (...args: string[]) => runScript('etcd-playground', args);
 
 function file(text: string): string {
   const path = join(folder, 'scenario.play');
@@ -43,14 +47,51 @@ function file(text: string): string {
 
 describe('npm run conformance', () => {
   it('fails on a folder without cases', () => {
-    expect(run('conformance', 'raft', mkdtempSync(join(folder, 'empty-')))).toMatchObject({
+    expect(runScript('conformance', ['raft', mkdtempSync(join(folder, 'empty-'))])).toMatchObject({
       status: 1,
       last: '0 passed, 0 failed',
     });
   });
 });
 
-describe('npm run scenario', () => {
+describe('subcommands', () => {
+  it('are all listed by --help, and each has an npm script', () => {
+    const { stdout } = run('--help');
+    const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
+      readonly scripts: Readonly<Record<string, string>>;
+    };
+    for (const { name } of SUBCOMMANDS) {
+      expect(stdout).toContain(`\n  ${name}  `);
+      expect(scripts[name]).toBe(`tsx src/node/cli/npm-script.ts ${name}`);
+    }
+  });
+
+  it.each(SUBCOMMANDS)(
+    '$name has its own help, and rejects unknown flags',
+    async ({ name, load }) => {
+      const log = vi.spyOn(console, 'log').mockReturnValue();
+      const error = vi.spyOn(console, 'error').mockReturnValue();
+      const subcommand = await load();
+      expect([await subcommand(['--help']), await subcommand(['--nope'])]).toEqual([0, 2]);
+      expect(log.mock.calls).toEqual([
+        [expect.stringContaining(`Usage: etcd-playground ${name} `)],
+      ]);
+      expect(error.mock.calls.flat()).toEqual([
+        "etcd-playground: Unknown option '--nope'",
+        `Try: etcd-playground ${name} --help`,
+      ]);
+    },
+  );
+
+  it('do not hide a scenario file with the same name from --headless', () => {
+    writeFileSync(join(folder, 'chaos'), 'echo from the file\nplay ready\n');
+    const args = ['chaos', '--headless', '--client-port', '0', '--', process.execPath, '-e', '0'];
+    const { status, stderr } = runScript('etcd-playground', args, folder);
+    expect([status, stderr]).toEqual([0, expect.stringContaining('from the file')]);
+  });
+});
+
+describe('etcd-playground scenario', () => {
   it('starts the cluster that a configuration describes, and rejects one without members', () => {
     const { status, stdout } = run('scenario', 'testdata/diagnose/configs/compose-quay.yml');
     expect(status).toBe(0);
@@ -101,7 +142,7 @@ describe('npm run scenario', () => {
   it.each([
     [[], 'missing FILE argument'],
     [['a', 'b'], 'pass only one file'],
-    [['--fast'], 'unknown flag --fast'],
+    [['--fast'], "Unknown option '--fast'"],
     [['/nowhere/x.play'], 'cannot read /nowhere/x.play'],
   ])('rejects %j', (args, message) => {
     const { status, stderr } = run('scenario', ...args);
@@ -110,7 +151,7 @@ describe('npm run scenario', () => {
   });
 });
 
-describe('npm run decided', () => {
+describe('etcd-playground decided', () => {
   const LINES =
     'play new --nodes 1 --seed 1\nplay until "leader"\netcdctl put a 1\nplay kill default\nplay run 10ms\n';
 
@@ -146,7 +187,7 @@ describe('npm run decided', () => {
   });
 });
 
-describe('npm run chaos', () => {
+describe('etcd-playground chaos', () => {
   it('counts seeds and violations', () => {
     const { status, last } = run('chaos', '--seeds', '1..2', '--nodes', '3', '--for', '5s');
     expect([status, last]).toEqual([0, '2 seeds, 0 violations']);
@@ -167,8 +208,11 @@ describe('npm run chaos', () => {
       'off',
     );
     expect([first.status, first.last]).toEqual([1, '1 seeds, 1 violations']);
-    const replay = /replay: npm run chaos -- (.*)/.exec(first.stdout)?.[1]?.split(' ') ?? [];
-    expect(run('chaos', ...replay, '--shrink', 'off').stdout).toBe(first.stdout);
+    const replay = /replay: etcd-playground (.*)/.exec(first.stdout)?.[1]?.split(' ') ?? [];
+    vi.stubEnv('npm_lifecycle_event', 'chaos');
+    expect(run(...replay, '--shrink', 'off').stdout).toBe(
+      first.stdout.replace('etcd-playground chaos', 'npm run chaos --'),
+    );
   });
 
   it('shrinks a violation to a scenario that reproduces it', () => {
@@ -187,17 +231,20 @@ describe('npm run chaos', () => {
   it.each([
     [['--shrink', 'maybe'], '--shrink must be on or off'],
     [['--seeds', 'x'], '--seeds must be a range'],
+    [['1..5'], 'unexpected argument 1..5'],
     [['--nodes', '12'], '--nodes must be between 1 and 9'],
     [['--for', '60'], 'a time needs a unit'],
     [['--mix', 'wild'], '--mix must be one of default'],
     [['--break', 'nothing'], '--break must be one of'],
-  ])('rejects %j', (args, message) => {
-    expect(readArguments(args)).toContain(message);
+  ])('rejects %j', async (args, message) => {
+    const error = vi.spyOn(console, 'error').mockReturnValue();
+    expect(await runChaosSearch(args)).toBe(2);
+    expect(error.mock.calls.join('\n')).toContain(message);
   });
 
-  it('prints the error and usage and exits with 2 on invalid arguments', () => {
+  it('prints the error and a pointer to the help, and exits with 2 on invalid arguments', () => {
     const { status, stderr } = run('chaos', '--seeds', 'x');
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^--seeds must be a range.*\nusage: /);
+    expect(stderr).toMatch(/^etcd-playground: --seeds must be a range.*\nTry: /);
   });
 });

@@ -72,7 +72,7 @@ export function loadScenario(
     if (error instanceof TooLong)
       return {
         type: 'error',
-        message: `${file}: longer than ${instantsMax} instants; npm run scenario plays files of any length`,
+        message: `${file}: longer than ${instantsMax} instants; etcd-playground scenario plays files of any length`,
       };
     if (error instanceof AssertionError)
       return { type: 'error', message: `${file}: ${error.message}` };

@@ -172,7 +172,7 @@ describe('play load', () => {
     const loaded = loadScenario('f', 'play new\nplay run 1h\n', PROGRAMS, 2000);
     expect(loaded).toMatchObject({
       type: 'error',
-      message: 'f: longer than 2000 instants; npm run scenario plays files of any length',
+      message: 'f: longer than 2000 instants; etcd-playground scenario plays files of any length',
     });
   });
 });

@@ -1,17 +1,55 @@
-/** Argument parsing for `npm run chaos`. */
+/** Argument parsing for `etcd-playground chaos`. */
 
 import { parseMicros } from '#terminal/text/duration.ts';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
-import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
+import type { BrokenRule } from '#base/broken-rule.ts';
 import { PROFILE_CHOICES_TEXT, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { readSeedRange } from '#node/cli/playground/chaos-arguments.ts';
+import {
+  invocationOf,
+  readBrokenRule,
+  UsageError,
+  type ParsedArguments,
+} from '#node/cli/subcommand.ts';
 
 /** Error for a rule that no cluster run can violate, so the search is not started. */
 const NO_WHOLE_CLUSTER =
   '--break ignore-outgoing has no effect on a full cluster, because the etcd server never proposes joint changes. ' +
-  'To find the violation in the Raft library and print a minimal script, run: npx vitest run src/etcd/raft/membership/joint-quorum.test.ts';
+  'To find the violation in the Raft library and print a minimal script, run this in a checkout: npx vitest run src/etcd/raft/membership/joint-quorum.test.ts';
 
-export const USAGE = `usage: npm run chaos -- --seeds A..B --nodes N --for 60s [--break RULE] [--mix ${Object.keys(FAULT_MIXES).join('|')}] [--profile 3.4.23|3.5|3.6] [--jobs N] [--shrink off] [--write FOLDER]`;
+export const HELP = `Usage: etcd-playground chaos [options]
+
+Runs simulated clusters under random faults, with all checkers on. Prints each violation with a
+command that replays it and a short scenario. To test your own application under faults, use
+etcd-playground --headless --chaos instead.
+
+  --seeds A..B     seeds to run (default 1..20)
+  --nodes N        number of members, 1 to 9 (default 3)
+  --for D          simulated time per seed (default 60s)
+  --profile V      use only this etcd version: ${PROFILE_CHOICES_TEXT}
+  --mix NAME       use only this mix of faults
+  --break RULE     disable a Raft or etcd rule, and stop at the first seed with a violation
+  --jobs N         number of seeds to run at once (default: one per core)
+  --shrink off     do not shrink failing runs to short scenarios
+  --write FOLDER   save each run as a scenario
+  --help           show this help
+
+Mixes: ${Object.keys(FAULT_MIXES).join(', ')}.
+
+The last line is "N seeds, M violations". The exit code is 0 if there are no violations, 1 if there
+are any, and 2 if the arguments are wrong.`;
+
+export const OPTIONS = {
+  seeds: { type: 'string' },
+  nodes: { type: 'string' },
+  for: { type: 'string', default: '60s' },
+  profile: { type: 'string' },
+  mix: { type: 'string' },
+  break: { type: 'string' },
+  jobs: { type: 'string' },
+  shrink: { type: 'string', default: 'on' },
+  write: { type: 'string' },
+} as const;
 
 export interface ChaosArguments {
   readonly first: number;
@@ -32,75 +70,44 @@ export interface ChaosArguments {
   readonly folder: string | undefined;
 }
 
-function readFlags(args: readonly string[]): ReadonlyMap<string, string> | string {
-  const flags = new Map<string, string>();
-  for (let i = 0; i < args.length; i += 2) {
-    const name = /^--([a-z]+)$/.exec(args[i] ?? '')?.[1] ?? '';
-    const value = args[i + 1];
-    if (
-      !['seeds', 'nodes', 'for', 'break', 'mix', 'profile', 'jobs', 'shrink', 'write'].includes(
-        name,
-      )
-    )
-      return `unknown flag ${args[i] ?? ''}`;
-    if (value === undefined) return `--${name} needs a value`;
-    flags.set(name, value);
-  }
-  return flags;
-}
-
-/**
- * Parses an integer flag from 1 to `max`. Returns an error message if it is invalid, or undefined
- * if it is absent.
- */
-function countOf(
-  flags: ReadonlyMap<string, string>,
-  name: string,
-  max: number,
-): number | string | undefined {
-  const text = flags.get(name);
+/** Parses an optional integer flag from 1 to `max`. */
+function countOf(name: string, text: string | undefined, max: number): number | undefined {
   if (text === undefined) return undefined;
   const count = Number(text);
-  return Number.isInteger(count) && count >= 1 && count <= max
-    ? count
-    : `--${name} must be between 1 and ${max}, got ${text}`;
+  if (Number.isInteger(count) && count >= 1 && count <= max) return count;
+  throw new UsageError(`--${name} must be between 1 and ${max}, got ${text}`);
 }
 
-/** Parses the arguments, or returns an error message. */
-export function readArguments(args: readonly string[]): ChaosArguments | string {
-  const flags = readFlags(args);
-  if (typeof flags === 'string') return flags;
-  const seeds = readSeedRange(flags.get('seeds'));
-  if (typeof seeds === 'string') return seeds;
-  const nodes = countOf(flags, 'nodes', 9);
-  if (typeof nodes === 'string') return nodes;
-  const jobs = countOf(flags, 'jobs', 64);
-  if (typeof jobs === 'string') return jobs;
-  const time = parseMicros(flags.get('for') ?? '60s');
-  if (time.type === 'error') return `--for: ${time.message}`;
-  if (time.micros <= 0) return '--for must be longer than 0s';
-  const mix = flags.get('mix');
+export function readArguments({
+  values,
+  positionals,
+}: ParsedArguments<typeof OPTIONS>): ChaosArguments {
+  const { mix, shrink } = values;
+  if (positionals.length > 0) throw new UsageError(`unexpected argument ${positionals[0]}`);
+  const seeds = readSeedRange(values.seeds);
+  if (typeof seeds === 'string') throw new UsageError(seeds);
+  const time = parseMicros(values.for);
+  if (time.type === 'error') throw new UsageError(`--for: ${time.message}`);
+  if (time.micros <= 0) throw new UsageError('--for must be longer than 0s');
   if (mix !== undefined && FAULT_MIXES[mix] === undefined)
-    return `--mix must be one of ${Object.keys(FAULT_MIXES).join(', ')}`;
-  const profile = profileOf(flags.get('profile'));
-  if (flags.has('profile') && profile === undefined) return `--profile: ${PROFILE_CHOICES_TEXT}`;
-  const name = flags.get('break');
-  const broken = BROKEN_RULES.find((known) => known === name);
-  if (name !== undefined && broken === undefined)
-    return `--break must be one of ${BROKEN_RULES.join(', ')}`;
-  if (broken === 'ignore-outgoing') return NO_WHOLE_CLUSTER;
-  const shrink = flags.get('shrink') ?? 'on';
-  if (shrink !== 'on' && shrink !== 'off') return `--shrink must be on or off, got ${shrink}`;
+    throw new UsageError(`--mix must be one of ${Object.keys(FAULT_MIXES).join(', ')}`);
+  const profile = profileOf(values.profile);
+  if (values.profile !== undefined && profile === undefined)
+    throw new UsageError(`--profile: ${PROFILE_CHOICES_TEXT}`);
+  const broken = values.break === undefined ? undefined : readBrokenRule(values.break);
+  if (broken === 'ignore-outgoing') throw new UsageError(NO_WHOLE_CLUSTER);
+  if (shrink !== 'on' && shrink !== 'off')
+    throw new UsageError(`--shrink must be on or off, got ${shrink}`);
   return {
     ...seeds,
-    nodes,
+    nodes: countOf('nodes', values.nodes, 9),
     micros: time.micros,
     broken,
     mix,
     profile,
-    jobs,
+    jobs: countOf('jobs', values.jobs, 64),
     shrinks: shrink === 'on',
-    folder: flags.get('write'),
+    folder: values.write,
   };
 }
 
@@ -110,5 +117,5 @@ export function replayCommand(a: ChaosArguments, seed: number): string {
   const rule = a.broken === undefined ? '' : ` --break ${a.broken}`;
   const mix = a.mix === undefined ? '' : ` --mix ${a.mix}`;
   const profile = a.profile === undefined ? '' : ` --profile ${a.profile}`;
-  return `npm run chaos -- --seeds ${seed}..${seed}${nodes} --for ${a.micros / 1000}ms${rule}${mix}${profile}`;
+  return `${invocationOf('chaos')} --seeds ${seed}..${seed}${nodes} --for ${a.micros / 1000}ms${rule}${mix}${profile}`;
 }

@@ -1,6 +1,4 @@
-/**
- * Runs one seed of `npm run chaos`. Input and output are plain data so that it can run in a worker.
- */
+/** Runs one seed of `chaos`. Input and output are plain data so that it can run in a worker. */
 
 import { BREAK_RECIPES, breakPlan } from '#analysis/chaos/break-recipes.ts';
 import { runChaos, type ChaosCounts, type ChaosPlan } from '#analysis/chaos/run.ts';

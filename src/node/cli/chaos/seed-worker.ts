@@ -1,6 +1,6 @@
 /**
- * Worker process for `npm run chaos`. Receives the arguments, then one seed at a time, and replies
- * with a report for each.
+ * Worker process for `etcd-playground chaos`. Receives the arguments, then one seed at a time, and
+ * replies with a report for each.
  */
 
 import type { ChaosArguments } from '#node/cli/chaos/arguments.ts';

@@ -1,7 +1,6 @@
-import { parseArgs } from 'node:util';
-
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import type { CheckOptions } from '#protocol/build-raft/verdict.ts';
+import { UsageError, type ParsedArguments } from '#node/cli/subcommand.ts';
 
 export const HELP = `Usage: etcd-playground check-raft FILE… [options]
        etcd-playground check-raft [options] -- COMMAND…
@@ -23,10 +22,18 @@ runs with your permissions, outside the sandbox.
 The exit code is 0 if nothing was found, 1 if a failure was found, and 2 if a solution cannot be
 loaded or the arguments are wrong.`;
 
+export const OPTIONS = {
+  step: { type: 'string', default: '5' },
+  seeds: { type: 'string' },
+  seed: { type: 'string', default: '1' },
+  test: { type: 'string' },
+  json: { type: 'boolean', default: false },
+  lang: { type: 'string', default: 'en' },
+} as const;
+
 const STEPS = [1, 2, 3, 4, 5] as const;
 
 export interface CheckArguments {
-  readonly type: 'check';
   readonly paths: readonly string[];
   /** Empty unless the solution is an external program. */
   readonly command: readonly string[];
@@ -35,14 +42,8 @@ export interface CheckArguments {
   readonly language: 'en' | 'zh';
 }
 
-type Arguments =
-  | CheckArguments
-  | { readonly type: 'help' }
-  | { readonly type: 'error'; readonly message: string; readonly isJson: boolean };
-
-/** Throws the same kind of error as `parseArgs`. */
 function reject(message: string): never {
-  throw new TypeError(message);
+  throw new UsageError(message);
 }
 
 function integer(flag: string, text: string, min: number): number {
@@ -52,21 +53,9 @@ function integer(flag: string, text: string, min: number): number {
     : reject(`--${flag} must be a whole number from ${min} to 2^53 - 1, not "${text}"`);
 }
 
-function parse(args: readonly string[], command: readonly string[]): Arguments {
-  const { values, positionals: paths } = parseArgs({
-    args: [...args],
-    options: {
-      step: { type: 'string', default: '5' },
-      seeds: { type: 'string' },
-      seed: { type: 'string', default: '1' },
-      test: { type: 'string' },
-      json: { type: 'boolean', default: false },
-      lang: { type: 'string', default: 'en' },
-      help: { type: 'boolean', short: 'h' },
-    },
-    allowPositionals: true,
-  });
-  if (values.help === true) return { type: 'help' };
+export function readArguments(parsed: ParsedArguments<typeof OPTIONS>): CheckArguments {
+  const { values, positionals, trailing: command } = parsed;
+  const paths = positionals.slice(0, positionals.length - command.length);
   const { test, lang: language } = values;
   const step =
     STEPS.find((one) => String(one) === values.step) ??
@@ -82,18 +71,5 @@ function parse(args: readonly string[], command: readonly string[]): Arguments {
   if (paths.length > 0 && command.length > 0) reject('name either files or a command, not both');
   const first = test === undefined ? undefined : { test, seed: baseSeed };
   const options = { step, seeds, baseSeed, first };
-  return { type: 'check', paths, command, options, isJson: values.json, language };
-}
-
-export function readArguments(args: readonly string[]): Arguments {
-  const end = args.includes('--') ? args.indexOf('--') : args.length;
-  const own = args.slice(0, end);
-  try {
-    return parse(own, args.slice(end + 1));
-  } catch (error) {
-    if (!(error instanceof TypeError)) throw error;
-    // Node suggests putting an unknown option after --, where it would become a command.
-    const message = error.message.replace(/\. To specify a positional argument.*/s, '');
-    return { type: 'error', message, isJson: own.includes('--json') };
-  }
+  return { paths, command, options, isJson: values.json, language };
 }

@@ -4,7 +4,12 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 
 import { checkSolution } from '#analysis/build-raft/check.ts';
 import { printable } from '#analysis/findings/report/lines.ts';
-import { HELP, readArguments, type CheckArguments } from '#node/cli/check-raft/arguments.ts';
+import {
+  HELP,
+  OPTIONS,
+  readArguments,
+  type CheckArguments,
+} from '#node/cli/check-raft/arguments.ts';
 import { ExternalProgram } from '#node/cli/check-raft/external-program.ts';
 import { LABELS } from '#node/cli/check-raft/labels.ts';
 import { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
@@ -18,6 +23,7 @@ import {
   type Verdict,
 } from '#node/cli/check-raft/verdict.ts';
 import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
+import { defineSubcommand, invocationOf } from '#node/cli/subcommand.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 import type { CheckResult } from '#protocol/build-raft/verdict.ts';
@@ -32,8 +38,7 @@ function showProgress(text: string): void {
 }
 
 function settingOf(subject: Subject, { language, options }: CheckArguments): Setting {
-  const isScript = process.env['npm_lifecycle_event'] === 'check-raft';
-  const invocation = isScript ? 'npm run check-raft --' : 'etcd-playground check-raft';
+  const invocation = invocationOf('check-raft');
   return { subject, labels: LABELS[language], baseSeed: options.baseSeed, invocation };
 }
 
@@ -126,19 +131,7 @@ async function grade(
   return EXIT_CODES[status];
 }
 
-/** Runs the command and returns the exit code. */
-export async function runCheckRaft(words: readonly string[]): Promise<number> {
-  const args = readArguments(words);
-  if (args.type === 'help') {
-    console.log(HELP);
-    return 0;
-  }
-  if (args.type === 'error') {
-    if (args.isJson) printJson({ status: 'error', error: args.message });
-    console.error(`etcd-playground: ${printable(args.message)}`);
-    console.error('Try: etcd-playground check-raft --help');
-    return EXIT_CODES.error;
-  }
+async function run(args: CheckArguments): Promise<number> {
   const solutions = readSolutions(args.paths);
   const [first] = solutions;
   if (first === undefined) return reportOne(await checkCommand(args), args);
@@ -151,3 +144,13 @@ export async function runCheckRaft(words: readonly string[]): Promise<number> {
     sandbox.close();
   }
 }
+
+export const runCheckRaft = defineSubcommand({
+  name: 'check-raft',
+  options: OPTIONS,
+  help: HELP,
+  run: (parsed) => run(readArguments(parsed)),
+  onUsageError(error, args) {
+    if (args.includes('--json')) printJson({ status: 'error', error });
+  },
+});

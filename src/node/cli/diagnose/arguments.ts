@@ -1,4 +1,4 @@
-import { parseArgs } from 'node:util';
+import { UsageError, type ParsedArguments } from '#node/cli/subcommand.ts';
 
 export const HELP = `Usage: etcd-playground diagnose FILE… [--json | --report [--mask] | --scenario] [--lang en|zh]
 
@@ -19,52 +19,33 @@ Use - for standard input.
 The exit code is 0 if the input was read, with or without findings, and 2 if it was not.
 With --scenario, it is 1 if there is nothing to simulate.`;
 
+export const OPTIONS = {
+  json: { type: 'boolean' },
+  report: { type: 'boolean' },
+  scenario: { type: 'boolean' },
+  mask: { type: 'boolean', default: false },
+  lang: { type: 'string', default: 'en' },
+} as const;
+
 const OUTPUTS = ['json', 'report', 'scenario'] as const;
 
 export interface DiagnoseOptions {
-  readonly type: 'diagnose';
   readonly paths: readonly string[];
   readonly output: 'text' | (typeof OUTPUTS)[number];
   readonly language: 'en' | 'zh';
   readonly mask: boolean;
 }
 
-type Arguments =
-  | DiagnoseOptions
-  | { readonly type: 'help' }
-  | { readonly type: 'error'; readonly message: string };
-
-const invalid = (message: string): Arguments => ({ type: 'error', message });
-
-function parse(args: readonly string[]): Arguments {
-  const { values, positionals: paths } = parseArgs({
-    args: [...args],
-    options: {
-      json: { type: 'boolean' },
-      report: { type: 'boolean' },
-      scenario: { type: 'boolean' },
-      mask: { type: 'boolean', default: false },
-      lang: { type: 'string', default: 'en' },
-      help: { type: 'boolean', short: 'h' },
-    },
-    allowPositionals: true,
-  });
-  if (values.help === true) return { type: 'help' };
+export function readArguments({
+  values,
+  positionals: paths,
+}: ParsedArguments<typeof OPTIONS>): DiagnoseOptions {
   const { mask, lang: language } = values;
   const [output = 'text', second] = OUTPUTS.filter((name) => values[name] === true);
-  if (second !== undefined) return invalid(`--${output} cannot be combined with --${second}`);
-  if (mask && output !== 'report') return invalid('--mask requires --report');
+  if (second !== undefined) throw new UsageError(`--${output} cannot be combined with --${second}`);
+  if (mask && output !== 'report') throw new UsageError('--mask requires --report');
   if (language !== 'en' && language !== 'zh')
-    return invalid(`--lang must be en or zh, not "${language}"`);
-  if (paths.length === 0) return invalid('name a file, a folder, or - for standard input');
-  return { type: 'diagnose', paths, output, language, mask };
-}
-
-export function readArguments(args: readonly string[]): Arguments {
-  try {
-    return parse(args);
-  } catch (error) {
-    if (error instanceof TypeError) return invalid(error.message);
-    throw error;
-  }
+    throw new UsageError(`--lang must be en or zh, not "${language}"`);
+  if (paths.length === 0) throw new UsageError('name a file, a folder, or - for standard input');
+  return { paths, output, language, mask };
 }

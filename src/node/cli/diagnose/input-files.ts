@@ -6,6 +6,7 @@ import { getSystemErrorMap } from 'node:util';
 
 import type { LogFile } from '#analysis/incident/log/read-logs.ts';
 import { formatFileReadError, LOG_BYTES_MAX } from '#base/files/read-error.ts';
+import { InputError } from '#node/cli/subcommand.ts';
 
 export interface InputFile extends LogFile {
   /** A file that was only found in a folder is skipped if it is unusable. */
@@ -13,9 +14,6 @@ export interface InputFile extends LogFile {
   /** Unix milliseconds. */
   readonly modified: number;
 }
-
-/** An unreadable input. The message is shown to the user. */
-export class InputError extends Error {}
 
 const TOO_LARGE = formatFileReadError({ type: 'too-large', max: LOG_BYTES_MAX, unpacked: false });
 

@@ -126,7 +126,7 @@ it.each([
 it('reads standard input, and paths relative to where npm was run', () => {
   const { status, stdout } = spawnSync(
     process.execPath,
-    ['--import', 'tsx', resolve('src/node/cli/diagnose.ts'), 'healthy.txt', '-'],
+    ['--import', 'tsx', resolve('src/node/cli/npm-script.ts'), 'diagnose', 'healthy.txt', '-'],
     {
       input: ALARM,
       encoding: 'utf8',

@@ -11,10 +11,16 @@ import { reproduceFinding } from '#analysis/findings/reproduce.ts';
 import type { LogReadError } from '#analysis/incident/log/read-logs.ts';
 import { describeFileType } from '#base/files/file-type.ts';
 import { formatFileReadError } from '#base/files/read-error.ts';
-import { HELP, readArguments, type DiagnoseOptions } from '#node/cli/diagnose/arguments.ts';
-import { InputError, readInputFiles, type InputFile } from '#node/cli/diagnose/input-files.ts';
+import {
+  HELP,
+  OPTIONS,
+  readArguments,
+  type DiagnoseOptions,
+} from '#node/cli/diagnose/arguments.ts';
+import { readInputFiles, type InputFile } from '#node/cli/diagnose/input-files.ts';
 import { jsonOutput } from '#node/cli/diagnose/json-output.ts';
 import { textOutput } from '#node/cli/diagnose/text-output.ts';
+import { defineSubcommand, InputError, type ParsedArguments } from '#node/cli/subcommand.ts';
 
 const LANGUAGES = {
   en: { advice: ENGLISH_ADVICE, labels: ENGLISH_LABELS },
@@ -67,18 +73,8 @@ function format(diagnosis: Diagnosis, options: DiagnoseOptions): string | undefi
   }
 }
 
-/** Runs the command and returns the exit code. */
-export async function runDiagnose(args: readonly string[]): Promise<number> {
-  const options = readArguments(args);
-  if (options.type === 'help') {
-    console.log(HELP);
-    return 0;
-  }
-  if (options.type === 'error') {
-    warn(options.message);
-    console.error('Try: etcd-playground diagnose --help');
-    return 2;
-  }
+async function run(parsed: ParsedArguments<typeof OPTIONS>): Promise<number> {
+  const options = readArguments(parsed);
   try {
     const text = format(diagnoseFiles(await readInputFiles(options.paths, warnSkipped)), options);
     if (text === undefined) {
@@ -93,3 +89,10 @@ export async function runDiagnose(args: readonly string[]): Promise<number> {
     return 2;
   }
 }
+
+export const runDiagnose = defineSubcommand({
+  name: 'diagnose',
+  options: OPTIONS,
+  help: HELP,
+  run,
+});

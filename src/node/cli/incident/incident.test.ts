@@ -1,4 +1,4 @@
-/** Tests `npm run incident` and runs its scenarios in the simulator. */
+/** Tests `etcd-playground incident` and runs its scenarios in the simulator. */
 import { describe, expect, it } from 'vitest';
 
 import { explain } from '#node/cli/incident/explain.ts';

@@ -16,6 +16,7 @@ import {
   readChaosArguments,
   type ChaosArguments,
 } from '#node/cli/playground/chaos-arguments.ts';
+import { SUBCOMMANDS } from '#node/cli/subcommand-table.ts';
 
 export interface HeadlessArguments {
   readonly type: 'headless';
@@ -296,15 +297,13 @@ export const USAGE = `Usage:
       Run COMMAND once per seed, against a new cluster with random faults. Stop at the first
       failure, list its faults and save the run.
 
-  etcd-playground diagnose FILE… [--json]
-      Name what is wrong with a real cluster, from its logs, configuration or status output.
-      For more options, run etcd-playground diagnose --help.
+  etcd-playground SUBCOMMAND …
+      Run one of the tools below. For its options, run etcd-playground SUBCOMMAND --help.
 
-  etcd-playground check-raft FILE… [--step N] [--seeds N] [--json]
-  etcd-playground check-raft [--step N] [--seeds N] [--json] -- COMMAND …
-      Test your own implementation of Raft, written in TypeScript, JavaScript or another language.
-      For more options, run etcd-playground check-raft --help.
+Subcommands:
+${SUBCOMMANDS.map(({ name, summary }) => `  ${name.padEnd(18)}${summary}`).join('\n')}
 
+Client ports:
   --client-port N   client port of the first member (default 2379); each further member adds 100
                     0 picks free ports, which is the default for a copy of an attached cluster
 
@@ -338,7 +337,7 @@ Headless with TLS (the flags are etcd's):
   --cipher-suites LIST
                     allowed TLS 1.2 cipher suites, separated by commas
 
-Chaos:
+Headless with --chaos:
   --seeds A..B      seeds to run (default 1..20); --seed N runs only one
   --timeout D       fail a seed if COMMAND runs for longer than this (default 10m)
   --save FILE       where to save the failing run (default chaos-seed-N.play)

@@ -1,6 +1,6 @@
 /** Shared entry point of `etcd-playground` and `npm start`. */
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -8,6 +8,7 @@ import { runHeadless } from '#node/cli/playground/headless.ts';
 import { findPackageFolder } from '#node/cli/playground/package-folder.ts';
 import type { PageSource } from '#node/cli/playground/site.ts';
 import { readArguments, USAGE } from '#node/cli/playground/arguments.ts';
+import { findSubcommand } from '#node/cli/subcommand-table.ts';
 import { builtFiles } from '#node/server/page/site.ts';
 
 const packageFolder = (): string => findPackageFolder(dirname(fileURLToPath(import.meta.url)));
@@ -24,15 +25,18 @@ const BUILT: PageSource = {
   port: 5170,
 };
 
+/** The scenario of `--headless` may come first, and may have the name of a subcommand. */
+function startsWithScenarioFile([file, ...rest]: readonly string[]): boolean {
+  const isHeadless = rest.find((arg) => arg === '--headless' || arg === '--') === '--headless';
+  return isHeadless && file !== undefined && existsSync(file);
+}
+
 /** Runs the CLI and returns the exit code. */
 export async function main(args: readonly string[], page: PageSource = BUILT): Promise<number> {
-  if (args[0] === 'diagnose') {
-    const { runDiagnose } = await import('#node/cli/diagnose/run-diagnose.ts');
-    return runDiagnose(args.slice(1));
-  }
-  if (args[0] === 'check-raft') {
-    const { runCheckRaft } = await import('#node/cli/check-raft/run-check-raft.ts');
-    return runCheckRaft(args.slice(1));
+  const subcommand = findSubcommand(args[0]);
+  if (subcommand !== undefined && !startsWithScenarioFile(args)) {
+    const run = await subcommand.load();
+    return run(args.slice(1));
   }
   const read = readArguments(args, process.env);
   switch (read.type) {

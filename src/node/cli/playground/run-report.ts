@@ -117,7 +117,7 @@ export function reportRun(
   const isSaved = save === undefined || (sim !== undefined && saveRun(save, sim));
   if (save !== undefined && isSaved && instants > STEPS_MAX)
     console.error(
-      `Warning: ${save} is too long for the page and for "play load". Replay it with --headless or "npm run scenario".`,
+      `Warning: ${save} is too long for the page and for "play load". Replay it with --headless or "etcd-playground scenario".`,
     );
   return isSaved && !findings.some(({ isFailure }) => isFailure);
 }

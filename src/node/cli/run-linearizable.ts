@@ -1,14 +1,6 @@
-/**
- * `npm run linearizable -- [--model NAME] [--initial VALUE] FILE…`: whether what clients of a
- * database asked and heard is linearizable, by complete search. Files are Jepsen's (EDN, or the
- * lines of its log), porcupine's, or ours (src/analysis/jepsen/json-lines.ts). A line a file:
- * `FILE: linearizable`, `FILE: not linearizable` with the smallest part that is still wrong, or
- * `FILE: undecided`. The exit code is 1 if any history is not linearizable, 2 if a file could not
- * be read or is undecided.
- */
+/** `etcd-playground linearizable`: checks client histories by complete search. */
 
 import { readFileSync, statSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 
 import { describeFileType, detectFileType } from '#base/files/file-type.ts';
 import { FILE_BYTES_MAX, formatFileReadError } from '#base/files/read-error.ts';
@@ -17,8 +9,24 @@ import { checkHistoryFile } from '#analysis/jepsen/check-history-file.ts';
 import { MODELS, type ModelName } from '#analysis/jepsen/model.ts';
 import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
 import { parseTypedValue } from '#analysis/jepsen/value.ts';
+import { defineSubcommand, UsageError, type ParsedArguments } from '#node/cli/subcommand.ts';
 
-const USAGE = `usage: npm run linearizable -- [--model ${MODELS.join('|')}] [--initial VALUE] FILE…`;
+const HELP = `Usage: etcd-playground linearizable FILE… [options]
+
+Checks whether the histories of a database's clients are linearizable. FILE is a history from Jepsen,
+Knossos or Porcupine, or one in the playground's JSON lines format.
+
+Each file is reported as "linearizable", as "not linearizable" with a minimal set of conflicting
+operations, or as "undecided" if the search gave up.
+
+  --model NAME      override the detected model: ${MODELS.join(', ')}
+  --initial VALUE   set the initial value; '?' uses the first value read
+  --help            show this help
+
+The exit code is 1 if any history is not linearizable. Otherwise, it is 2 if a file is unreadable or
+undecided, or if the arguments are wrong.`;
+
+const OPTIONS = { model: { type: 'string' }, initial: { type: 'string' } } as const;
 
 interface CheckOptions {
   readonly model: ModelName | undefined;
@@ -89,16 +97,11 @@ function checkFile(
   }
 }
 
-function main(args: readonly string[]): number {
-  const { values, positionals: files } = parseArgs({
-    args: [...args],
-    options: { model: { type: 'string' }, initial: { type: 'string' } },
-    allowPositionals: true,
-  });
+function run({ values, positionals: files }: ParsedArguments<typeof OPTIONS>): number {
   const model = MODELS.find((name) => name === values.model);
   if (values.model !== undefined && model === undefined)
-    throw new Error(`unknown model ${values.model}: expected one of ${MODELS.join(', ')}`);
-  if (files.length === 0) throw new Error('no file');
+    throw new UsageError(`unknown model ${values.model}: expected one of ${MODELS.join(', ')}`);
+  if (files.length === 0) throw new UsageError('missing FILE argument');
   let [wrong, unchecked] = [0, 0];
   for (const file of files) {
     try {
@@ -115,9 +118,9 @@ function main(args: readonly string[]): number {
   return wrong > 0 ? 1 : unchecked > 0 ? 2 : 0;
 }
 
-try {
-  process.exitCode = main(process.argv.slice(2));
-} catch (error) {
-  console.error(`${error instanceof Error ? error.message : String(error)}\n${USAGE}`);
-  process.exitCode = 2;
-}
+export const runLinearizable = defineSubcommand({
+  name: 'linearizable',
+  options: OPTIONS,
+  help: HELP,
+  run,
+});

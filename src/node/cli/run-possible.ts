@@ -1,14 +1,4 @@
-/**
- * `npm run possible -- FILE`: checks whether a sketched Raft cluster state is reachable. The last
- * line of output is the verdict:
- * - `possible` (exit code 0), after a scenario that reaches the state and has been verified on the
- *   engine
- * - `impossible: RULE` (1), after the violation and the smallest part of the state that is
- *   impossible
- * - `not found` (2)
- *
- * An unreadable file produces an error and no verdict (2).
- */
+/** `etcd-playground possible`: checks whether a sketched Raft cluster state is reachable. */
 
 import { readFileSync } from 'node:fs';
 
@@ -19,11 +9,9 @@ import {
   REACHABILITY_EXIT_CODES,
   runReachabilityCommand,
 } from '#analysis/reachability/play-command/run.ts';
+import { defineSubcommand, readFileArgument } from '#node/cli/subcommand.ts';
 
-const USAGE =
-  'usage: npm run possible -- FILE      (use - for standard input; see --help for the format)';
-
-const HELP = `${USAGE}
+const HELP = `Usage: etcd-playground possible FILE
 
 Checks whether a Raft cluster can reach a given state. Each line of FILE describes one member and lists
 the terms of its log entries:
@@ -43,10 +31,10 @@ the terms of its log entries:
   ?             an unknown log, in place of the terms
 
 Three or more lines describe a whole cluster. One or two lines describe part of a cluster of 3 or 5
-members whose other logs are unknown.
+members whose other logs are unknown. Use - as FILE for standard input.
 
 The last line and the exit code give the result:
-  possible           0   preceded by a scenario that reaches this state, for npm run scenario
+  possible           0   preceded by a scenario that reaches this state, for etcd-playground scenario
   impossible: RULE   1   preceded by the violation and the smallest impossible part of the state
   not found          2   the search found neither a run nor a proof that none exists
 
@@ -54,23 +42,7 @@ Rules: ${RULES.join(', ')}.
 Limits: ${MEMBERS_MAX} members, ${ENTRIES_MAX} entries each, terms up to ${TERM_MAX}, ${STEPS_MAX} search steps.
 Membership changes and log compaction are not modeled.`;
 
-function main(args: readonly string[]): number {
-  if (args.includes('--help') || args.includes('-h')) {
-    console.log(HELP);
-    return 0;
-  }
-  const [file, ...more] = args;
-  const flag = args.find((arg) => arg.startsWith('-') && arg !== '-');
-  if (file === undefined || flag !== undefined || more.length > 0) {
-    const problem =
-      flag !== undefined
-        ? `unknown flag ${flag}`
-        : file === undefined
-          ? 'missing FILE argument'
-          : `unexpected argument ${more[0]}: pass only one file`;
-    console.error(`${problem}\n${USAGE}`);
-    return REACHABILITY_EXIT_CODES.unread;
-  }
+function checkFile(file: string): number {
   let bytes: Uint8Array;
   try {
     bytes = new Uint8Array(readFileSync(file === '-' ? 0 : file));
@@ -84,4 +56,9 @@ function main(args: readonly string[]): number {
   return code;
 }
 
-process.exitCode = main(process.argv.slice(2));
+export const runPossible = defineSubcommand({
+  name: 'possible',
+  options: {},
+  help: HELP,
+  run: ({ positionals }) => checkFile(readFileArgument(positionals)),
+});

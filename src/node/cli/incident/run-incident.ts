@@ -1,13 +1,7 @@
-/**
- * `npm run incident -- [--json | --explain [--lang zh] | --scenario] FILE…`: reconstructs what
- * happened to a real cluster from the logs of one or more members, printing one line per event. A
- * folder is expanded to its log files. The exit code is 2 if a file is unreadable or not an etcd
- * log, and 1 if no scenario can be generated.
- */
+/** `etcd-playground incident`: reconstructs what happened to a real cluster from its logs. */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 
 import { explain } from '#node/cli/incident/explain.ts';
 import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
@@ -20,11 +14,14 @@ import { partStartTimes, reproduciblePart } from '#analysis/incident/parts.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
 import { formatLogTime } from '#analysis/incident/log/time.ts';
 import { INCIDENT_MESSAGES } from '#analysis/incident/messages/by-language.ts';
+import {
+  defineSubcommand,
+  InputError,
+  UsageError,
+  type ParsedArguments,
+} from '#node/cli/subcommand.ts';
 
-const USAGE =
-  'usage: npm run incident -- [--json | --explain [--lang en|zh] | --scenario [--part N]] FILE…';
-
-const HELP = `${USAGE}
+const HELP = `Usage: etcd-playground incident FILE… [--json | --explain | --scenario [--part N]] [--lang en|zh]
 
 Builds a timeline from the logs of one or more members of a real etcd cluster, with one event per line.
 A question mark precedes events that are inferred rather than logged.
@@ -35,16 +32,24 @@ A file may be gzipped and may contain several members. Pass a folder to read the
 Options:
   --explain    explain each leader change, with advice from the etcd documentation
   --lang zh    write explanations and scenario comments in Chinese
-  --scenario   print a scenario that reproduces the incident (run it with npm run scenario -- FILE)
+  --scenario   print a scenario that reproduces the incident (run it with etcd-playground scenario)
   --part N     the part of a long incident to reproduce (default 1)
   --json       print the full analysis as JSON, with the supporting log lines
-  --help       show this help`;
+  --help       show this help
+
+The exit code is 2 if a file is unreadable or not an etcd log, or if the arguments are wrong.
+With --scenario, it is 1 if no scenario can be generated.`;
+
+const OPTIONS = {
+  json: { type: 'boolean' },
+  explain: { type: 'boolean' },
+  scenario: { type: 'boolean' },
+  part: { type: 'string', default: '1' },
+  lang: { type: 'string', default: 'en' },
+} as const;
 
 /** File names that count as logs when scanning a folder. */
 const LOG_NAME = /\.(?:(?:log|txt)(?:[.-][\w.-]{0,254}[\w-])?|gz)$/i;
-
-/** An unreadable input. The message is shown to the user. */
-class InputError extends Error {}
 
 const formatLogError = (problem: LogReadError): string => {
   if (problem.type !== 'no-log') return formatFileReadError(problem);
@@ -121,33 +126,17 @@ const asJson = (incident: Incident): string =>
     2,
   );
 
-function main(args: readonly string[]): number {
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    options: {
-      json: { type: 'boolean' },
-      explain: { type: 'boolean' },
-      scenario: { type: 'boolean' },
-      part: { type: 'string', default: '1' },
-      lang: { type: 'string', default: 'en' },
-      help: { type: 'boolean', short: 'h' },
-    },
-    allowPositionals: true,
-  });
-  if (values.help === true) {
-    console.log(HELP);
-    return 0;
-  }
+function report({ values, positionals }: ParsedArguments<typeof OPTIONS>): number {
   const words = INCIDENT_MESSAGES.get(values.lang);
-  if (words === undefined) throw new Error('--lang must be en or zh');
-  if (positionals.length === 0) throw new Error('no file');
+  if (words === undefined) throw new UsageError('--lang must be en or zh');
+  if (positionals.length === 0) throw new UsageError('missing FILE argument');
   const incident = analyzeFiles(positionals);
   if (values.json === true) console.log(asJson(incident));
   else if (values.explain === true) console.log(explain(incident, words).join('\n'));
   else if (values.scenario === true) {
     const [part, parts] = [Number(values.part), partStartTimes(incident).length];
     if (!Number.isInteger(part) || part < 1 || part > parts)
-      throw new Error(`--part must be between 1 and ${parts} for these logs`);
+      throw new UsageError(`--part must be between 1 and ${parts} for these logs`);
     if (parts > 1) console.error(words.onePart(part, parts));
     const scenario = reproducibleScenario(reproduciblePart(incident, part - 1), words.notes);
     if (scenario.type === 'error') {
@@ -159,10 +148,19 @@ function main(args: readonly string[]): number {
   return 0;
 }
 
-try {
-  process.exitCode = main(process.argv.slice(2));
-} catch (error) {
-  const message = error instanceof Error ? error.message : String(error);
-  console.error(error instanceof InputError ? message : `${message}\n${USAGE}`);
-  process.exitCode = 2;
+function run(parsed: ParsedArguments<typeof OPTIONS>): number {
+  try {
+    return report(parsed);
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    // An uncaught error, such as a folder that cannot be listed, would exit with 1 ("no scenario").
+    throw new InputError(error instanceof Error ? error.message : String(error));
+  }
 }
+
+export const runIncident = defineSubcommand({
+  name: 'incident',
+  options: OPTIONS,
+  help: HELP,
+  run,
+});

@@ -1,7 +1,4 @@
-/**
- * `npm run scenario -- FILE`: runs a scenario as fast as possible and prints its terminal output,
- * or checks every answer and goal of a lesson. See docs/reference/cli.md for flags and exit codes.
- */
+/** `etcd-playground scenario`: runs a scenario as fast as possible, or checks a lesson. */
 
 import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 
@@ -14,9 +11,9 @@ import type { Bytes } from '#base/bytes.ts';
 import { detectFileType, isEnvironmentFile, isStartScript } from '#base/files/file-type.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import { readTextChunks } from '#base/files/text-chunks.ts';
-import { reportLesson } from '#node/cli/scenario-lesson.ts';
+import { reportLesson } from '#node/cli/scenario/report-lesson.ts';
 import { readScript } from '#base/files/script.ts';
-import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
+import type { BrokenRule } from '#base/broken-rule.ts';
 import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -26,9 +23,36 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type { OutputSink } from '#sim/scenario/scenario.ts';
 import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
+import {
+  defineSubcommand,
+  readBrokenRule,
+  readFileArgument,
+  UsageError,
+  type ParsedArguments,
+} from '#node/cli/subcommand.ts';
 
-const USAGE =
-  'usage: npm run scenario -- FILE [--hash] [--trace FILE] [--check] [--calm] [--break RULE]';
+const HELP = `Usage: etcd-playground scenario FILE [options]
+
+Runs a scenario as fast as possible and prints its terminal output. If FILE is a lesson, checks every
+answer and goal. If it is an etcd configuration, starts the cluster that it describes.
+
+  --check        run all checkers and print the violations
+  --calm         like --check, but also report a healthy leader being deposed
+  --break RULE   disable a Raft or etcd rule; repeatable, and the only flag that applies to lessons
+  --hash         print the hash of the trace last
+  --trace FILE   write the binary trace to FILE
+  --help         show this help
+
+The exit code is 0 if the file passes, 1 if it fails or cannot be read, and 2 if the arguments are
+wrong.`;
+
+const OPTIONS = {
+  check: { type: 'boolean', default: false },
+  calm: { type: 'boolean', default: false },
+  break: { type: 'string', multiple: true },
+  hash: { type: 'boolean', default: false },
+  trace: { type: 'string' },
+} as const;
 
 interface Arguments {
   readonly file: string;
@@ -39,34 +63,11 @@ interface Arguments {
   readonly broken: readonly BrokenRule[];
 }
 
-/** Returns the parsed arguments, or an error message. */
-export function readArguments(args: readonly string[]): Arguments | string {
-  let file: string | undefined;
-  let hash = false;
-  let trace: string | undefined;
-  let check = false;
-  let calm = false;
-  const broken: BrokenRule[] = [];
-  for (let i = 0; i < args.length; i++) {
-    const arg = args[i] ?? '';
-    if (arg === '--hash') hash = true;
-    else if (arg === '--check') check = true;
-    else if (arg === '--calm') calm = true;
-    else if (arg === '--break') {
-      const name = args[++i];
-      const rule = BROKEN_RULES.find((known) => known === name);
-      if (rule === undefined) return `--break must be one of ${BROKEN_RULES.join(', ')}`;
-      broken.push(rule);
-    } else if (arg === '--trace') {
-      trace = args[++i];
-      if (trace === undefined) return '--trace needs a file';
-    } else if (arg.startsWith('-')) return `unknown flag ${arg}`;
-    else if (file !== undefined) return `unexpected argument ${arg}: pass only one file`;
-    else file = arg;
-  }
-  return file === undefined
-    ? 'missing FILE argument'
-    : { file, hash, trace, check: check || calm, calm, broken };
+function readArguments({ values, positionals }: ParsedArguments<typeof OPTIONS>): Arguments {
+  const { hash, trace, check, calm, break: rules = [] } = values;
+  const file = readFileArgument(positionals);
+  if (file === '-') throw new UsageError('a scenario cannot be read from standard input');
+  return { file, hash, trace, check: check || calm, calm, broken: rules.map(readBrokenRule) };
 }
 
 /** Returns a scenario that starts the members in a configuration file, if it has any. */
@@ -100,12 +101,8 @@ function readScenario(file: string): string | undefined {
   }
 }
 
-async function main(args: readonly string[]): Promise<number> {
-  const read = readArguments(args);
-  if (typeof read === 'string') {
-    console.error(`${read}\n${USAGE}`);
-    return 2;
-  }
+async function run(parsed: ParsedArguments<typeof OPTIONS>): Promise<number> {
+  const read = readArguments(parsed);
   const text = readScenario(read.file);
   if (text === undefined) return 1;
   if (text.split('\n').every((line) => line.trim() === '' || line.trim().startsWith('#'))) {
@@ -175,4 +172,9 @@ function play(
   return { violations: [], failure, hash: sim.traceHash().hash };
 }
 
-process.exitCode = await main(process.argv.slice(2));
+export const runScenario = defineSubcommand({
+  name: 'scenario',
+  options: OPTIONS,
+  help: HELP,
+  run,
+});

@@ -11,7 +11,7 @@ import type { LessonError } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
 import { rehearseLesson } from '#runtime/course/rehearse-lesson.ts';
-import { readTranslations } from '#node/cli/lesson-translations.ts';
+import { readTranslations } from '#node/cli/scenario/lesson-translations.ts';
 
 /** Runs a lesson file, prints the results and returns the exit code. */
 export async function reportLesson(

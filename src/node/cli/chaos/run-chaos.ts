@@ -1,20 +1,13 @@
-/**
- * `npm run chaos -- --seeds A..B --nodes N --for 60s [--break RULE] [--mix NAME] [--profile
- * 3.4.23|3.5|3.6] [--jobs N] [--shrink off] [--write FOLDER]`
- *
- * Runs seeded clusters with faults and all checkers enabled, on all cores. Prints each violation
- * with a replay command and a short scenario, followed by coverage. The last line is `N seeds, M
- * violations`, and the exit code is 1 if there are any. With a broken rule, it stops at the first
- * seed that has a violation.
- */
+/** `etcd-playground chaos`: runs seeded clusters under random faults, with all checkers on. */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { Coverage, REQUIRED_COVERAGE } from '#analysis/chaos/coverage.ts';
-import { readArguments, replayCommand, USAGE } from '#node/cli/chaos/arguments.ts';
+import { HELP, OPTIONS, readArguments, replayCommand } from '#node/cli/chaos/arguments.ts';
 import { runSeeds } from '#node/cli/chaos/seed-pool.ts';
 import type { SeedReport } from '#node/cli/chaos/seed-run.ts';
+import { defineSubcommand, invocationOf, type ParsedArguments } from '#node/cli/subcommand.ts';
 
 function printCoverage(coverage: Coverage): void {
   for (const [group, names] of Object.entries(REQUIRED_COVERAGE))
@@ -25,12 +18,8 @@ function printCoverage(coverage: Coverage): void {
   if (missing.length > 0) console.error(`never seen: ${missing.join(', ')}`);
 }
 
-async function main(args: readonly string[]): Promise<number> {
-  const read = readArguments(args);
-  if (typeof read === 'string') {
-    console.error(`${read}\n${USAGE}`);
-    return 2;
-  }
+async function run(parsed: ParsedArguments<typeof OPTIONS>): Promise<number> {
+  const read = readArguments(parsed);
   const coverage = new Coverage();
   if (read.folder !== undefined) mkdirSync(read.folder, { recursive: true });
   const sums = {
@@ -63,8 +52,8 @@ async function main(args: readonly string[]): Promise<number> {
     console.log(`  replay: ${replayCommand(read, report.seed)}`);
     const rule = read.broken === undefined ? '' : ` --break ${read.broken}`;
     const flags = `--check${report.isCalm ? ' --calm' : ''}${rule}`;
-    if (report.scenario !== undefined)
-      console.log(`  scenario (npm run scenario -- FILE ${flags}):\n${report.scenario}`);
+    const command = `${invocationOf('scenario', 'chaos')} FILE ${flags}`;
+    if (report.scenario !== undefined) console.log(`  scenario (${command}):\n${report.scenario}`);
     return read.broken === undefined;
   });
   printCoverage(coverage);
@@ -76,4 +65,9 @@ async function main(args: readonly string[]): Promise<number> {
   return sums.violations === 0 ? 0 : 1;
 }
 
-process.exitCode = await main(process.argv.slice(2));
+export const runChaosSearch = defineSubcommand({
+  name: 'chaos',
+  options: OPTIONS,
+  help: HELP,
+  run,
+});

@@ -1,13 +1,9 @@
 /**
- * `npm run decided -- FILE [CONDITION]`: finds when a run's outcome was decided. Replays a scenario
- * from many points in time with different seeds and prints how often the condition held at the end.
- *
- * The last line is `decided TIME` (exit code 0), `not at once` (0), or `absent` if the original run
- * does not have that outcome (1). An unreadable file or condition prints an error instead (2).
+ * `etcd-playground decided`: finds when a run's outcome was decided. Replays a scenario from many
+ * points in time with different seeds and prints how often the condition held at the end.
  */
 
 import { readFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 
 import { findCompleteCheckOutcome } from '#analysis/decision-point/complete-checks.ts';
 import {
@@ -29,18 +25,22 @@ import { hasMomentaryPart } from '#terminal/predicate/predicate-eval.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
 import { readScript } from '#base/files/script.ts';
-import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
+import type { BrokenRule } from '#base/broken-rule.ts';
 import { traceLine } from '#runtime/time-travel/replay/trace-text.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
+import {
+  defineSubcommand,
+  InputError,
+  readBrokenRule,
+  UsageError,
+  type ParsedArguments,
+} from '#node/cli/subcommand.ts';
 
-const USAGE =
-  'usage: npm run decided -- FILE [CONDITION] [--break RULE] [--replays N] [--seed N] [--json]      (see --help)';
-
-const HELP = `${USAGE}
+const HELP = `Usage: etcd-playground decided FILE [CONDITION] [options]
 
 Finds the point in a run at which its outcome became likely. FILE is a scenario or a lesson.
 CONDITION describes the outcome, using the syntax of "play until":
@@ -60,22 +60,25 @@ The last line is the result:
   absent           1             the original run does not have this outcome
 
 Options:
-  --break RULE  disable a Raft or etcd rule, as in npm run chaos
+  --break RULE  disable a Raft or etcd rule
   --replays N   maximum number of replays (default ${REPLAYS}, at most ${REPLAYS_MAX})
   --seed N      random seed for the replays; the same seed gives the same result
-  --json        print the curves and steps as JSON`;
+  --json        print the curves and steps as JSON
+  --help        show this help`;
 
-const EXITS = { answered: 0, absent: 1, unread: 2 } as const;
+const OPTIONS = {
+  json: { type: 'boolean' },
+  break: { type: 'string', multiple: true },
+  replays: { type: 'string', default: `${REPLAYS}` },
+  seed: { type: 'string', default: '1' },
+} as const;
+
+const EXITS = { answered: 0, absent: 1 } as const;
 const BAR = 24;
-
-/** An unreadable file or condition. */
-class InputError extends Error {}
-/** Invalid command-line arguments. */
-class UsageError extends InputError {}
 
 /**
  * Runs a file to its end. For a lesson, uses its last cluster.
- * @throws Refusal
+ * @throws InputError
  */
 function readRun(file: string, broken: readonly BrokenRule[]): ReplayableRun {
   let bytes: Uint8Array;
@@ -106,7 +109,7 @@ function readRun(file: string, broken: readonly BrokenRule[]): ReplayableRun {
 
 /**
  * Parses the outcome to investigate. Returns undefined if it is a violation that did not occur.
- * @throws Refusal
+ * @throws InputError
  */
 function readOutcome(text: string, run: ReplayableRun): TargetOutcome | undefined {
   const parsed = parsePredicate(text);
@@ -177,22 +180,7 @@ function showProgress(progress: ReplayProgress | undefined): void {
     );
 }
 
-function main(args: readonly string[]): number {
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: {
-      help: { type: 'boolean', short: 'h' },
-      json: { type: 'boolean' },
-      break: { type: 'string', multiple: true, default: [] },
-      replays: { type: 'string', default: `${REPLAYS}` },
-      seed: { type: 'string', default: '1' },
-    },
-  });
-  if (values.help === true) {
-    console.log(HELP);
-    return EXITS.answered;
-  }
+function decide({ values, positionals }: ParsedArguments<typeof OPTIONS>): number {
   const [file, ...words] = positionals;
   if (file === undefined) throw new UsageError('missing FILE argument');
   const [most, seed] = [Number(values.replays), Number(values.seed)];
@@ -200,12 +188,7 @@ function main(args: readonly string[]): number {
     throw new UsageError(`--replays must be an integer between 1 and ${REPLAYS_MAX}`);
   if (!Number.isSafeInteger(seed) || seed < 0)
     throw new UsageError('--seed must be a non-negative integer');
-  const broken = values.break.map((name) => {
-    const rule = BROKEN_RULES.find((known) => known === name);
-    if (rule === undefined)
-      throw new UsageError(`--break must be one of ${BROKEN_RULES.join(', ')}`);
-    return rule;
-  });
+  const broken = (values.break ?? []).map(readBrokenRule);
   const run = readRun(file, broken);
   const text = words.length === 0 ? 'violated' : words.join(' ');
   const outcome = readOutcome(text, run);
@@ -242,13 +225,9 @@ function report(
   console.log(lines.join('\n'));
 }
 
-try {
-  process.exitCode = main(process.argv.slice(2));
-} catch (error) {
-  const isMisuse =
-    error instanceof UsageError ||
-    (error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS'));
-  if (!(error instanceof InputError) && !isMisuse) throw error;
-  console.error(isMisuse ? `${error.message}\n${USAGE}` : error.message);
-  process.exitCode = EXITS.unread;
-}
+export const runDecided = defineSubcommand({
+  name: 'decided',
+  options: OPTIONS,
+  help: HELP,
+  run: decide,
+});
