@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { PROFILES } from '#base/etcd-version.ts';
 import { unpack } from '#runtime/testing/packed-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 
 const SECOND = 1_000_000;
+/** The releases that those engines modeled. */
+const PROFILES = ['3.4.23', '3.5', '3.6'] as const;
 const RECORDINGS = ['15', '16'].flatMap((engine) =>
   PROFILES.map((profile) => ({ engine, profile })),
 );
