@@ -1,7 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { asciiScripts } from './tools/vite/ascii.ts';
-import { trimmedBTree } from './tools/vite/btree.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
 import { docsPages } from './tools/vite/docs.ts';
 import { earlyEngine } from './tools/vite/early.ts';
@@ -42,7 +41,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [trimmedBTree(), asciiScripts(), notices.collect()],
+    plugins: () => [asciiScripts(), notices.collect()],
     rolldownOptions: {
       output: {
         codeSplitting: { groups: [WORKER_START, WORKER_COMMANDS] },

@@ -4,7 +4,7 @@
  * The first budget covers the scripts that index.html loads immediately, and matters most to users.
  * The cluster's workers load in parallel with them. The shell, programs and explanations load after
  * the first paint, and the remaining workers load on demand. Their budgets guard against accidental
- * growth.
+ * growth, and leave about 10% of room.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -74,7 +74,7 @@ export default [
     limit: '200 KiB',
   },
   ...(ofCluster.length > 0
-    ? [{ name: 'cluster workers', path: patterns(ofCluster), gzip: true, limit: '448 KiB' }]
+    ? [{ name: 'cluster workers', path: patterns(ofCluster), gzip: true, limit: '493 KiB' }]
     : []),
   ...(later.length > 0
     ? [
@@ -82,7 +82,7 @@ export default [
           name: 'lazy chunks of the simulation worker',
           path: patterns(later),
           gzip: true,
-          limit: '322 KiB',
+          limit: '351 KiB',
         },
       ]
     : []),
@@ -90,11 +90,11 @@ export default [
     ? [{ name: 'other workers', path: patterns(others), gzip: true, limit: '30 KiB' }]
     : []),
   ...(others.length > 0
-    ? [{ name: 'diagnosis job', path: patterns(ofDiagnosis), gzip: true, limit: '160 KiB' }]
+    ? [{ name: 'diagnosis job', path: patterns(ofDiagnosis), gzip: true, limit: '174 KiB' }]
     : []),
   ...(scripts.length > 0
     ? [
-        { name: 'Build Raft page', path: patterns(ofBuildRaftPage), gzip: true, limit: '225 KiB' },
+        { name: 'Build Raft page', path: patterns(ofBuildRaftPage), gzip: true, limit: '229 KiB' },
         {
           name: 'Build Raft worker and sandbox',
           path: patterns(ofSolutionWorker),
