@@ -33,13 +33,28 @@ interface SubcommandDefinition<O extends Options> {
 /** Runs a subcommand with the arguments after its name, and returns the exit code. */
 export type Subcommand = (args: readonly string[]) => Promise<number>;
 
+/** Rewrites `--trace -x` as `--trace=-x`, because `parseArgs` refuses the first form. */
+function withAttachedValues(options: Options, args: readonly string[]): string[] {
+  const result: string[] = [];
+  for (const arg of args) {
+    const flag = /^--([^=]+)$/.exec(result.at(-1) ?? '')?.[1];
+    const isValue = flag !== undefined && options[flag]?.type === 'string' && /^-[^-]/.test(arg);
+    result.push(isValue ? `${result.pop()}=${arg}` : arg);
+  }
+  return result;
+}
+
 function parse<O extends Options>(
   options: O,
-  args: string[],
+  args: readonly string[],
   trailing: readonly string[],
 ): ParsedArguments<O> {
   try {
-    const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+    const { values, positionals } = parseArgs({
+      args: withAttachedValues(options, args),
+      options,
+      allowPositionals: true,
+    });
     return { values, positionals: [...positionals, ...trailing], trailing };
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
