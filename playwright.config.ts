@@ -74,7 +74,7 @@ export default defineConfig({
   webServer: [
     {
       name: 'site',
-      command: `node tools/package/bundle-commands.mjs ${COMMANDS} etcd-playground chaos/seed-worker && node tools/serve-site.mjs --port ${PORT}`,
+      command: `node tools/package/bundle-commands.mjs ${COMMANDS} etcd-playground chaos/seed-worker check-raft/sandbox-worker && node tools/serve-site.mjs --port ${PORT}`,
       url: `http://127.0.0.1:${PORT}/etcd-playground/`,
       timeout: 180_000,
     },
