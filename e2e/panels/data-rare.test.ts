@@ -34,7 +34,7 @@ test('exceeding the quota raises an alarm that is explained and can be disarmed'
   );
   const alarm = page.getByRole('alert').filter({ hasText: 'NOSPACE' });
   await expect(alarm).toContainText(
-    'The cluster is rejecting writes. Compact, defragment each member, then disarm the alarm.',
+    'The cluster is rejecting writes. Compact, defragment each member while it is a follower, then disarm the alarm.',
   );
   await alarm.getByRole('button', { name: 'Disarm' }).click();
   await expect(page.getByText('No alarms.')).toBeVisible();
