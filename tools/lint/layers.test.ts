@@ -153,13 +153,14 @@ describe('modules', () => {
 
   it('keep the engine out of the UI, and the store out of drawings', () => {
     const allowed =
-      /^(?:base(?:\/files)?|protocol|analysis\/(?:build-raft\/explain|findings|incident|reachability)|web\/.*)$/;
+      /^(?:base(?:\/files)?|protocol|analysis\/(?:build-raft\/explain|findings|incident|logs|reachability)|web\/.*)$/;
     const ui = [
       ...MODULES.filter((name) => name.startsWith('web/') && name !== 'web/app'),
       'protocol',
       'analysis/build-raft/explain',
       'analysis/findings',
       'analysis/incident',
+      'analysis/logs',
       'analysis/reachability',
     ];
     expect(ui.flatMap(referencesOf).filter((name) => !allowed.test(name))).toEqual([]);

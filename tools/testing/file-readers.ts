@@ -1,7 +1,7 @@
 /** Every reader of user files, with valid samples for the fuzzer to start from. */
 import { readFileSync } from 'node:fs';
 import { deflateRawSync, gunzipSync, gzipSync } from 'node:zlib';
-import { recordings } from '#node/cli/incident/recorded.ts';
+import { recordings } from '#node/cli/incident/testing/recorded.ts';
 import { detectFileType } from '#base/files/file-type.ts';
 import { checkHistoryFile } from '#analysis/jepsen/check-history-file.ts';
 import { toDisplayHistory } from '#analysis/jepsen/display-history.ts';

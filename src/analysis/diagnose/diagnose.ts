@@ -12,12 +12,8 @@ import { readStatus } from '#analysis/diagnose/status/read-status.ts';
 import type { Diagnosis, DiagnosisResult } from '#analysis/findings/diagnosis.ts';
 import { buildIncident } from '#analysis/incident/analyze.ts';
 import { quoteLines } from '#analysis/incident/log/quote-lines.ts';
-import {
-  combineFiles,
-  type LogFile,
-  type ObservedFile,
-  type ReadingProgress,
-} from '#analysis/incident/log/read-logs.ts';
+import { combineFiles, type ObservedFile } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile, ReadingProgress } from '#analysis/logs/log-file.ts';
 import { assertDefined } from '#base/assert.ts';
 
 /** Repeats the furthest position while a file is read again, so that progress never goes back. */

@@ -6,16 +6,15 @@ import { splitSections, type KnownSection } from '#analysis/diagnose/input/split
 import type { Section } from '#analysis/diagnose/section.ts';
 import { statusLines } from '#analysis/diagnose/status/read-status.ts';
 import type { DiagnosisResult, FileSummary } from '#analysis/findings/diagnosis.ts';
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
+import { FileObserver, type ObservedFile } from '#analysis/incident/log/read-logs.ts';
 import {
-  FileObserver,
   readChunks,
   type LogFile,
   type LogReadError,
-  type ObservedFile,
   type ReadingProgress,
-} from '#analysis/incident/log/read-logs.ts';
-import { RecordReader } from '#analysis/incident/log/read-records.ts';
+} from '#analysis/logs/log-file.ts';
+import { RecordReader } from '#analysis/logs/reader/read-records.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { detectFileType, type UnsupportedFileType } from '#base/files/file-type.ts';
 import { isGzip } from '#base/files/is-gzip.ts';

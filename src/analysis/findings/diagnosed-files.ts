@@ -1,7 +1,7 @@
 /** The result of diagnosing the files that a user gave to the page. */
 
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
-import type { LogReadError } from '#analysis/incident/log/read-logs.ts';
+import type { LogReadError } from '#analysis/logs/log-file.ts';
 
 export type Refusal =
   | LogReadError

@@ -5,7 +5,7 @@ import type { ProvenTargets } from '#analysis/findings/procedures/targets.ts';
 import type { Setup } from '#analysis/findings/setup.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
-import type { LogReadError } from '#analysis/incident/log/read-logs.ts';
+import type { LogReadError } from '#analysis/logs/log-file.ts';
 
 /** Facts from the input that fill the placeholders of a finding's text and commands. */
 export type Values = Readonly<Record<string, string | number | undefined>>;

@@ -8,16 +8,12 @@ import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import { findLanes } from '#analysis/incident/lanes.ts';
 import { findElections, findLeaderships } from '#analysis/incident/leaders.ts';
 import { findProcessEvents } from '#analysis/incident/process-events.ts';
-import { attributeLogs } from '#analysis/incident/log/members.ts';
-import {
-  readLogs,
-  type LogFile,
-  type ReadingProgress,
-  type ReadLogsResult,
-} from '#analysis/incident/log/read-logs.ts';
+import { attributeLogs } from '#analysis/incident/log/observations.ts';
+import { readLogs, type ReadLogsResult } from '#analysis/incident/log/read-logs.ts';
 import { eventOf, ObservationIndex } from '#analysis/incident/observation-index.ts';
 import { findStalls } from '#analysis/incident/stalls.ts';
 import { findUnreachable } from '#analysis/incident/unreachable.ts';
+import type { LogFile, ReadingProgress } from '#analysis/logs/log-file.ts';
 
 /** etcd's default, in milliseconds. */
 const ELECTION_TIMEOUT = 1000;

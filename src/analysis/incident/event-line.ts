@@ -4,7 +4,7 @@
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 
 function detailOf({ term, alarm, state }: IncidentEvent): string {
   if (term !== undefined) return ` term ${term}`;

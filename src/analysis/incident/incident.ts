@@ -4,9 +4,9 @@
  */
 
 import type { ClockShift } from '#analysis/incident/log/clocks.ts';
-import type { LineRef } from '#analysis/incident/log/members.ts';
 import type { FileCount } from '#analysis/incident/log/read-logs.ts';
 import type { LoggedRole } from '#analysis/incident/log/log-event.ts';
+import type { LineRef } from '#analysis/logs/log-file.ts';
 
 export type EventKind =
   | 'leader'

@@ -2,7 +2,7 @@
 
 import { assertDefined, elementAt } from '#base/assert.ts';
 import type { ElectionAttempt } from '#analysis/incident/incident.ts';
-import type { LogObservation } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import { firstFrom, ObservationIndex, within } from '#analysis/incident/observation-index.ts';
 
 /** A leader and its term. Raft allows at most one per term. */

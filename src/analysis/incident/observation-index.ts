@@ -4,7 +4,7 @@
 
 import { elementAt } from '#base/assert.ts';
 import type { EventKind, IncidentEvent } from '#analysis/incident/incident.ts';
-import type { LogObservation, AttributedLogs } from '#analysis/incident/log/members.ts';
+import type { LogObservation, AttributedLogs } from '#analysis/incident/log/observations.ts';
 import type { LogEvent } from '#analysis/incident/log/log-event.ts';
 
 type OfType<T extends LogEvent['type']> = LogObservation<Extract<LogEvent, { readonly type: T }>>;

@@ -6,7 +6,7 @@
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import { History, type KnownEvents } from '#analysis/incident/history.ts';
-import type { LogObservation } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import {
   eventOf,
   findFrom,

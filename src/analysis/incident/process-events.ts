@@ -3,7 +3,7 @@
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import type { LogObservation } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import {
   eventOf,
   findFrom,

@@ -5,7 +5,7 @@
 
 import { elementAt } from '#base/assert.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import type { LogObservation } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import { eventOf, type ObservationIndex } from '#analysis/incident/observation-index.ts';
 
 /** A period in which a heartbeat or fsync was delayed. */

@@ -6,7 +6,7 @@
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { Leadership } from '#analysis/incident/leaders.ts';
 import { isDown } from '#analysis/incident/process-events.ts';
-import type { LogObservation } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import {
   eventOf,
   findFrom,

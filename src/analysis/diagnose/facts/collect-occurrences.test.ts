@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { OccurrenceCollector } from '#analysis/diagnose/facts/collect-occurrences.ts';
 import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
 import { countOf } from '#analysis/diagnose/rules/rule.ts';
-import { recordsOf } from '#analysis/incident/testing/records-of.ts';
+import { recordsOf } from '#analysis/logs/testing/records-of.ts';
 
 function collect(message: LogMessage, lines: readonly string[]) {
   const collector = new OccurrenceCollector([message]);

@@ -4,8 +4,8 @@ import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-messag
 import { MessageIndex } from '#analysis/diagnose/facts/message-index.ts';
 import { SilenceTracker } from '#analysis/diagnose/facts/silence.ts';
 import { thinOut } from '#analysis/diagnose/facts/thin-out.ts';
-import { detach, field, partialField } from '#analysis/incident/log/fields.ts';
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
+import { detach, field, partialField } from '#analysis/logs/fields.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
 
 /** A message's occurrences are thinned out when there are more than this. */
 const OCCURRENCES_MAX = 4000;

@@ -4,7 +4,7 @@
  */
 
 import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
-import { goMillis } from '#analysis/incident/log/time.ts';
+import { goMillis } from '#analysis/logs/time.ts';
 
 /** The ID of every member that starts with etcd's default peer URL and token. */
 export const DEFAULT_MEMBER_ID = '8e9e05c52164694d';

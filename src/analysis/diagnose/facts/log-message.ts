@@ -1,7 +1,7 @@
 /** How the rules recognize a message of etcd, and what they learn when it occurs. */
 
 import type { Evidence } from '#analysis/findings/diagnosis.ts';
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
 
 /** A message that etcd logs, in the wording of each version. Rules refer to it by identity. */
 export interface LogMessage {

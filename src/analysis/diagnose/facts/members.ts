@@ -28,7 +28,7 @@ import {
 import type { StatusReport } from '#analysis/diagnose/status/status-report.ts';
 import type { KnownMember } from '#analysis/findings/diagnosis.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import { labelOfFile } from '#analysis/incident/log/reader/headings.ts';
+import { labelOfFile } from '#analysis/logs/reader/headings.ts';
 
 /** The messages that reveal members' names, addresses and settings. */
 export const IDENTIFYING_MESSAGES: readonly LogMessage[] = [

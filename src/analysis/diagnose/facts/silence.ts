@@ -1,6 +1,6 @@
 /** Measures how long etcd logged nothing before a line. */
 
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
 
 /** A process that resumes writes many lines at once. Some formats only have whole seconds. */
 const BURST_MILLIS = 1000;

@@ -1,7 +1,7 @@
 /** Reduces a very frequent message to samples, so that memory does not grow with the log. */
 
 import type { Occurrence } from '#analysis/diagnose/facts/log-message.ts';
-import { goMillis } from '#analysis/incident/log/time.ts';
+import { goMillis } from '#analysis/logs/time.ts';
 
 /** A value with at most this many variants, such as a peer's ID, keeps occurrences apart. */
 const VARIANTS_MAX = 16;

@@ -1,7 +1,7 @@
 /** Counts how much of a file was understood, and notes its formats. */
 
-import { detach, field } from '#analysis/incident/log/fields.ts';
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
+import { detach, field } from '#analysis/logs/fields.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
 
 /** Lines of clients, systemd and the kernel that show that a log is about etcd. */
 const ABOUT_ETCD =

@@ -3,7 +3,7 @@
 import { detectConfigFormat } from '#analysis/diagnose/config/read-config.ts';
 import type { Section } from '#analysis/diagnose/section.ts';
 import { detectStatusFormats } from '#analysis/diagnose/status/read-status.ts';
-import { PROMPT } from '#analysis/incident/log/reader/line-kinds.ts';
+import { PROMPT } from '#analysis/logs/reader/line-kinds.ts';
 
 /** A section that is not a log, with the names of its formats. */
 export interface KnownSection {

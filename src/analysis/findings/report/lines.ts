@@ -2,7 +2,7 @@
 
 import type { Diagnosis, Evidence, FileSummary } from '#analysis/findings/diagnosis.ts';
 import type { ReportLabels } from '#analysis/findings/report/labels.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 import { elementAt } from '#base/assert.ts';
 
 /** Characters that move the cursor, start a line or reorder the text around them. */

@@ -4,7 +4,7 @@
  */
 
 import type { Diagnosis, Finding, KnownMember } from '#analysis/findings/diagnosis.ts';
-import { goMillis } from '#analysis/incident/log/time.ts';
+import { goMillis } from '#analysis/logs/time.ts';
 import { DEFAULT_PROFILE, PROFILES, type EtcdVersion } from '#base/etcd-version.ts';
 
 const MEMBERS_MAX = 9;

@@ -4,7 +4,7 @@
  * Clocks are shifted as little as the messages require.
  */
 
-import type { LogObservation } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/observations.ts';
 
 export interface ClockShift {
   readonly member: string;

@@ -4,10 +4,10 @@
  */
 
 import { elementAt } from '#base/assert.ts';
-import { anyOf } from '#analysis/incident/log/any-of.ts';
-import { detach, field } from '#analysis/incident/log/fields.ts';
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
-import { goMillis } from '#analysis/incident/log/time.ts';
+import { anyOf } from '#analysis/logs/reader/any-of.ts';
+import { detach, field } from '#analysis/logs/fields.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
+import { goMillis } from '#analysis/logs/time.ts';
 
 export type LoggedRole = 'leader' | 'follower' | 'candidate' | 'pre-candidate';
 

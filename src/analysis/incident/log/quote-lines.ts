@@ -6,8 +6,7 @@
 import { readTextChunks } from '#base/files/text-chunks.ts';
 import { LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import type { LogFile, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
-import type { LineRef } from '#analysis/incident/log/members.ts';
+import type { LogFile, ReadingProgress, LineRef } from '#analysis/logs/log-file.ts';
 
 /** Maximum characters kept per line. */
 const LINE_MAX = 2000;

@@ -4,25 +4,18 @@
  */
 
 import { detectFileType, type UnsupportedFileType } from '#base/files/file-type.ts';
-import { readTextChunks } from '#base/files/text-chunks.ts';
-import { LOG_BYTES_MAX, type FileReadError } from '#base/files/read-error.ts';
-import { detach } from '#analysis/incident/log/fields.ts';
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
+import { detach } from '#analysis/logs/fields.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
 import { parseLogEvent, type LogEvent } from '#analysis/incident/log/log-event.ts';
-import { RecordReader } from '#analysis/incident/log/read-records.ts';
 import {
-  inYear,
-  lacksYear,
-  NO_YEAR,
-  yearOf,
-  type LogTimestamp,
-} from '#analysis/incident/log/time.ts';
-import { utf8, type Bytes } from '#base/bytes.ts';
-
-export interface LogFile {
-  readonly name: string;
-  readonly bytes: Bytes;
-}
+  readChunks,
+  type LogFile,
+  type LogReadError,
+  type ReadingProgress,
+} from '#analysis/logs/log-file.ts';
+import { RecordReader } from '#analysis/logs/reader/read-records.ts';
+import { inYear, lacksYear, NO_YEAR, yearOf, type LogTimestamp } from '#analysis/logs/time.ts';
+import { utf8 } from '#base/bytes.ts';
 
 /**
  * An event parsed from one line. It happened between `from` and `to`, on the writer's own clock.
@@ -51,11 +44,6 @@ export interface FileCount {
   readonly skipped: number;
 }
 
-/** Why a file is not a usable etcd log. `kind` says what it looks like instead. */
-export type LogReadError =
-  | FileReadError
-  | { readonly type: 'no-log'; readonly kind: UnsupportedFileType | undefined };
-
 export type ReadLogsResult =
   | {
       readonly type: 'ok';
@@ -63,12 +51,6 @@ export type ReadLogsResult =
       readonly parts: readonly LogPart[];
     }
   | { readonly type: 'error'; readonly file: string; readonly problem: LogReadError };
-
-/** The current file and how many of its characters have been read. */
-export interface ReadingProgress {
-  readonly file: number;
-  readonly characters: number;
-}
 
 /**
  * A timestamp that jumps back by more than this many milliseconds starts another, concatenated log.
@@ -305,23 +287,6 @@ export class FileObserver {
     for (const record of records.filter(isRelevant).toSorted((a, b) => b.line - a.line))
       turned.take(record);
     return { count, parts: turned.end() };
-  }
-}
-
-/** Passes a file's text to `take` in chunks of whole lines. Returns the error, if any. */
-export function* readChunks(
-  { bytes }: LogFile,
-  file: number,
-  take: (chunk: string) => void,
-): Generator<ReadingProgress, FileReadError | undefined> {
-  const chunks = readTextChunks(bytes, LOG_BYTES_MAX);
-  let [characters, isBlank] = [0, true];
-  for (let next = chunks.next(); ; next = chunks.next()) {
-    if (next.done === true) return next.value ?? (isBlank ? { type: 'empty' } : undefined);
-    isBlank &&= next.value.trim() === '';
-    take(next.value);
-    characters += next.value.length;
-    yield { file, characters };
   }
 }
 

@@ -1,8 +1,8 @@
 /** Runs the incident analysis to completion, for tests. */
 
 import type { Incident } from '#analysis/incident/incident.ts';
-import type { LogFile } from '#analysis/incident/log/read-logs.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
+import type { LogFile } from '#analysis/logs/log-file.ts';
 
 export function analyzeAll(given: readonly LogFile[]): Incident {
   const steps = analyzeIncident(given, 2024);

@@ -4,7 +4,7 @@ import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
 
-import type { LogFile } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile } from '#analysis/logs/log-file.ts';
 import { formatFileReadError, LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import { InputError } from '#node/cli/subcommand.ts';
 

@@ -8,7 +8,7 @@ import { markdownReport } from '#analysis/findings/markdown-report.ts';
 import { CHINESE_LABELS, ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
 import { printable } from '#analysis/findings/report/lines.ts';
 import { reproduceFinding } from '#analysis/findings/reproduce.ts';
-import type { LogReadError } from '#analysis/incident/log/read-logs.ts';
+import type { LogReadError } from '#analysis/logs/log-file.ts';
 import { describeFileType } from '#base/files/file-type.ts';
 import { formatFileReadError } from '#base/files/read-error.ts';
 import {

@@ -5,7 +5,7 @@
 
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 import { formatUncertainties, formatElection } from '#analysis/incident/messages/uncertainties.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { explain } from '#node/cli/incident/explain.ts';
 import { reproducibleScenario, findScenarioFailure } from '#node/cli/incident/scenario.ts';
-import { plainLogs, recordings } from '#node/cli/incident/recorded.ts';
+import { plainLogs, recordings } from '#node/cli/incident/testing/recorded.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { utf8 } from '#base/bytes.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';

@@ -7,10 +7,15 @@ import { describe, expect, it } from 'vitest';
 
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import type { LogFile } from '#analysis/incident/log/read-logs.ts';
-import { LOG_FORMAT_VARIANTS } from '#node/cli/incident/log-format-variants.ts';
-import { pastedLog, plainLogs, recordings, type Recording } from '#node/cli/incident/recorded.ts';
+import { LOG_FORMAT_VARIANTS } from '#node/cli/incident/testing/log-format-variants.ts';
+import {
+  pastedLog,
+  plainLogs,
+  recordings,
+  type Recording,
+} from '#node/cli/incident/testing/recorded.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
+import type { LogFile } from '#analysis/logs/log-file.ts';
 import { utf8 } from '#base/bytes.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 

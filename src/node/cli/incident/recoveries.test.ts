@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 
-import { plainLogs, type Recording } from '#node/cli/incident/recorded.ts';
+import { plainLogs, type Recording } from '#node/cli/incident/testing/recorded.ts';
 import { findScenarioFailure } from '#node/cli/incident/scenario.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import { reproduciblePart, resumed } from '#analysis/incident/parts.ts';

@@ -9,11 +9,11 @@ import { describeFileType } from '#base/files/file-type.ts';
 import { LOG_BYTES_MAX, formatFileReadError } from '#base/files/read-error.ts';
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
-import type { LogFile, LogReadError } from '#analysis/incident/log/read-logs.ts';
 import { partStartTimes, reproduciblePart } from '#analysis/incident/parts.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 import { INCIDENT_MESSAGES } from '#analysis/incident/messages/by-language.ts';
+import type { LogFile, LogReadError } from '#analysis/logs/log-file.ts';
 import {
   defineSubcommand,
   InputError,

@@ -7,7 +7,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 
-import { plainLogs, type Recording, type GroundTruthEvent } from '#node/cli/incident/recorded.ts';
+import {
+  plainLogs,
+  type Recording,
+  type GroundTruthEvent,
+} from '#node/cli/incident/testing/recorded.ts';
 import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
 import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/parts.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';

@@ -3,7 +3,7 @@
 import { diagnose } from '#analysis/diagnose/diagnose.ts';
 import type { DiagnosedFiles, Refusal } from '#analysis/findings/diagnosed-files.ts';
 import type { DiagnosisResult } from '#analysis/findings/diagnosis.ts';
-import type { LogFile } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile } from '#analysis/logs/log-file.ts';
 import { assertDefined } from '#base/assert.ts';
 import { equalBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { detectFileType } from '#base/files/file-type.ts';

@@ -7,7 +7,7 @@ import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-messag
 import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { groupBy } from '#analysis/diagnose/rules/rule.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 
 export interface Entry extends Occurrence {

@@ -36,7 +36,7 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, type Cause } from '#analysis/findings/cause.ts';
-import { goMillis } from '#analysis/incident/log/time.ts';
+import { goMillis } from '#analysis/logs/time.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 
 const NOT_NETWORK: readonly Cause[] = [...MEMBER_FAILURES, 'member-stalled'];

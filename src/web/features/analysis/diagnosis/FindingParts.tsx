@@ -8,7 +8,7 @@ import type {
   Text,
 } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 import { elementAt } from '#base/assert.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { Command } from '#web/features/analysis/diagnosis/Command.tsx';

@@ -2,11 +2,11 @@
 
 import { useState, type JSX } from 'react';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
-import type { LineRef } from '#analysis/incident/log/members.ts';
 import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 import { formatUncertainties, formatElection } from '#analysis/incident/messages/uncertainties.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
+import type { LineRef } from '#analysis/logs/log-file.ts';
 import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 

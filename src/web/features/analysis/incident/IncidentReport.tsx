@@ -5,7 +5,7 @@ import type { Incident } from '#analysis/incident/incident.ts';
 import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
 import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/parts.ts';
 import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
 import {
   IncidentDrawing,

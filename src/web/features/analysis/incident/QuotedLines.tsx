@@ -2,8 +2,8 @@
 
 import type { JSX } from 'react';
 import type { Incident } from '#analysis/incident/incident.ts';
-import type { LineRef } from '#analysis/incident/log/members.ts';
 import { lineKey, type Quotes } from '#analysis/incident/log/quote-lines.ts';
+import type { LineRef } from '#analysis/logs/log-file.ts';
 
 interface QuotedLinesProps {
   readonly lines: readonly LineRef[];

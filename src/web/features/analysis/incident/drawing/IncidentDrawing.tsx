@@ -4,7 +4,7 @@
 
 import type { JSX } from 'react';
 import type { EventKind } from '#analysis/incident/incident.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 import type { englishIncident } from '#analysis/incident/messages/en.ts';
 import { formatShortDuration } from '#web/i18n/measure.ts';
 import {

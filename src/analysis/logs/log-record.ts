@@ -1,4 +1,4 @@
-import type { LogTimestamp } from '#analysis/incident/log/time.ts';
+import type { LogTimestamp } from '#analysis/logs/time.ts';
 
 export type LogFormat =
   | 'zap JSON'

@@ -5,11 +5,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 
-import type { LogFile } from '#analysis/incident/log/read-logs.ts';
+import type { LogFile } from '#analysis/logs/log-file.ts';
 import { utf8 } from '#base/bytes.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
-const FOLDER = new URL('../../../../testdata/real-logs/', import.meta.url);
+const FOLDER = new URL('../../../../../testdata/real-logs/', import.meta.url);
 
 export interface GroundTruthEvent {
   readonly t: string;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { recordsOf } from '#analysis/incident/testing/records-of.ts';
+import { recordsOf } from '#analysis/logs/testing/records-of.ts';
 import { parseLogEvent } from '#analysis/incident/log/log-event.ts';
 import { utf8 } from '#base/bytes.ts';
-import { inYear, NO_YEAR, parseLogTimestamp, formatLogTime } from '#analysis/incident/log/time.ts';
+import { inYear, NO_YEAR, parseLogTimestamp, formatLogTime } from '#analysis/logs/time.ts';
 
 const TIME = '2024-05-06T07:08:09.101112Z';
 const LEADS = '8e9e05c52164694d became leader at term 7';

@@ -1,9 +1,9 @@
 /** Restores one entry per line where a terminal or an editor has added or removed line breaks. */
 
-import { readLine, type ParsedLine } from '#analysis/incident/log/log-line.ts';
-import type { Row } from '#analysis/incident/log/reader/blocks.ts';
-import { ENTRY_START } from '#analysis/incident/log/reader/formats.ts';
-import { isFraming, isStackLine } from '#analysis/incident/log/reader/line-kinds.ts';
+import { readLine, type ParsedLine } from '#analysis/logs/reader/log-line.ts';
+import type { Row } from '#analysis/logs/reader/blocks.ts';
+import { ENTRY_START } from '#analysis/logs/reader/formats.ts';
+import { isFraming, isStackLine } from '#analysis/logs/reader/line-kinds.ts';
 
 export interface ParsedRow extends Row {
   readonly parsed: ParsedLine;

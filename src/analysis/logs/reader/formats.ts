@@ -1,19 +1,15 @@
 /** The formats in which etcd and its neighbors write a log entry. */
 
-import { anyOf } from '#analysis/incident/log/any-of.ts';
+import { anyOf } from '#analysis/logs/reader/any-of.ts';
 import {
   pairsToFields,
   partialField,
   quoteEnd,
   unescaped,
   valueStart,
-} from '#analysis/incident/log/fields.ts';
-import type { LogFormat, LogRecord } from '#analysis/incident/log/log-record.ts';
-import {
-  writerOfCaller,
-  writerOfProgram,
-  type Writer,
-} from '#analysis/incident/log/reader/speakers.ts';
+} from '#analysis/logs/fields.ts';
+import type { LogFormat, LogRecord } from '#analysis/logs/log-record.ts';
+import { writerOfCaller, writerOfProgram, type Writer } from '#analysis/logs/reader/speakers.ts';
 
 export interface Entry {
   readonly format: LogFormat;

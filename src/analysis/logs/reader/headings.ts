@@ -1,6 +1,6 @@
 /** Recognizes the headings and commands that say whose log follows. */
 
-import { PROMPT } from '#analysis/incident/log/reader/line-kinds.ts';
+import { PROMPT } from '#analysis/logs/reader/line-kinds.ts';
 
 const GENERIC_NAME =
   /^(?:etcd|logs?|out(?:put)?|std(?:out|err)|journal|messages|syslog|pasted|\(\d+\)|[-_. ])*$/i;

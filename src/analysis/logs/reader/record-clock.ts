@@ -1,13 +1,13 @@
 /** Puts the times of a file's entries on one scale. */
 
-import type { ParsedLine } from '#analysis/incident/log/log-line.ts';
+import type { ParsedLine } from '#analysis/logs/reader/log-line.ts';
 import {
   inYear,
   lacksYear,
   parseLogTimestamp,
   yearOf,
   type LogTimestamp,
-} from '#analysis/incident/log/time.ts';
+} from '#analysis/logs/time.ts';
 
 /** Time zones differ by multiples of this many milliseconds. */
 const ZONE_STEP = 15 * 60_000;

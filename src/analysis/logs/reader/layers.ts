@@ -1,6 +1,6 @@
 /** The wrappers around log lines. They are removed one at a time, in any combination. */
 
-import { anyOf } from '#analysis/incident/log/any-of.ts';
+import { anyOf } from '#analysis/logs/reader/any-of.ts';
 import {
   COLLECTOR_JSON,
   CSV,
@@ -9,8 +9,8 @@ import {
   JOURNAL_JSON,
   JSON_STRING,
   LOGFMT,
-} from '#analysis/incident/log/reader/envelopes.ts';
-import { prefixLayer, type Layer } from '#analysis/incident/log/reader/layer.ts';
+} from '#analysis/logs/reader/envelopes.ts';
+import { prefixLayer, type Layer } from '#analysis/logs/reader/layer.ts';
 
 const ISO = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?`;
 const CLOCK = String.raw`\d\d:\d\d:\d\d(?:\.\d{1,9})?`;

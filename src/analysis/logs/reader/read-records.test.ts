@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { field } from '#analysis/incident/log/fields.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
-import { recordsOf } from '#analysis/incident/testing/records-of.ts';
+import { field } from '#analysis/logs/fields.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
+import { recordsOf } from '#analysis/logs/testing/records-of.ts';
 
 const TIME = '2024-05-06T07:08:09.101Z';
 const MESSAGE = 'failed to reach the peer URL';

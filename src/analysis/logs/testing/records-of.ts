@@ -1,5 +1,5 @@
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
-import { RecordReader } from '#analysis/incident/log/read-records.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
+import { RecordReader } from '#analysis/logs/reader/read-records.ts';
 
 /** Returns the records of a file that consists of the given chunks, in the order of its lines. */
 export function recordsOf(...chunks: readonly string[]): LogRecord[] {

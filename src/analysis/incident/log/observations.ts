@@ -5,12 +5,7 @@
 
 import type { LogPart, RawObservation, ReadLogsResult } from '#analysis/incident/log/read-logs.ts';
 import type { LogEvent } from '#analysis/incident/log/log-event.ts';
-
-/** A line's location. `file` is its index among the input files, and `line` is 1-based. */
-export interface LineRef {
-  readonly file: number;
-  readonly line: number;
-}
+import type { LineRef } from '#analysis/logs/log-file.ts';
 
 /** An event from a member's log line, with a time between `from` and `to`. */
 export interface LogObservation<T extends LogEvent = LogEvent> {

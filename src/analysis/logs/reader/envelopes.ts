@@ -1,14 +1,8 @@
 /** Wrappers that store a line as a quoted value: JSON, logfmt and CSV. */
 
-import {
-  field,
-  pairsToFields,
-  partialField,
-  quoteEnd,
-  unescaped,
-} from '#analysis/incident/log/fields.ts';
-import type { Layer } from '#analysis/incident/log/reader/layer.ts';
-import { formatLogTime } from '#analysis/incident/log/time.ts';
+import { field, pairsToFields, partialField, quoteEnd, unescaped } from '#analysis/logs/fields.ts';
+import type { Layer } from '#analysis/logs/reader/layer.ts';
+import { formatLogTime } from '#analysis/logs/time.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 
 function firstField(text: string, names: readonly string[]): string | undefined {

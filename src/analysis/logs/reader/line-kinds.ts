@@ -1,6 +1,6 @@
 /** Recognizes the lines around log entries: stack traces, prompts and the framing of tools. */
 
-import { anyOf } from '#analysis/incident/log/any-of.ts';
+import { anyOf } from '#analysis/logs/reader/any-of.ts';
 
 /** A shell prompt, such as `$ `, `root@a:~# ` or `[me@a ~]$ `. */
 export const PROMPT =

@@ -1,7 +1,7 @@
 /** Decides which program wrote a line. */
 
-import { detach } from '#analysis/incident/log/fields.ts';
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
+import { detach } from '#analysis/logs/fields.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
 
 /** `unknown` lines are treated as etcd's, so that a message without decoration is still found. */
 export type Writer = LogRecord['speaker'] | 'unknown';

@@ -1,7 +1,7 @@
 /** Attaches the lines of a stack trace to the fatal entries that precede them. */
 
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
-import { writerOfStack } from '#analysis/incident/log/reader/speakers.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
+import { writerOfStack } from '#analysis/logs/reader/speakers.ts';
 
 const STACK_LINES_MAX = 200;
 /** A crash is announced by at most a log entry, a fault address and a panic or two. */

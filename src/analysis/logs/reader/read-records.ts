@@ -1,21 +1,21 @@
 /** Turns the text of a log file into records, for both the diagnosis and the incident analysis. */
 
-import { detach, partialField } from '#analysis/incident/log/fields.ts';
-import type { LogRecord } from '#analysis/incident/log/log-record.ts';
-import { BLOCK_LINES_MAX, joinBlocks, startsBlock } from '#analysis/incident/log/reader/blocks.ts';
-import { sourceBelow } from '#analysis/incident/log/reader/headings.ts';
-import { removeNoise } from '#analysis/incident/log/reader/layers.ts';
+import { detach, partialField } from '#analysis/logs/fields.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
+import { BLOCK_LINES_MAX, joinBlocks, startsBlock } from '#analysis/logs/reader/blocks.ts';
+import { sourceBelow } from '#analysis/logs/reader/headings.ts';
+import { removeNoise } from '#analysis/logs/reader/layers.ts';
 import {
   joinWrapped,
   parseRow,
   splitEntries,
   type ParsedRow,
-} from '#analysis/incident/log/reader/line-breaks.ts';
-import { isFraming, isStackLine } from '#analysis/incident/log/reader/line-kinds.ts';
-import { RecordClock } from '#analysis/incident/log/reader/record-clock.ts';
-import type { Writer } from '#analysis/incident/log/reader/speakers.ts';
-import { StackCollector } from '#analysis/incident/log/reader/stacks.ts';
-import { readLine } from '#analysis/incident/log/log-line.ts';
+} from '#analysis/logs/reader/line-breaks.ts';
+import { isFraming, isStackLine } from '#analysis/logs/reader/line-kinds.ts';
+import { RecordClock } from '#analysis/logs/reader/record-clock.ts';
+import type { Writer } from '#analysis/logs/reader/speakers.ts';
+import { StackCollector } from '#analysis/logs/reader/stacks.ts';
+import { readLine } from '#analysis/logs/reader/log-line.ts';
 
 /** Characters that are parsed together. Small batches are cheaper for the garbage collector. */
 const BATCH = 64 * 1024;

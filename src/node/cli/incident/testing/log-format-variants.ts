@@ -3,8 +3,8 @@
  * collectors and grep output.
  */
 
-import { plainLogs, type Recording } from '#node/cli/incident/recorded.ts';
-import type { LogFile } from '#analysis/incident/log/read-logs.ts';
+import { plainLogs, type Recording } from '#node/cli/incident/testing/recorded.ts';
+import type { LogFile } from '#analysis/logs/log-file.ts';
 import { utf8 } from '#base/bytes.ts';
 
 interface TimedLine {

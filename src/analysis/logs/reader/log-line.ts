@@ -6,15 +6,10 @@ import {
   readZapJson,
   textEntry,
   type Entry,
-} from '#analysis/incident/log/reader/formats.ts';
-import type { Layer, Peeled } from '#analysis/incident/log/reader/layer.ts';
-import {
-  ANY_LAYER,
-  INNER_LAYERS,
-  LAYERS,
-  removeNoise,
-} from '#analysis/incident/log/reader/layers.ts';
-import { writerOfProgram } from '#analysis/incident/log/reader/speakers.ts';
+} from '#analysis/logs/reader/formats.ts';
+import type { Layer, Peeled } from '#analysis/logs/reader/layer.ts';
+import { ANY_LAYER, INNER_LAYERS, LAYERS, removeNoise } from '#analysis/logs/reader/layers.ts';
+import { writerOfProgram } from '#analysis/logs/reader/speakers.ts';
 
 export interface ParsedLine extends Readonly<Peeled> {
   readonly entry: Entry;
