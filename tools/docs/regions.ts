@@ -6,7 +6,7 @@ import { TUTORIAL_SECTIONS } from '#node/tutorials/examples.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { PLAY_HELP } from '#sim/commands/play-help.ts';
 import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { commandLabel, COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
 
 import type { Regions } from './pages.ts';

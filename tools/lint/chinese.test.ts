@@ -9,11 +9,9 @@ const under = (folder: string, name: RegExp): readonly string[] =>
     .map((path) => `${folder}/${path}`);
 
 const CATALOGS = [
-  ...under('src/web/i18n/zh-CN', /\.ts$/),
+  ...under('src/i18n/zh-CN', /\.ts$/),
   ...under('src/analysis/findings/advice/zh-CN', /\.ts$/),
-  ...under('src/analysis/build-raft/explain/zh-CN', /\.ts$/),
   'src/analysis/findings/report/labels.ts',
-  'src/analysis/incident/messages/zh.ts',
   'src/node/cli/check-raft/labels.ts',
 ];
 const LESSONS = under('content', /\.(?:play|txt)$/);

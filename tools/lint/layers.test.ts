@@ -47,7 +47,9 @@ const IMPORTS = new Map(
 /** The groups that each group may import, according to the table in the architecture guide. */
 const GROUPS = new Map(
   [
-    ...read('docs/internals/architecture.md').matchAll(/^\| `([a-z]+)` \| [^|]+ \| ([^|]+) \|$/gm),
+    ...read('docs/internals/architecture.md').matchAll(
+      /^\| `([a-z\d]+)` \| [^|]+ \| ([^|]+) \|$/gm,
+    ),
   ].map(([, group = '', imports = '']) => [
     group,
     imports === 'nothing' ? [] : imports.split(', '),
@@ -92,7 +94,7 @@ describe('imports', () => {
         .filter((path) => /\.(?:tsx?|mjs)$/.test(path))
         .map((path) => [path, everyImportOf(path)]),
     );
-    expect(graph.get('src/web/i18n/locales.ts')).toContain('src/web/i18n/zh-CN/translation.ts');
+    expect(graph.get('src/i18n/locales.ts')).toContain('src/i18n/zh-CN/translation.ts');
     expect(graph.get('e2e/engines/firefox.ts')).toContain('e2e/engines/open-browser.ts');
     expect(findCycle(graph)).toBeUndefined();
   });
@@ -153,10 +155,11 @@ describe('modules', () => {
 
   it('keep the engine out of the UI, and the store out of drawings', () => {
     const allowed =
-      /^(?:base(?:\/files)?|protocol|analysis\/(?:build-raft\/explain|findings|incident|logs|reachability)|web\/.*)$/;
+      /^(?:base(?:\/files)?|protocol|i18n|analysis\/(?:build-raft\/explain|findings|incident|logs|reachability)|web\/.*)$/;
     const ui = [
       ...MODULES.filter((name) => name.startsWith('web/') && name !== 'web/app'),
       'protocol',
+      'i18n',
       'analysis/build-raft/explain',
       'analysis/findings',
       'analysis/incident',
@@ -170,7 +173,7 @@ describe('modules', () => {
       'drawings',
     );
     const isStateful = (path: string): boolean =>
-      path.startsWith('web/') && !/\/(?:drawing|i18n)\//.test(path);
+      path.startsWith('web/') && !path.includes('/drawing/');
     expect(drawings.filter(([, imports]) => imports.some(isStateful))).toEqual([]);
   });
 });

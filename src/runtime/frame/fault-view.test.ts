@@ -4,7 +4,7 @@ import { FeedBuilder } from '#runtime/feed/feed.ts';
 import { actorNamesOf } from '#runtime/frame/build.ts';
 import { memberFaults } from '#runtime/frame/fault-view.ts';
 import { runScenarioLines } from '#sim/testing/play-lines.ts';
-import { englishFact } from '#web/i18n/en/cluster/facts.ts';
+import { englishFact } from '#i18n/en/cluster/facts.ts';
 
 const RUN = runScenarioLines(
   'play new --nodes 3 --seed 8',

@@ -9,8 +9,8 @@ import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK } from '#web/app/sync-document.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { showPlayground } from '#web/app/show-playground.tsx';
-import { languageFor } from '#web/i18n/registry/language.ts';
-import { messagesFor } from '#web/i18n/registry/translations.ts';
+import { languageFor } from '#i18n/registry/language.ts';
+import { messagesFor } from '#i18n/registry/translations.ts';
 import { whenLanguageReady } from '#web/app/when-language-ready.ts';
 
 /**

@@ -1,10 +1,6 @@
 import type { Playground } from '#web/store/playground.ts';
-import { DEFAULT_LOCALE, localeOf } from '#web/i18n/registry/language.ts';
-import {
-  isLanguageReady,
-  loadedTranslations,
-  loadLanguage,
-} from '#web/i18n/registry/translations.ts';
+import { DEFAULT_LOCALE, localeOf } from '#i18n/registry/language.ts';
+import { isLanguageReady, loadedTranslations, loadLanguage } from '#i18n/registry/translations.ts';
 
 export const PREFERS_DARK = window.matchMedia('(prefers-color-scheme: dark)');
 

@@ -23,7 +23,7 @@ import { initialPlaygroundState, type PlaygroundState } from '#web/store/state.t
 import { withClick } from '#web/store/terminal/terminal-tabs.ts';
 import { PAGE_TERMINAL } from '#web/store/updates.ts';
 import { createVirtualClock, type VirtualClock } from '#web/store/virtual-clock.ts';
-import { languageFor } from '#web/i18n/registry/language.ts';
+import { languageFor } from '#i18n/registry/language.ts';
 
 export interface Playground {
   readonly store: StoreApi<PlaygroundState>;

@@ -3,7 +3,7 @@
 import type { MemberView } from '#protocol/frame.ts';
 import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
 import { partitionLine } from '#web/store/command-lines.ts';
-import { isDown } from '#web/i18n/member-status.ts';
+import { isDown } from '#i18n/member-status.ts';
 
 export const PARTITION_PRESETS = ['isolate-leader', 'isolate-follower', 'split'] as const;
 export const FAULT_PRESETS = [

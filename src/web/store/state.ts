@@ -28,7 +28,7 @@ import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import { INITIAL_GAME, type TakeoverGame } from '#web/store/takeover-game.ts';
 import type { RecordedOutput } from '#web/store/terminal/recorded-output.ts';
 import { INITIAL_TABS, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
-import type { Language } from '#web/i18n/locales.ts';
+import type { Language } from '#i18n/locales.ts';
 import type { Panel, SidePanel } from '#web/store/navigation/panel.ts';
 import { PLAYGROUND_ROUTE, type Route } from '#web/store/navigation/route.ts';
 

@@ -17,7 +17,7 @@ import {
   update,
   PATIENCE,
 } from '#web/store/testing/test-playground.ts';
-import { languageFor } from '#web/i18n/registry/language.ts';
+import { languageFor } from '#i18n/registry/language.ts';
 
 describe('a shared run', () => {
   it('is marked as shared until the user returns to the stored cluster', () => {

@@ -2,7 +2,7 @@
 
 import { ENGLISH_EXPLANATIONS } from '#analysis/build-raft/explain/en/catalog.ts';
 import type { TimerDrift } from '#analysis/build-raft/explain/timer-drift.ts';
-import { CHINESE_EXPLANATIONS } from '#analysis/build-raft/explain/zh-CN/catalog.ts';
+import { CHINESE_EXPLANATIONS } from '#i18n/zh-CN/explanations.ts';
 
 const ENGLISH = {
   explanations: ENGLISH_EXPLANATIONS,

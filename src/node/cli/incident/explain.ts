@@ -6,8 +6,8 @@
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
-import { formatUncertainties, formatElection } from '#analysis/incident/messages/uncertainties.ts';
-import type { englishIncident } from '#analysis/incident/messages/en.ts';
+import { formatUncertainties, formatElection } from '#i18n/incident-uncertainties.ts';
+import type { englishIncident } from '#i18n/en/incident.ts';
 
 type IncidentMessages = typeof englishIncident;
 

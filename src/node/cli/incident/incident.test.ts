@@ -6,8 +6,8 @@ import { reproducibleScenario, findScenarioFailure } from '#node/cli/incident/sc
 import { plainLogs, recordings } from '#node/cli/incident/testing/recorded.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { utf8 } from '#base/bytes.ts';
-import { chineseIncident } from '#analysis/incident/messages/zh.ts';
-import { englishIncident } from '#analysis/incident/messages/en.ts';
+import { chineseIncident } from '#i18n/zh-CN/incident.ts';
+import { englishIncident } from '#i18n/en/incident.ts';
 
 const line = (second: number, message: string, fields: object = {}): string =>
   `${JSON.stringify({ level: 'info', ts: `2024-05-06T07:08:${String(second).padStart(2, '0')}.000Z`, caller: 'etcdserver/raft.go:1', msg: message, ...fields })}\n`;

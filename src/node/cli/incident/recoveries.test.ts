@@ -12,7 +12,7 @@ import type { Incident } from '#analysis/incident/incident.ts';
 import { reproduciblePart, resumed } from '#analysis/incident/parts.ts';
 import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
-import { englishIncident } from '#analysis/incident/messages/en.ts';
+import { englishIncident } from '#i18n/en/incident.ts';
 
 function loadIncident(name: string): Incident {
   const text = gunzipSync(

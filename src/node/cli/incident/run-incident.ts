@@ -12,7 +12,7 @@ import type { Incident } from '#analysis/incident/incident.ts';
 import { partStartTimes, reproduciblePart } from '#analysis/incident/parts.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
-import { INCIDENT_MESSAGES } from '#analysis/incident/messages/by-language.ts';
+import { INCIDENT_MESSAGES } from '#node/cli/incident/by-language.ts';
 import type { LogFile, LogReadError } from '#analysis/logs/log-file.ts';
 import {
   defineSubcommand,

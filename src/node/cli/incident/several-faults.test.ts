@@ -15,7 +15,7 @@ import {
 import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
 import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/parts.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
-import { englishIncident } from '#analysis/incident/messages/en.ts';
+import { englishIncident } from '#i18n/en/incident.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
 const FOLDER = new URL('../../../../testdata/incidents/faults/', import.meta.url);

@@ -1,7 +1,7 @@
 /** Shows all sample drawings side by side. Available at `?gallery` on the dev server. */
 
 import type { JSX } from 'react';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { SAMPLE_DRAWINGS } from '#web/app/gallery/drawings.tsx';
 import '#web/features/analysis/incident/incident.css';
 

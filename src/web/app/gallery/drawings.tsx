@@ -8,14 +8,14 @@ import type { BookmarkView, BranchView } from '#protocol/controller.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
-import { englishIncident } from '#analysis/incident/messages/en.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import { englishIncident } from '#i18n/en/incident.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { IncidentDrawing } from '#web/features/analysis/incident/drawing/IncidentDrawing.tsx';
 import { incidentScene } from '#web/features/analysis/incident/drawing/incident-scene.ts';
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
 import { logScene } from '#web/features/log/drawing/log-scene.ts';
 import { MemberLabel } from '#web/features/cluster/drawing/MemberLabel.tsx';
-import { isDown, memberRole } from '#web/i18n/member-status.ts';
+import { isDown, memberRole } from '#i18n/member-status.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import {
   BundleDrawing,

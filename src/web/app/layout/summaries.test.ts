@@ -8,9 +8,9 @@ import { tableFaults } from '#web/features/cluster/table-faults.ts';
 import { logStatus } from '#web/features/log/log-agreement.ts';
 import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
-import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
-import { english } from '#web/i18n/en/messages.ts';
-import { toPlainText } from '#web/i18n/rich-text.ts';
+import { summarizeCluster } from '#i18n/cluster-summary.ts';
+import { english } from '#i18n/en/page.ts';
+import { toPlainText } from '#i18n/rich-text.ts';
 
 const START = `play timeout etcd-1
 play until "leader = etcd-1 and commit >= 8 on all" --within 10s`;

@@ -1,4 +1,4 @@
-import { englishWorkbench, type WorkbenchMessages } from '#web/i18n/en/build-raft/workbench.ts';
+import { englishWorkbench, type WorkbenchMessages } from '#i18n/en/workbench.ts';
 import { useTranslation } from '#web/shared/hooks/playground-context.ts';
 import { useLazyMessages } from '#web/features/build-raft/use-lazy-messages.ts';
 

@@ -2,7 +2,7 @@
 
 import { useMemo, type JSX } from 'react';
 import { COPIED_KEYS_MAX, type KeyCopies, type KeyCopy } from '#protocol/data/key-copies.ts';
-import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
+import { summarizeCluster } from '#i18n/cluster-summary.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { keyCopiesQuery, keyCopiesVersion } from '#web/features/client/key-table-query.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Headline } from '#protocol/frame.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { quorumAdvice } from '#web/features/client/quorum-advice.ts';
 
 const LOST: Headline = { type: 'no-leader', electing: [], quorumPossible: false, rescue: [] };

@@ -1,7 +1,7 @@
 /** Tells the user how to restore a lost quorum. */
 
 import type { Headline } from '#protocol/frame.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 
 /** Returns undefined while a quorum is possible. */
 export function quorumAdvice(headline: Headline, messages: LocaleMessages): string | undefined {

@@ -1,6 +1,6 @@
 /** Interprets the output of a finished etcdctl command. */
 
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { RequestState } from '#web/store/state.ts';
 import { linesOf, type TerminalLineKind } from '#web/store/terminal/terminal-history.ts';
 

@@ -3,7 +3,7 @@
 import { memo, useRef, useState, type JSX, type PointerEvent } from 'react';
 import type { Selection } from '#protocol/selection.ts';
 import { linkLine } from '#web/store/command-lines.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import type { LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';

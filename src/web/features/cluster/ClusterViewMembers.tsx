@@ -13,7 +13,7 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
-import { isDown, memberLabel, memberRole, memberWarnings } from '#web/i18n/member-status.ts';
+import { isDown, memberLabel, memberRole, memberWarnings } from '#i18n/member-status.ts';
 
 /** The only part of a member that renders on every animation frame, because its timer moves. */
 function LiveDisc({

@@ -5,8 +5,8 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import type { PlaygroundState } from '#web/store/state.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { formatTime } from '#web/i18n/measure.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
+import { formatTime } from '#i18n/measure.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import {

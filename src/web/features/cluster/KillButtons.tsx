@@ -3,7 +3,7 @@
 import { memo, type JSX } from 'react';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import { isDown } from '#web/i18n/member-status.ts';
+import { isDown } from '#i18n/member-status.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
 

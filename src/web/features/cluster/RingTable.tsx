@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import type { MenuTarget } from '#web/store/state.ts';
-import { formatTime } from '#web/i18n/measure.ts';
+import { formatTime } from '#i18n/measure.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import {
   useActions,
@@ -12,7 +12,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
-import { memberStatus } from '#web/i18n/member-status.ts';
+import { memberStatus } from '#i18n/member-status.ts';
 import { tableFaults } from '#web/features/cluster/table-faults.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 

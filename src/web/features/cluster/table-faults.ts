@@ -1,7 +1,7 @@
 import type { Frame, MemberView } from '#protocol/frame.ts';
-import { summarizeCluster } from '#web/i18n/cluster-summary.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { formatMemberFaults } from '#web/i18n/member-status.ts';
+import { summarizeCluster } from '#i18n/cluster-summary.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
+import { formatMemberFaults } from '#i18n/member-status.ts';
 
 /** Lists a member's faults for the table, including those that the drawing shows on its links. */
 export function tableFaults(member: MemberView, frame: Frame, messages: LocaleMessages): string {

@@ -3,7 +3,7 @@
 import { createContext, use, type JSX } from 'react';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { useAppState, useTranslation } from '#web/shared/hooks/playground-context.ts';
-import { localizeLessonText, type LocalizedText } from '#web/i18n/registry/lesson-text.ts';
+import { localizeLessonText, type LocalizedText } from '#i18n/registry/lesson-text.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { parseMarkup, type TextSpan } from '#web/features/course/markup.ts';
 

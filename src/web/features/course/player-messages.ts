@@ -1,4 +1,4 @@
-import { englishPlayer } from '#web/i18n/en/learning/player.ts';
+import { englishPlayer } from '#i18n/en/player.ts';
 import { useNamespace } from '#web/shared/hooks/playground-context.ts';
 
 export const usePlayerMessages = (): typeof englishPlayer => useNamespace('player', englishPlayer);

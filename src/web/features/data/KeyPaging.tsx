@@ -9,7 +9,7 @@ import { showBytes } from '#protocol/data/byte-text.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
 import type { KeyPage } from '#protocol/data/key-pages.ts';
 import { foldersOf, isOpenEnd } from '#protocol/data/key-range.ts';
-import type { DataMessages } from '#web/i18n/en/cluster/data.ts';
+import type { DataMessages } from '#i18n/en/data.ts';
 import { Pager } from '#web/features/data/parts/Pager.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import { useDataMessages } from '#web/features/data/parts/use-data.ts';

@@ -3,7 +3,7 @@
 import '#web/features/docs/docs.css';
 import type { JSX } from 'react';
 import { groups } from 'virtual:docs';
-import { englishDocs } from '#web/i18n/en/page/docs.ts';
+import { englishDocs } from '#i18n/en/docs.ts';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { useAppState, useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';

@@ -1,6 +1,6 @@
 import { useState, type JSX } from 'react';
 import { groups } from 'virtual:docs';
-import { englishDocs } from '#web/i18n/en/page/docs.ts';
+import { englishDocs } from '#i18n/en/docs.ts';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useNamespace } from '#web/shared/hooks/playground-context.ts';
 

@@ -6,7 +6,7 @@ import { issueNumberOf } from '#protocol/known-issues.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { ClusterThumbnail } from '#web/features/examples/drawing/ClusterThumbnail.tsx';
-import { englishExamples } from '#web/i18n/en/learning/examples.ts';
+import { englishExamples } from '#i18n/en/examples.ts';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 import {
   useActions,

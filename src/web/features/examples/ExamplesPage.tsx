@@ -9,7 +9,7 @@ import {
 } from '#protocol/examples.ts';
 import catalog from '#web/features/examples/catalog.json' with { type: 'json' };
 import { ExampleCard } from '#web/features/examples/ExampleCard.tsx';
-import { englishExamples } from '#web/i18n/en/learning/examples.ts';
+import { englishExamples } from '#i18n/en/examples.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useAppState, useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';

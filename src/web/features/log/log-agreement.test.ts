@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { SafetyView } from '#protocol/safety.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { canCompareLogs, logStatus } from '#web/features/log/log-agreement.ts';
 
 /** Returns members whose logs have the given terms, one digit per entry. */

@@ -2,7 +2,7 @@
 
 import type { MemberView } from '#protocol/frame.ts';
 import type { SafetyView } from '#protocol/safety.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 
 /** Returns whether some leader does not replicate to every other member. */
 const hasOutsiders = (members: readonly MemberView[]): boolean =>

@@ -12,7 +12,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
-import { formatMemberFaults, memberStatus } from '#web/i18n/member-status.ts';
+import { formatMemberFaults, memberStatus } from '#i18n/member-status.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
 const CARD = { width: 256, gap: 30 } as const;

@@ -5,8 +5,8 @@
 
 import { useState, type JSX, type ReactNode } from 'react';
 import type { LogLevelName, MemberInspection } from '#protocol/explain/member-inspection.ts';
-import { formatTime } from '#web/i18n/measure.ts';
-import { formatBinaryBytes } from '#web/i18n/en/cluster/inspect.ts';
+import { formatTime } from '#i18n/measure.ts';
+import { formatBinaryBytes } from '#i18n/en/inspect.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';

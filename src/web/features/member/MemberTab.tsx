@@ -3,13 +3,13 @@
 import type { JSX } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { MemberInspector } from '#web/features/member/MemberInspector.tsx';
 import { MemberActions } from '#web/features/member/MemberCard.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { memberStatus } from '#web/i18n/member-status.ts';
+import { memberStatus } from '#i18n/member-status.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 

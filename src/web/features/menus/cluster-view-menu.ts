@@ -3,7 +3,7 @@
 import type { Frame } from '#protocol/frame.ts';
 import { isVoter } from '#protocol/member-roles.ts';
 import { FAULT_PRESETS, PARTITION_PRESETS, presetLines, type Preset } from '#web/store/presets.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
 import {
   commandMenuItem,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { keyEntries, keyOfLabel } from '#web/features/menus/data-menu.ts';
 
 it.each([

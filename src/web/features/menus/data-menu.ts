@@ -4,7 +4,7 @@ import { endpointOf } from '#base/text/member-urls.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { Selection } from '#protocol/selection.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import {
   shellMenuItem,
   whyMenuItem,

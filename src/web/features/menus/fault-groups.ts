@@ -3,7 +3,7 @@
 import type { FaultMenuEntry, FaultSubmenu } from '#base/fault-menu-entry.ts';
 import { FAULT_MENU } from '#protocol/fault-menu.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { isOffered, shortcutOf } from '#web/shared/commands/member-verbs.ts';
 import { shellMenuItem, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { frame } from '#web/store/testing/test-playground.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { memberGroups, partGroups } from '#web/features/menus/member-menu.ts';
 
 const member: MemberView = { ...DEFAULT_MEMBER_VIEW, name: 'etcd-1' };

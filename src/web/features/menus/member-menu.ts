@@ -4,7 +4,7 @@ import type { FaultSubmenu } from '#base/fault-menu-entry.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { faultGroups } from '#web/features/menus/fault-groups.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import {
   submenuItem,
   shellMenuItem,

@@ -5,7 +5,7 @@
 
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { MenuTarget } from '#web/store/state.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { entryGroups, keyEntries } from '#web/features/menus/data-menu.ts';
 import { memberGroups, partGroups } from '#web/features/menus/member-menu.ts';

@@ -2,7 +2,7 @@
 
 import type { Frame, MessageView } from '#protocol/frame.ts';
 import { linkLine } from '#web/store/command-lines.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import {
   commandMenuItem,

@@ -7,7 +7,7 @@ import { escapeRegExp } from '#base/text/escape-regexp.ts';
 import { linkLine } from '#web/store/command-lines.ts';
 import { STEP_CHOICES, type StepChoice } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { menuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
 import {

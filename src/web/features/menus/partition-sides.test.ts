@@ -4,7 +4,7 @@ import type { Frame, MemberView } from '#protocol/frame.ts';
 import { PARTITION_PRESETS, presetLines } from '#web/store/presets.ts';
 import { keepsQuorum, sidesOf } from '#web/features/menus/partition-sides.ts';
 import { partitionGroups } from '#web/features/menus/cluster-view-menu.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 
 const cluster = (...changes: readonly Partial<MemberView>[]): readonly MemberView[] =>
   changes.map((change, at) => ({ ...DEFAULT_MEMBER_VIEW, name: `etcd-${at + 1}`, ...change }));

@@ -2,7 +2,7 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
-import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import '#web/features/remote/remote.css';
 

@@ -4,7 +4,7 @@
  */
 
 import { useState, type JSX } from 'react';
-import { englishRemote, type RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import { englishRemote, type RemoteMessages } from '#i18n/en/remote.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';

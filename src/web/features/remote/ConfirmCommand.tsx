@@ -1,7 +1,7 @@
 /** Asks the user to confirm the equivalent command before a click changes a remote cluster. */
 
 import { useEffect, useRef, useSyncExternalStore, type JSX } from 'react';
-import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import type { RemoteMessages } from '#i18n/en/remote.ts';
 
 /** Commands awaiting user confirmation. */
 export interface PendingConfirmations {

@@ -4,7 +4,7 @@ import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
 import type { CopyResponse, CopyQuery } from '#protocol/remote.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
-import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { useDataMember } from '#web/features/data/parts/use-data.ts';

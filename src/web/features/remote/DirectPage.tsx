@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
-import { englishRemote } from '#web/i18n/en/page/remote.ts';
+import { englishRemote } from '#i18n/en/remote.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
 import { useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';

@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useRef, useState, type JSX } from 'react';
 import type { RemoteClusterView } from '#protocol/remote.ts';
 import type { DataSource } from '#protocol/data/data.ts';
-import { englishRemote } from '#web/i18n/en/page/remote.ts';
+import { englishRemote } from '#i18n/en/remote.ts';
 import { ConfirmCommand, type PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
 import { CopyForm, type CopyActions } from '#web/features/remote/CopyForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';

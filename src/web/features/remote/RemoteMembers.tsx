@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import type { RemoteClusterView, RemoteMemberView } from '#protocol/remote.ts';
-import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { missingQuorum, memberDisplayName, stateOf } from '#web/features/remote/remote-frame.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';

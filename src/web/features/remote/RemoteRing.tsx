@@ -5,7 +5,7 @@ import type { RemoteClusterView } from '#protocol/remote.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { ringAngle, ringPoint } from '#web/features/cluster/drawing/ring-layout.ts';
 import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { memberDisplayName, remoteMemberView, stateOf } from '#web/features/remote/remote-frame.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 

@@ -1,7 +1,7 @@
 /** Slider over a remote cluster's recorded samples, with a list of the changes between them. */
 
 import type { JSX } from 'react';
-import type { RemoteMessages } from '#web/i18n/en/page/remote.ts';
+import type { RemoteMessages } from '#i18n/en/remote.ts';
 import type { ClusterChange, SampleHistory } from '#web/features/remote/sample-history.ts';
 
 /** A longer interval between two samples is reported as a gap. */

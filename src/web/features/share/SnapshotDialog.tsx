@@ -4,7 +4,7 @@
 
 import { useState, type JSX } from 'react';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX, SNAPSHOT_BYTES_MAX } from '#protocol/data/snapshot.ts';
-import { englishSnapshot } from '#web/i18n/en/page/snapshot.ts';
+import { englishSnapshot } from '#i18n/en/snapshot.ts';
 import type { SnapshotState } from '#web/store/state.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';

@@ -3,7 +3,7 @@
 import { createRoot } from 'react-dom/client';
 import { flushSync } from 'react-dom';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 

@@ -1,6 +1,6 @@
 /** Returns the takeover messages, which load with the panel instead of the page. */
 
-import { englishTakeover, type TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
+import { englishTakeover, type TakeoverMessages } from '#i18n/en/takeover.ts';
 import { useNamespace } from '#web/shared/hooks/playground-context.ts';
 
 export function useTakeoverMessages(): TakeoverMessages {

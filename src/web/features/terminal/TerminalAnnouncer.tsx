@@ -7,7 +7,7 @@ import { useEffect, useRef, useState, type JSX } from 'react';
 import type { TerminalLine, TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 
 /** Wall-clock interval between announcements, in ms. */
 const PAUSE = 1_500;

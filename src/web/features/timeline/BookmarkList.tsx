@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import type { BookmarkView } from '#protocol/controller.ts';
-import { formatTime } from '#web/i18n/measure.ts';
+import { formatTime } from '#i18n/measure.ts';
 import { NameField } from '#web/features/timeline/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 

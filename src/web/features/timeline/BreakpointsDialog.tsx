@@ -2,7 +2,7 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import type { BreakpointView } from '#protocol/breakpoint.ts';
-import { formatTime } from '#web/i18n/measure.ts';
+import { formatTime } from '#i18n/measure.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';

@@ -1,4 +1,4 @@
-import { englishCompare } from '#web/i18n/en/page/compare.ts';
+import { englishCompare } from '#i18n/en/compare.ts';
 import { useNamespace } from '#web/shared/hooks/playground-context.ts';
 
 export const useCompareMessages = (): typeof englishCompare =>

@@ -11,8 +11,8 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
-import { LANGUAGE_NAMES } from '#web/i18n/locales.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import { LANGUAGE_NAMES } from '#i18n/locales.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { togglePanel } from '#web/shared/commands/panels.ts';
 import { isPanelOpen, layoutOf, layoutOptionsOf } from '#web/store/navigation/layout.ts';
@@ -20,8 +20,8 @@ import type { Panel } from '#web/store/navigation/panel.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
-import { nextLocale } from '#web/i18n/registry/language.ts';
-import { messagesFor } from '#web/i18n/registry/translations.ts';
+import { nextLocale } from '#i18n/registry/language.ts';
+import { messagesFor } from '#i18n/registry/translations.ts';
 
 export type PageCommand = keyof LocaleMessages['controls']['commands'] | 'language';
 

@@ -4,7 +4,7 @@
 
 import { Component, Suspense, type JSX, type ReactNode } from 'react';
 import { isLoadFailure } from '#web/store/load-failure.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface FailureProps {

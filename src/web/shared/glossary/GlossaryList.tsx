@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { GLOSSARY_IDS } from '#web/i18n/glossary.ts';
+import { GLOSSARY_IDS } from '#i18n/glossary.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Lists all glossary terms and their definitions. */

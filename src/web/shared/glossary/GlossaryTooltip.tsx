@@ -5,7 +5,7 @@
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import { GLOSSARY_IDS } from '#web/i18n/glossary.ts';
+import { GLOSSARY_IDS } from '#i18n/glossary.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { glossaryParts, type GlossaryId } from '#web/i18n/glossary.ts';
+import { glossaryParts, type GlossaryId } from '#i18n/glossary.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
-import type { RichText } from '#web/i18n/rich-text.ts';
+import type { RichText } from '#i18n/rich-text.ts';
 
 /** Renders rich text with its emphasis. */
 export function RichTextView({ phrase }: { readonly phrase: RichText }): JSX.Element {

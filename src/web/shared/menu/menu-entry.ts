@@ -3,7 +3,7 @@
 import type { Selection } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { MenuTarget } from '#web/store/state.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import {
   commandLabel,
   COMMANDS,

@@ -1,5 +1,5 @@
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { isUser } from '#web/i18n/user.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
+import { isUser } from '#i18n/user.ts';
 
 /** Returns a client's display name for use in a sentence. */
 export const clientName = (name: string, messages: LocaleMessages): string =>

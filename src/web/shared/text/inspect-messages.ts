@@ -1,6 +1,6 @@
 /** Returns the inspector messages, which load with the inspectors instead of the page. */
 
-import { englishInspect, type InspectMessages } from '#web/i18n/en/cluster/inspect.ts';
+import { englishInspect, type InspectMessages } from '#i18n/en/inspect.ts';
 import { useNamespace } from '#web/shared/hooks/playground-context.ts';
 
 export function useInspectMessages(): InspectMessages {

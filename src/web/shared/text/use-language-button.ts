@@ -1,4 +1,4 @@
-import { nextLocale, type Locale } from '#web/i18n/registry/language.ts';
+import { nextLocale, type Locale } from '#i18n/registry/language.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Returns the locale that the language button switches to, and the button's accessible name. */

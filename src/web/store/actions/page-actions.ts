@@ -15,7 +15,7 @@ import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions
 import { toolOf } from '#web/store/navigation/analyze-route.ts';
 import { viewOf } from '#web/store/navigation/shared-view.ts';
 import { INITIAL_TABS } from '#web/store/terminal/terminal-tabs.ts';
-import type { Language } from '#web/i18n/locales.ts';
+import type { Language } from '#i18n/locales.ts';
 
 /** Progress files are small, and decoding a large file would block the page. */
 const PROGRESS_BYTES_MAX = 1024 * 1024;

@@ -1,8 +1,8 @@
 /** User preferences, stored in localStorage and validated on read. */
 
 import { fieldsOf } from '#base/serializable.ts';
-import { supportedLanguages } from '#web/i18n/registry/language.ts';
-import type { Language } from '#web/i18n/locales.ts';
+import { supportedLanguages } from '#i18n/registry/language.ts';
+import type { Language } from '#i18n/locales.ts';
 
 export type Theme = 'light' | 'dark';
 export type SidePanelTab = 'why' | 'member' | 'data' | 'safety';

@@ -1,8 +1,8 @@
 /** The status sentence: the leader, its term, and anything that is wrong. */
 
 import type { JSX } from 'react';
-import { toPlainText, type RichText } from '#web/i18n/rich-text.ts';
-import { summarizeCluster, type ClusterSummary } from '#web/i18n/cluster-summary.ts';
+import { toPlainText, type RichText } from '#i18n/rich-text.ts';
+import { summarizeCluster, type ClusterSummary } from '#i18n/cluster-summary.ts';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';

@@ -1,7 +1,7 @@
 /** Screen reader users hear each event once, regardless of the run or time shown. */
 import { describe, expect, it } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { narration, unannouncedEvents } from '#web/app/layout/parts/LiveAnnouncer.tsx';
 
 const item = (seq: number, fact: FeedItem['fact']): FeedItem => ({

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState, type JSX } from 'react';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 

@@ -5,7 +5,7 @@ import { describeFinding, type Description } from '#analysis/findings/describe.t
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { lessonFor, reproductionOf } from '#analysis/findings/reproduce.ts';
 import type { Sign } from '#analysis/findings/reproduce/faults.ts';
-import { localizeLessonText } from '#web/i18n/registry/lesson-text.ts';
+import { localizeLessonText } from '#i18n/registry/lesson-text.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { useActions, useAppState, useTranslation } from '#web/shared/hooks/playground-context.ts';
 import { CopyReport } from '#web/features/analysis/diagnosis/CopyReport.tsx';

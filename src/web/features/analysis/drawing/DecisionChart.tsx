@@ -3,7 +3,7 @@
 import { line, scaleLinear } from 'd3';
 import type { JSX } from 'react';
 import type { DecisionCurve, DecisionPointView } from '#protocol/explain/decision-point.ts';
-import { formatPercent } from '#web/i18n/measure.ts';
+import { formatPercent } from '#i18n/measure.ts';
 
 /** In pixels. */
 const CHART = { height: 104, left: 44, right: 14, top: 11, bottom: 20, tickGap: 60, mark: 9 };

@@ -5,7 +5,7 @@
 
 import type { JSX } from 'react';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
-import { formatTime } from '#web/i18n/measure.ts';
+import { formatTime } from '#i18n/measure.ts';
 import {
   OPERATIONS,
   type OperationsScene,

@@ -4,7 +4,7 @@
 
 import type { JSX } from 'react';
 import type { LifecycleStage } from '#protocol/explain/request-lifecycle.ts';
-import { formatShortDuration } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#i18n/measure.ts';
 import { LIFE, type LifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
 
 export interface RequestLifeDrawingProps {

@@ -6,8 +6,8 @@ import type {
   DecisionPointResult,
   DecisionPointView,
 } from '#protocol/explain/decision-point.ts';
-import { englishDecisionPoint } from '#web/i18n/en/learning/decision-point.ts';
-import { formatTime } from '#web/i18n/measure.ts';
+import { englishDecisionPoint } from '#i18n/en/decision-point.ts';
+import { formatTime } from '#i18n/measure.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import {
   useActions,

@@ -3,7 +3,7 @@
 import { memo, type JSX } from 'react';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
-import { formatTime } from '#web/i18n/measure.ts';
+import { formatTime } from '#i18n/measure.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { JargonText } from '#web/shared/glossary/JargonText.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';

@@ -8,7 +8,7 @@ import type {
   LifecycleStage,
   RequestLifecycle as Life,
 } from '#protocol/explain/request-lifecycle.ts';
-import { formatShortDuration } from '#web/i18n/measure.ts';
+import { formatShortDuration } from '#i18n/measure.ts';
 import { RequestLifeDrawing } from '#web/features/analysis/drawing/RequestLifeDrawing.tsx';
 import { requestLifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';

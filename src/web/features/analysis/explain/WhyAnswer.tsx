@@ -6,7 +6,7 @@
 import type { JSX } from 'react';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation as Answer, WhyReason } from '#protocol/explain/why.ts';
-import { formatTime } from '#web/i18n/measure.ts';
+import { formatTime } from '#i18n/measure.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';

@@ -1,6 +1,6 @@
 /** Returns the messages for explanations, which load with them instead of the page. */
 
-import { englishWhy, type ExplainMessages } from '#web/i18n/en/cluster/why.ts';
+import { englishWhy, type ExplainMessages } from '#i18n/en/why.ts';
 import { useNamespace } from '#web/shared/hooks/playground-context.ts';
 
 export function useExplainMessages(): ExplainMessages {

@@ -1,7 +1,7 @@
 /** Filters the event feed by member, category and text. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 
 export type FeedGroup = 'election' | 'log' | 'request' | 'fault';
 export const FEED_GROUPS: readonly FeedGroup[] = ['election', 'log', 'request', 'fault'];

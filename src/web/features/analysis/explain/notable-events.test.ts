@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { isFailure } from '#web/features/analysis/explain/feed-filter.ts';
 import { keyEvents } from '#web/features/analysis/explain/notable-events.ts';
 

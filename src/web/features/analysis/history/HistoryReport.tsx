@@ -6,7 +6,7 @@ import type { ClientOperation } from '#protocol/explain/operations.ts';
 import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
-import { englishHistory } from '#web/i18n/en/learning/history.ts';
+import { englishHistory } from '#i18n/en/history.ts';
 import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/shared/styles/sections.css';

@@ -4,7 +4,7 @@ import { useEffect, useRef, type JSX } from 'react';
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
-import type { englishIncident } from '#analysis/incident/messages/en.ts';
+import type { englishIncident } from '#i18n/en/incident.ts';
 import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
 
 interface EventListProps {

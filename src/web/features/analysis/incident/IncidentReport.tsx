@@ -6,7 +6,7 @@ import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
 import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/parts.ts';
 import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
-import { englishIncident } from '#analysis/incident/messages/en.ts';
+import { englishIncident } from '#i18n/en/incident.ts';
 import {
   IncidentDrawing,
   IncidentLegend,

@@ -1,5 +1,5 @@
-import { englishAnalyze } from '#web/i18n/en/page/analyze.ts';
-import { englishDiagnosis } from '#web/i18n/en/page/diagnosis.ts';
+import { englishAnalyze } from '#i18n/en/analyze.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { useNamespace } from '#web/shared/hooks/playground-context.ts';
 
 export const useAnalyzeMessages = (): typeof englishAnalyze =>

@@ -1,7 +1,7 @@
 /** The legend for the entries of a sketch or a replayed step. */
 
 import type { JSX } from 'react';
-import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import type { englishReachability } from '#i18n/en/reachability.ts';
 
 interface EntryLegendProps {
   readonly messages: typeof englishReachability;

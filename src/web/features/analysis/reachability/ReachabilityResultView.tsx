@@ -6,7 +6,7 @@
 import { useEffect, useRef, useState, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
-import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import type { englishReachability } from '#i18n/en/reachability.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { Entries } from '#web/features/analysis/reachability/StateGrid.tsx';
 import { StepReplay } from '#web/features/analysis/reachability/StepReplay.tsx';

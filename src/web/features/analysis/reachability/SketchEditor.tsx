@@ -11,7 +11,7 @@ import {
   EXAMPLE_NAMES,
   EXAMPLES,
 } from '#analysis/reachability/examples.ts';
-import { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import { englishReachability } from '#i18n/en/reachability.ts';
 import { useActions, useAppState, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import {
   withCommitted,

@@ -8,7 +8,7 @@ import {
   type StateSketch,
   type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
-import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import type { englishReachability } from '#i18n/en/reachability.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import {
   withCommitted,

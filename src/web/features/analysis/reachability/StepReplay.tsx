@@ -3,7 +3,7 @@
 import { useState, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import type { ReplayedStep } from '#analysis/reachability/steps.ts';
-import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import type { englishReachability } from '#i18n/en/reachability.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { describeStep, keptEntries } from '#web/features/analysis/reachability/describe-step.ts';
 import { EntryLegend } from '#web/features/analysis/reachability/EntryLegend.tsx';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import type { ReplayedMember } from '#analysis/reachability/steps.ts';
-import { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import { englishReachability } from '#i18n/en/reachability.ts';
 import { describeStep } from '#web/features/analysis/reachability/describe-step.ts';
 
 const member = (log: readonly number[], committed = 0): ReplayedMember => ({

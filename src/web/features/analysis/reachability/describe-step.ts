@@ -2,7 +2,7 @@
 
 import { elementAt } from '#base/assert.ts';
 import type { ReplayedStep } from '#analysis/reachability/steps.ts';
-import type { englishReachability } from '#web/i18n/en/learning/reachability.ts';
+import type { englishReachability } from '#i18n/en/reachability.ts';
 
 /** Returns how many leading entries of a member's log the step left unchanged. */
 export function keptEntries({ before, after }: ReplayedStep, member: number): number {

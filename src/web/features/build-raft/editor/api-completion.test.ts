@@ -3,7 +3,7 @@ import { CompletionContext } from '@codemirror/autocomplete';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { EditorState } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { englishApiDocs } from '#web/i18n/en/build-raft/api-docs.ts';
+import { englishApiDocs } from '#i18n/en/build-raft/api-docs.ts';
 import { completeApi } from '#web/features/build-raft/editor/api-completion.ts';
 
 const API = readFileSync('content/build-raft/api.d.ts', 'utf8');

@@ -5,7 +5,7 @@
 
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { syntaxTree } from '@codemirror/language';
-import type { ApiDocs } from '#web/i18n/en/build-raft/api-docs.ts';
+import type { ApiDocs } from '#i18n/en/build-raft/api-docs.ts';
 
 type Kind = keyof ApiDocs;
 

@@ -19,7 +19,7 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
-import type { ApiDocs } from '#web/i18n/en/build-raft/api-docs.ts';
+import type { ApiDocs } from '#i18n/en/build-raft/api-docs.ts';
 import { completeApi } from '#web/features/build-raft/editor/api-completion.ts';
 import { markedLine } from '#web/features/build-raft/editor/marked-line.ts';
 import { editorTheme } from '#web/features/build-raft/editor/theme.ts';

@@ -25,7 +25,7 @@ import {
   MessageLabelDrawing,
 } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
-import { isDown, memberLabel, memberRole } from '#web/i18n/member-status.ts';
+import { isDown, memberLabel, memberRole } from '#i18n/member-status.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';

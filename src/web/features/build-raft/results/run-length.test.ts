@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { describeRunLength } from '#web/features/build-raft/results/run-length.ts';
-import { englishWorkbench } from '#web/i18n/en/build-raft/workbench.ts';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 
 const CRASH = { type: 'crash', at: 0, member: 's1' } as const;
 const FAILURE: Failure = {

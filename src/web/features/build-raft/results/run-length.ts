@@ -1,5 +1,5 @@
 import type { Failure } from '#protocol/build-raft/verdict.ts';
-import type { WorkbenchMessages } from '#web/i18n/en/build-raft/workbench.ts';
+import type { WorkbenchMessages } from '#i18n/en/workbench.ts';
 
 /** Says how far a failing run was shrunk, and how much of the result the replay leaves out. */
 export function describeRunLength(

@@ -1,4 +1,4 @@
-import { englishSteps, type StepMessages } from '#web/i18n/en/build-raft/steps.ts';
+import { englishSteps, type StepMessages } from '#i18n/en/build-raft-steps.ts';
 import { useTranslation } from '#web/shared/hooks/playground-context.ts';
 import { useLazyMessages } from '#web/features/build-raft/use-lazy-messages.ts';
 

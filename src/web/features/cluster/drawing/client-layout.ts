@@ -2,7 +2,7 @@
 
 import { range } from 'd3';
 import type { ClientView, MemberView } from '#protocol/frame.ts';
-import { isUser } from '#web/i18n/user.ts';
+import { isUser } from '#i18n/user.ts';
 import { rounded, towards, type Point } from '#web/shared/drawing/point.ts';
 import { spaceAround, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
 import {

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Frame, MessageView } from '#protocol/frame.ts';
-import { chinese } from '#web/i18n/zh-CN/messages.ts';
-import { english, type LocaleMessages } from '#web/i18n/en/messages.ts';
+import { chinese } from '#i18n/zh-CN/page.ts';
+import { english, type LocaleMessages } from '#i18n/en/page.ts';
 import { touchedBy } from '#web/features/cluster/drawing/cut-path.ts';
 import {
   crownBox,

@@ -1,7 +1,7 @@
 /** Chooses the messages that carry their Raft name, and finds room for those labels. */
 
 import type { MessageView } from '#protocol/frame.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { between, type Point } from '#web/shared/drawing/point.ts';
 import {
   boxAt,

@@ -3,8 +3,8 @@
 import type { JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
-import { formatTime } from '#web/i18n/measure.ts';
-import { DEFAULT_LOCALE } from '#web/i18n/registry/language.ts';
+import { formatTime } from '#i18n/measure.ts';
+import { DEFAULT_LOCALE } from '#i18n/registry/language.ts';
 import {
   useActions,
   useAppState,

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { courseTerms, findTerm } from '#web/features/course/glossary/course-terms.ts';
-import { translation } from '#web/i18n/zh-CN/translation.ts';
+import { translation } from '#i18n/zh-CN/translation.ts';
 
 const english = courseTerms(undefined);
 const chinese = courseTerms(translation);

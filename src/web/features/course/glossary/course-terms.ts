@@ -1,11 +1,11 @@
 /** Lists the terms of the course's glossary, and finds the one that a phrase names. */
 
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
-import type { CourseTerm } from '#web/i18n/course-term.ts';
-import { englishEtcdTerms } from '#web/i18n/en/learning/etcd-terms.ts';
-import { englishRaftTerms } from '#web/i18n/en/learning/raft-terms.ts';
-import type { Translation } from '#web/i18n/registry/namespaces.ts';
-import { translate } from '#web/i18n/registry/translations.ts';
+import type { CourseTerm } from '#i18n/course-term.ts';
+import { englishEtcdTerms } from '#i18n/en/etcd-terms.ts';
+import { englishRaftTerms } from '#i18n/en/raft-terms.ts';
+import type { Translation } from '#i18n/registry/namespaces.ts';
+import { translate } from '#i18n/registry/translations.ts';
 
 export interface TaughtTerm extends CourseTerm {
   readonly id: string;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { english } from '#web/i18n/en/messages.ts';
-import { chineseGlossary } from '#web/i18n/zh-CN/learning/glossary.ts';
-import { translation } from '#web/i18n/zh-CN/translation.ts';
+import { english } from '#i18n/en/page.ts';
+import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
+import { translation } from '#i18n/zh-CN/translation.ts';
 import { glossarySpans } from '#web/features/course/glossary/glossary-spans.ts';
 import { courseTerms, findTerm } from '#web/features/course/glossary/course-terms.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the glossary terms in the text of a guided lesson. */
 
-import { glossaryParts, type Glossary } from '#web/i18n/glossary.ts';
+import { glossaryParts, type Glossary } from '#i18n/glossary.ts';
 import type { TaughtTerm } from '#web/features/course/glossary/course-terms.ts';
 import { parseMarkup, type TextSpan } from '#web/features/course/markup.ts';
 

@@ -7,7 +7,7 @@ import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { localeOf } from '#web/i18n/registry/language.ts';
+import { localeOf } from '#i18n/registry/language.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 

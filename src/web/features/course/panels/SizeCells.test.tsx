@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { englishLessonPanels } from '#web/i18n/en/learning/lesson-panels.ts';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import { sizeScale } from '#web/features/course/panels/size-scale.ts';
 import { SizeCells } from '#web/features/course/panels/SizeCells.tsx';
 

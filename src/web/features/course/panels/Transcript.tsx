@@ -15,7 +15,7 @@ import {
   transcriptAt,
   txnParts,
 } from '#web/features/course/panels/transcript-view.ts';
-import { isGenericClient } from '#web/i18n/user.ts';
+import { isGenericClient } from '#i18n/user.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/panels/panels.css';
 import '#web/features/course/panels/transcript.css';

@@ -1,4 +1,4 @@
-import { englishLessonPanels } from '#web/i18n/en/learning/lesson-panels.ts';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import { useNamespace } from '#web/shared/hooks/playground-context.ts';
 
 export const usePanelMessages = (): typeof englishLessonPanels =>

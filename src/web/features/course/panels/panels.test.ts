@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { GuidedView, TranscriptEntry } from '#protocol/lesson-picture.ts';
-import { englishLessonPanels } from '#web/i18n/en/learning/lesson-panels.ts';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import { sourceMember } from '#web/features/course/panels/members.ts';
 import { otherViolations } from '#web/features/course/panels/safety-properties.ts';
 import { sizeScale } from '#web/features/course/panels/size-scale.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { englishPicture } from '#web/i18n/en/learning/picture.ts';
+import { englishPicture } from '#i18n/en/picture.ts';
 import { useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';
 import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import { isPrefix, showBytes } from '#protocol/data/byte-text.ts';
-import type { DataMessages } from '#web/i18n/en/cluster/data.ts';
+import type { DataMessages } from '#i18n/en/data.ts';
 
 export function formatKeyRange(key: Bytes, rangeEnd: Bytes, messages: DataMessages): string {
   const { range } = messages.watchers;

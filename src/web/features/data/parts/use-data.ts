@@ -9,7 +9,7 @@ import type { ResponseFor, DataFlags, DataQuery } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
-import { englishData, type DataMessages } from '#web/i18n/en/cluster/data.ts';
+import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { lastShownRun, type RunState } from '#web/store/data-state.ts';
 import {

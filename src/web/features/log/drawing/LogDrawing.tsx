@@ -2,7 +2,7 @@
 
 import { memo, type JSX } from 'react';
 import type { RelatedEntry, RelatedSide } from '#protocol/explain/why.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import {
   LOG,
   labelRoom,

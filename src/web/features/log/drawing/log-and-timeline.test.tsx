@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { findRemovedCells } from '#web/features/log/drawing/removed-cells.ts';
 import { LogDrawing, shortLabel } from '#web/features/log/drawing/LogDrawing.tsx';
 import {

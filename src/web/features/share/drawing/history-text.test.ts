@@ -1,8 +1,8 @@
 /** Tests for the Mermaid and ShiViz exports. */
 import { describe, expect, it } from 'vitest';
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
-import { chinese } from '#web/i18n/zh-CN/messages.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { chinese } from '#i18n/zh-CN/page.ts';
+import { english } from '#i18n/en/page.ts';
 import { selectionFilter } from '#web/features/space-time/drawing/flights-of-selection.ts';
 import { MERMAID_MESSAGES_MAX, formatMermaid } from '#web/features/share/drawing/mermaid-text.ts';
 import { formatShiviz } from '#web/features/share/drawing/shiviz-text.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 
 /**
  * Maximum messages per diagram. Longer diagrams are unreadable, and Mermaid rejects very long ones.

@@ -5,7 +5,7 @@
  */
 
 import type { SpaceTimeData } from '#protocol/space-time.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 
 /** An event in one lane. A receive event also merges the clock carried by its message. */
 interface LaneEvent {

@@ -1,7 +1,7 @@
 /** Renders the space-time diagram as SVG. */
 
 import type { JSX } from 'react';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import type {
   FlightBundle,

@@ -3,7 +3,7 @@
 import { memo, useId, type JSX } from 'react';
 import { symbol, symbolDiamond2 } from 'd3';
 import { round } from '#web/shared/drawing/point.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
 import type { DecisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
 import type {

@@ -1,7 +1,7 @@
 /** Renders bookmarks and branches on the timeline's axis as SVG buttons. */
 
 import type { JSX, KeyboardEvent } from 'react';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import {
   STRIP,
   type StripBranch,

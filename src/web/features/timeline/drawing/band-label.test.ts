@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { elementAt } from '#base/assert.ts';
 import { placeBandLabels, type LinePoints } from '#web/features/timeline/drawing/band-label.ts';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 
 const SECOND = 1_000_000;
 

@@ -4,7 +4,7 @@
 
 import { greatest, pairs, range } from 'd3';
 import { round } from '#web/shared/drawing/point.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import type {
   Extent,
   TimelineBand,

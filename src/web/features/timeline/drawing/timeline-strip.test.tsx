@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { BookmarkView, BranchView } from '#protocol/controller.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { english } from '#i18n/en/page.ts';
 import { STRIP, timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
 import { TimelineStripDrawing } from '#web/features/timeline/drawing/TimelineStripDrawing.tsx';
 

@@ -5,8 +5,8 @@
 import type { JSX } from 'react';
 import type { EventKind } from '#analysis/incident/incident.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
-import type { englishIncident } from '#analysis/incident/messages/en.ts';
-import { formatShortDuration } from '#web/i18n/measure.ts';
+import type { englishIncident } from '#i18n/en/incident.ts';
+import { formatShortDuration } from '#i18n/measure.ts';
 import {
   INCIDENT,
   type IncidentLane,

@@ -25,7 +25,7 @@ import {
   mainLine,
 } from '#web/features/build-raft/replay/events/describe-event.ts';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
-import { englishRunViewer as text } from '#web/i18n/en/build-raft/run-viewer.ts';
+import { englishRunViewer as text } from '#i18n/en/run-viewer.ts';
 
 const members = ['s1', 's2', 's3'];
 const request = {

@@ -14,7 +14,7 @@ import {
 } from '#web/features/build-raft/replay/events/describe-event.ts';
 import type { Playback } from '#web/features/build-raft/replay/use-playback.ts';
 import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
-import { formatTime } from '#web/i18n/measure.ts';
+import { formatTime } from '#i18n/measure.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 

@@ -9,7 +9,7 @@ import type {
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
 import { messageName } from '#web/features/build-raft/replay/drawing/message-views.ts';
 import { clip, entryText } from '#web/features/build-raft/replay/drawing/value-text.ts';
-import type { RunViewerMessages } from '#web/i18n/en/build-raft/run-viewer.ts';
+import type { RunViewerMessages } from '#i18n/en/run-viewer.ts';
 
 const TEXT_MAX = 40;
 

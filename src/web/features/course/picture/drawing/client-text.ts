@@ -6,8 +6,8 @@ import {
   type GuidedView,
   type TranscriptEntry,
 } from '#protocol/lesson-picture.ts';
-import type { PictureMessages } from '#web/i18n/en/learning/picture.ts';
-import { isGenericClient } from '#web/i18n/user.ts';
+import type { PictureMessages } from '#i18n/en/picture.ts';
+import { isGenericClient } from '#i18n/user.ts';
 import { isEndpoint } from '#web/features/cluster/drawing/client-layout.ts';
 import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
 import { CLIENTS_MAX } from '#web/features/course/picture/drawing/picture-layout.ts';

@@ -3,9 +3,9 @@
 import type { MemberStates } from '#protocol/data/member-states.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts';
-import type { PictureMessages } from '#web/i18n/en/learning/picture.ts';
-import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import { formatMemberFaults, isDown, memberStatus } from '#web/i18n/member-status.ts';
+import type { PictureMessages } from '#i18n/en/picture.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
+import { formatMemberFaults, isDown, memberStatus } from '#i18n/member-status.ts';
 import { isDisputed, isRemoved } from '#web/features/course/picture/drawing/membership.ts';
 
 export interface PictureWords {

@@ -3,8 +3,8 @@
 import type { MemberStates } from '#protocol/data/member-states.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
-import type { PictureMessages } from '#web/i18n/en/learning/picture.ts';
-import { isDown } from '#web/i18n/member-status.ts';
+import type { PictureMessages } from '#i18n/en/picture.ts';
+import { isDown } from '#i18n/member-status.ts';
 
 /** Returns the members, followed by those that were added but have never started. */
 export function withUnstarted(

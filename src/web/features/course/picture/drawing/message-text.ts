@@ -3,7 +3,7 @@
 import { groups, sort } from 'd3';
 import type { MessageView } from '#protocol/frame.ts';
 import type { LessonPicture } from '#protocol/lesson-picture.ts';
-import { isDown } from '#web/i18n/member-status.ts';
+import { isDown } from '#i18n/member-status.ts';
 import { between, type Point } from '#web/shared/drawing/point.ts';
 import { discBox, occupy, type Space } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import {

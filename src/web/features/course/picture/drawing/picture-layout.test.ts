@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { assertDefined, elementAt } from '#base/assert.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import { between } from '#web/shared/drawing/point.ts';
-import { englishPicture } from '#web/i18n/en/learning/picture.ts';
-import { english } from '#web/i18n/en/messages.ts';
+import { englishPicture } from '#i18n/en/picture.ts';
+import { english } from '#i18n/en/page.ts';
 import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
 import {
   crownBox,

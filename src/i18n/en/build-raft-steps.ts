@@ -1,0 +1,33 @@
+/** English messages for the briefs and the Figure 2 tab of Build Raft. */
+
+import { englishBriefs } from '#i18n/en/build-raft/briefs.ts';
+import { englishFigure2 } from '#i18n/en/build-raft/figure-2.ts';
+
+export const englishSteps = {
+  briefs: englishBriefs,
+  figure2: englishFigure2,
+  model: {
+    title: 'How your code runs',
+    items: [
+      'Every member runs your file. The **harness**, our simulator, calls one handler at a time: `onStart`, `onTimer` or `onMessage`. A handler never waits. The reply to a message arrives in a later call.',
+      '`state.persistent` holds `currentTerm`, `votedFor` and `log`. `state.volatile` holds `role`, `leaderId` and the other fields of Figure 2.',
+      'Keep all data in `state`, never in top-level variables. Your own fields go in `state.volatile.extra` or `state.persistent.extra`. Use arrays and plain objects, not Set or Map.',
+      'Act through `ctx`: `ctx.send(to, message)` sends a message, `ctx.setTimer(name, ms)` sets or replaces a timer that fires once, and `ctx.cancelTimer(name)` stops it. Your own ID is `ctx.id`. Use `ctx.random()` instead of `Math.random()`.',
+      '`ctx.debug(text)` prints a line, which you can read when you replay a failure and select that event.',
+    ],
+  },
+  tasks: 'Your task',
+  tests: 'The tests',
+  reading: 'Background',
+  paper: (sections: string): string => `Raft paper, ${sections}`,
+  openPaper: 'Read the Raft paper (PDF)',
+  lesson: (title: string): string => `Lesson: ${title}`,
+  stubs: 'Keeping your own code? See the functions to add or change',
+  aboutStubs:
+    'Copy the functions that are new. In the others, `// …` stands for the code that you already have.',
+  hints: 'Hints',
+  showHint: (number: number, count: number): string => `Show hint ${number} of ${count}`,
+  hideHints: 'Hide the hints',
+};
+
+export type StepMessages = typeof englishSteps;

@@ -1,0 +1,321 @@
+/** English sentences for every event in a run. */
+
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
+import { englishFault } from '#i18n/en/cluster/faults.ts';
+import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
+import { formatShortDuration } from '#i18n/measure.ts';
+
+type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
+
+/** Joins names as `a`, `a and b`, or `a, b and c`. */
+export function englishList(names: readonly string[]): string {
+  if (names.length < 2) return names.join('');
+  return `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
+}
+
+const entries = (count: number, index: number): string =>
+  count === 1
+    ? `entry ${index}`
+    : count === 0
+      ? 'no entries'
+      : `entries ${index - count + 1}–${index}`;
+
+const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
+  cut: 'the link is cut',
+  loss: 'the network dropped it',
+  dead: 'it is not running',
+  tls: 'the TLS handshake failed',
+  dropped: 'you dropped it',
+};
+
+const whose = (client: string): string => (client === 'you' ? 'your' : `${client}’s`);
+
+/** Descriptions keyed by etcd-io/raft message type. */
+const MESSAGES: Readonly<Record<string, string>> = {
+  MsgApp: 'an AppendEntries request',
+  MsgAppResp: 'an AppendEntries response',
+  MsgHeartbeat: 'a heartbeat',
+  MsgHeartbeatResp: 'a heartbeat response',
+  MsgVote: 'a vote request',
+  MsgVoteResp: 'a vote response',
+  MsgPreVote: 'a pre-vote request',
+  MsgPreVoteResp: 'a pre-vote response',
+  MsgSnap: 'a snapshot',
+  MsgProp: 'a forwarded proposal',
+  MsgReadIndex: 'a ReadIndex request',
+  MsgReadIndexResp: 'a ReadIndex response',
+  MsgTimeoutNow: 'a TimeoutNow message',
+};
+
+/** Reasons for a rejected append, keyed by whether the preceding entry is missing. */
+const NO_MATCH: Readonly<Record<string, string>> = {
+  true: 'it has no such entry',
+  false: 'it has a different entry there',
+  undefined: 'that entry is missing or different',
+};
+
+const messageName = (kind: string): string => MESSAGES[kind] ?? `a message (${kind})`;
+
+function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
+  switch (fact.reason) {
+    case 'quorum-lost':
+      return {
+        text: 'stepped down: it lost contact with a quorum for a full election timeout',
+        rule: RULE.checkQuorum,
+      };
+    case 'higher-term':
+      return {
+        text: `stepped down: ${fact.byMember ?? 'another member'} has a higher term${fact.newTerm === undefined ? '' : `, ${fact.newTerm}`}`,
+        rule: RULE.terms,
+      };
+    case 'removed':
+      return { text: 'stepped down: it is no longer a voting member' };
+  }
+}
+
+function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
+  const refused = fact.pre
+    ? `rejected ${fact.to}’s pre-vote request`
+    : `rejected ${fact.to}’s vote request`;
+  switch (fact.reason) {
+    case 'already-voted':
+      return {
+        text: `${refused}: it already voted for ${fact.votedFor ?? 'another member'} in this term`,
+        rule: RULE.election,
+      };
+    case 'log-behind':
+      return { text: `${refused}: its own log is more up to date`, rule: RULE.upToDate };
+    case 'lease':
+      return {
+        text: `${refused}: it heard from ${fact.leader ?? 'a leader'} less than an election timeout ago`,
+        rule: RULE.checkQuorum,
+      };
+    case 'lower-term':
+      return { text: `${refused}: the request has a stale term`, rule: RULE.terms };
+  }
+}
+
+/** Returns the sentence describing an event. */
+export function englishFact(item: FeedItem): FactSentence {
+  const { fact } = item;
+  const actor = item.member ?? 'the network';
+  switch (fact.type) {
+    case 'election-timeout':
+      return {
+        actor,
+        text: `reached its election timeout after ${fact.ticks} ticks without a leader, about ${formatShortDuration(fact.afterMicros)} by its clock (randomized${fact.skipped ? '; etcd shortens the first timeout after startup' : ''})`,
+        rule: RULE.election,
+      };
+    case 'became-follower':
+      return fact.lead === undefined
+        ? {
+            actor,
+            text: `became a follower in term ${item.term ?? '?'}; it does not know the leader yet`,
+            rule: RULE.terms,
+          }
+        : {
+            actor,
+            text: `follows ${fact.lead} as the leader of term ${item.term ?? '?'}`,
+            rule: RULE.election,
+          };
+    case 'became-pre-candidate':
+      return {
+        actor,
+        text: 'started a pre-vote to check that it can win before incrementing its term',
+        rule: RULE.preVote,
+      };
+    case 'became-candidate':
+      return {
+        actor,
+        text: `became a candidate in term ${item.term ?? '?'}, voted for itself and requested votes`,
+        rule: RULE.election,
+      };
+    case 'became-leader':
+      return {
+        actor,
+        text: `became leader in term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`,
+        rule: RULE.election,
+      };
+    case 'stepped-down':
+      return { actor, ...steppedDown(fact) };
+    case 'vote-granted':
+      return fact.pre
+        ? {
+            actor,
+            text: `granted ${fact.to} a pre-vote: it has no active leader, and the candidate’s log is at least as up to date`,
+            rule: RULE.preVote,
+          }
+        : {
+            actor,
+            text: `voted for ${fact.to}: the candidate’s log is at least as up to date as its own`,
+            rule: RULE.upToDate,
+          };
+    case 'vote-refused':
+      return { actor, ...voteRefused(fact) };
+    case 'appended':
+      return {
+        actor,
+        text: `appended ${entries(fact.count, fact.index)} to its log${fact.label === '' ? '' : `: ${fact.label}`}`,
+        rule: RULE.replication,
+      };
+    case 'replicated':
+      return {
+        actor,
+        text: `sent ${entries(fact.count, fact.index)} to ${englishList(fact.to)}`,
+        rule: RULE.replication,
+      };
+    case 'acknowledged':
+      return {
+        actor,
+        text: `learned that ${fact.from} has replicated the log up to index ${fact.index}`,
+        rule: RULE.replication,
+      };
+    case 'append-refused':
+      return {
+        actor,
+        text: `could not append to ${fact.from}’s log after index ${fact.index}: ${NO_MATCH[String(fact.missing)] ?? ''}; ${fact.from} suggests retrying after ${fact.hint}`,
+        rule: RULE.replication,
+      };
+    case 'truncated':
+      return {
+        actor,
+        text: `truncated its log from index ${fact.from}: its entries from term ${fact.existingTerm} conflict with the leader’s from term ${fact.newTerm}`,
+        rule: RULE.replication,
+      };
+    case 'committed':
+      return {
+        actor,
+        text: `committed up to index ${fact.index}${fact.holders.length === 0 ? '' : `: ${englishList(fact.holders)} ${fact.holders.length === 1 ? 'has' : 'have'} it, forming a quorum`}`,
+        rule: RULE.commit,
+      };
+    case 'applied':
+      return {
+        actor,
+        text: `applied entry ${fact.index}${fact.label === '' ? '' : ` (${fact.label})`}${fact.revision > 0 ? `: its store is at revision ${fact.revision}` : ''}`,
+      };
+    case 'saved':
+      return {
+        actor,
+        text: `synced ${fact.bytes} bytes to its write-ahead log, up to entry ${fact.lastIndex}`,
+        rule: RULE.persistence,
+      };
+    case 'forwarded':
+      return {
+        actor,
+        text: `is not the leader, so it forwarded ${fact.label} to ${fact.to}`,
+        rule: RULE.clients,
+      };
+    case 'request':
+      return {
+        actor: fact.client,
+        text: `sent ${fact.label}${item.member === undefined ? '' : ` to ${item.member}`}`,
+      };
+    case 'answered':
+      return fact.ok
+        ? {
+            actor,
+            text: `responded to ${fact.client}: ${fact.label} succeeded${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
+          }
+        : { actor, text: `could not complete ${fact.label} for ${fact.client}: ${fact.error}` };
+    case 'watch-created':
+      return {
+        actor,
+        text: `created a watch on ${fact.label} for ${fact.client}${fact.startRevision > 0 ? `, from revision ${fact.startRevision}` : ''}`,
+      };
+    case 'watch-fired':
+      return {
+        actor,
+        text: `notified ${whose(fact.client)} watch of ${fact.events === 1 ? 'one change' : `${fact.events} changes`}, revision ${fact.revision}`,
+      };
+    case 'watch-cancelled':
+      return {
+        actor,
+        text: `canceled ${whose(fact.client)} watch${fact.reason === '' ? '' : `: ${fact.reason}`}`,
+      };
+    case 'snapshot-sent':
+      return {
+        actor,
+        text: `sent ${fact.to} a snapshot up to index ${fact.index}: the entries it needs have been compacted`,
+        rule: RULE.compaction,
+      };
+    case 'snapshot-applied':
+      return {
+        actor,
+        text: `replaced its state with a snapshot up to entry ${fact.index}`,
+        rule: RULE.compaction,
+      };
+    case 'log-compacted':
+      return {
+        actor,
+        text: `compacted its log up to entry ${fact.index}: a snapshot covers those entries`,
+        rule: RULE.compaction,
+      };
+    case 'recovered':
+      return {
+        actor,
+        text: `recovered ${fact.entries} entries from disk: last index ${fact.lastIndex}, commit index ${fact.commit}`,
+        rule: RULE.persistence,
+      };
+    case 'started':
+      return {
+        actor,
+        text: fact.incarnation > 1 ? `restarted (run ${fact.incarnation})` : 'started',
+      };
+    case 'killed':
+      return {
+        actor,
+        text: fact.powerLoss
+          ? 'lost power: unsynced writes are lost'
+          : 'was killed: in-memory state is lost, but its disk is intact',
+      };
+    case 'frozen':
+      return { actor, text: 'was frozen: its process is suspended' };
+    case 'thawed':
+      return { actor, text: 'was thawed: its process resumed' };
+    case 'wiped':
+      return { actor, text: 'lost its disk' };
+    case 'crashed':
+    case 'crash-armed':
+    case 'crash-point':
+    case 'disk-changed':
+    case 'clock-changed':
+    case 'timer-set':
+    case 'client-changed':
+    case 'retried':
+    case 'link-changed':
+      return englishFault(fact, actor);
+    case 'stopped':
+      return { actor, text: `exited: ${fact.reason}` };
+    case 'partitioned':
+      return {
+        actor: 'the network',
+        text: `is partitioned: ${fact.sides.map((side) => englishList(side)).join(' | ')}`,
+      };
+    case 'healed':
+      return { actor: 'the network', text: 'is healed: all members can reach each other' };
+    case 'message-lost':
+      // The recipient is down, so do not attribute the loss to the network.
+      if (fact.reason === 'dead')
+        return {
+          actor: fact.to,
+          text: `missed ${messageName(fact.kind)} from ${fact.from}: ${LOST.dead}`,
+        };
+      return {
+        actor: 'the network',
+        text: `lost ${messageName(fact.kind)} from ${fact.from} to ${fact.to}: ${LOST[fact.reason]}`,
+      };
+    case 'command':
+      return { actor: 'you', text: fact.line };
+    case 'ticks-lost':
+      return {
+        actor,
+        text: `missed ${fact.count === 1 ? 'one tick' : `${fact.count} ticks`} while its disk was busy: its timers run late`,
+      };
+    case 'violated':
+      return {
+        actor: 'the checker',
+        text: `found a violation of “${englishPropertyName(fact.property)}”: ${fact.detail}`,
+      };
+  }
+}

@@ -1,0 +1,149 @@
+/** English sentences for fault events. */
+
+import type { FeedEvent } from '#protocol/feed.ts';
+import type { FactSentence } from '#i18n/fact-sentence.ts';
+import { RULE } from '#i18n/fact-sentence.ts';
+import { parseFaultSettings, type FaultSetting } from '#i18n/fault-setting.ts';
+
+export type FaultFact = Extract<
+  FeedEvent,
+  {
+    readonly type:
+      | 'crash-armed'
+      | 'crash-point'
+      | 'disk-changed'
+      | 'clock-changed'
+      | 'timer-set'
+      | 'client-changed'
+      | 'retried'
+      | 'crashed'
+      | 'link-changed';
+  }
+>;
+
+/** Descriptions of the crash points that learners encounter first. */
+const POINTS: Readonly<Record<string, string>> = {
+  raftBeforeSave: 'just before it writes entries to its log',
+  walBeforeSync: 'after writing its log but before fsync',
+  walAfterSync: 'just after syncing its log',
+  raftAfterSave: 'after saving entries but before sending messages',
+  raftBeforeLeaderSend: 'just before it sends entries to its followers',
+  raftBeforeFollowerSend: 'just before it responds to the leader',
+  playBeforeApply: 'just before it applies committed entries',
+  playAfterApply: 'after applying entries but before responding to clients',
+};
+
+const point = (name: string): string =>
+  POINTS[name] === undefined ? `at ${name}` : `${POINTS[name]} (${name})`;
+
+function diskPhrase({ name, value, text }: FaultSetting): string {
+  const spiky = value.startsWith('spiky:') ? ', sometimes much longer,' : '';
+  switch (name) {
+    case 'walLatency':
+      return `takes ${text}${spiky} to fsync the WAL`;
+    case 'backendLatency':
+      return `takes ${text}${spiky} to commit its backend`;
+    case 'full':
+      return value === 'true' ? 'is full' : 'has free space again';
+    case 'failFsync':
+      return value === 'true' ? 'fails every fsync' : 'can fsync again';
+    case 'tear':
+      return value === 'false'
+        ? 'will not tear a write'
+        : `will keep ${value} bytes of an unsynced write on power loss`;
+    case 'corrupt':
+      return 'has a flipped bit: the checksum will detect it at the next start';
+    case 'corruptFile':
+      return `the bit is in ${value === 'snap' ? 'the newest snapshot, if there is one' : value === 'wal' ? 'the newest WAL segment' : value}`;
+    default:
+      return `${name} ${text}`;
+  }
+}
+
+const clockPhrase = ({ name, value, text }: FaultSetting): string =>
+  name === 'rate'
+    ? value === '1'
+      ? 'runs at normal speed again'
+      : `runs at ${value}× speed`
+    : `jumps ${value.startsWith('-') ? 'back' : 'ahead'} by ${text}`;
+
+function linkPhrase({ name, value, text }: FaultSetting): string {
+  switch (name) {
+    case 'cut':
+      return value === 'true' ? 'is cut' : 'is connected again';
+    case 'latency':
+      return `has a latency of ${text}${value.startsWith('spiky:') ? ', sometimes much longer' : ''}`;
+    case 'loss':
+      return `drops ${text} of its messages`;
+    case 'duplicate':
+      return `duplicates ${text}`;
+    case 'reorder':
+      return `reorders ${text}`;
+    case 'bandwidth':
+      return value === '0' ? 'has no bandwidth limit' : `is limited to ${value} bytes per second`;
+    default:
+      return `${name} ${text}`;
+  }
+}
+
+const phrases = (setting: string, say: (each: FaultSetting) => string): string =>
+  parseFaultSettings(setting).map(say).join('; ');
+
+const RECOVERY =
+  'it cannot start from this disk. To recover it, run etcdctl member remove, play wipe, etcdctl member add and play start';
+
+/** Matches etcd's error for a WAL checksum mismatch. */
+const isCorrupt = (reason: string): boolean => reason.startsWith('walpb: crc mismatch');
+
+export function englishFault(fact: FaultFact, actor: string): FactSentence {
+  switch (fact.type) {
+    case 'crash-armed':
+      return {
+        actor,
+        text:
+          fact.point === ''
+            ? 'will no longer be killed at a crash point'
+            : `will be killed ${point(fact.point)}${fact.powerLoss ? ', and lose power' : ''}`,
+      };
+    case 'crash-point':
+      return {
+        actor,
+        text: `was killed ${point(fact.point)}: ${fact.powerLoss ? 'it also lost power, so unsynced writes are lost' : 'its earlier messages and writes are unaffected'}`,
+        rule: RULE.persistence,
+      };
+    case 'crashed':
+      return {
+        actor,
+        text: `crashed: ${fact.reason}${isCorrupt(fact.reason) ? `. Its stored data is corrupt, so ${RECOVERY}` : ''}`,
+      };
+    case 'disk-changed':
+      return { actor: `${actor}’s disk`, text: phrases(fact.setting, diskPhrase) };
+    case 'clock-changed':
+      return { actor: `${actor}’s clock`, text: phrases(fact.setting, clockPhrase) };
+    case 'timer-set':
+      return {
+        actor,
+        text: `reset its election timer to ${fact.ticks} ticks`,
+        rule: RULE.election,
+      };
+    case 'client-changed':
+      return {
+        actor: fact.client,
+        text: fact.blind
+          ? 'will retry every request that gets no response'
+          : 'will not retry requests that may have taken effect',
+        rule: RULE.clients,
+      };
+    case 'retried':
+      return {
+        actor: fact.client,
+        text: `retried its request on ${fact.endpoint}: the outcome of the previous attempt is unknown`,
+        rule: RULE.clients,
+      };
+    case 'link-changed':
+      return {
+        actor: `the link from ${fact.from} to ${fact.to}`,
+        text: phrases(fact.setting, linkPhrase),
+      };
+  }
+}

@@ -1,0 +1,35 @@
+/** English messages for branch comparison. */
+
+import { formatTime } from '#i18n/measure.ts';
+
+export const englishCompare = {
+  title: 'Branch comparison',
+  compare: 'Compare with current',
+  working: 'Replaying both branches from the point where they diverge…',
+  gone: 'One of the branches no longer exists.',
+  parted: (at: number): string =>
+    `They diverge at ${formatTime(at)} s. The first event that differs:`,
+  same: (at: number): string => `The branches are identical up to ${formatTime(at)} s.`,
+  nothing: 'no event',
+  membersAt: (at: number): string => `Members at ${formatTime(at)} s`,
+  alike: (names: readonly string[]): string => `No difference: ${names.join(', ')}.`,
+  equal: 'The members do not differ.',
+  what: 'Field',
+  rows: {
+    alive: 'Running',
+    role: 'Role',
+    term: 'Term',
+    commit: 'Commit index',
+    applied: 'Applied index',
+    lastIndex: 'Last index',
+    revision: 'Revision',
+  },
+  yes: 'yes',
+  no: 'no',
+  differs: 'differs',
+  entries: (count: number): string =>
+    count === 1 ? '1 log entry differs' : `${count} log entries differ`,
+  keys: (count: number): string => (count === 1 ? '1 key differs' : `${count} keys differ`),
+  none: 'missing',
+  drawing: 'Both branches on one timeline, with a marker at the first event that differs',
+};

@@ -1,0 +1,126 @@
+/** Text of the Client panel. */
+
+import type { RequestStep } from '#protocol/explain/request-progress.ts';
+import { englishList } from '#i18n/en/cluster/facts.ts';
+
+function step(current: RequestStep, member: string): string {
+  switch (current.type) {
+    case 'sent':
+      return `Sent to ${member}.`;
+    case 'unreachable':
+      return `Cannot connect to ${member}. Retrying until the timeout.`;
+    case 'received':
+      return `Waiting for ${member} to process it.`;
+    case 'no-leader':
+      return `${member} is waiting for a leader.`;
+    case 'forwarded':
+      return `Forwarded to the leader, ${current.leader}.`;
+    case 'forward-lost':
+      return `Forwarded to ${current.leader}, but lost on the way.`;
+    case 'replicating':
+      return current.written < current.quorum
+        ? `Waiting for a quorum: ${current.written} of ${current.quorum} copies written.`
+        : 'Not committed yet. The leader is waiting for acknowledgments.';
+    case 'committed':
+      return `Committed. Waiting for ${member} to apply it.`;
+    case 'confirming':
+      return 'Confirming leadership with a quorum (ReadIndex).';
+    case 'confirmed':
+      return `Leadership confirmed. Waiting for ${member} to catch up.`;
+    case 'responding':
+      return `${member} is sending the response.`;
+  }
+}
+
+export const englishClient = {
+  form: 'Request',
+  method: 'Method',
+  methods: { put: 'Put', get: 'Get', watch: 'Watch', del: 'Delete' },
+  key: 'Key',
+  value: 'Value',
+  member: 'Member',
+  toLeader: 'to the leader',
+  toAny: 'to the cluster',
+  to: (member: string) => `to ${member}`,
+  prefix: 'Prefix',
+  prefixHelp: 'Match every key that starts with this text',
+  consistency: 'Consistency',
+  reads: { linearizable: 'Linearizable', serializable: 'Serializable' },
+  readHelp: {
+    linearizable: 'A linearizable read is never stale, but needs a quorum.',
+    serializable: 'A serializable read needs no quorum, but can be stale.',
+  },
+  send: 'Send',
+  warnings: {
+    down: (member: string) => `${member} is down. Restart it or choose another member.`,
+    frozen: (member: string) => `${member} is frozen. Thaw it or choose another member.`,
+    'cut-off': (member: string) =>
+      `${member} is cut off from the majority. Repair the network or choose another member.`,
+  },
+  noQuorum: {
+    restart: (members: readonly string[]) =>
+      `No quorum. Restart ${englishList(members)} or click Repair everything.`,
+    repair: 'No quorum. Click Repair everything to restore it.',
+    lost: 'No quorum, and restarting members cannot restore it.',
+  },
+  tooMany: 'Too many requests are in progress. Stop one to send another.',
+
+  responses: 'Responses',
+  earlier: (count: number) => `${count} earlier`,
+  awaitsLeader: 'Waiting for a leader to be elected.',
+  sending: 'Sending…',
+  step,
+  paused: 'Time is paused. Run the simulation to continue.',
+  stop: 'Stop',
+  stopped: 'Stopped.',
+  ok: 'OK',
+  noKey: 'No such key',
+  emptyValue: '(empty)',
+  deleted: (count: number) => `Deleted ${count} ${count === 1 ? 'key' : 'keys'}`,
+  revision: (revision: number) => `revision ${revision}`,
+  from: (member: string) => `from ${member}`,
+  stale: (latest: number) => `This result is stale: the cluster was already at revision ${latest}.`,
+  maybeStale: (latest: number) =>
+    `This result may be stale: the cluster was already at revision ${latest}.`,
+  advice: {
+    unreachable: 'The member could not be reached. Restart it or choose another member.',
+    'write-unknown':
+      'The write was not confirmed, but it may still be applied later, even if a Get does not show it yet.',
+    'read-timeout':
+      'No quorum confirmed the read in time. Repair the cluster, or try a serializable read.',
+    'no-response': 'The member did not respond. Repair it or choose another member.',
+    'no-leader': 'The member has no leader. Try again once it has one, or choose another member.',
+    'no-space': 'The database is over its quota. Free up space under Storage in the Data tab.',
+    auth: 'Authentication is enabled. Use the terminal, with the --user flag.',
+    learner: 'A learner only serves serializable reads. Choose another member.',
+    'too-large': 'The request exceeds the size limit. Use a shorter value.',
+  },
+
+  watches: 'Watches',
+  watching: 'Watching',
+  watchEnded: 'Watch ended',
+  watchNoLeader: 'no leader',
+  watchEvents: 'Events',
+  noEvents: 'No events yet. Put a new value to see one.',
+  watchOffline: 'Disconnected. The watch resumes when its member is back.',
+  watchAgain: 'Watch again',
+  dismiss: 'Dismiss',
+
+  copies: {
+    title: 'Each member’s copy of the keys',
+    empty: 'No keys yet. Send a put to see each member’s copy here.',
+    pending: 'Each member’s copy appears here once the put is applied.',
+    allDown: 'Every member is down. Restart one to see its keys.',
+    down: 'down',
+    missing: 'missing',
+    stale: 'stale',
+    unknown: 'unknown',
+    absent: 'no key',
+    caption: 'Each member keeps its own copy of the keys.',
+    putHint: 'Put a new value to see a copy become stale.',
+    legend: 'Stale or missing: the latest write is not applied there.',
+    readHint: 'Click a red cell to read that member’s outdated copy.',
+    read: (member: string) => `Send a serializable Get to ${member}`,
+    more: 'All keys',
+  },
+};

@@ -1,0 +1,40 @@
+/** English messages for the site header, the introduction and the fault toolbar. */
+
+import { richText } from '#i18n/rich-text.ts';
+
+export const englishNavigation = {
+  title: 'Pages',
+  pages: {
+    playground: 'Playground',
+    course: 'Course',
+    'build-raft': 'Build Raft',
+    examples: 'Examples',
+    analyze: 'Analyze',
+    docs: 'Docs',
+  },
+  loadingPage: 'Loading…',
+  notices: 'Notices',
+  menu: 'Menu',
+  introduction: richText`${'etcd'} is a replicated key-value store. Break this simulated cluster, and watch ${'Raft'} keep its data consistent.`,
+  startCourse: 'New to Raft? Learn it in 20 minutes',
+  dismissIntroduction: 'Dismiss the introduction',
+  views: { title: 'View', ring: 'Cluster', time: 'Space-time', table: 'Table' },
+  clusterMenu: 'Views and cluster options',
+  showLog: 'Show the Raft log',
+  panels: 'Panels',
+};
+
+export const englishFaultToolbar = {
+  title: 'Faults',
+  killLeader: 'Kill the leader',
+  noLeader: 'There is no leader right now.',
+  partitions: { text: 'Partition the network', short: 'Partition' },
+  repair: {
+    text: 'Repair everything',
+    short: 'Repair',
+    explained: 'Heals the network, clears all faults and restarts the members that are down.',
+  },
+  faults: { text: 'More faults', short: 'More' },
+  restartFirst: (name: string): string => `Restart ${name} first, to keep a majority`,
+  onMember: (name: string): string => `Faults on ${name}`,
+};

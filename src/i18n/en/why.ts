@@ -1,0 +1,579 @@
+/** English questions, explanations and labels for the Events tab. */
+
+import type { MessageView } from '#protocol/frame.ts';
+import type {
+  BallotReason,
+  MissingReason,
+  SilenceReason,
+  WhyFact,
+  WhyQuestion,
+} from '#protocol/explain/why.ts';
+import { englishFact, englishList } from '#i18n/en/cluster/facts.ts';
+import { RULE } from '#i18n/fact-sentence.ts';
+import { formatShortDuration } from '#i18n/measure.ts';
+
+/** An explanation and the source of the rule behind it. */
+export interface WhySentence {
+  readonly text: string;
+  /** Related shell command. */
+  readonly code?: string;
+  readonly rule?: string | undefined;
+}
+
+type Kind = MessageView['kind'];
+
+const KINDS: Readonly<Record<Kind, string>> = {
+  append: 'AppendEntries request',
+  'append-ack': 'acknowledgment',
+  'append-nack': 'AppendEntries rejection',
+  heartbeat: 'heartbeat',
+  'heartbeat-ack': 'heartbeat response',
+  vote: 'vote request',
+  'vote-grant': 'vote',
+  'vote-refusal': 'vote rejection',
+  'pre-vote': 'pre-vote request',
+  'pre-vote-grant': 'pre-vote',
+  'pre-vote-refusal': 'pre-vote rejection',
+  snapshot: 'snapshot',
+  'timeout-now': 'TimeoutNow message',
+  forward: 'forwarded proposal',
+  'read-index': 'ReadIndex request',
+  'read-index-answer': 'ReadIndex response',
+  call: 'request',
+  reply: 'response',
+  'watch-event': 'watch event',
+};
+
+const DOWN = { dead: 'is down', crashed: 'has crashed', frozen: 'is frozen' } as const;
+
+/** Explains why `to` receives nothing from `member`. */
+function silent(member: string, to: string, reason: SilenceReason): string {
+  switch (reason) {
+    case 'dead':
+    case 'crashed':
+    case 'frozen':
+      return `${member} ${DOWN[reason]}`;
+    case 'cut':
+      return `The link from ${member} to ${to} is cut`;
+    case 'lost':
+      return `The last message from ${member} to ${to} was lost`;
+    case 'missed':
+      return `${to} was down when ${member} last sent it a message`;
+    case 'not-leading':
+      return `${member} is no longer the leader`;
+    case 'unknown':
+      return `${to} has received nothing from ${member}`;
+  }
+}
+
+const NO_BALLOT: Readonly<Record<BallotReason, string>> = {
+  dead: 'it is down',
+  crashed: 'it has crashed',
+  frozen: 'it is frozen',
+  cut: 'the link between them is cut',
+  lost: 'a message between them was lost',
+  missed: 'it was down when the request arrived',
+  'not-asked': 'no request has been sent to it yet',
+  unknown: 'it has not decided yet',
+  'on-the-way': 'the request is in flight',
+};
+
+const MISSING: Readonly<Record<MissingReason, string>> = {
+  dead: 'it is down',
+  crashed: 'it has crashed',
+  frozen: 'it is frozen',
+  cut: 'the link to the leader is cut',
+  'on-the-way': 'a message is in flight',
+  saving: 'it is still writing to disk, and responds only after fsync',
+  snapshot: 'it needs a snapshot first',
+  behind: 'the leader has not replicated that far to it yet',
+  unanswered: 'the leader has sent it and is waiting for a response',
+  lost: 'the last message about it was lost, and the leader will retry',
+  missed: 'it was down when the leader last sent it a message, and the leader will retry',
+};
+
+const of = (n: number, word: string, many = `${word}s`): string =>
+  n === 1 ? `1 ${word}` : `${n} ${many}`;
+/** Prepends a capitalized indefinite article. */
+const a = (what: string): string => `${/^[aeiou]/i.test(what) ? 'An' : 'A'} ${what}`;
+const client = (name: string): string => (name === 'you' ? 'your client' : name);
+const Client = (name: string): string => (name === 'you' ? 'Your client' : name);
+const has = (names: readonly string[]): string => (names.length === 1 ? 'has' : 'have');
+const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
+
+function question(asked: WhyQuestion): string {
+  switch (asked.type) {
+    case 'no-leader':
+      return 'Why is there no leader?';
+    case 'leads':
+      return `Why is ${asked.leader} the leader in term ${asked.term}?`;
+    case 'booting':
+      return 'Why is there no leader yet?';
+    case 'member':
+      return memberQuestion(asked);
+    case 'entry':
+      return entryQuestion(asked);
+    case 'request':
+      return {
+        waiting: `Why is “${asked.label}” hanging?`,
+        done: `Why did “${asked.label}” succeed?`,
+        failed: `Why did “${asked.label}” fail?`,
+        'given-up': `Why did “${asked.label}” time out?`,
+        streams: `Why is “${asked.label}” still open?`,
+        closed: `Why did “${asked.label}” end?`,
+      }[asked.state];
+    case 'message':
+      return {
+        travels: `Why is this ${KINDS[asked.kind]} in flight from ${asked.from} to ${asked.to}?`,
+        arrived: `Why did ${asked.from} send ${asked.to} this ${KINDS[asked.kind]}?`,
+        lost: `Why was the ${KINDS[asked.kind]} from ${asked.from} to ${asked.to} lost?`,
+      }[asked.state];
+    case 'event':
+      return eventQuestion(asked);
+    case 'link':
+      return {
+        cut: `Why can’t messages get from ${asked.from} to ${asked.to}?`,
+        changed: `What was changed on the link from ${asked.from} to ${asked.to}?`,
+        whole: `The link from ${asked.from} to ${asked.to} works normally`,
+      }[asked.state];
+    case 'client':
+      return `What is ${client(asked.client)} waiting for?`;
+    case 'key':
+      return `Why does ${asked.key} have this value?`;
+    case 'lease':
+      return `How long will lease ${asked.lease} last?`;
+    case 'watch':
+      return asked.state === 'open'
+        ? `What does the watch on ${asked.label} see?`
+        : `Why did the watch on ${asked.label} end?`;
+    case 'term':
+      return `Why did term ${asked.term} start?`;
+    case 'forgotten':
+      return 'This is no longer in memory';
+  }
+}
+
+function memberQuestion({
+  member,
+  state,
+  term,
+  lead,
+}: Extract<WhyQuestion, { readonly type: 'member' }>): string {
+  switch (state) {
+    case 'leader':
+      return `Why is ${member} the leader in term ${term}?`;
+    case 'stale-leader':
+      return `Why is ${member} still the leader without a quorum?`;
+    case 'candidate':
+      return `Why is ${member} a candidate in term ${term}?`;
+    case 'pre-candidate':
+      return `Why is ${member} running a pre-vote?`;
+    case 'leaderless':
+      return `Why does ${member} not know of a leader?`;
+    case 'behind':
+      return `Why is ${member} behind?`;
+    case 'follower':
+      return lead === undefined
+        ? `Why is ${member} a follower?`
+        : `Why does ${member} follow ${lead}?`;
+    case 'dead':
+      return `Why is ${member} down?`;
+    case 'crashed':
+      return `Why did ${member} crash?`;
+    case 'frozen':
+      return `Why is ${member} frozen?`;
+  }
+}
+
+function entryQuestion({
+  member,
+  index,
+  state,
+}: Extract<WhyQuestion, { readonly type: 'entry' }>): string {
+  switch (state) {
+    case 'committed':
+      return `Why is entry ${index} on ${member} committed?`;
+    case 'uncommitted':
+      return `Why is entry ${index} on ${member} not committed?`;
+    case 'not-known-committed':
+      return `Why does ${member} not know that entry ${index} is committed?`;
+    case 'gone':
+      return `Why did entry ${index} disappear from ${member}?`;
+  }
+}
+
+function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }>): string {
+  const who = item.member ?? '';
+  const { fact } = item;
+  switch (fact.type) {
+    case 'election-timeout':
+      return `Why did ${who}’s election timer fire?`;
+    case 'became-pre-candidate':
+      return `Why is ${who} running a pre-vote?`;
+    case 'became-candidate':
+      return `Why did ${who} become a candidate in term ${item.term ?? '?'}?`;
+    case 'became-leader':
+      return `Why did ${who} become leader in term ${item.term ?? '?'}?`;
+    case 'became-follower':
+      return fact.lead === undefined
+        ? `Why did ${who} become a follower?`
+        : `Why does ${who} follow ${fact.lead}?`;
+    case 'stepped-down':
+      return `Why did ${who} step down?`;
+    case 'vote-granted':
+      return fact.pre
+        ? `Why did ${who} grant ${fact.to} a pre-vote?`
+        : `Why did ${who} vote for ${fact.to}?`;
+    case 'vote-refused':
+      return fact.pre
+        ? `Why did ${who} reject ${fact.to}’s pre-vote request?`
+        : `Why did ${who} reject ${fact.to}’s vote request?`;
+    case 'append-refused':
+      return `Why did ${fact.from} reject an AppendEntries request?`;
+    case 'truncated':
+      return `Why did ${who} truncate its log from index ${fact.from}?`;
+    case 'committed':
+      return `Why was ${who} able to commit entry ${fact.index}?`;
+    case 'snapshot-sent':
+      return `Why does ${fact.to} need a snapshot?`;
+    case 'watch-cancelled':
+      return 'Why did this watch end?';
+    case 'message-lost':
+      return `Why was this message from ${fact.from} to ${fact.to} lost?`;
+    case 'crashed':
+      return `Why did ${who} crash?`;
+    default: {
+      const { actor, text } = englishFact(item);
+      return `Why: ${actor} ${text}`;
+    }
+  }
+}
+
+function reason(fact: WhyFact): WhySentence {
+  switch (fact.type) {
+    case 'happened': {
+      if (fact.item.fact.type === 'command')
+        return { text: 'You ran the command', code: fact.item.fact.line };
+      const { actor, text, rule } = englishFact(fact.item);
+      return { text: `${actor} ${text}`, rule };
+    }
+    case 'message': {
+      const what = `${KINDS[fact.kind]} from ${fact.from} to ${fact.to}`;
+      if (fact.state === 'travels') return { text: `${a(what)} is in flight.` };
+      const took = fact.micros === undefined ? '' : ` after ${formatShortDuration(fact.micros)}`;
+      return {
+        text:
+          fact.state === 'arrived' ? `${a(what)} arrived${took}.` : `The ${what} was lost${took}.`,
+      };
+    }
+    case 'timed-out':
+      return {
+        text: `${fact.member} received nothing from a leader for ${of(fact.ticks, 'tick')}, about ${formatShortDuration(fact.micros)} by its clock. That is its randomized election timeout${fact.skipped ? '; etcd shortens the first timeout after startup' : ''}.`,
+        rule: RULE.election,
+      };
+    case 'asked-to-campaign':
+      return fact.by === 'user'
+        ? { text: `You triggered an election timeout on ${fact.member}.` }
+        : {
+            text: `The leader transferred leadership to ${fact.member}, which starts an election immediately.`,
+            rule: RULE.transfer,
+          };
+    case 'last-heard':
+      return {
+        text: `${fact.member} last heard from ${fact.leader} ${formatShortDuration(fact.before)} earlier.`,
+      };
+    case 'never-heard':
+      return { text: `${fact.member} had not seen a leader since it started.` };
+    case 'silent':
+      return { text: `${silent(fact.member, fact.to, fact.reason)}.` };
+    case 'pre-vote-won':
+      return {
+        text: `${fact.granted} of ${fact.voters} granted ${fact.member} a pre-vote, so it incremented its term.`,
+        rule: RULE.preVote,
+      };
+    case 'ballot':
+      return {
+        text: fact.pre
+          ? `${fact.voter} ${fact.granted ? 'granted' : 'rejected'} ${fact.candidate}’s pre-vote request.`
+          : `${fact.voter} ${fact.granted ? 'voted' : 'did not vote'} for ${fact.voter === fact.candidate ? 'itself' : fact.candidate}.`,
+        rule: fact.pre ? RULE.preVote : RULE.election,
+      };
+    case 'no-ballot':
+      return {
+        text: `${fact.voter} has not responded to ${fact.candidate}: ${NO_BALLOT[fact.reason]}.`,
+      };
+    case 'majority':
+      return {
+        text: `${fact.have} of ${fact.of} voted for it; quorum is ${fact.needed}.`,
+        rule: RULE.election,
+      };
+    case 'voted-for':
+      return {
+        text: `${fact.voter} had voted for ${fact.voter === fact.votedFor ? 'itself' : fact.votedFor} in term ${fact.term}, and can vote only once per term.`,
+        rule: RULE.election,
+      };
+    case 'compared-logs':
+      return {
+        text: `${fact.voter}’s log ends with entry ${fact.own.index} of term ${fact.own.term}, ${fact.candidate}’s with entry ${fact.theirs.index} of term ${fact.theirs.term}: ${fact.behind ? 'the voter’s is more up to date' : 'the candidate’s is at least as up to date'}. The higher last term wins, and length only breaks a tie.`,
+        rule: RULE.upToDate,
+      };
+    case 'in-lease':
+      return {
+        text:
+          fact.voter === fact.leader
+            ? `${fact.voter} is the leader and had heard from a quorum less than an election timeout earlier.`
+            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${formatShortDuration(fact.micros)} earlier, `}less than an election timeout${fact.micros === undefined ? ' earlier by its clock' : ''}. Members reject vote requests while they have an active leader.`,
+        rule: RULE.checkQuorum,
+      };
+    case 'older-term':
+      return {
+        text: `${fact.from} sent its request with a term lower than ${fact.own}.`,
+        rule: RULE.terms,
+      };
+    case 'newer-term':
+      return {
+        text: `${fact.kind === undefined ? 'A message' : a(KINDS[fact.kind])} from ${fact.from} carried term ${fact.term}; its own was ${fact.own}. A member that sees a higher term adopts it.`,
+        rule: RULE.terms,
+      };
+    case 'quorum-check':
+      return {
+        text: `During a full election timeout, it heard from ${fact.active.length === 0 ? 'no other voter' : `only ${englishList(fact.active)}`}. Counting itself, that is ${fact.active.length + 1} of ${fact.of}; quorum is ${fact.needed}.`,
+        rule: RULE.checkQuorum,
+      };
+    case 'will-step-down':
+      return {
+        text: `If nothing changes, ${fact.member} will step down at a quorum check in ${formatShortDuration(fact.micros)}.`,
+        rule: RULE.checkQuorum,
+      };
+    case 'claims':
+      return {
+        text: `${fact.member} is leader in term ${fact.term}, but is in contact with ${fact.hears.length === 0 ? 'no other voter' : `only ${englishList(fact.hears)}`}.`,
+      };
+    case 'follows':
+      return {
+        text: `${fact.member} heard from ${fact.leader} as the leader of term ${fact.term}.`,
+        rule: RULE.election,
+      };
+    case 'holders':
+      return {
+        text: `${fact.holders.length === 0 ? `As far as the leader knows, no member has entry ${fact.index} on disk` : `As far as the leader knows, ${englishList(fact.holders)} ${has(fact.holders)} entry ${fact.index} on disk`}: ${fact.holders.length} of ${fact.of}; quorum is ${fact.needed}.`,
+        rule: RULE.replication,
+      };
+    case 'missing-ack':
+      return { text: `${fact.voter} has not acknowledged it: ${MISSING[fact.reason]}.` };
+    case 'own-term-rule':
+      return {
+        text: `A quorum has the entry, but it is from term ${fact.entryTerm}. The leader of term ${fact.leaderTerm} counts replicas only for entries from its own term. Older entries are committed along with those.`,
+        rule: RULE.ownTerm,
+      };
+    case 'covered-by-own-term':
+      return {
+        text: `It was committed together with entry ${fact.index}, which is from the leader’s own term ${fact.term}.`,
+        rule: RULE.ownTerm,
+      };
+    case 'other-leader':
+    case 'leads-elsewhere':
+      return { text: `${fact.leader} is leader in term ${fact.term}.`, rule: RULE.terms };
+    case 'will-be-replaced':
+      return {
+        text: `${fact.leader} ${fact.theirTerm === undefined ? `has no entry ${fact.index}` : `has an entry of term ${fact.theirTerm} at index ${fact.index}`}. Once they reconnect, the leader will overwrite this entry.`,
+        rule: RULE.replication,
+      };
+    case 'not-told':
+      return {
+        text: `${fact.leader} has committed up to index ${fact.commit}; ${fact.member} will learn that from the next message that reaches it.`,
+        rule: RULE.replication,
+      };
+    case 'not-applied':
+      return { text: `${fact.member} has applied up to index ${fact.applied} so far.` };
+    case 'log-mismatch':
+      return {
+        text:
+          fact.ownTerm === 0
+            ? `${fact.follower} has no entry ${fact.index}, and ${fact.leader} tried to append after it.`
+            : `${fact.follower} has an entry of term ${fact.ownTerm} at index ${fact.index}, but ${fact.leader} has one of term ${fact.leaderTerm}. The logs must match there before new entries can be appended.`,
+        rule: RULE.replication,
+      };
+    case 'backs-up':
+      return {
+        text: `${fact.leader} retries from index ${fact.to}.`,
+        rule: RULE.replication,
+      };
+    case 'conflict':
+      return {
+        text: `At index ${fact.index}, ${fact.member} had an entry of term ${fact.ownTerm}, but the leader has one of term ${fact.newTerm}. The leader’s entry overwrites it.`,
+        rule: RULE.replication,
+      };
+    case 'never-committed':
+      return {
+        text: `The entries from index ${fact.index} onward were never committed, so they were never acknowledged to a client.`,
+        rule: RULE.commit,
+      };
+    case 'told-commit':
+      return {
+        text: `${fact.leader} sent commit index ${fact.index} to ${fact.member}.`,
+        rule: RULE.replication,
+      };
+    case 'needs-snapshot':
+      return {
+        text: `${fact.member} needs entries from index ${fact.next}, but the leader’s log starts at ${fact.first}. Earlier entries were compacted into a snapshot.`,
+        rule: RULE.compaction,
+      };
+    case 'behind':
+      return {
+        text: `The leader’s last index is ${fact.last}, and ${fact.member}’s match index is ${fact.match}, so it is ${of(fact.by, 'entry', 'entries')} behind.`,
+      };
+    case 'alive':
+      return {
+        text:
+          fact.down.length === 0
+            ? `All ${fact.of} voters are running; an election needs ${fact.needed} of them.`
+            : `${englishList(fact.down)} ${are(fact.down)} not running: ${fact.up.length} of ${fact.of} voters are left; an election needs ${fact.needed}.`,
+        rule: RULE.election,
+      };
+    case 'split':
+      return {
+        text: `The network is partitioned. The running voters are split into ${fact.sides.map((side) => (side.length === 0 ? 'none' : englishList(side))).join(' | ')}: no side has the ${fact.needed} needed for a quorum.`,
+        rule: RULE.election,
+      };
+    case 'minority-side':
+      return {
+        text: `The network is partitioned, and ${fact.member} is on the minority side. Of ${fact.of} voters, ${fact.side.length === 0 ? 'none is running' : `only ${englishList(fact.side)} ${are(fact.side)} running`} there; quorum is ${fact.needed}.`,
+        rule: RULE.election,
+      };
+    case 'split-vote':
+      return {
+        text: `${englishList(fact.candidates)} are candidates in the same term, ${fact.term}. A split vote would require another election.`,
+        rule: RULE.election,
+      };
+    case 'next-timeout':
+      return {
+        text: `The next election timer to fire is ${fact.member}’s, in ${formatShortDuration(fact.micros)}.`,
+        rule: RULE.election,
+      };
+    case 'blocked':
+      return { text: `The link from ${fact.from} to ${fact.to} is cut.` };
+    case 'link-setting':
+      return { text: `The link from ${fact.from} to ${fact.to} was set to ${fact.setting}.` };
+    case 'by-chance':
+      return { text: `The link from ${fact.from} to ${fact.to} drops messages at random.` };
+    case 'dropped-by-user':
+      return { text: 'You dropped it.' };
+    case 'inbox-full':
+      return { text: `${fact.member} is not processing messages, and its queue is full.` };
+    case 'endpoint-silent':
+      return { text: `It was sent to ${fact.member}, which ${DOWN[fact.reason]}.` };
+    case 'held-by-network':
+      return {
+        text: `The link between ${client(fact.client)} and ${fact.member} is cut, so the data is queued until it reconnects.`,
+      };
+    case 'waits-for-leader':
+      return {
+        text: `${fact.member} does not know of a leader, so it holds the request until it finds one.`,
+        rule: RULE.clients,
+      };
+    case 'not-serving': {
+      const why =
+        fact.waitsFor === 'leader'
+          ? 'it must first publish its name and address through the log, and does not know of a leader to send them to'
+          : 'the entry that publishes its name and address is not applied yet';
+      const waiting =
+        fact.held === 0
+          ? ''
+          : ` ${fact.held === 1 ? 'One request is' : `${fact.held} requests are`} waiting there.`;
+      return {
+        text: `${fact.member} is up but does not serve clients yet: ${why}.${waiting}`,
+        rule: RULE.publish,
+      };
+    }
+    case 'forwarded-to':
+      return {
+        text: `${fact.member} is not the leader and forwarded it to ${fact.leader}${fact.arrived ? '' : ', where it has not arrived'}.`,
+        rule: RULE.clients,
+      };
+    case 'waits-for-read-index':
+      return {
+        text:
+          fact.leader === undefined
+            ? `A linearizable read needs a read index from a leader, and ${fact.member} does not know of one.`
+            : `A linearizable read waits until ${fact.leader} has confirmed its leadership with a quorum.`,
+        rule: RULE.readIndex,
+      };
+    case 'waits-to-apply':
+      return {
+        text: `It needs ${fact.member} to apply entry ${fact.index}; so far it has applied up to index ${fact.applied}.`,
+        rule: RULE.readIndex,
+      };
+    case 'answer-on-the-way':
+      return {
+        text: `${fact.member} has responded, and the response is in flight to ${client(fact.client)}.`,
+      };
+    case 'streams':
+      return {
+        text: 'This is a streaming request. It stays open until the client or server closes it.',
+      };
+    case 'error':
+      return {
+        text:
+          fact.effect === 'unknown'
+            ? `“${fact.text}”: the outcome is unknown, and the request may still take effect.`
+            : `“${fact.text}”`,
+      };
+    case 'deadline':
+      return {
+        text: `${Client(fact.client)} timed out. The request may or may not have taken effect.`,
+      };
+    case 'watch-from':
+      return {
+        text:
+          fact.revision > 0
+            ? `The client requested events starting at revision ${fact.revision}.`
+            : `It watches ${fact.key} from the moment it was created.`,
+      };
+    case 'compacted':
+      return {
+        text: `${fact.member} has compacted revisions below ${fact.revision}, so the requested events are no longer available.`,
+      };
+    case 'closed-by-client':
+      return { text: `${Client(fact.client)} canceled it.` };
+    case 'server-refused':
+      return { text: `etcd rejected the request: “${fact.text}”` };
+    case 'crash':
+      return { text: `${fact.member} stopped with: ${fact.reason}` };
+    case 'restart-helps':
+      return {
+        text: `Its disk is intact. When restarted, ${fact.member} recovers from it and catches up.`,
+        rule: RULE.persistence,
+      };
+    case 'key-state':
+      return fact.value === undefined
+        ? { text: `${fact.member} has no key ${fact.key} now.` }
+        : {
+            text: `On ${fact.member} it is “${fact.value}”, written at revision ${fact.revision}, version ${fact.version}.`,
+          };
+    case 'lease-state':
+      return {
+        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader tracks its expiry' : `, with ${formatShortDuration(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it expires, ${englishList(fact.keys)} will be deleted.`}`,
+      };
+    case 'lease-gone':
+      return {
+        text: `${fact.member} has no such lease now: it was revoked, has expired, or is not granted yet.`,
+      };
+  }
+}
+
+export const englishWhy = {
+  question,
+  reason,
+  title: 'Why',
+  /** Heading of the causal chain. */
+  chain: 'Causal chain',
+  forgotten: 'This event is too old to be kept in memory. Rewind the timeline to see it again.',
+  noReasons: 'No further explanation is available.',
+  /** Prefix for a reason that describes an earlier state. */
+  asOf: (instant: string): string => `At ${instant}:`,
+  goThere: (text: string): string => `Go to: ${text}`,
+  followed: 'Lifecycle of this request',
+};
+
+export type ExplainMessages = typeof englishWhy;

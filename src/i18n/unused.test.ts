@@ -1,0 +1,23 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { english } from '#i18n/en/page.ts';
+
+/** Returns all keys in a catalog, including group keys. */
+const namesOf = (messages: object): readonly string[] =>
+  Object.entries(messages).flatMap(([name, value]) => [
+    name,
+    ...(typeof value === 'object' && value !== null ? namesOf(value) : []),
+  ]);
+
+it('every message key is referenced in the source', () => {
+  const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
+    (file) =>
+      /\.tsx?$/.test(file) && !/i18n[\\/].*[\\/]|\b(?:en|zh-CN)\b|unused\.test\.ts$/.test(file),
+  );
+  const written = new Set(
+    files.flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[\w-]+/g) ?? []),
+  );
+  expect(
+    namesOf(english).filter((name) => name.split(' ').some((part) => !written.has(part))),
+  ).toEqual([]);
+});

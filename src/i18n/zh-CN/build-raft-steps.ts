@@ -1,0 +1,31 @@
+/** Chinese messages for the briefs and the Figure 2 tab of Build Raft. */
+
+import type { StepMessages } from '#i18n/en/build-raft-steps.ts';
+import { chineseBriefs } from '#i18n/zh-CN/build-raft/briefs.ts';
+import { chineseFigure2 } from '#i18n/zh-CN/build-raft/figure-2.ts';
+
+export const chineseSteps: StepMessages = {
+  briefs: chineseBriefs,
+  figure2: chineseFigure2,
+  model: {
+    title: '你的代码如何运行',
+    items: [
+      '每个成员都运行你的这份文件。**测试框架**（也就是我们的模拟器）每次调用一个处理函数：`onStart`、`onTimer` 或 `onMessage`。处理函数从不等待，消息的响应会在之后的某次调用中到达。',
+      '`state.persistent` 包含 `currentTerm`、`votedFor` 和 `log`。`state.volatile` 包含 `role`、`leaderId` 以及图 2 中的其他字段。',
+      '所有数据都放在 `state` 中，不要使用顶层变量。你自己的字段放在 `state.volatile.extra` 或 `state.persistent.extra` 中。请使用数组和普通对象，不要用 Set 或 Map。',
+      '通过 `ctx` 执行操作：`ctx.send(to, message)` 发送消息，`ctx.setTimer(name, ms)` 设置或替换一个只触发一次的计时器，`ctx.cancelTimer(name)` 则取消它。你自己的 ID 是 `ctx.id`。请用 `ctx.random()` 代替 `Math.random()`。',
+      '`ctx.debug(text)` 输出一行文字。重放失败的运行并选中对应的事件，就能看到它。',
+    ],
+  },
+  tasks: '你的任务',
+  tests: '测试内容',
+  reading: '背景知识',
+  paper: (sections) => `Raft 论文 ${sections}`,
+  openPaper: '阅读 Raft 论文（英文 PDF）',
+  lesson: (title) => `课程：${title}`,
+  stubs: '想沿用自己的代码？查看需要添加或修改的函数',
+  aboutStubs: '新增的函数可以直接复制。在其余函数中，`// …` 代表你已有的代码。',
+  hints: '提示',
+  showHint: (number, count) => `显示第 ${number} 条提示（共 ${count} 条）`,
+  hideHints: '收起提示',
+};

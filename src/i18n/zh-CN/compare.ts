@@ -1,0 +1,34 @@
+/** 并排比较两条分支。 */
+
+import type { englishCompare } from '#i18n/en/compare.ts';
+import { formatTime } from '#i18n/measure.ts';
+
+export const chineseCompare: typeof englishCompare = {
+  title: '并排比较两条分支',
+  compare: '与当前分支比较',
+  working: '正在从分叉处重放两条分支…',
+  gone: '其中一条分支已不存在。',
+  parted: (at) => `两者从 ${formatTime(at)} s 起不同。第一个不同的事件：`,
+  same: (at) => `到 ${formatTime(at)} s 为止，两者的每个事件都相同。`,
+  nothing: '无',
+  membersAt: (at) => `${formatTime(at)} s 时的成员`,
+  alike: (names) => `没有差别：${names.join('、')}。`,
+  equal: '所有成员都没有差别。',
+  what: '项目',
+  rows: {
+    alive: '运行中',
+    role: '角色',
+    term: '任期 term',
+    commit: '已提交',
+    applied: '已应用',
+    lastIndex: '最后条目',
+    revision: '修订版本 revision',
+  },
+  yes: '是',
+  no: '否',
+  differs: '不同',
+  entries: (count) => `${count} 个日志条目不同`,
+  keys: (count) => `${count} 个键不同`,
+  none: '没有',
+  drawing: '两条分支在同一时间线上；标记处是第一个不同的事件',
+};

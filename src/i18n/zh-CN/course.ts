@@ -1,0 +1,69 @@
+/** Chinese messages for the Course page. */
+
+import type { englishCourse } from '#i18n/en/course.ts';
+
+export const chineseCourse: typeof englishCourse = {
+  title: '在破坏中学习 Raft 和 etcd',
+  about: '在模拟集群上进行的短课：先预测，再动手，然后弄清原因。',
+  start: (title) => `开始：${title}`,
+  resume: (title) => `继续：${title}`,
+  review: (title) => `复习：${title}`,
+  paths: '你的学习路线',
+  lessons: (count) => `${count} 课`,
+  duration: (minutes) =>
+    minutes < 100 ? `${minutes} 分钟` : `${Math.round(minutes / 30) / 2} 小时`,
+  finished: (done, all) => `已完成 ${done}/${all}`,
+  atStep: (step, steps) => `第 ${step}/${steps} 步`,
+  started: '已开始',
+  done: '已完成',
+  onPath: (number) => `，路线中的第 ${number} 课`,
+  showAll: (count) => `显示全部 ${count} 课`,
+  showPath: '只显示当前路线',
+  more: '课程的更多内容',
+  practice: '练习：扮演 Raft 成员',
+  finalQuiz: '结业测验',
+  buildRaft: '动手实现 Raft',
+  back: '返回课程',
+  unknownPart: (path) => `课程中没有名为“${path}”的页面。`,
+  whatNext: '接下来学什么',
+  endOfPath: (title) => `“${title}”到此结束。`,
+  examples: {
+    title: '浏览示例',
+    about: '重放真实的 etcd 缺陷，看看 Raft 的每条规则防止了什么。',
+  },
+  progress: '学习进度保存在这个浏览器里。存成文件就可以带走；读取文件会加到已有的进度上。',
+  saveProgress: '保存我的进度',
+  loadProgress: '读取已保存的进度…',
+  glossary: {
+    title: '术语表',
+    about: '课程中用到的 Raft、etcd 和 Kubernetes 术语。',
+    search: '查找术语',
+    count: (count) => `${count} 个术语`,
+    lesson: '课程：',
+  },
+  teachers: {
+    title: '教师资源',
+    about: '每一课都可以投影演示，也可以用链接发给学生。',
+    present: {
+      title: '课堂演示',
+      about:
+        '打开一课并点击“演示”。所有内容都会放大，每道题都会等你统计完举手人数。点击“分享”可获得链接和二维码。',
+      guide: '指南：课堂教学',
+    },
+    plans: {
+      title: '打印教案',
+      about: '教案列出每一课的步骤、答案和用时。请选择一条路线或一章。',
+      ofPath: '打印一条路线的教案',
+      ofChapter: '打印一章的教案',
+    },
+    write: {
+      title: '编写自己的课程',
+      about: '一课就是一个由命令和问题组成的文本文件。把它拖到这个页面上即可运行。',
+      guide: '指南：编写课程',
+    },
+    progress: {
+      title: '进度文件',
+      about: '学生不需要账号，本站也不收集他们的答案。',
+    },
+  },
+};

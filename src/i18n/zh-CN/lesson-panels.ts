@@ -1,0 +1,121 @@
+/** Chinese messages for the panels and the command transcript of guided lessons. */
+
+import type { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
+
+export const chineseLessonPanels: typeof englishLessonPanels = {
+  member: '成员',
+  down: '已停止',
+  log: {
+    title: 'Raft 日志',
+    index: '索引',
+    uncommitted: '未提交',
+    committed: '已提交',
+    applied: '已应用',
+    noOp: '空条目',
+    startup: '启动',
+    internal: 'etcd 内部',
+    briefInternal: '内部',
+    briefCompacted: '已压缩',
+    compactedTo: (index) => `已压缩到 ${index}`,
+    upTo: (index) => `到 ${index}`,
+    commit: '提交索引',
+    last: '最后条目',
+    lastEntry: (term, index) => `任期 ${term}，索引 ${index}`,
+    members: (count) => `${count} 个成员`,
+    voters: (count) => `${count} 个投票成员`,
+    copies: (index, copies, group) =>
+      copies === 0 ? `${group}都没有条目 ${index}` : `${group}中有 ${copies} 个拥有条目 ${index}`,
+    compacted: (index, count, group) => `${group}中有 ${count} 个已压缩条目 ${index}`,
+    conflict: (index) => `各日志在索引 ${index} 处的条目不同`,
+    choose: (index) => `选择条目 ${index}`,
+    chooseHint: '请选择一列作答',
+    chosen: '你的答案',
+    correct: '正确',
+  },
+  store: {
+    key: '键',
+    value: '值',
+    summary: (revision, member) => `${member} 上的修订版本 ${revision}`,
+    hidden: (count) => `另有 ${count} 项未显示`,
+    unavailable: '没有正在运行的成员。',
+  },
+  keys: {
+    title: '键',
+    lease: '租约',
+    empty: (prefix) => (prefix === '' ? '没有任何键。' : `没有以 ${prefix} 开头的键`),
+    missing: '不存在',
+    secondsLeft: (seconds) => `剩 ${seconds} 秒`,
+  },
+  history: {
+    title: '历史',
+    revision: '修订版本',
+    change: '变更',
+    watchers: '等待的监听者',
+    waiting: (clients) => `← ${clients.join('、')} 在等待`,
+    watching: (clients) => `← ${clients.join('、')}`,
+    empty: '还没有任何变更。',
+    kept: '保留',
+    compacted: (revision) => `${revision} 之前的修订版本已被压缩`,
+    absent: {
+      compacted: '已被压缩，无法再读取',
+      future: '还不存在',
+      initial: '空的存储',
+      unlisted: '没有修改这些键',
+    },
+    unchanged: '没有已存储的变更',
+  },
+  sizes: {
+    title: '数据库大小',
+    inUse: '已用',
+    free: '空闲',
+    quota: (size) => `配额 ${size}`,
+    numbers: (size, inUse) => `${size}，已用 ${inUse}`,
+    defragmenting: '正在整理碎片',
+  },
+  disks: {
+    title: '内存与磁盘',
+    note: '* 与磁盘上的不同',
+    memory: '内存',
+    disk: '磁盘',
+    term: '任期',
+    vote: '投票',
+    lastIndex: '最后索引',
+    noVote: '无',
+    emptyMemory: '空（已停止）',
+    emptyDisk: '没有可读的日志',
+  },
+  safety: {
+    title: '安全性质',
+    note: 'Raft 论文图 3',
+    meanings: {
+      'election-safety': '每个任期最多一个领导者',
+      'leader-append-only': '领导者只向自己的日志追加',
+      'log-matching': '索引和任期相同，则此前都相同',
+      'leader-completeness': '新领导者拥有全部已提交条目',
+      'state-machine-safety': '所有成员应用相同的条目',
+    },
+    name: (name) => name,
+    violations: {
+      'election-safety': (members) => `被破坏：${members.join(' 和 ')} 是同一任期的领导者`,
+      'leader-append-only': ([leader], index) => `被破坏：${leader} 覆盖了自己的条目 ${index}`,
+      'log-matching': (members, index) =>
+        `被破坏：${members.join(' 和 ')} 在条目 ${index} 之前不同`,
+      'leader-completeness': ([leader], index) =>
+        `被破坏：领导者 ${leader} 缺少已提交的条目 ${index}`,
+      'state-machine-safety': (members, index) =>
+        members.length === 1
+          ? `被破坏：${members[0]} 越过了自己的日志末尾或提交索引`
+          : `被破坏：${members.join(' 和 ')} ${index === 0 ? '' : `在条目 ${index} 上`}不一致`,
+    },
+    others: (names) => `其他被破坏的保证：${names.join('、')}`,
+  },
+  transcript: {
+    title: '命令和输出',
+    client: '客户端',
+    waiting: '暂无输出…',
+    error: '错误：',
+    showEarlier: (count) => `显示之前的 ${count} 条命令`,
+    hideEarlier: '隐藏之前的命令',
+    txn: { compares: '如果', success: '那么', failure: '否则' },
+  },
+};

@@ -1,0 +1,67 @@
+/** 没有打开的文件。 */
+
+import type { UnsupportedFileType } from '#base/files/file-type.ts';
+import type { CodePage, FileReadError } from '#base/files/read-error.ts';
+import type { OpenFileError } from '#protocol/shared-run.ts';
+import type { englishFiles } from '#i18n/en/page/files.ts';
+
+const KINDS: Readonly<Record<UnsupportedFileType, string>> = {
+  snapshot: 'etcd 快照。',
+  'simulated-snapshot': '模拟集群的快照。用 `etcdctl snapshot status` 可以查看其内容。',
+  history: '操作历史。',
+  'member-log': 'etcd 成员的日志。',
+  configuration: 'etcd 配置。',
+  image: '图片。',
+  archive: '压缩包。请解压后打开其中的文件。',
+  document: 'PDF 文档。',
+  page: '网页。要从链接打开运行，请把链接粘贴到地址栏。',
+  data: 'JSON 数据，但不是保存的运行或轨迹。',
+  binary: '二进制文件，不是文本。',
+};
+
+const CODE_PAGES: Readonly<Record<CodePage, string>> = {
+  western: '某种 Windows 代码页（如 Windows-1252）',
+  gb18030: 'GB18030（GBK）',
+  'utf-8': 'UTF-8，但此处已损坏',
+  'utf-16': '损坏的 UTF-16',
+  'utf-32': '损坏的 UTF-32',
+};
+
+function problemText(problem: FileReadError): string {
+  switch (problem.type) {
+    case 'empty':
+      return '文件是空的。';
+    case 'too-large':
+      return `文件${problem.unpacked ? '解压后' : ''}超过 ${problem.max / 1024 / 1024} MiB。`;
+    case 'damaged-gzip':
+      return '文件经 gzip 压缩，但不完整或已损坏。';
+    case 'compressed':
+      return '文件经 gzip 压缩，请先解压。';
+    case 'code-page':
+      return `第 ${problem.line} 行的字节 0x${problem.byte.toString(16)} 不是 UTF-8。文本可能是${CODE_PAGES[problem.codePage]}，请另存为 UTF-8。`;
+    case 'not-text':
+      return `第 ${problem.line} 行不是文本。`;
+  }
+}
+
+function reasonText(reason: OpenFileError): string {
+  switch (reason.type) {
+    case 'unreadable':
+      return '浏览器无法读取它。';
+    case 'problem':
+      return problemText(reason.problem);
+    case 'other':
+      return `它看起来是${KINDS[reason.kind]}`;
+    case 'no-log':
+      return '其中没有 etcd 的日志、配置或状态输出。';
+    case 'run':
+      return `${reason.where === '' ? '' : `${reason.where}：`}${reason.message}。`;
+    case 'script':
+      return `它被当作场景或课程文件，但其中一行无法执行。${reason.message}`;
+  }
+}
+
+export const chineseFiles: typeof englishFiles = {
+  reason: reasonText,
+  notOpened: (name, reason) => `没有打开 ${name}：${reasonText(reason)}\n当前集群没有改变。`,
+};

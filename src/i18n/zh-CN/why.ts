@@ -1,0 +1,537 @@
+/** Chinese questions, explanations and labels for the Events tab. */
+
+import type { MessageView } from '#protocol/frame.ts';
+import type {
+  BallotReason,
+  MissingReason,
+  SilenceReason,
+  WhyFact,
+  WhyQuestion,
+} from '#protocol/explain/why.ts';
+import { chineseFact, chineseList } from '#i18n/zh-CN/cluster/facts.ts';
+import type { WhySentence, ExplainMessages } from '#i18n/en/why.ts';
+import { CHINESE_RULE as RULE, chineseSentence } from '#i18n/zh-CN/page/sentence.ts';
+import { formatShortDuration } from '#i18n/measure.ts';
+
+type Kind = MessageView['kind'];
+
+const KINDS: Readonly<Record<Kind, string>> = {
+  append: '追加消息',
+  'append-ack': '确认',
+  'append-nack': '追加的拒绝',
+  heartbeat: '心跳',
+  'heartbeat-ack': '心跳的响应',
+  vote: '投票请求',
+  'vote-grant': '选票',
+  'vote-refusal': '拒绝投票的响应',
+  'pre-vote': '预投票请求',
+  'pre-vote-grant': '预投票',
+  'pre-vote-refusal': '预投票的拒绝',
+  snapshot: '快照',
+  'timeout-now': '立即竞选的命令',
+  forward: '转发的提案',
+  'read-index': 'read-index 请求',
+  'read-index-answer': 'read-index 响应',
+  call: '请求',
+  reply: '响应',
+  'watch-event': '监听事件',
+};
+
+const DOWN = { dead: '没有运行', crashed: '已崩溃', frozen: '被冻结' } as const;
+
+/** Explains why `to` receives nothing from `member`. */
+function silent(member: string, to: string, reason: SilenceReason): string {
+  switch (reason) {
+    case 'dead':
+    case 'crashed':
+    case 'frozen':
+      return `${member} ${DOWN[reason]}`;
+    case 'cut':
+      return `从 ${member} 到 ${to} 的链路被切断`;
+    case 'lost':
+      return `${member} 最后发给 ${to} 的消息在途中丢失`;
+    case 'missed':
+      return `${member} 最后一次发消息时 ${to} 没有运行`;
+    case 'not-leading':
+      return `${member} 已不再是领导者`;
+    case 'unknown':
+      return `${to} 没有收到 ${member} 的消息`;
+  }
+}
+
+const NO_BALLOT: Readonly<Record<BallotReason, string>> = {
+  dead: '它没有运行',
+  crashed: '它已崩溃',
+  frozen: '它被冻结',
+  cut: '两者之间的链路被切断',
+  lost: '两者之间的一条消息丢失了',
+  missed: '请求到达时它没有运行',
+  'not-asked': '还没有向它请求',
+  unknown: '它还没有决定',
+  'on-the-way': '请求还在途中',
+};
+
+const MISSING: Readonly<Record<MissingReason, string>> = {
+  dead: '它没有运行',
+  crashed: '它已崩溃',
+  frozen: '它被冻结',
+  cut: '它与领导者之间的链路被切断',
+  'on-the-way': '消息还在途中',
+  saving: '它的磁盘还在写，落盘之后才会响应',
+  snapshot: '它需要先得到快照',
+  behind: '领导者给它的复制还没有到这里',
+  unanswered: '领导者已发出，还在等它响应',
+  lost: '最后一条与此有关的消息在途中丢失，还会再发',
+  missed: '领导者最后一次发消息时它没有运行，还会再发',
+};
+
+const client = (name: string): string => (name === 'you' ? '你的客户端' : name);
+
+function question(asked: WhyQuestion): string {
+  switch (asked.type) {
+    case 'no-leader':
+      return '为什么没有领导者？';
+    case 'leads':
+      return `为什么 ${asked.leader} 是任期 ${asked.term} 的领导者？`;
+    case 'booting':
+      return '为什么还没有领导者？';
+    case 'member':
+      return memberQuestion(asked);
+    case 'entry':
+      return entryQuestion(asked);
+    case 'request':
+      return {
+        waiting: `“${asked.label}”为什么一直没有响应？`,
+        done: `“${asked.label}”为什么成功？`,
+        failed: `“${asked.label}”为什么失败？`,
+        'given-up': `“${asked.label}”为什么没有及时得到响应？`,
+        streams: `“${asked.label}”为什么还开着？`,
+        closed: `“${asked.label}”为什么结束了？`,
+      }[asked.state];
+    case 'message':
+      return {
+        travels: `从 ${asked.from} 到 ${asked.to} 的${KINDS[asked.kind]}为什么在途中？`,
+        arrived: `${asked.from} 为什么向 ${asked.to} 发送这个${KINDS[asked.kind]}？`,
+        lost: `从 ${asked.from} 到 ${asked.to} 的${KINDS[asked.kind]}为什么丢失？`,
+      }[asked.state];
+    case 'event':
+      return eventQuestion(asked);
+    case 'link':
+      return {
+        cut: `为什么从 ${asked.from} 到 ${asked.to} 什么都到不了？`,
+        changed: `从 ${asked.from} 到 ${asked.to} 的链路改了什么？`,
+        whole: `从 ${asked.from} 到 ${asked.to} 的链路正常`,
+      }[asked.state];
+    case 'client':
+      return `${client(asked.client)}在等什么？`;
+    case 'key':
+      return `键 ${asked.key} 为什么是这个值？`;
+    case 'lease':
+      return `租约 ${asked.lease} 还有多久？`;
+    case 'watch':
+      return asked.state === 'open'
+        ? `对 ${asked.label} 的监听看到了什么？`
+        : `对 ${asked.label} 的监听为什么结束？`;
+    case 'term':
+      return `任期 ${asked.term} 为什么开始？`;
+    case 'forgotten':
+      return '这件事已不在内存中';
+  }
+}
+
+function memberQuestion({
+  member,
+  state,
+  term,
+  lead,
+}: Extract<WhyQuestion, { readonly type: 'member' }>): string {
+  switch (state) {
+    case 'leader':
+      return `为什么 ${member} 是任期 ${term} 的领导者？`;
+    case 'stale-leader':
+      return `${member} 为什么是没有多数派支持的领导者？`;
+    case 'candidate':
+      return `${member} 为什么是任期 ${term} 的候选者？`;
+    case 'pre-candidate':
+      return `${member} 为什么发起预投票？`;
+    case 'leaderless':
+      return `${member} 为什么不知道领导者？`;
+    case 'behind':
+      return `${member} 为什么落后？`;
+    case 'follower':
+      return lead === undefined ? `${member} 为什么是跟随者？` : `${member} 为什么跟随 ${lead}？`;
+    case 'dead':
+      return `${member} 为什么没有运行？`;
+    case 'crashed':
+      return `${member} 为什么崩溃？`;
+    case 'frozen':
+      return `${member} 为什么被冻结？`;
+  }
+}
+
+function entryQuestion({
+  member,
+  index,
+  state,
+}: Extract<WhyQuestion, { readonly type: 'entry' }>): string {
+  switch (state) {
+    case 'committed':
+      return `${member} 上的条目 ${index} 为什么已提交？`;
+    case 'uncommitted':
+      return `${member} 上的条目 ${index} 为什么没有提交？`;
+    case 'not-known-committed':
+      return `${member} 为什么不知道条目 ${index} 已提交？`;
+    case 'gone':
+      return `条目 ${index} 为什么从 ${member} 消失？`;
+  }
+}
+
+function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }>): string {
+  const who = item.member ?? '';
+  const { fact } = item;
+  switch (fact.type) {
+    case 'election-timeout':
+      return `${who} 的选举计时器为什么到期？`;
+    case 'became-pre-candidate':
+      return `${who} 为什么发起预投票？`;
+    case 'became-candidate':
+      return `${who} 为什么成为任期 ${item.term ?? '?'} 的候选者？`;
+    case 'became-leader':
+      return `${who} 为什么赢得任期 ${item.term ?? '?'}？`;
+    case 'became-follower':
+      return fact.lead === undefined
+        ? `${who} 为什么成为跟随者？`
+        : `${who} 为什么跟随 ${fact.lead}？`;
+    case 'stepped-down':
+      return `${who} 为什么退位？`;
+    case 'vote-granted':
+      return fact.pre ? `${who} 为什么愿意投票给 ${fact.to}？` : `${who} 为什么投票给 ${fact.to}？`;
+    case 'vote-refused':
+      return fact.pre
+        ? `${who} 为什么不愿投票给 ${fact.to}？`
+        : `${who} 为什么拒绝投票给 ${fact.to}？`;
+    case 'append-refused':
+      return `${fact.from} 为什么拒绝追加？`;
+    case 'truncated':
+      return `${who} 为什么删除从 ${fact.from} 起的条目？`;
+    case 'committed':
+      return `${who} 为什么可以提交条目 ${fact.index}？`;
+    case 'snapshot-sent':
+      return `${fact.to} 为什么得到快照？`;
+    case 'watch-cancelled':
+      return '这个监听为什么结束？';
+    case 'message-lost':
+      return `从 ${fact.from} 到 ${fact.to} 的消息为什么丢失？`;
+    case 'crashed':
+      return `${who} 为什么崩溃？`;
+    default: {
+      const { actor, text } = chineseFact(item);
+      return `为什么：${chineseSentence(actor, text)}`;
+    }
+  }
+}
+
+function reason(fact: WhyFact): WhySentence {
+  switch (fact.type) {
+    case 'happened': {
+      if (fact.item.fact.type === 'command')
+        return { text: '你执行了命令', code: fact.item.fact.line };
+      const { actor, text, rule } = chineseFact(fact.item);
+      return { text: chineseSentence(actor, text), rule };
+    }
+    case 'message': {
+      const what = `从 ${fact.from} 到 ${fact.to} 的${KINDS[fact.kind]}`;
+      if (fact.state === 'travels') return { text: `${what}还在途中。` };
+      const took = fact.micros === undefined ? '' : `经过 ${formatShortDuration(fact.micros)} `;
+      return {
+        text:
+          fact.state === 'arrived'
+            ? `${what}${took}到达。`
+            : `${what}${took}${took === '' ? '' : '后'}丢失。`,
+      };
+    }
+    case 'timed-out':
+      return {
+        text: `${fact.member} 已有 ${fact.ticks} 个 tick（按自己的时钟约 ${formatShortDuration(fact.micros)}）没有收到领导者的消息：这是它随机抽到的选举超时${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}。`,
+        rule: RULE.election,
+      };
+    case 'asked-to-campaign':
+      return fact.by === 'user'
+        ? { text: `你让 ${fact.member} 立即超时。` }
+        : { text: `领导者把领导权交给 ${fact.member}，让它立即竞选。`, rule: RULE.transfer };
+    case 'last-heard':
+      return {
+        text: `在此之前 ${formatShortDuration(fact.before)}，${fact.member} 最后一次收到 ${fact.leader} 的消息。`,
+      };
+    case 'never-heard':
+      return { text: `${fact.member} 启动以来没有收到过任何领导者的消息。` };
+    case 'silent':
+      return { text: `${silent(fact.member, fact.to, fact.reason)}。` };
+    case 'pre-vote-won':
+      return {
+        text: `${fact.voters} 个投票成员中有 ${fact.granted} 个愿意投给 ${fact.member}，所以它增加了任期。`,
+        rule: RULE.preVote,
+      };
+    case 'ballot':
+      return {
+        text: fact.pre
+          ? `${fact.voter} ${fact.granted ? '愿意' : '不愿'}投票给 ${fact.candidate}。`
+          : `${fact.voter} ${fact.granted ? '投票给' : '没有投票给'}${fact.voter === fact.candidate ? '自己' : ` ${fact.candidate}`}。`,
+        rule: fact.pre ? RULE.preVote : RULE.election,
+      };
+    case 'no-ballot':
+      return { text: `${fact.voter} 还没有响应 ${fact.candidate}：${NO_BALLOT[fact.reason]}。` };
+    case 'majority':
+      return {
+        text: `${fact.of} 个投票成员中有 ${fact.have} 个投给它，多数派至少 ${fact.needed} 个。`,
+        rule: RULE.election,
+      };
+    case 'voted-for':
+      return {
+        text: `${fact.voter} 在任期 ${fact.term} 已投票给${fact.voter === fact.votedFor ? '自己' : ` ${fact.votedFor}`}，一个任期只有一票。`,
+        rule: RULE.election,
+      };
+    case 'compared-logs':
+      return {
+        text: `${fact.voter} 的日志止于任期 ${fact.own.term} 的条目 ${fact.own.index}，${fact.candidate} 的止于任期 ${fact.theirs.term} 的条目 ${fact.theirs.index}：${fact.behind ? '投票者的日志比候选者的新' : '候选者的日志不比它旧'}。先比较最后一个条目的任期，任期相同才比较长度。`,
+        rule: RULE.upToDate,
+      };
+    case 'in-lease':
+      return {
+        text:
+          fact.voter === fact.leader
+            ? `${fact.voter} 是领导者，不到一个选举超时之前还收到过多数派的消息。`
+            : `${fact.micros === undefined ? '不久' : `${formatShortDuration(fact.micros)} `}之前 ${fact.voter} 还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息，不到一个选举超时：它不打扰活着的领导者。`,
+        rule: RULE.checkQuorum,
+      };
+    case 'older-term':
+      return { text: `${fact.from} 的请求来自比 ${fact.own} 更低的任期。`, rule: RULE.terms };
+    case 'newer-term':
+      return {
+        text: `来自 ${fact.from} 的${fact.kind === undefined ? '消息' : KINDS[fact.kind]}带着任期 ${fact.term}，而它自己的是 ${fact.own}。见到更高的任期，就改用该任期并转为跟随者。`,
+        rule: RULE.terms,
+      };
+    case 'quorum-check':
+      return {
+        text: `在整个选举超时里它${fact.active.length === 0 ? '没有收到其他投票成员的消息' : `只收到投票成员 ${chineseList(fact.active)} 的消息`}。连同自己是 ${fact.of} 个中的 ${fact.active.length + 1} 个，多数派至少 ${fact.needed} 个。`,
+        rule: RULE.checkQuorum,
+      };
+    case 'will-step-down':
+      return {
+        text: `如果一直这样，${formatShortDuration(fact.micros)} 之后 ${fact.member} 会在检查多数派时退位。`,
+        rule: RULE.checkQuorum,
+      };
+    case 'claims':
+      return {
+        text: `${fact.member} 是任期 ${fact.term} 的领导者，但${fact.hears.length === 0 ? '与其他投票成员都没有联系' : `只与投票成员 ${chineseList(fact.hears)} 有联系`}。`,
+      };
+    case 'follows':
+      return {
+        text: `${fact.member} 收到了任期 ${fact.term} 的领导者 ${fact.leader} 的消息。`,
+        rule: RULE.election,
+      };
+    case 'holders':
+      return {
+        text: `据领导者所知，${fact.holders.length === 0 ? `还没有成员把条目 ${fact.index} 落盘` : `${chineseList(fact.holders)} 已把条目 ${fact.index} 落盘`}：${fact.of} 个中的 ${fact.holders.length} 个，多数派至少 ${fact.needed} 个。`,
+        rule: RULE.replication,
+      };
+    case 'missing-ack':
+      return { text: `${fact.voter} 还没有确认：${MISSING[fact.reason]}。` };
+    case 'own-term-rule':
+      return {
+        text: `多数派已有它，但它属于任期 ${fact.entryTerm}：领导者（任期 ${fact.leaderTerm}）只有对本任期的条目，才能凭副本数过半直接提交；更早任期的条目随之一起提交。`,
+        rule: RULE.ownTerm,
+      };
+    case 'covered-by-own-term':
+      return {
+        text: `它与条目 ${fact.index} 一起提交，后者属于领导者自己的任期 ${fact.term}。`,
+        rule: RULE.ownTerm,
+      };
+    case 'other-leader':
+    case 'leads-elsewhere':
+      return { text: `${fact.leader} 是任期 ${fact.term} 的领导者。`, rule: RULE.terms };
+    case 'will-be-replaced':
+      return {
+        text: `${fact.leader} ${fact.theirTerm === undefined ? `没有条目 ${fact.index}` : `在 ${fact.index} 处是任期 ${fact.theirTerm} 的条目`}：一旦彼此收到消息，以它的日志为准，这个条目会被替换。`,
+        rule: RULE.replication,
+      };
+    case 'not-told':
+      return {
+        text: `${fact.leader} 已提交到 ${fact.commit}；下一条到达的消息会告诉 ${fact.member}。`,
+        rule: RULE.replication,
+      };
+    case 'not-applied':
+      return { text: `${fact.member} 目前应用到 ${fact.applied}。` };
+    case 'log-mismatch':
+      return {
+        text:
+          fact.ownTerm === 0
+            ? `${fact.follower} 没有条目 ${fact.index}，而 ${fact.leader} 要在它之后追加。`
+            : `${fact.follower} 在 ${fact.index} 处是任期 ${fact.ownTerm} 的条目，${fact.leader} 的是任期 ${fact.leaderTerm}：日志一致之后才能追加。`,
+        rule: RULE.replication,
+      };
+    case 'backs-up':
+      return { text: `${fact.leader} 退回到 ${fact.to}，从那里再试。`, rule: RULE.replication };
+    case 'conflict':
+      return {
+        text: `在 ${fact.index} 处 ${fact.member} 是任期 ${fact.ownTerm} 的条目，领导者的是任期 ${fact.newTerm}：以领导者的日志为准。`,
+        rule: RULE.replication,
+      };
+    case 'never-committed':
+      return {
+        text: `从 ${fact.index} 起的条目从未提交，所以没有客户端收到过成功响应。`,
+        rule: RULE.commit,
+      };
+    case 'told-commit':
+      return {
+        text: `${fact.leader} 告诉 ${fact.member}：到 ${fact.index} 为止都已提交。`,
+        rule: RULE.replication,
+      };
+    case 'needs-snapshot':
+      return {
+        text: `${fact.member} 需要从 ${fact.next} 起的日志，而领导者的日志从 ${fact.first} 开始：更早的已在快照里。`,
+        rule: RULE.compaction,
+      };
+    case 'behind':
+      return {
+        text: `领导者的日志到 ${fact.last}，它知道 ${fact.member} 的到 ${fact.match}：落后 ${fact.by} 个条目。`,
+      };
+    case 'alive':
+      return {
+        text:
+          fact.down.length === 0
+            ? `全部 ${fact.of} 个投票成员都在运行，选举需要其中 ${fact.needed} 个。`
+            : `${chineseList(fact.down)} 没有运行：${fact.of} 个投票成员剩下 ${fact.up.length} 个，选举需要 ${fact.needed} 个。`,
+        rule: RULE.election,
+      };
+    case 'split':
+      return {
+        text: `网络被切断。在运行的投票成员分成 ${fact.sides.map((side) => (side.length === 0 ? '（无）' : chineseList(side))).join(' | ')}：没有一侧达到多数派所需的 ${fact.needed} 个。`,
+        rule: RULE.election,
+      };
+    case 'minority-side':
+      return {
+        text: `网络被切断，${fact.member} 在少数派一侧：${fact.of} 个投票成员中${fact.side.length === 0 ? '没有一个在那里运行' : `只有 ${chineseList(fact.side)} 在那里运行`}，多数派至少 ${fact.needed} 个。`,
+        rule: RULE.election,
+      };
+    case 'split-vote':
+      return {
+        text: `${chineseList(fact.candidates)} 在同一个任期 ${fact.term} 里拉票：选票可能分散，那就由下一次超时决定。`,
+        rule: RULE.election,
+      };
+    case 'next-timeout':
+      return {
+        text: `下一个到期的选举计时器属于 ${fact.member}，还有 ${formatShortDuration(fact.micros)}。`,
+        rule: RULE.election,
+      };
+    case 'blocked':
+      return { text: `从 ${fact.from} 到 ${fact.to} 的链路被切断。` };
+    case 'link-setting':
+      return { text: `从 ${fact.from} 到 ${fact.to} 的链路被设为 ${fact.setting}。` };
+    case 'by-chance':
+      return { text: `从 ${fact.from} 到 ${fact.to} 的链路会随机丢失消息。` };
+    case 'dropped-by-user':
+      return { text: '你丢弃了它。' };
+    case 'inbox-full':
+      return { text: `${fact.member} 没有读取消息，它的接收队列已满。` };
+    case 'endpoint-silent':
+      return { text: `请求发往的 ${fact.member} ${DOWN[fact.reason]}。` };
+    case 'held-by-network':
+      return {
+        text: `${client(fact.client)}与 ${fact.member} 之间的链路被切断：发出的内容在那里等待。`,
+      };
+    case 'waits-for-leader':
+      return {
+        text: `${fact.member} 不知道领导者，无处转发这个请求，只能让它等待。`,
+        rule: RULE.clients,
+      };
+    case 'not-serving': {
+      const why =
+        fact.waitsFor === 'leader'
+          ? '它要先经日志公布自己的名字和地址，却还不知道可以交给哪个领导者'
+          : '公布它名字和地址的条目还没有应用';
+      const waiting = fact.held === 0 ? '' : `有 ${fact.held} 个请求在那里等待。`;
+      return {
+        text: `${fact.member} 已启动，但还不为客户端服务：${why}。${waiting}`,
+        rule: RULE.publish,
+      };
+    }
+    case 'forwarded-to':
+      return {
+        text: `${fact.member} 不是领导者，已转发给 ${fact.leader}${fact.arrived ? '' : '，但还没有到达'}。`,
+        rule: RULE.clients,
+      };
+    case 'waits-for-read-index':
+      return {
+        text:
+          fact.leader === undefined
+            ? `线性一致读需要领导者给出索引，而 ${fact.member} 不知道领导者。`
+            : `线性一致读要等 ${fact.leader} 从多数派确认自己仍是领导者。`,
+        rule: RULE.readIndex,
+      };
+    case 'waits-to-apply':
+      return {
+        text: `它需要 ${fact.member} 的存储里有条目 ${fact.index}，目前应用到 ${fact.applied}。`,
+        rule: RULE.readIndex,
+      };
+    case 'answer-on-the-way':
+      return { text: `${fact.member} 已响应，响应在去往${client(fact.client)}的途中。` };
+    case 'streams':
+      return { text: '这是一个流：在有人结束它之前一直打开。' };
+    case 'error':
+      return {
+        text:
+          fact.effect === 'unknown'
+            ? `“${fact.text}”：是否生效不得而知，仍有可能完成。`
+            : `“${fact.text}”`,
+      };
+    case 'deadline':
+      return { text: `${client(fact.client)}等到了规定的时间，放弃了。是否生效不得而知。` };
+    case 'watch-from':
+      return {
+        text:
+          fact.revision > 0
+            ? `它要从修订版本 ${fact.revision} 开始。`
+            : `它从创建时起监听 ${fact.key}。`,
+      };
+    case 'compacted':
+      return {
+        text: `${fact.member} 上修订版本 ${fact.revision} 以下的内容都已压缩：它要的变化已经没有了。`,
+      };
+    case 'closed-by-client':
+      return { text: `${client(fact.client)}结束了它。` };
+    case 'server-refused':
+      return { text: `etcd 拒绝：“${fact.text}”` };
+    case 'crash':
+      return { text: `${fact.member} 停止，原因：${fact.reason}` };
+    case 'restart-helps':
+      return {
+        text: `它的磁盘还在：再次启动后，${fact.member} 会读回内容并赶上。`,
+        rule: RULE.persistence,
+      };
+    case 'key-state':
+      return fact.value === undefined
+        ? { text: `${fact.member} 现在没有键 ${fact.key}。` }
+        : {
+            text: `在 ${fact.member} 上它是“${fact.value}”，写于修订版本 ${fact.revision}，版本 ${fact.version}。`,
+          };
+    case 'lease-state':
+      return {
+        text: `它的期限是 ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '，只有领导者在倒计时' : `，还剩 ${formatShortDuration(fact.leftMicros)}`}。${fact.keys.length === 0 ? '没有键使用它。' : `结束时会删除 ${chineseList(fact.keys)}。`}`,
+      };
+    case 'lease-gone':
+      return { text: `${fact.member} 现在没有这个租约：它已撤销、已到期，或尚未创建。` };
+  }
+}
+
+export const chineseWhy: ExplainMessages = {
+  question,
+  reason,
+  title: '为什么',
+  chain: '来龙去脉',
+  forgotten: '这件事早于目前保留的历史。在时间线上回到那一刻，即可重新查看。',
+  noReasons: '没有更多已知的情况。',
+  asOf: (instant) => `${instant} 时：`,
+  goThere: (text) => `转到：${text}`,
+  followed: '这个请求的完整过程',
+};
