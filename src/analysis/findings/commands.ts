@@ -3,11 +3,7 @@
 import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
 import { isBefore } from '#analysis/findings/setup.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
-
-export const PLACEHOLDER = /\{([a-z][A-Za-z]*)(?:\|([^|{}]+)\|([^|{}]+))?\}/g;
-
-export const placeholdersIn = (template: string): string[] =>
-  [...template.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
+import { fillTemplate } from '#base/text/template.ts';
 
 /** A shell reads this as input from a missing file, and does not run the command. */
 export const unknown = (name: string): string =>
@@ -15,10 +11,7 @@ export const unknown = (name: string): string =>
 
 /** Quotes each value, because users paste these commands into a root shell. */
 const fill = (template: string, values: Values): string =>
-  template.replaceAll(PLACEHOLDER, (_, name: string) => {
-    const value = values[name];
-    return value === undefined ? unknown(name) : quoteWord(`${value}`);
-  });
+  fillTemplate(template, values, { missing: unknown, escape: quoteWord });
 
 /** A request to a client port, up to the place for its TLS flags. */
 const CLIENT_REQUEST = /^etcdctl --endpoints=\S+|^curl(?= (?:-s )?\{endpoint\})/;

@@ -1,12 +1,13 @@
 /** Puts a finding into words. The command line, the page and the report all use this text. */
 
 import type { AdviceCatalog, ProcedureText, Step } from '#analysis/findings/advice.ts';
-import { fillCommand, PLACEHOLDER, placeholdersIn, unknown } from '#analysis/findings/commands.ts';
+import { fillCommand, unknown } from '#analysis/findings/commands.ts';
 import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
 import { planProcedures, type Plan } from '#analysis/findings/procedures/plan.ts';
 import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import type { StepId } from '#analysis/findings/procedures/steps.ts';
 import { assertDefined } from '#base/assert.ts';
+import { canFill, fillTemplate, placeholdersIn } from '#base/text/template.ts';
 
 /** A run of text. Values from the input never become markup, whatever they contain. */
 export interface Span {
@@ -40,16 +41,10 @@ export interface Description {
   readonly procedures: readonly DescribedProcedure[];
 }
 
-const canFill = (template: string, values: Values): boolean =>
-  placeholdersIn(template).every((name) => values[name] !== undefined);
-
 const fill = (template: string, values: Values): Text =>
   template.split('`').map((part, index) => ({
     isCode: index % 2 === 1,
-    text: part.replaceAll(PLACEHOLDER, (_, name: string, one?: string, many?: string) => {
-      const value = values[name] ?? unknown(name);
-      return one === undefined ? `${value}` : `${value} ${value === 1 ? one : many}`;
-    }),
+    text: fillTemplate(part, values, { missing: unknown }),
   }));
 
 export const plainText = (text: Text): string => text.map((span) => span.text).join('');

@@ -4,20 +4,15 @@ import type { CAUSES } from '#analysis/build-raft/explain/en/causes.ts';
 import type { LIVENESS } from '#analysis/build-raft/explain/en/liveness.ts';
 import type { VIOLATIONS } from '#analysis/build-raft/explain/en/violations.ts';
 import type { FactWording, RuleWording, Target } from '#analysis/build-raft/explain/wording.ts';
+import type { TemplateValues } from '#base/text/template.ts';
 import type { Rule } from '#protocol/build-raft/verdict.ts';
 
 type English = typeof VIOLATIONS & typeof CAUSES & typeof LIVENESS;
 
 export type FactKind = keyof English;
 
-type Placeholders<Template> = Template extends `${string}{${infer Name}}${infer Rest}`
-  ? (Name extends `${infer List}:list` ? List : Name) | Placeholders<Rest>
-  : never;
-
 /** The values that a fact's sentence needs. */
-export type FactValues<Kind extends FactKind> = Readonly<
-  Record<Placeholders<English[Kind]['text']>, string | number>
->;
+export type FactValues<Kind extends FactKind> = TemplateValues<English[Kind]['text']>;
 
 export interface ExplanationCatalog {
   readonly rules: Readonly<Record<Rule, RuleWording>>;

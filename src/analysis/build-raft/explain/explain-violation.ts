@@ -4,7 +4,8 @@ import type { ExplanationCatalog } from '#analysis/build-raft/explain/catalog.ts
 import { FACT_LINKS, RULE_READINGS } from '#analysis/build-raft/explain/references.ts';
 import { assertDefined } from '#base/assert.ts';
 import { ownValue } from '#base/text/own-value.ts';
-import type { Fact, Rule, Violation } from '#protocol/build-raft/verdict.ts';
+import { fillTemplate } from '#base/text/template.ts';
+import type { Rule, Violation } from '#protocol/build-raft/verdict.ts';
 
 export interface Sentence {
   readonly text: string;
@@ -34,21 +35,13 @@ export interface Explanation {
   readonly lesson: string | undefined;
 }
 
-const PLACEHOLDER = /\{([A-Za-z]+)(:list)?\}/g;
-
-function fill(template: string, { kind, values }: Fact, catalog: ExplanationCatalog): string {
-  return template.replaceAll(PLACEHOLDER, (_, name: string, list?: string) => {
-    const value = String(assertDefined(values[name], `value ${name} of the fact ${kind}`));
-    return list === undefined ? value : catalog.list(value.split(/, ?/));
-  });
-}
-
 export function explainViolation(violation: Violation, catalog: ExplanationCatalog): Explanation {
   const { rule } = violation;
   const { name, statement, question } = catalog.rules[rule];
   const facts = violation.facts.map((fact) => {
     const wording = assertDefined(ownValue(catalog.facts, fact.kind), `text of ${fact.kind}`);
-    const say = (template: string): string => fill(template, fact, catalog);
+    const say = (template: string): string =>
+      fillTemplate(template, fact.values, { list: catalog.list });
     const text = say(wording.text).trimEnd();
     return {
       ...ownValue(FACT_LINKS, fact.kind),

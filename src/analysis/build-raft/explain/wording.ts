@@ -1,7 +1,4 @@
-/**
- * The shapes of the text that explains a violation. In a template, `{name}` stands for a value of
- * the fact, and `{name:list}` for a comma-separated value that is written as a list.
- */
+/** The shapes of the text that explains a violation. See `base/text/template.ts` for its syntax. */
 
 export interface RuleWording {
   readonly name: string;

@@ -1,6 +1,5 @@
 /** Chooses a finding's procedures and their steps, independently of the language. */
 
-import { placeholdersIn } from '#analysis/findings/commands.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
 import { PROCEDURES_BY_RULE } from '#analysis/findings/procedures/by-rule.ts';
 import { managedProcedure, type Task } from '#analysis/findings/procedures/managed.ts';
@@ -9,6 +8,7 @@ import { selfManagedProcedure } from '#analysis/findings/procedures/self-managed
 import { STEPS, type StepDefinition, type StepId } from '#analysis/findings/procedures/steps.ts';
 import type { ProvenTargets } from '#analysis/findings/procedures/targets.ts';
 import { isManaged, type Setup } from '#analysis/findings/setup.ts';
+import { placeholdersIn } from '#base/text/template.ts';
 
 interface PlannedStep {
   readonly id: StepId;

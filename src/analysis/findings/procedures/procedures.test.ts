@@ -2,13 +2,13 @@
 
 import { expect, it } from 'vitest';
 
-import { placeholdersIn } from '#analysis/findings/commands.ts';
 import { STEPS, type StepDefinition, type StepId } from '#analysis/findings/procedures/steps.ts';
 import { PROVABLE_TARGETS } from '#analysis/findings/procedures/targets.ts';
 import { MANAGED, SELF_MANAGED } from '#analysis/findings/setup.ts';
 import { BARE_SETUP } from '#analysis/findings/testing/bare-diagnosis.ts';
 import { everyProcedure } from '#analysis/findings/testing/every-procedure.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { placeholdersIn } from '#base/text/template.ts';
 
 const PLATFORMS = [...SELF_MANAGED, ...MANAGED];
 const ALL = nonEmpty(everyProcedure(PLATFORMS), 'procedures');
