@@ -4,6 +4,7 @@ import { asciiScripts } from './tools/vite/ascii.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
 import { docsPages } from './tools/vite/docs.ts';
 import { earlyEngine } from './tools/vite/early.ts';
+import { translatedNotices } from './tools/vite/languages.ts';
 import { linkPreview } from './tools/vite/social.ts';
 import { thirdPartyNotices } from './tools/vite/notices.mjs';
 import { offline } from './tools/vite/offline.ts';
@@ -30,6 +31,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    translatedNotices(),
     realPage(),
     docsPages(),
     asciiScripts(),

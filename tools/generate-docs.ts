@@ -1,14 +1,16 @@
 /**
- * `npm run docs`: updates the page's fault menu, its lists of lessons and examples, and the
- * generated regions of the reference.
+ * `npm run docs`: updates the page's fault menu, its lists of languages, lessons and examples, and
+ * the generated regions of the reference.
  */
 
 import { writeFileSync } from 'node:fs';
 
 import { updateCatalogs } from './docs/catalogs.ts';
 import { updateFaultMenu } from './docs/fault-menu.ts';
+import { updateLocales } from './docs/locales.ts';
 import { fillRegions, readPage, REFERENCE_FOLDER, referencePages } from './docs/pages.ts';
 
+await updateLocales();
 await updateFaultMenu();
 await updateCatalogs();
 

@@ -1,7 +1,7 @@
 /** Checks that both languages cover the data views and that tab names are unique. */
 import { describe, expect, it } from 'vitest';
 import { DATA_VIEWS } from '#protocol/data/data-view.ts';
-import { chineseData } from '#i18n/zh-CN/data.ts';
+import { messages as chineseData } from '#i18n/zh-CN/data.ts';
 import { englishData } from '#i18n/en/data.ts';
 
 /** Returns every string in a catalog, calling functions with sample arguments. */

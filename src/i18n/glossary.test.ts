@@ -1,6 +1,6 @@
 /** Tests glossary term matching in both languages. */
 import { describe, expect, it } from 'vitest';
-import { chinese } from '#i18n/zh-CN/page.ts';
+import { messages as chinese } from '#i18n/zh-CN/page.ts';
 import { english } from '#i18n/en/page.ts';
 import { GLOSSARY_IDS, glossaryParts, type Glossary } from '#i18n/glossary.ts';
 

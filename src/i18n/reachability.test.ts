@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 
 import { sketchFromText } from '#analysis/reachability/examples.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
-import { chineseReachability } from '#i18n/zh-CN/reachability.ts';
+import { messages as chineseReachability } from '#i18n/zh-CN/reachability.ts';
 import { englishReachability } from '#i18n/en/reachability.ts';
 
 const STATES = {

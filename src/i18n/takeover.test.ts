@@ -9,7 +9,7 @@ import type {
   ManualPromptKind,
 } from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
-import { chineseTakeover } from '#i18n/zh-CN/takeover.ts';
+import { messages as chineseTakeover } from '#i18n/zh-CN/takeover.ts';
 import { englishTakeover } from '#i18n/en/takeover.ts';
 
 /** Choices for each prompt kind. A missing kind is a compile error. */

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
-import { chineseWhy } from '#i18n/zh-CN/why.ts';
+import { messages as chineseWhy } from '#i18n/zh-CN/why.ts';
 import { englishWhy } from '#i18n/en/why.ts';
 
 const item: FeedItem = {

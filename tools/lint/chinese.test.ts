@@ -11,8 +11,6 @@ const under = (folder: string, name: RegExp): readonly string[] =>
 const CATALOGS = [
   ...under('src/i18n/zh-CN', /\.ts$/),
   ...under('src/analysis/findings/advice/zh-CN', /\.ts$/),
-  'src/analysis/findings/report/labels.ts',
-  'src/node/cli/check-raft/labels.ts',
 ];
 const LESSONS = under('content', /\.(?:play|txt)$/);
 const LINES = [...CATALOGS, ...LESSONS, 'content/course.json', 'docs/README.zh-CN.md'].flatMap(

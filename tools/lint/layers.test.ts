@@ -94,7 +94,7 @@ describe('imports', () => {
         .filter((path) => /\.(?:tsx?|mjs)$/.test(path))
         .map((path) => [path, everyImportOf(path)]),
     );
-    expect(graph.get('src/i18n/locales.ts')).toContain('src/i18n/zh-CN/translation.ts');
+    expect(graph.get('src/i18n/locales.ts')).toContain('src/i18n/zh-CN/page.ts');
     expect(graph.get('e2e/engines/firefox.ts')).toContain('e2e/engines/open-browser.ts');
     expect(findCycle(graph)).toBeUndefined();
   });

@@ -1,6 +1,8 @@
 /** English messages for the Analyze page. */
 
-export const englishAnalyze = {
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishAnalyze = defineNamespace('analyze', {
   otherTools: 'Other tools',
   unknown: (path: string): string => `There is no tool named “${path}”. This page lists all tools.`,
   tools: {
@@ -42,4 +44,4 @@ export const englishAnalyze = {
   },
   formats: 'File formats',
   decisionPoint: 'See an election that was decided early',
-};
+});

@@ -2,8 +2,9 @@
 
 import { englishBriefs } from '#i18n/en/build-raft/briefs.ts';
 import { englishFigure2 } from '#i18n/en/build-raft/figure-2.ts';
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
-export const englishSteps = {
+export const englishSteps = defineNamespace('build-raft-steps', {
   briefs: englishBriefs,
   figure2: englishFigure2,
   model: {
@@ -28,6 +29,6 @@ export const englishSteps = {
   hints: 'Hints',
   showHint: (number: number, count: number): string => `Show hint ${number} of ${count}`,
   hideHints: 'Hide the hints',
-};
+});
 
 export type StepMessages = typeof englishSteps;

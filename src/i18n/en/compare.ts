@@ -1,8 +1,9 @@
 /** English messages for branch comparison. */
 
 import { formatTime } from '#i18n/measure.ts';
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
-export const englishCompare = {
+export const englishCompare = defineNamespace('compare', {
   title: 'Branch comparison',
   compare: 'Compare with current',
   working: 'Replaying both branches from the point where they diverge…',
@@ -32,4 +33,4 @@ export const englishCompare = {
   keys: (count: number): string => (count === 1 ? '1 key differs' : `${count} keys differ`),
   none: 'missing',
   drawing: 'Both branches on one timeline, with a marker at the first event that differs',
-};
+});

@@ -1,6 +1,8 @@
 /** English messages for the Course page. The titles are in `content`. */
 
-export const englishCourse = {
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishCourse = defineNamespace('course', {
   title: 'Learn Raft and etcd by breaking them',
   about: 'Short lessons on a simulated cluster. Predict what will happen, try it, and see why.',
   start: (title: string): string => `Start: ${title}`,
@@ -65,4 +67,4 @@ export const englishCourse = {
       about: 'Students need no account, and the site does not collect their answers.',
     },
   },
-};
+});

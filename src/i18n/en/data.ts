@@ -1,5 +1,6 @@
 /** English messages for the data views. */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { WatcherView } from '#protocol/data/data.ts';
 
@@ -25,7 +26,7 @@ const WATCHER_STATES: Readonly<Record<WatcherView['state'], string>> = {
 const plural = (count: number, one: string, many: string): string =>
   `${count} ${count === 1 ? one : many}`;
 
-export const englishData = {
+export const englishData = defineNamespace('data', {
   title: 'Data views',
   views: VIEWS,
   more: 'More…',
@@ -448,7 +449,7 @@ export const englishData = {
     removeLabel: (key: string): string => `Delete ${key}`,
     index: (index: number): string => `index ${index}`,
   },
-};
+});
 
 /** Data view messages that every language must provide. */
 export type DataMessages = typeof englishData;

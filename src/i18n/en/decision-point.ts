@@ -1,5 +1,6 @@
 /** English messages for "Find the point of no return". */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type {
   DecisionPointView,
   QueriedOutcome,
@@ -13,7 +14,7 @@ const LINES: Readonly<Record<ReplayVariant, string>> = {
   untouched: 'if no more faults follow',
 };
 
-export const englishDecisionPoint = {
+export const englishDecisionPoint = defineNamespace('decision-point', {
   ask: 'Find the point of no return',
   about:
     'Replays the run from earlier and earlier moments, with different random timing, to find where this outcome stopped being a matter of luck.',
@@ -63,4 +64,4 @@ export const englishDecisionPoint = {
   replays: (count: number): string =>
     `The run was replayed ${count} times, from different moments and with different random timing. The chance is the share of replays with this outcome. Maintenance commands, such as compaction, count as faults. The timeline shows the same curves.`,
   columns: { at: 'Replayed from', share: 'Replays with this outcome' },
-};
+});

@@ -1,9 +1,11 @@
 /** English messages around a diagnosis. The findings' own text is in the advice catalog. */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
 const count = (amount: number, noun: string): string =>
   `${amount.toLocaleString('en')} ${noun}${amount === 1 ? '' : 's'}`;
 
-export const englishDiagnosis = {
+export const englishDiagnosis = defineNamespace('diagnosis', {
   input: {
     label: 'Logs, configuration or status output',
     placeholder: 'Paste here: journalctl, kubectl logs, docker compose logs, etcd.yaml …',
@@ -135,4 +137,4 @@ export const englishDiagnosis = {
     opening: 'Starting the cluster…',
     failed: (reason: string): string => `The cluster could not be started. ${reason}`,
   },
-};
+});

@@ -2,8 +2,9 @@
 
 import { englishGlossary } from '#i18n/en/page/glossary.ts';
 import { term } from '#i18n/course-term.ts';
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
-export const englishEtcdTerms = {
+export const englishEtcdTerms = defineNamespace('etcd-terms', {
   'keys-and-revisions': {
     endpoint: term('endpoint', 'The address at which a client reaches one member.'),
     prefix: term(
@@ -357,4 +358,4 @@ export const englishEtcdTerms = {
       'The restore flag that marks all revisions before the bumped one as compacted, which makes every watcher list again.',
     ),
   },
-};
+});

@@ -1,5 +1,6 @@
 /** English messages for the Examples page. The titles are in the examples' own files. */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { ExampleId } from '#protocol/examples.ts';
 import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
 
@@ -72,7 +73,7 @@ const SUMMARIES: Readonly<Record<ExampleId, string>> = {
   'break-watch-resume': 'A watch starts one revision late and silently misses a change.',
 };
 
-export const englishExamples = {
+export const englishExamples = defineNamespace('examples', {
   about: 'Each example starts just before something goes wrong, then explains what happened.',
   contents: 'Sections',
   sections: {
@@ -93,4 +94,4 @@ export const englishExamples = {
   copyLink: 'Copy link',
   qr: 'QR code',
   qrLabel: (title: string): string => `QR code for “${title}”`,
-};
+});

@@ -1,5 +1,6 @@
 /** English messages for checking an imported history. */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type {
   HistoryCheckResult,
   HistoryModel,
@@ -18,7 +19,7 @@ const MODELS: Readonly<Record<HistoryModel, string>> = {
   etcd: 'etcd: keys and revisions',
 };
 
-export const englishHistory = {
+export const englishHistory = defineNamespace('history', {
   title: (name: string): string => `Client history: ${name}`,
   working: 'Searching for a valid linearization…',
   verdict: ({ verdict, operations }: Judged): string => {
@@ -57,4 +58,4 @@ export const englishHistory = {
   guessed: 'detect automatically',
   models: MODELS,
   process: (name: string): string => `process ${name}`,
-};
+});

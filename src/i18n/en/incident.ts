@@ -10,6 +10,7 @@ import type {
   RoleSpan,
 } from '#analysis/incident/incident.ts';
 import type { NoScenarioReason, ScenarioNotes } from '#analysis/incident/scenario.ts';
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 const outcomes: Readonly<Record<ElectionAttempt['outcome'], string>> = {
   won: 'and was elected',
@@ -199,7 +200,7 @@ const page = {
   slowDisk: 'slow disk',
 };
 
-export const englishIncident = {
+export const englishIncident = defineNamespace('incident', {
   event,
   noScenario,
   onePart: (part: number, parts: number): string =>
@@ -220,4 +221,4 @@ export const englishIncident = {
   oneSided: (event: string, member: string): string => `Only in ${member}’s log: ${event}`,
   skipped: (count: number, lines: number, file: string): string =>
     `${file}: ${count} of ${lines} lines are not from etcd and were skipped.`,
-};
+});

@@ -1,5 +1,6 @@
 /** English messages for the inspectors, the request lifecycle view and the safety panel. */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { LifecycleStage, RequestOutcome } from '#protocol/explain/request-lifecycle.ts';
 import type { LogLevelName } from '#protocol/explain/member-inspection.ts';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
@@ -86,7 +87,7 @@ const times = (count: number): string =>
       ? 'checked twice'
       : `checked ${count.toLocaleString('en')} times`;
 
-export const englishInspect = {
+export const englishInspect = defineNamespace('inspect', {
   message: {
     title: 'Selected message',
     field: (name: string): string => FIELDS[name] ?? name,
@@ -206,6 +207,6 @@ export const englishInspect = {
       'Every run is checked. To see a violation, start a run that deliberately breaks a Raft rule:',
     breakLine: 'play new --break commit-without-majority',
   },
-};
+});
 
 export type InspectMessages = typeof englishInspect;

@@ -1,6 +1,8 @@
 /** English messages for the panels and the command transcript of guided lessons. */
 
-export const englishLessonPanels = {
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishLessonPanels = defineNamespace('lesson-panels', {
   member: 'member',
   down: 'down',
   log: {
@@ -122,4 +124,4 @@ export const englishLessonPanels = {
     hideEarlier: 'Hide earlier commands',
     txn: { compares: 'If', success: 'Then', failure: 'Else' },
   },
-};
+});

@@ -3,6 +3,7 @@
  * error.
  */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/controller.ts';
 import type { ProcessStatus, MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
@@ -75,7 +76,7 @@ const RESULTS = {
     'Another tab is using the saved cluster. This tab has a separate cluster that will not be saved.',
 } as const;
 
-export const english = {
+export const english = defineNamespace('page', {
   name: 'etcd playground',
   languageName: 'English',
   you: 'you',
@@ -523,6 +524,6 @@ export const english = {
       memory: 'The current cluster is in memory only.',
     },
   },
-};
+});
 
 export type LocaleMessages = typeof english;

@@ -1,6 +1,8 @@
 /** English messages for the cluster drawing of a guided lesson. */
 
-export const englishPicture = {
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishPicture = defineNamespace('picture', {
   title: 'Picture',
   term: (term: number): string => `term ${term}`,
   removed: 'removed',
@@ -49,6 +51,6 @@ export const englishPicture = {
   actionsFor: (name: string): string => `Actions for ${name}`,
   partition: (sides: readonly string[]): string => `Network partition: ${sides.join(' | ')}`,
   cut: (from: string, to: string): string => `The link from ${from} to ${to} is cut.`,
-};
+});
 
 export type PictureMessages = typeof englishPicture;

@@ -1,6 +1,8 @@
 /** English messages for the lesson player. Lesson content is in the lesson files. */
 
-export const englishPlayer = {
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishPlayer = defineNamespace('player', {
   /** Formats the 1-based position of a lesson step. */
   position: (step: number, steps: number): string => `Step ${step} of ${steps}`,
   shortPosition: (step: number, steps: number): string => `${step} of ${steps}`,
@@ -107,4 +109,4 @@ export const englishPlayer = {
   known: 'Correct on the first try',
   lookAgain: 'Needs review',
   unasked: 'Not answered yet',
-};
+});

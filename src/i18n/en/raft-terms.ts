@@ -2,8 +2,9 @@
 
 import { englishGlossary } from '#i18n/en/page/glossary.ts';
 import { term } from '#i18n/course-term.ts';
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
-export const englishRaftTerms = {
+export const englishRaftTerms = defineNamespace('raft-terms', {
   'what-is-etcd': {
     etcd: term(
       'etcd',
@@ -283,4 +284,4 @@ export const englishRaftTerms = {
       'No two members ever apply different entries at the same index.',
     ),
   },
-};
+});

@@ -4,6 +4,7 @@ import { formatRuleViolation } from '#analysis/reachability/format.ts';
 import type { ExampleName } from '#analysis/reachability/examples.ts';
 import type { Rule } from '#analysis/reachability/rules.ts';
 import type { RunStep, SketchScenario } from '#analysis/reachability/steps.ts';
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 const EXAMPLES: Readonly<Record<ExampleName, string>> = {
   'figure-7': 'Logs when a new leader is elected (figure 7 of the paper)',
@@ -50,7 +51,7 @@ const RULES: Readonly<Record<Rule, string>> = {
 
 const list = (names: readonly string[]): string => new Intl.ListFormat('en').format(names);
 
-export const englishReachability = {
+export const englishReachability = defineNamespace('reachability', {
   title: 'Cluster state',
   about: 'Each row is a member’s log, and each number is the term of an entry.',
   keys: 'With an entry selected, type a digit to set its term, + or − to change it, c to commit up to it, or Delete to remove it. Arrow keys move the selection.',
@@ -139,4 +140,4 @@ export const englishReachability = {
     `Step ${number}: ${step.type === 'stop' ? 'members go down' : `etcd-${step.member + 1} ${STEP_ACTIONS[step.type]}`}`,
   renumbered: (first: string, { entries: count, terms }: SketchScenario['bootstrap']): string =>
     `Each step becomes a bookmark on the timeline. In the playground, ${first === 'etcd-1' ? '' : `${first} is named etcd-1, `}indexes are ${count} higher and terms are ${terms} higher, because a new cluster first writes its own entries.`,
-};
+});

@@ -1,5 +1,6 @@
 /** English messages for the remote cluster page. */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { RemoteFailure } from '#protocol/remote.ts';
 
 const TROUBLES: Readonly<Record<RemoteFailure, string>> = {
@@ -29,7 +30,7 @@ const TROUBLES: Readonly<Record<RemoteFailure, string>> = {
   said: 'rejected the request',
 };
 
-export const englishRemote = {
+export const englishRemote = defineNamespace('remote', {
   title: { read: 'Live cluster (read-only)', write: 'Live cluster (writable)' },
   explained: {
     read: 'This is not a simulation: these members run outside the browser. The page only reads from them. Messages, votes and timers are not shown because etcd does not report them.',
@@ -152,7 +153,7 @@ export const englishRemote = {
   },
   troubles: 'Endpoint errors',
   trouble: TROUBLES,
-};
+});
 
 /** Remote cluster messages that every language must provide. */
 export type RemoteMessages = typeof englishRemote;

@@ -1,11 +1,12 @@
 /** English messages for the replay and the live cluster of the Build Raft page. */
 
 import type { TimerDrift } from '#analysis/build-raft/explain/timer-drift.ts';
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 const entries = (first: number, last: number): string =>
   first === last ? `entry ${first}` : `entries ${first}–${last}`;
 
-export const englishRunViewer = {
+export const englishRunViewer = defineNamespace('run-viewer', {
   headline: {
     leader: (member: string, term: number): string => `${member} is the leader in term ${term}.`,
     candidate: (member: string, term: number): string =>
@@ -105,6 +106,6 @@ export const englishRunViewer = {
     hung: 'The cluster stopped responding and was shut down. Your code is unchanged.',
     died: 'The cluster’s worker crashed or could not be loaded. Your code is unchanged.',
   },
-};
+});
 
 export type RunViewerMessages = typeof englishRunViewer;

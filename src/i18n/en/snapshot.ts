@@ -1,5 +1,6 @@
 /** English messages for importing snapshot files from real clusters. */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { SnapshotErrorKind } from '#protocol/data/snapshot.ts';
 
 const PROBLEMS: Readonly<Record<SnapshotErrorKind, string>> = {
@@ -12,7 +13,7 @@ const PROBLEMS: Readonly<Record<SnapshotErrorKind, string>> = {
   unreadable: 'The browser cannot read this file.',
 };
 
-export const englishSnapshot = {
+export const englishSnapshot = defineNamespace('snapshot', {
   title: (file: string): string => `Snapshot ${file}`,
   working: 'Reading…',
   problem: (problem: SnapshotErrorKind, max: string): string =>
@@ -27,7 +28,7 @@ export const englishSnapshot = {
   prefix: 'Key prefix (empty for all)',
   choose: 'Filter',
   begin: 'Start with these keys',
-};
+});
 
 /** Snapshot messages that every language must provide. */
 export type SnapshotMessages = typeof englishSnapshot;

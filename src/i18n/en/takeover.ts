@@ -8,6 +8,7 @@ import type {
   DefaultDecisionReason,
   ManualPromptKind,
 } from '#base/manual-action.ts';
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 
 /** Joins names for use in a sentence. */
@@ -267,7 +268,7 @@ function harmless(kind: ManualPromptKind, does: DecisionName | undefined): strin
     : 'This is safe: it takes a little longer.';
 }
 
-export const englishTakeover = {
+export const englishTakeover = defineNamespace('takeover', {
   region: 'Manually controlled member',
   title: (member: string): string => `You are ${member}`,
   handBack: 'Release control',
@@ -311,6 +312,6 @@ export const englishTakeover = {
   reason: ({ asked, reason }: VerdictView): string => REASONS[reason](asked),
   consequence,
   broken: 'Violated:',
-};
+});
 
 export type TakeoverMessages = typeof englishTakeover;

@@ -1,5 +1,6 @@
 /** English questions, explanations and labels for the Events tab. */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type {
   BallotReason,
@@ -562,7 +563,7 @@ function reason(fact: WhyFact): WhySentence {
   }
 }
 
-export const englishWhy = {
+export const englishWhy = defineNamespace('why', {
   question,
   reason,
   title: 'Why',
@@ -574,6 +575,6 @@ export const englishWhy = {
   asOf: (instant: string): string => `At ${instant}:`,
   goThere: (text: string): string => `Go to: ${text}`,
   followed: 'Lifecycle of this request',
-};
+});
 
 export type ExplainMessages = typeof englishWhy;

@@ -1,9 +1,10 @@
 /** English messages for the Build Raft page's toolbar, editor and Tests panel. */
 
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 import { englishApiDocs } from '#i18n/en/build-raft/api-docs.ts';
 
-export const englishWorkbench = {
+export const englishWorkbench = defineNamespace('workbench', {
   steps: {
     title: 'Steps',
     names: { 1: 'Elections', 2: 'Replication', 3: 'Safety', 4: 'Crashes', 5: 'Clients' },
@@ -132,6 +133,6 @@ export const englishWorkbench = {
       died: 'The tests stopped unexpectedly. The browser may have run out of memory, or a download may have failed. Your code is unchanged, so you can try again.',
     },
   },
-};
+});
 
 export type WorkbenchMessages = typeof englishWorkbench;

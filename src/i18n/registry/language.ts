@@ -1,9 +1,20 @@
 /** Lookups in the locale registry. */
 
-import { LOCALES, type Language, type LocaleDefinition } from '#i18n/locales.ts';
-import type { Translation } from '#i18n/registry/namespaces.ts';
+import { LOCALES, type Language } from '#i18n/locales.ts';
 
-export type Locale = LocaleDefinition<Translation> & { readonly id: Language };
+export interface Locale {
+  /** Stored in the user's preferences and accepted by `--lang`, so it must never change. */
+  readonly id: Language;
+  /** BCP 47 tag. It names the language's folders, and is used in `lang` attributes and lessons. */
+  readonly tag: string;
+  /** The language's own name for itself, shown on the language button. */
+  readonly name: string;
+  /** Absent for English, which is bundled with the components that show it. */
+  readonly loadPage?: () => Promise<{ readonly messages: object }>;
+}
+
+/** The languages' own names, separated by slashes. */
+export const LANGUAGE_NAMES: string = LOCALES.map(({ name }) => name).join(' / ');
 
 export const DEFAULT_LOCALE: Locale = LOCALES[0];
 export const supportedLanguages = (): readonly Language[] => LOCALES.map(({ id }) => id);

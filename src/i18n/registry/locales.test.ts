@@ -1,29 +1,28 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { currentLessonName } from '#protocol/course/outline.ts';
-import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { existsSync, readdirSync } from 'node:fs';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { englishData } from '#i18n/en/data.ts';
 import { english } from '#i18n/en/page.ts';
-import { languageFor, localeOf, nextLocale, supportedLanguages } from '#i18n/registry/language.ts';
-import { localizeLessonText } from '#i18n/registry/lesson-text.ts';
 import { LOCALES, type Language } from '#i18n/locales.ts';
-import type { LessonTranslations, Translation } from '#i18n/registry/namespaces.ts';
-import {
-  isLanguageReady,
-  loadLanguage,
-  messagesFor,
-  translate,
-} from '#i18n/registry/translations.ts';
-import { chinese } from '#i18n/zh-CN/page.ts';
+import { languageFor, localeOf, nextLocale } from '#i18n/registry/language.ts';
+import { localizeLessonText } from '#i18n/registry/lesson-text.ts';
+import { namespaces } from '#i18n/registry/namespaces.ts';
+import { showLanguage, shownMessages, shownTranslation } from '#web/store/shown-language.ts';
+import { loadMessages } from '#i18n/registry/translations.ts';
+import { TRANSLATION_FILES } from '#i18n/translation-files.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 
-const translation: Translation = { page: { header: { share: 'Partager' } } };
+const messages = { header: { share: 'Partager' } };
+const show = (language: Language) =>
+  new Promise<void>((done) => {
+    showLanguage(language, done);
+  });
+
+afterEach(() => showLanguage('en'));
 
 // These tags are reserved for private use, so they cannot collide with a real translation.
 const TEST_LOCALES = [
-  { id: 'qab', tag: 'qab', name: 'Offline', load: () => Promise.reject(new Error('offline')) },
-  { id: 'qaa', tag: 'qaa-FR', name: 'Test', load: async () => ({ translation }) },
+  { id: 'qab', tag: 'qab', name: 'Offline', loadPage: () => Promise.reject(new Error('offline')) },
+  { id: 'qaa', tag: 'qaa-FR', name: 'Test', loadPage: async () => ({ messages }) },
 ];
 
 describe('a newly registered language', () => {
@@ -44,7 +43,7 @@ describe('a newly registered language', () => {
   });
 
   it('is part of the cycle of the language button', () => {
-    expect(nextLocale('en').id).toBe('zh');
+    expect(nextLocale('en').id).toBe(LOCALES[1].id);
     expect(nextLocale(languageFor(['qab'])).id).toBe('qaa');
     expect(nextLocale(added).id).toBe('en');
   });
@@ -56,72 +55,70 @@ describe('a newly registered language', () => {
   });
 
   it('loads on demand and falls back to English for missing messages', async () => {
-    expect(isLanguageReady(added)).toBe(false);
-    await loadLanguage(added);
-    expect(messagesFor(added)).toEqual({
+    const shown = show(added);
+    expect(shownMessages(english)).toBe(english);
+    await shown;
+    expect(shownMessages(english)).toEqual({
       ...english,
       header: { ...english.header, share: 'Partager' },
     });
-    expect(messagesFor(added)).toBe(messagesFor(added));
-    expect(translate('data', englishData, { page: {} })).toBe(englishData);
+    expect(shownMessages(english)).toBe(shownMessages(english));
+    expect(shownMessages(englishData)).toEqual(englishData);
   });
 
   it('is shown in English if its download fails', async () => {
-    await loadLanguage(languageFor(['qab']));
-    expect(messagesFor(languageFor(['qab']))).toBe(english);
+    await show(languageFor(['qab']));
+    expect(shownMessages(english)).toBe(english);
+    expect(shownTranslation.getState().language).toBe('en');
   });
 
-  it('translates lessons from its folder, unless the lesson has an inline translation', () => {
-    const lessons = { first: { Yes: 'Oui' } };
-    const localize = (text: Record<string, string>) => localizeLessonText(text, added, lessons);
-    expect(localize({ en: 'Yes', 'zh-CN': '是' })).toEqual(['qaa-FR', 'Oui']);
-    expect(localize({ en: 'Yes', 'qaa-FR': 'Si' })).toEqual(['qaa-FR', 'Si']);
+  it('stays on the screen until the next language has loaded', async () => {
+    await show(added);
+    const next = show('zh');
+    expect(shownMessages(english).header.share).toBe('Partager');
+    await next;
+    expect(shownMessages(englishData)).toEqual(await loadMessages(englishData, 'zh'));
+  });
+
+  it('is not shown if the user has moved on before it loads', async () => {
+    await Promise.all([show(added), show('en')]);
+    expect(shownMessages(english)).toBe(english);
+  });
+
+  it("falls back to another region and then to the lesson's own language", () => {
+    const localize = (text: Record<string, string>) => localizeLessonText(text, added);
+    expect(localize({ en: 'Yes', qaa: 'Oui', 'qaa-FR': 'Si' })).toEqual(['qaa-FR', 'Si']);
+    expect(localize({ en: 'Yes', qaa: 'Oui' })).toEqual(['qaa', 'Oui']);
     expect(localize({ en: 'No', 'zh-CN': '否' })).toEqual(['en', 'No']);
   });
 });
 
-it('adds no English to a complete translation', async () => {
-  await loadLanguage('zh');
-  expect(messagesFor('zh')).toEqual(chinese);
-});
+describe('language folders', () => {
+  const namesIn = (tag: string): string[] =>
+    readdirSync(`src/i18n/${tag}`).flatMap((file) => /^([\w-]+)\.ts$/.exec(file)?.[1] ?? []);
 
-describe('lesson translations', () => {
-  const paths = readdirSync('content', { recursive: true, encoding: 'utf8' });
+  beforeAll(() => Promise.all(namesIn('en').map((name) => import(`../en/${name}.ts`))));
 
-  function englishTexts(value: unknown): readonly unknown[] {
-    if (typeof value !== 'object' || value === null) return [];
-    return 'en' in value ? [value.en] : Object.values(value).flatMap(englishTexts);
-  }
-
-  function textsOfLesson(name: string): readonly unknown[] {
-    if (name === 'course')
-      return englishTexts(JSON.parse(readFileSync('content/course.json', 'utf8')));
-    const path = paths.find((each) => basename(each) === `${currentLessonName(name)}.play`);
-    if (path === undefined) return [];
-    return englishTexts(readLesson(readFileSync(`content/${path}`, 'utf8')));
-  }
-
-  const staleEntries = (lessons: LessonTranslations): readonly string[] =>
-    Object.entries(lessons).flatMap(([name, texts]) => {
-      const current = textsOfLesson(name);
-      return Object.keys(texts)
-        .filter((text) => !current.includes(text))
-        .map((text) => `${name}: ${text}`);
-    });
-
-  it('are stale if their text or lesson no longer exists', () => {
-    const title = String(textsOfLesson('terms-and-elections')[0]);
-    expect(
-      staleEntries({ '03-first-election': { [title]: 'a', Old: 'b' }, removed: { Yes: 'c' } }),
-    ).toEqual(['03-first-election: Old', 'removed: Yes']);
+  it('are all registered (to fix, run npm run docs)', () => {
+    const tags = readdirSync('src/i18n').filter((tag) => existsSync(`src/i18n/${tag}/page.ts`));
+    expect(LOCALES.map(({ tag }) => tag).toSorted()).toEqual(tags.toSorted());
   });
 
-  it('can translate the chapters and paths', () => {
-    expect(staleEntries({ course: { Introduction: 'a', Old: 'b' } })).toEqual(['course: Old']);
+  it('name each namespace after its file', () => {
+    expect([...namespaces.getState().values()].toSorted()).toEqual(namesIn('en').toSorted());
   });
 
-  it('have no stale entries in any language', async () => {
-    for (const { tag, load } of supportedLanguages().map(localeOf))
-      expect(staleEntries((await load?.())?.translation.lessons ?? {}), tag).toEqual([]);
+  it.each(LOCALES.slice(1))('contain only namespaces in $tag', async ({ id, tag }) => {
+    for (const name of namesIn(tag)) {
+      expect(namesIn('en')).toContain(name);
+      expect(await TRANSLATION_FILES[id]?.(name), name).toHaveProperty('messages');
+    }
+  });
+
+  it('translate everything into Chinese', async () => {
+    for (const [original, name] of namespaces.getState()) {
+      const file = await TRANSLATION_FILES['zh']?.(name);
+      expect(await loadMessages(original, 'zh'), name).toEqual(file?.messages);
+    }
   });
 });

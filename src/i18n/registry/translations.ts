@@ -1,29 +1,9 @@
-/** Loads translations on demand and fills their gaps with English. */
+/** Loads translations for the page and the command line, and fills their gaps with English. */
 
-import { createStore } from 'zustand/vanilla';
-import { english, type LocaleMessages } from '#i18n/en/page.ts';
-import { localeOf } from '#i18n/registry/language.ts';
+import { assertDefined } from '#base/assert.ts';
 import type { Language } from '#i18n/locales.ts';
-import type { Namespaces, Translation } from '#i18n/registry/namespaces.ts';
-
-export const loadedTranslations = createStore<Partial<Record<Language, Translation>>>(() => ({}));
-
-/** Returns whether a language can be shown without downloading anything. */
-export function isLanguageReady(language: Language): boolean {
-  return localeOf(language).load === undefined || language in loadedTranslations.getState();
-}
-
-/** Downloads a language. If that fails, the page remains usable in English. */
-export async function loadLanguage(language: Language): Promise<void> {
-  const { load } = localeOf(language);
-  if (load === undefined || isLanguageReady(language)) return;
-  try {
-    const { translation } = await load();
-    loadedTranslations.setState({ [language]: translation });
-  } catch {
-    // The language stays unloaded, so every message falls back to English.
-  }
-}
+import { localeOf } from '#i18n/registry/language.ts';
+import { namespaces } from '#i18n/registry/namespaces.ts';
 
 const isGroup = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
@@ -36,23 +16,19 @@ function withFallback(fallback: unknown, translated: unknown): unknown {
   return group;
 }
 
-/** Keeps the identity of merged messages stable, because components use them as dependencies. */
-const merged = new WeakMap<object, unknown>();
-
-/** Returns a namespace's messages, with English wherever the translation has none. */
-export function translate<Name extends keyof Namespaces>(
-  name: Name,
-  fallback: Namespaces[Name],
-  translation: Translation | undefined,
-): Namespaces[Name] {
-  const translated: object | undefined = translation?.[name];
-  if (translated === undefined) return fallback;
-  if (!merged.has(translated)) merged.set(translated, withFallback(fallback, translated));
-  // The merge keeps every key of `fallback`, and `Translation` checks the replacements' types.
-  return merged.get(translated) as Namespaces[Name];
-}
-
-/** Returns the page's messages for code outside of components. */
-export function messagesFor(language: Language): LocaleMessages {
-  return translate('page', english, loadedTranslations.getState()[language]);
+/** Returns a namespace in a language, or `english` itself if its file is missing or unreachable. */
+export async function loadMessages<T extends object>(english: T, language: Language): Promise<T> {
+  const name = assertDefined(namespaces.getState().get(english), 'a call to defineNamespace');
+  const { loadPage } = localeOf(language);
+  if (loadPage === undefined) return english;
+  try {
+    // The list of files stays out of the entry bundle, and the first screen does not wait for it.
+    const file = await (name === 'page'
+      ? loadPage()
+      : (await import('#i18n/translation-files.ts')).TRANSLATION_FILES[language]?.(name));
+    // The merge keeps every English key, and each translation declares its type.
+    return withFallback(english, file?.messages ?? {}) as T;
+  } catch {
+    return english;
+  }
 }

@@ -2,7 +2,7 @@
 
 import type { englishAnalyze } from '#i18n/en/analyze.ts';
 
-export const chineseAnalyze: typeof englishAnalyze = {
+export const messages: typeof englishAnalyze = {
   otherTools: '其他工具',
   unknown: (path) => `没有名为“${path}”的工具。本页列出了所有工具。`,
   tools: {

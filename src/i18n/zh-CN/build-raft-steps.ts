@@ -4,7 +4,7 @@ import type { StepMessages } from '#i18n/en/build-raft-steps.ts';
 import { chineseBriefs } from '#i18n/zh-CN/build-raft/briefs.ts';
 import { chineseFigure2 } from '#i18n/zh-CN/build-raft/figure-2.ts';
 
-export const chineseSteps: StepMessages = {
+export const messages: StepMessages = {
   briefs: chineseBriefs,
   figure2: chineseFigure2,
   model: {

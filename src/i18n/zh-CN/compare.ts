@@ -3,7 +3,7 @@
 import type { englishCompare } from '#i18n/en/compare.ts';
 import { formatTime } from '#i18n/measure.ts';
 
-export const chineseCompare: typeof englishCompare = {
+export const messages: typeof englishCompare = {
   title: '并排比较两条分支',
   compare: '与当前分支比较',
   working: '正在从分叉处重放两条分支…',

@@ -2,7 +2,7 @@
 
 import type { englishCourse } from '#i18n/en/course.ts';
 
-export const chineseCourse: typeof englishCourse = {
+export const messages: typeof englishCourse = {
   title: '在破坏中学习 Raft 和 etcd',
   about: '在模拟集群上进行的短课：先预测，再动手，然后弄清原因。',
   start: (title) => `开始：${title}`,

@@ -2,7 +2,7 @@
 
 import type { DataMessages } from '#i18n/en/data.ts';
 
-export const chineseData: DataMessages = {
+export const messages: DataMessages = {
   title: '数据视图',
   views: {
     keys: '键',

@@ -5,7 +5,7 @@ import { formatTime, formatPercent } from '#i18n/measure.ts';
 
 const LINES = { recorded: '如果之后的命令照旧', untouched: '如果之后不再有故障' };
 
-export const chineseDecisionPoint: typeof englishDecisionPoint = {
+export const messages: typeof englishDecisionPoint = {
   ask: '找出结局已定的时刻',
   about: '从越来越早的时刻、用不同的随机时序重放这次运行，找出这个结局从何时起不再取决于运气。',
   outcome: (asked, nameOf) => {

@@ -4,7 +4,7 @@ import type { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 
 const number = (amount: number): string => amount.toLocaleString('zh-CN');
 
-export const chineseDiagnosis: typeof englishDiagnosis = {
+export const messages: typeof englishDiagnosis = {
   input: {
     label: '日志、配置或状态输出',
     placeholder: '粘贴到这里：journalctl、kubectl logs、docker compose logs、etcd.yaml …',

@@ -2,7 +2,7 @@
 
 import type { DocsMessages } from '#i18n/en/docs.ts';
 
-export const chineseDocs: DocsMessages = {
+export const messages: DocsMessages = {
   summary: '常见任务的指南，以及命令和文件格式的参考。',
   englishOnly: '文档目前只有英文版。',
   contents: '目录',

@@ -4,7 +4,7 @@ import type { englishEtcdTerms } from '#i18n/en/etcd-terms.ts';
 import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
 import { term } from '#i18n/course-term.ts';
 
-export const chineseEtcdTerms: typeof englishEtcdTerms = {
+export const messages: typeof englishEtcdTerms = {
   'keys-and-revisions': {
     endpoint: term('端点', '客户端连接某个成员所用的地址。'),
     prefix: term('前缀', '键的开头部分。一个请求可以读取、监听或删除具有相同前缀的所有键。'),

@@ -3,7 +3,7 @@
 import type { englishExamples } from '#i18n/en/examples.ts';
 import { chinesePropertyName } from '#i18n/zh-CN/cluster/properties.ts';
 
-export const chineseExamples: typeof englishExamples = {
+export const messages: typeof englishExamples = {
   about: '每个示例都从出问题的前一刻开始，然后解释发生了什么。',
   contents: '分类',
   sections: {

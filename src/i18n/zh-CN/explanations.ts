@@ -5,7 +5,7 @@ import { RULES } from '#i18n/zh-CN/explanations/rules.ts';
 import { TEST_TITLES } from '#i18n/zh-CN/explanations/tests.ts';
 import { VIOLATIONS } from '#i18n/zh-CN/explanations/violations.ts';
 
-export const CHINESE_EXPLANATIONS: ExplanationCatalog = {
+export const messages: ExplanationCatalog = {
   rules: RULES,
   facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS },
   tests: TEST_TITLES,

@@ -2,7 +2,7 @@
 
 import type { englishHistory } from '#i18n/en/history.ts';
 
-export const chineseHistory: typeof englishHistory = {
+export const messages: typeof englishHistory = {
   title: (name) => `客户端的请求与响应：${name}`,
   working: '正在寻找能解释所有响应的次序…',
   verdict: ({ verdict, operations }) => {

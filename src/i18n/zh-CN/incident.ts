@@ -183,7 +183,7 @@ const page: typeof englishIncident.page = {
   slowDisk: '磁盘过慢',
 };
 
-export const chineseIncident: typeof englishIncident = {
+export const messages: typeof englishIncident = {
   event,
   noScenario,
   onePart: (part, parts) => `这是第 ${part} 段，共 ${parts} 段；用 --part 选择其他段。`,

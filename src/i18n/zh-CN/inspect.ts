@@ -66,7 +66,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   method: '调用的方法',
 };
 
-export const chineseInspect: InspectMessages = {
+export const messages: InspectMessages = {
   message: {
     title: '这条消息',
     field: (name) => FIELDS[name] ?? name,

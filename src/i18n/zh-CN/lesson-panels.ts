@@ -2,7 +2,7 @@
 
 import type { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 
-export const chineseLessonPanels: typeof englishLessonPanels = {
+export const messages: typeof englishLessonPanels = {
   member: '成员',
   down: '已停止',
   log: {

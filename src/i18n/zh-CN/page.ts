@@ -31,7 +31,7 @@ const RESULTS = {
   'second-tab': '另一个标签页正在使用保存的集群。本页另有一个集群，不会保存。',
 } as const;
 
-export const chinese: LocaleMessages = {
+export const messages: LocaleMessages = {
   name: 'etcd playground',
   languageName: '简体中文',
   you: '你',

@@ -2,7 +2,7 @@
 
 import type { PictureMessages } from '#i18n/en/picture.ts';
 
-export const chinesePicture: PictureMessages = {
+export const messages: PictureMessages = {
   title: '图示',
   term: (term) => `任期 ${term}`,
   removed: '已移除',

@@ -3,7 +3,7 @@
 import { chineseSentence } from '#i18n/zh-CN/page/sentence.ts';
 import type { englishPlayer } from '#i18n/en/player.ts';
 
-export const chinesePlayer: typeof englishPlayer = {
+export const messages: typeof englishPlayer = {
   position: (step, steps) => `第 ${step} 步，共 ${steps} 步`,
   shortPosition: (step, steps) => `${step} / ${steps}`,
   allLessons: '全部课程',

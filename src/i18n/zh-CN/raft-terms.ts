@@ -4,7 +4,7 @@ import type { englishRaftTerms } from '#i18n/en/raft-terms.ts';
 import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
 import { term } from '#i18n/course-term.ts';
 
-export const chineseRaftTerms: typeof englishRaftTerms = {
+export const messages: typeof englishRaftTerms = {
   'what-is-etcd': {
     etcd: term(
       'etcd',

@@ -57,7 +57,7 @@ const STEP_ACTIONS = {
   campaign: '发起选举',
 };
 
-export const chineseReachability: typeof englishReachability = {
+export const messages: typeof englishReachability = {
   title: '集群状态',
   about: '每一行是一个成员的日志，每个数字是一个条目的任期。',
   keys: '在条目上按键：数字设定任期，+ 和 − 改变任期，c：提交到此处，Delete 删除，方向键移动。',

@@ -2,7 +2,7 @@
 
 import type { RemoteMessages } from '#i18n/en/remote.ts';
 
-export const chineseRemote: RemoteMessages = {
+export const messages: RemoteMessages = {
   title: { read: '真实集群，只读', write: '真实集群，可修改' },
   explained: {
     read: '这不是模拟：这些成员运行在浏览器之外。页面只读取它们给出的信息，不做任何改动。etcd 不提供消息、投票和计时器，因此这里没有这些内容。',

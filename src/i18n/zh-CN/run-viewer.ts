@@ -2,7 +2,7 @@
 
 import type { RunViewerMessages } from '#i18n/en/run-viewer.ts';
 
-export const chineseRunViewer: RunViewerMessages = {
+export const messages: RunViewerMessages = {
   headline: {
     leader: (member, term) => `${member} 是任期 ${term} 的领导者。`,
     candidate: (member, term) => `没有领导者。${member} 是任期 ${term} 的候选者。`,

@@ -13,7 +13,7 @@ const PROBLEMS: Readonly<Record<SnapshotErrorKind, string>> = {
   unreadable: '浏览器无法读取这个文件。',
 };
 
-export const chineseSnapshot: SnapshotMessages = {
+export const messages: SnapshotMessages = {
   title: (file) => `快照 ${file}`,
   working: '正在读取…',
   problem: (problem, max) =>

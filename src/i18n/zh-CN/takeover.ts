@@ -215,7 +215,7 @@ function harmless(kind: ManualPromptKind, does: DecisionName | undefined): strin
     : '没有破坏什么：只是多花一点时间。';
 }
 
-export const chineseTakeover: TakeoverMessages = {
+export const messages: TakeoverMessages = {
   region: '由你决定的成员',
   title: (member) => `你是 ${member}`,
   handBack: '交还',

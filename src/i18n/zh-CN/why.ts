@@ -524,7 +524,7 @@ function reason(fact: WhyFact): WhySentence {
   }
 }
 
-export const chineseWhy: ExplainMessages = {
+export const messages: ExplainMessages = {
   question,
   reason,
   title: '为什么',

@@ -4,7 +4,7 @@ import { CALL_SECONDS, MEMORY_MIB } from '#protocol/build-raft/limits.ts';
 import type { WorkbenchMessages } from '#i18n/en/workbench.ts';
 import { chineseApiDocs } from '#i18n/zh-CN/build-raft/api-docs.ts';
 
-export const chineseWorkbench: WorkbenchMessages = {
+export const messages: WorkbenchMessages = {
   steps: {
     title: '步骤',
     names: { 1: '选举', 2: '复制', 3: '安全性', 4: '崩溃', 5: '客户端' },

@@ -1,6 +1,8 @@
 /** Entry point. Shows the page that the URL selects. */
 
 // First, so that the features' stylesheets can override the base styles.
+import { english } from '#i18n/en/page.ts';
+import { showLanguage, shownMessages } from '#web/store/shown-language.ts';
 import '#web/app/styles.ts';
 import { createRoot } from 'react-dom/client';
 import { readPreferences } from '#web/store/saved/preferences.ts';
@@ -10,8 +12,6 @@ import { PREFERS_DARK } from '#web/app/sync-document.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { showPlayground } from '#web/app/show-playground.tsx';
 import { languageFor } from '#i18n/registry/language.ts';
-import { messagesFor } from '#i18n/registry/translations.ts';
-import { whenLanguageReady } from '#web/app/when-language-ready.ts';
 
 /**
  * Stops the engine when the page enters the back/forward cache, where it would hold the files and
@@ -30,8 +30,8 @@ function closeWhenCached(end: () => void): void {
 function showLoadFailure(root: HTMLElement): void {
   const language = readPreferences(localPreferences()).language ?? languageFor(navigator.languages);
   document.documentElement.dataset['theme'] = PREFERS_DARK.matches ? 'dark' : 'light';
-  whenLanguageReady(language, () =>
-    createRoot(root).render(<FailureMessage messages={messagesFor(language).failedPart} />),
+  showLanguage(language, () =>
+    createRoot(root).render(<FailureMessage messages={shownMessages(english).failedPart} />),
   );
 }
 

@@ -5,6 +5,7 @@
 
 import { StrictMode, type JSX } from 'react';
 import { createRoot } from 'react-dom/client';
+import { showLanguage } from '#web/store/shown-language.ts';
 import type { SimController, TerminalEvent, Update } from '#protocol/controller.ts';
 import {
   ATTACHED_PATH,
@@ -31,7 +32,6 @@ import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { RemoteCommandRunner } from '#web/app/remote-command-runner.ts';
 import { createSampleStore } from '#web/app/sample-store.ts';
-import { whenLanguageReady } from '#web/app/when-language-ready.ts';
 
 const nothing = { answer: new Promise<never>(() => undefined), end: () => undefined };
 const now = (): number => Math.round(performance.now() * 1000);
@@ -92,7 +92,7 @@ export function openRemotePage(element: HTMLElement): RemotePageHandle {
   });
   const ticker = createFrameTicker(playground.clock);
   const render = (content: JSX.Element): void =>
-    whenLanguageReady(playground.store.getState().language, () =>
+    showLanguage(playground.store.getState().language, () =>
       root.render(
         <StrictMode>
           <PlaygroundContext value={{ playground, ticker }}>

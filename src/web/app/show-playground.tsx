@@ -3,6 +3,7 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
+import { showLanguage } from '#web/store/shown-language.ts';
 import { runFragment } from '#web/store/navigation/route.ts';
 import { createPlayground } from '#web/store/playground.ts';
 import { App } from '#web/app/layout/App.tsx';
@@ -27,7 +28,6 @@ import { connectExternalClients } from '#web/app/external-clients.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
-import { whenLanguageReady } from '#web/app/when-language-ready.ts';
 
 /**
  * One shared handler, because a `then` per playground on the pending promise would keep them all in
@@ -108,7 +108,7 @@ export function showPlayground(place: HTMLElement): void {
       (await import('#runtime/browser/build-raft/solution-runner.ts')).solutionRunner,
   };
   const root = createRoot(place);
-  whenLanguageReady(playground.store.getState().language, () => {
+  showLanguage(playground.store.getState().language, () => {
     if (signal.aborted) return;
     root.render(
       <StrictMode>

@@ -1,6 +1,6 @@
 import type { Playground } from '#web/store/playground.ts';
-import { DEFAULT_LOCALE, localeOf } from '#i18n/registry/language.ts';
-import { isLanguageReady, loadedTranslations, loadLanguage } from '#i18n/registry/translations.ts';
+import { localeOf } from '#i18n/registry/language.ts';
+import { showLanguage, shownTranslation } from '#web/store/shown-language.ts';
 
 export const PREFERS_DARK = window.matchMedia('(prefers-color-scheme: dark)');
 
@@ -13,14 +13,13 @@ export function syncDocument(
   listening: AddEventListenerOptions = {},
 ): void {
   const apply = (): void => {
-    const { language, theme, mode } = store.getState();
-    const shown = isLanguageReady(language) ? localeOf(language) : DEFAULT_LOCALE;
-    document.documentElement.lang = shown.tag;
+    const { theme, mode } = store.getState();
+    document.documentElement.lang = localeOf(shownTranslation.getState().language).tag;
     document.documentElement.dataset['theme'] = theme;
     document.documentElement.dataset['mode'] = mode;
   };
   apply();
-  loadedTranslations.subscribe(apply);
+  shownTranslation.subscribe(apply);
   PREFERS_DARK.addEventListener(
     'change',
     ({ matches }) => actions.setSystemTheme(matches ? 'dark' : 'light'),
@@ -32,12 +31,7 @@ export function syncDocument(
   };
   window.addEventListener('storage', onStorage, listening);
   store.subscribe((state, before) => {
-    if (state.language !== before.language) void loadLanguage(state.language);
-    if (
-      state.language !== before.language ||
-      state.theme !== before.theme ||
-      state.mode !== before.mode
-    )
-      apply();
+    if (state.language !== before.language) showLanguage(state.language);
+    if (state.theme !== before.theme || state.mode !== before.mode) apply();
   });
 }

@@ -4,7 +4,7 @@ import { ENGLISH_EXPLANATIONS } from '#analysis/build-raft/explain/en/catalog.ts
 import { explainViolation, testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
 import { FACT_LINKS, RULE_READINGS } from '#analysis/build-raft/explain/references.ts';
 import type { FactWording, FactWordings } from '#analysis/build-raft/explain/wording.ts';
-import { CHINESE_EXPLANATIONS } from '#i18n/zh-CN/explanations.ts';
+import { messages as CHINESE_EXPLANATIONS } from '#i18n/zh-CN/explanations.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
 

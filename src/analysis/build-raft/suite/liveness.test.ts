@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { ENGLISH_EXPLANATIONS } from '#analysis/build-raft/explain/en/catalog.ts';
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
-import { CHINESE_EXPLANATIONS } from '#i18n/zh-CN/explanations.ts';
+import { messages as CHINESE_EXPLANATIONS } from '#i18n/zh-CN/explanations.ts';
 import { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { Clients } from '#analysis/build-raft/suite/clients.ts';

@@ -1,4 +1,6 @@
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
+import { loadLabels, type Labels } from '#node/cli/check-raft/labels.ts';
+import { LANGUAGE_CHOICES, LANGUAGE_OPTION, readLanguage } from '#node/cli/language-option.ts';
 import type { CheckOptions } from '#protocol/build-raft/verdict.ts';
 import { UsageError, type ParsedArguments } from '#node/cli/subcommand.ts';
 
@@ -16,7 +18,7 @@ runs with your permissions, outside the sandbox.
   --seed N    the base seed, from which the seeds of all runs are derived (default 1)
   --test ID   first run this test with the base seed, to repeat a failure
   --json      print the result as one JSON object
-  --lang zh   write the explanations in Chinese
+  --lang ID   the language of the explanations: ${LANGUAGE_CHOICES}
   --help      show this help
 
 The exit code is 0 if nothing was found, 1 if a failure was found, and 2 if a solution cannot be
@@ -28,7 +30,7 @@ export const OPTIONS = {
   seed: { type: 'string', default: '1' },
   test: { type: 'string' },
   json: { type: 'boolean', default: false },
-  lang: { type: 'string', default: 'en' },
+  lang: LANGUAGE_OPTION,
 } as const;
 
 const STEPS = [1, 2, 3, 4, 5] as const;
@@ -39,7 +41,7 @@ export interface CheckArguments {
   readonly command: readonly string[];
   readonly options: CheckOptions;
   readonly isJson: boolean;
-  readonly language: 'en' | 'zh';
+  readonly labels: Labels;
 }
 
 function reject(message: string): never {
@@ -53,10 +55,12 @@ function integer(flag: string, text: string, min: number): number {
     : reject(`--${flag} must be a whole number from ${min} to 2^53 - 1, not "${text}"`);
 }
 
-export function readArguments(parsed: ParsedArguments<typeof OPTIONS>): CheckArguments {
+export async function readArguments(
+  parsed: ParsedArguments<typeof OPTIONS>,
+): Promise<CheckArguments> {
   const { values, positionals, trailing: command } = parsed;
   const paths = positionals.slice(0, positionals.length - command.length);
-  const { test, lang: language } = values;
+  const { test } = values;
   const step =
     STEPS.find((one) => String(one) === values.step) ??
     reject(`--step must be 1, 2, 3, 4 or 5, not "${values.step}"`);
@@ -65,11 +69,11 @@ export function readArguments(parsed: ParsedArguments<typeof OPTIONS>): CheckArg
   const tests = TESTS.filter((one) => one.step <= step).map(({ id }) => id);
   if (test !== undefined && !tests.includes(test))
     reject(`there is no test "${test}" up to step ${step}. Choose from: ${tests.join(', ')}`);
-  if (language !== 'en' && language !== 'zh') reject(`--lang must be en or zh, not "${language}"`);
+  const labels = await loadLabels(readLanguage(values.lang));
   if (paths.length === 0 && command.length === 0)
     reject('name a file or a folder, or give a command after --');
   if (paths.length > 0 && command.length > 0) reject('name either files or a command, not both');
   const first = test === undefined ? undefined : { test, seed: baseSeed };
   const options = { step, seeds, baseSeed, first };
-  return { paths, command, options, isJson: values.json, language };
+  return { paths, command, options, isJson: values.json, labels };
 }

@@ -1,82 +1,15 @@
-/** The text of the command's report, apart from the explanations that it shares with the page. */
+/** The text of the command's report, including the explanations that it shares with the page. */
 
-import { ENGLISH_EXPLANATIONS } from '#analysis/build-raft/explain/en/catalog.ts';
-import type { TimerDrift } from '#analysis/build-raft/explain/timer-drift.ts';
-import { CHINESE_EXPLANATIONS } from '#i18n/zh-CN/explanations.ts';
+import { englishCheckRaft } from '#i18n/en/check-raft.ts';
+import { englishExplanations } from '#i18n/en/explanations.ts';
+import type { Language } from '#i18n/locales.ts';
+import { loadMessages } from '#i18n/registry/translations.ts';
 
-const ENGLISH = {
-  explanations: ENGLISH_EXPLANATIONS,
-  colon: ': ',
-  step: (step: number) => `Step ${step}`,
-  runs: (runs: string) => `${runs} runs`,
-  shrinking: 'Found a failure. Shrinking the run…',
-  passed: (step: number, runs: number) =>
-    `Passed ${step === 1 ? 'step 1' : `steps 1 to ${step}`}: no failure in ${runs} runs.`,
-  failed: (step: number, test: string, seed: number) =>
-    `Failed step ${step}: ${test} (seed ${seed})`,
-  cannotLoad: 'Cannot load the solution',
-  line: (line: number) => `line ${line}`,
-  event: (id: number) => `event ${id}`,
-  hint: 'Hint',
-  unrepeatable:
-    'Your code answered the same calls differently when the run was repeated, so the run could ' +
-    'not be shrunk. Keep everything in state, and take all random numbers from ctx.random.',
-  variables: (names: string) =>
-    `Handlers changed these top-level variables, which all members share: ${names}.`,
-  run: (events: number, before: number) =>
-    events < before ? `The run (${events} events, shrunk from ${before})` : 'The run',
-  omitted: (events: number) => `${events} events are not shown. Each gap is marked with …`,
-  stderr: 'Standard error',
-  rerun: 'To repeat this failure, run',
-  summary: (passed: number, all: number) => `${passed} of ${all} solutions passed.`,
-  starts: (member: string) => `${member} starts`,
-  crashes: (member: string) => `${member} crashes`,
-  timer: (member: string, name: string) => `${member}'s timer ${name} expires`,
-  drift: ({ member, clock, setMs, elapsedMs }: TimerDrift) =>
-    `(set to ${setMs} ms, expired after ${elapsedMs} ms: the test ran ${member}'s clock ${clock}; ` +
-    'other timers may also be early or late)',
-  receives: (receiver: string, what: string, from: string) =>
-    `${receiver} receives ${what} from ${from}`,
-  begins: (client: string, request: string) => `${client} begins ${request}`,
-  sends: (what: string, to: string) => `sends ${what} to ${to}`,
-  applies: (indexes: string) => `applies ${indexes}`,
+export type Labels = typeof englishCheckRaft & {
+  readonly explanations: typeof englishExplanations;
 };
 
-export type Labels = typeof ENGLISH;
-
-const CHINESE: Labels = {
-  explanations: CHINESE_EXPLANATIONS,
-  colon: '：',
-  step: (step) => `第 ${step} 步`,
-  runs: (runs) => `${runs} 次运行`,
-  shrinking: '发现失败，正在精简运行…',
-  passed: (step, runs) =>
-    `已通过${step === 1 ? '第 1 步' : `第 1 至 ${step} 步`}：${runs} 次运行均未发现失败。`,
-  failed: (step, test, seed) => `第 ${step} 步未通过：${test}（种子 ${seed}）`,
-  cannotLoad: '无法加载代码',
-  line: (line) => `第 ${line} 行`,
-  event: (id) => `事件 ${id}`,
-  hint: '提示',
-  unrepeatable:
-    '重复这次运行时，你的代码对相同的调用给出了不同的结果，因此无法精简。' +
-    '请把所有数据保存在 state 中，并且只用 ctx.random 生成随机数。',
-  variables: (names) => `处理函数修改了这些由所有成员共用的顶层变量：${names}。`,
-  run: (events, before) =>
-    events < before ? `运行过程（${events} 个事件，精简前为 ${before} 个）` : '运行过程',
-  omitted: (events) => `省略了 ${events} 个事件，省略处以 … 标出`,
-  stderr: '标准错误输出',
-  rerun: '要重现这次失败，请运行',
-  summary: (passed, all) => `${all} 份代码中有 ${passed} 份通过。`,
-  starts: (member) => `${member} 启动`,
-  crashes: (member) => `${member} 崩溃`,
-  timer: (member, name) => `${member} 的计时器 ${name} 到期`,
-  drift: ({ member, clock, setMs, elapsedMs }) =>
-    `（设为 ${setMs} ms，${elapsedMs} ms 后到期：测试把 ${member} 的时钟调` +
-    `${clock === 'fast' ? '快' : '慢'}了，其他计时器也可能提前或推迟到期）`,
-  receives: (receiver, what, from) => `${receiver} 收到来自 ${from} 的 ${what}`,
-  begins: (client, request) => `${client} 发起 ${request}`,
-  sends: (what, to) => `向 ${to} 发送 ${what}`,
-  applies: (indexes) => `应用 ${indexes}`,
-};
-
-export const LABELS = { en: ENGLISH, zh: CHINESE };
+export const loadLabels = async (language: Language): Promise<Labels> => ({
+  ...(await loadMessages(englishCheckRaft, language)),
+  explanations: await loadMessages(englishExplanations, language),
+});

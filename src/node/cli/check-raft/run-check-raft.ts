@@ -11,7 +11,6 @@ import {
   type CheckArguments,
 } from '#node/cli/check-raft/arguments.ts';
 import { ExternalProgram } from '#node/cli/check-raft/external-program.ts';
-import { LABELS } from '#node/cli/check-raft/labels.ts';
 import { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
 import { isFolder, readSolutions, type SolutionFile } from '#node/cli/check-raft/solution-files.ts';
 import { fullReport, progressLine, shortReport } from '#node/cli/check-raft/text-output.ts';
@@ -37,9 +36,9 @@ function showProgress(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE + text);
 }
 
-function settingOf(subject: Subject, { language, options }: CheckArguments): Setting {
+function settingOf(subject: Subject, { labels, options }: CheckArguments): Setting {
   const invocation = invocationOf('check-raft');
-  return { subject, labels: LABELS[language], baseSeed: options.baseSeed, invocation };
+  return { subject, labels, baseSeed: options.baseSeed, invocation };
 }
 
 async function check(program: Program, args: CheckArguments): Promise<CheckResult> {
@@ -47,7 +46,7 @@ async function check(program: Program, args: CheckArguments): Promise<CheckResul
   try {
     for (let step = steps.next(); ; step = steps.next()) {
       if (step.done === true) return step.value;
-      showProgress(progressLine(step.value, LABELS[args.language]));
+      showProgress(progressLine(step.value, args.labels));
       // Signals are handled only between turns of the event loop.
       await nextTurn();
     }
@@ -101,12 +100,12 @@ async function checkCommand(args: CheckArguments): Promise<Verdict> {
   return verdict.status === 'passed' ? verdict : { ...verdict, stderr: program.stderr };
 }
 
-function reportOne(verdict: Verdict, { isJson, language }: CheckArguments): number {
+function reportOne(verdict: Verdict, { isJson, labels }: CheckArguments): number {
   if (isJson) printJson(verdict);
-  else if (verdict.status !== 'error') console.log(fullReport(verdict, LABELS[language]));
+  else if (verdict.status !== 'error') console.log(fullReport(verdict, labels));
   else {
     const name = 'file' in verdict ? printable(verdict.file) : 'etcd-playground';
-    console.error(`${name}: ${fullReport(verdict, LABELS[language])}`);
+    console.error(`${name}: ${fullReport(verdict, labels)}`);
   }
   return EXIT_CODES[verdict.status];
 }
@@ -116,7 +115,7 @@ async function grade(
   solutions: readonly SolutionFile[],
   args: CheckArguments,
 ): Promise<number> {
-  const labels = LABELS[args.language];
+  const { labels } = args;
   const results: Verdict[] = [];
   for (const solution of solutions) {
     const verdict = await checkFile(sandbox, solution, args);
@@ -149,7 +148,7 @@ export const runCheckRaft = defineSubcommand({
   name: 'check-raft',
   options: OPTIONS,
   help: HELP,
-  run: (parsed) => run(readArguments(parsed)),
+  run: async (parsed) => run(await readArguments(parsed)),
   onUsageError(error, args) {
     if (args.includes('--json')) printJson({ status: 'error', error });
   },

@@ -1,6 +1,8 @@
+import type { Language } from '#i18n/locales.ts';
+import { LANGUAGE_CHOICES, LANGUAGE_OPTION, readLanguage } from '#node/cli/language-option.ts';
 import { UsageError, type ParsedArguments } from '#node/cli/subcommand.ts';
 
-export const HELP = `Usage: etcd-playground diagnose FILE… [--json | --report [--mask] | --scenario] [--lang en|zh]
+export const HELP = `Usage: etcd-playground diagnose FILE… [--json | --report [--mask] | --scenario] [--lang ID]
 
 Names what is wrong with an etcd cluster, root cause first, and says how to fix it. Each finding
 starts with the line "finding CAUSE MEMBER explanation". Nothing leaves this machine.
@@ -13,7 +15,7 @@ Use - for standard input.
   --report     print Markdown for a bug report, without passwords and tokens
   --mask       with --report, also replace addresses, host names and key names
   --scenario   print a scenario that reproduces the cause or starts the configured cluster
-  --lang zh    write the explanations in Chinese
+  --lang ID    the language of the explanations: ${LANGUAGE_CHOICES}
   --help       show this help
 
 The exit code is 0 if the input was read, with or without findings, and 2 if it was not.
@@ -24,7 +26,7 @@ export const OPTIONS = {
   report: { type: 'boolean' },
   scenario: { type: 'boolean' },
   mask: { type: 'boolean', default: false },
-  lang: { type: 'string', default: 'en' },
+  lang: LANGUAGE_OPTION,
 } as const;
 
 const OUTPUTS = ['json', 'report', 'scenario'] as const;
@@ -32,7 +34,7 @@ const OUTPUTS = ['json', 'report', 'scenario'] as const;
 export interface DiagnoseOptions {
   readonly paths: readonly string[];
   readonly output: 'text' | (typeof OUTPUTS)[number];
-  readonly language: 'en' | 'zh';
+  readonly language: Language;
   readonly mask: boolean;
 }
 
@@ -40,12 +42,11 @@ export function readArguments({
   values,
   positionals: paths,
 }: ParsedArguments<typeof OPTIONS>): DiagnoseOptions {
-  const { mask, lang: language } = values;
+  const { mask } = values;
   const [output = 'text', second] = OUTPUTS.filter((name) => values[name] === true);
   if (second !== undefined) throw new UsageError(`--${output} cannot be combined with --${second}`);
   if (mask && output !== 'report') throw new UsageError('--mask requires --report');
-  if (language !== 'en' && language !== 'zh')
-    throw new UsageError(`--lang must be en or zh, not "${language}"`);
+  const language = readLanguage(values.lang);
   if (paths.length === 0) throw new UsageError('name a file, a folder, or - for standard input');
   return { paths, output, language, mask };
 }

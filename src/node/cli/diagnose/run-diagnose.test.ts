@@ -115,7 +115,7 @@ it.each([
   [[mkdtempSync(join(folder, 'empty-'))], 'no readable files'],
   [[FULL, '--mask'], '--mask requires --report'],
   [[FULL, '--json', '--report'], 'cannot be combined'],
-  [[FULL, '--lang', 'fr'], '"fr"'],
+  [[FULL, '--lang', 'qaa'], '"qaa"'],
   [[FULL, '--nope'], '--nope'],
 ])('case %#: exits with 2 and says $1', async (args, message) => {
   const { status, stdout, stderr } = await run(...args);

@@ -1,16 +1,16 @@
 /** `etcd-playground diagnose`: names what is wrong with a real cluster. */
 
 import { diagnose } from '#analysis/diagnose/diagnose.ts';
-import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
-import { CHINESE_ADVICE } from '#analysis/findings/advice/zh-CN/catalog.ts';
 import type { Diagnosis, DiagnosisResult } from '#analysis/findings/diagnosis.ts';
 import { markdownReport } from '#analysis/findings/markdown-report.ts';
-import { CHINESE_LABELS, ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
 import { printable } from '#analysis/findings/report/lines.ts';
 import { reproduceFinding } from '#analysis/findings/reproduce.ts';
 import type { LogReadError } from '#analysis/logs/log-file.ts';
 import { describeFileType } from '#base/files/file-type.ts';
 import { formatFileReadError } from '#base/files/read-error.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+import { englishReport } from '#i18n/en/diagnosis-report.ts';
+import { loadMessages } from '#i18n/registry/translations.ts';
 import {
   HELP,
   OPTIONS,
@@ -21,11 +21,6 @@ import { readInputFiles, type InputFile } from '#node/cli/diagnose/input-files.t
 import { jsonOutput } from '#node/cli/diagnose/json-output.ts';
 import { textOutput } from '#node/cli/diagnose/text-output.ts';
 import { defineSubcommand, InputError, type ParsedArguments } from '#node/cli/subcommand.ts';
-
-const LANGUAGES = {
-  en: { advice: ENGLISH_ADVICE, labels: ENGLISH_LABELS },
-  zh: { advice: CHINESE_ADVICE, labels: CHINESE_LABELS },
-};
 
 const warn = (message: string): void => console.error(`etcd-playground: ${printable(message)}`);
 const warnSkipped = (message: string): void => warn(`${message}, skipped`);
@@ -59,8 +54,9 @@ function scenarioOf(diagnosis: Diagnosis): string | undefined {
   return (reproduction ?? diagnosis.configuredCluster)?.split('\n').map(printable).join('\n');
 }
 
-function format(diagnosis: Diagnosis, options: DiagnoseOptions): string | undefined {
-  const { advice, labels } = LANGUAGES[options.language];
+async function format(diagnosis: Diagnosis, options: DiagnoseOptions): Promise<string | undefined> {
+  const advice = await loadMessages(englishAdvice, options.language);
+  const labels = await loadMessages(englishReport, options.language);
   switch (options.output) {
     case 'text':
       return textOutput(diagnosis, advice, labels);
@@ -76,7 +72,8 @@ function format(diagnosis: Diagnosis, options: DiagnoseOptions): string | undefi
 async function run(parsed: ParsedArguments<typeof OPTIONS>): Promise<number> {
   const options = readArguments(parsed);
   try {
-    const text = format(diagnoseFiles(await readInputFiles(options.paths, warnSkipped)), options);
+    const diagnosis = diagnoseFiles(await readInputFiles(options.paths, warnSkipped));
+    const text = await format(diagnosis, options);
     if (text === undefined) {
       warn('no scenario: the input has neither a cause that can be simulated nor a configuration');
       return 1;

@@ -6,7 +6,7 @@ import { reproducibleScenario, findScenarioFailure } from '#node/cli/incident/sc
 import { plainLogs, recordings } from '#node/cli/incident/testing/recorded.ts';
 import { analyzeAll } from '#analysis/incident/testing/analyze-all.ts';
 import { utf8 } from '#base/bytes.ts';
-import { chineseIncident } from '#i18n/zh-CN/incident.ts';
+import { messages as chineseIncident } from '#i18n/zh-CN/incident.ts';
 import { englishIncident } from '#i18n/en/incident.ts';
 
 const line = (second: number, message: string, fields: object = {}): string =>

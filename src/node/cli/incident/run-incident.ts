@@ -3,6 +3,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { englishIncident } from '#i18n/en/incident.ts';
+import { loadMessages } from '#i18n/registry/translations.ts';
 import { explain } from '#node/cli/incident/explain.ts';
 import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
 import { describeFileType } from '#base/files/file-type.ts';
@@ -12,8 +14,8 @@ import type { Incident } from '#analysis/incident/incident.ts';
 import { partStartTimes, reproduciblePart } from '#analysis/incident/parts.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
-import { INCIDENT_MESSAGES } from '#node/cli/incident/by-language.ts';
 import type { LogFile, LogReadError } from '#analysis/logs/log-file.ts';
+import { LANGUAGE_CHOICES, LANGUAGE_OPTION, readLanguage } from '#node/cli/language-option.ts';
 import {
   defineSubcommand,
   InputError,
@@ -21,7 +23,7 @@ import {
   type ParsedArguments,
 } from '#node/cli/subcommand.ts';
 
-const HELP = `Usage: etcd-playground incident FILE… [--json | --explain | --scenario [--part N]] [--lang en|zh]
+const HELP = `Usage: etcd-playground incident FILE… [--json | --explain | --scenario [--part N]] [--lang ID]
 
 Builds a timeline from the logs of one or more members of a real etcd cluster, with one event per line.
 A question mark precedes events that are inferred rather than logged.
@@ -31,7 +33,7 @@ A file may be gzipped and may contain several members. Pass a folder to read the
 
 Options:
   --explain    explain each leader change, with advice from the etcd documentation
-  --lang zh    write explanations and scenario comments in Chinese
+  --lang ID    the language of explanations and scenario comments: ${LANGUAGE_CHOICES}
   --scenario   print a scenario that reproduces the incident (run it with etcd-playground scenario)
   --part N     the part of a long incident to reproduce (default 1)
   --json       print the full analysis as JSON, with the supporting log lines
@@ -45,7 +47,7 @@ const OPTIONS = {
   explain: { type: 'boolean' },
   scenario: { type: 'boolean' },
   part: { type: 'string', default: '1' },
-  lang: { type: 'string', default: 'en' },
+  lang: LANGUAGE_OPTION,
 } as const;
 
 /** File names that count as logs when scanning a folder. */
@@ -126,9 +128,8 @@ const asJson = (incident: Incident): string =>
     2,
   );
 
-function report({ values, positionals }: ParsedArguments<typeof OPTIONS>): number {
-  const words = INCIDENT_MESSAGES.get(values.lang);
-  if (words === undefined) throw new UsageError('--lang must be en or zh');
+async function report({ values, positionals }: ParsedArguments<typeof OPTIONS>): Promise<number> {
+  const words = await loadMessages(englishIncident, readLanguage(values.lang));
   if (positionals.length === 0) throw new UsageError('missing FILE argument');
   const incident = analyzeFiles(positionals);
   if (values.json === true) console.log(asJson(incident));
@@ -148,9 +149,9 @@ function report({ values, positionals }: ParsedArguments<typeof OPTIONS>): numbe
   return 0;
 }
 
-function run(parsed: ParsedArguments<typeof OPTIONS>): number {
+async function run(parsed: ParsedArguments<typeof OPTIONS>): Promise<number> {
   try {
-    return report(parsed);
+    return await report(parsed);
   } catch (error) {
     if (error instanceof UsageError) throw error;
     // An uncaught error, such as a folder that cannot be listed, would exit with 1 ("no scenario").

@@ -1,13 +1,14 @@
 /** A lesson's title and progress, with a link back to the page that lists it. */
 
 import type { JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
 import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import '#web/features/course/lesson-header.css';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface LessonHeaderProps {
   readonly lesson: LessonView;
@@ -16,7 +17,7 @@ interface LessonHeaderProps {
 }
 
 export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { name, title, chapter, beat, beats } = lesson;
   const list = listRouteOf(name);
   const listName = list.page === 'course' ? messages.allLessons : messages.allExamples;

@@ -1,9 +1,10 @@
 import type { JSX } from 'react';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { englishPlayer } from '#i18n/en/player.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Lists the keyboard shortcuts of lessons, for the help dialog. */
 export function LessonKeys(): JSX.Element {
-  const { keysTitle, keys } = usePlayerMessages();
+  const { keysTitle, keys } = useMessages(englishPlayer);
   const rows = [
     ['1 – 9', keys.choose],
     ['Enter', keys.next],

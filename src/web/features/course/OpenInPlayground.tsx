@@ -1,10 +1,10 @@
 import type { JSX } from 'react';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { englishPlayer } from '#i18n/en/player.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Leaves the lesson and keeps its cluster. */
 export function OpenInPlayground(): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { continueInPlayground } = useActions();
   return (
     <button type="button" className="text-button lesson-leave" onClick={continueInPlayground}>

@@ -2,7 +2,7 @@
 
 import { createContext, use, type JSX } from 'react';
 import type { LessonText } from '#protocol/lesson-text.ts';
-import { useAppState, useTranslation } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { localizeLessonText, type LocalizedText } from '#i18n/registry/lesson-text.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { parseMarkup, type TextSpan } from '#web/features/course/markup.ts';
@@ -10,8 +10,7 @@ import { parseMarkup, type TextSpan } from '#web/features/course/markup.ts';
 /** Returns a function that finds the best available translation of a lesson's text. */
 export function useLocalizeLessonText(): (text: LessonText) => LocalizedText {
   const language = useAppState((state) => state.language);
-  const lessons = useTranslation()?.lessons;
-  return (text) => localizeLessonText(text, language, lessons);
+  return (text) => localizeLessonText(text, language);
 }
 
 /** Whether the texts below have markup. By default, they do if the open lesson is guided. */

@@ -4,11 +4,11 @@
  */
 
 import { useEffect, useState, type JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { commandsOfAction } from '#web/features/course/action-command.ts';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { HasMarkup, Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
@@ -35,7 +35,7 @@ function Labeled({
 }
 
 function Actions({ actions }: Pick<SheetStep, 'actions'>): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   if (actions.length === 0) return undefined;
   const isSequence = actions.some(({ order }) => order === 2);
   return (
@@ -65,7 +65,7 @@ function Actions({ actions }: Pick<SheetStep, 'actions'>): JSX.Element | undefin
 }
 
 function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const localize = useLocalizeLessonText();
   return (
     <li>
@@ -123,7 +123,7 @@ function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
 }
 
 function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { linkQr } = useMessages().lesson;
   const { lessonLink } = useActions();
   const { name, title, belief, source, beats } = sheet;
@@ -160,7 +160,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
 }
 
 export function SheetDialog(): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { lessonSheet } = useActions();
   const names = useAppState((state) => state.printed);
   const [sheets, setSheets] = useState<readonly LessonSheet[]>([]);

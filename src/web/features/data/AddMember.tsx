@@ -5,15 +5,17 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
+import { englishData } from '#i18n/en/data.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const isVoter = ({ submitter }: globalThis.SubmitEvent): boolean =>
   submitter instanceof HTMLButtonElement && submitter.value === 'voter';
 
 export function AddMember({ voters }: { readonly voters: number }): JSX.Element {
-  const { members: messages } = useDataMessages();
+  const { members: messages } = useMessages(englishData);
   const { etcdctl, run } = useViewCommands('members');
   const [name, setName] = useState('');
   const [url, setUrl] = useState('http://');

@@ -1,6 +1,7 @@
 /** The data view switcher and the active view. Loaded when the tab is first opened. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { viewsOf, type DataView } from '#protocol/data/data-view.ts';
 import { KeysView } from '#web/features/data/views/KeysView.tsx';
 import { LeasesView } from '#web/features/data/views/LeasesView.tsx';
@@ -10,16 +11,11 @@ import { RevisionsView } from '#web/features/data/views/RevisionsView.tsx';
 import { StorageView } from '#web/features/data/views/StorageView.tsx';
 import { TxnView } from '#web/features/data/views/TxnView.tsx';
 import { UsersView } from '#web/features/data/views/UsersView.tsx';
-import {
-  useData,
-  useDataMember,
-  useDataMessages,
-  useFlags,
-} from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMember, useFlags } from '#web/features/data/parts/use-data.ts';
 import { V2View } from '#web/features/data/views/V2View.tsx';
 import { WatcherCounts } from '#web/features/data/WatcherCounts.tsx';
 import { WatchersView } from '#web/features/data/views/WatchersView.tsx';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/data/data.css';
 
@@ -69,7 +65,7 @@ function Body({ view }: { readonly view: DataView }): JSX.Element {
 }
 
 export function DataViews(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const wanted = useAppState((state) => state.data.view);
   const { showData } = useActions();
   const used = useUsed();

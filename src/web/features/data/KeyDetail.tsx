@@ -1,6 +1,7 @@
 /** Details of one key: its value as text, JSON or hex, its metadata, and its actions. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { hexDump, showBytes, decodePrintable } from '#protocol/data/byte-text.ts';
 import type { StoredKey } from '#protocol/data/data.ts';
 import { deleteLine, watchLine } from '#protocol/data/key-commands.ts';
@@ -8,9 +9,9 @@ import { KeyHistory } from '#web/features/data/KeyHistory.tsx';
 import { readEnvelope, titleOf } from '#web/features/data/kubernetes/envelope.ts';
 import { useJsonText } from '#web/features/data/kubernetes/use-json-text.ts';
 import { PutForm } from '#web/features/data/parts/PutForm.tsx';
-import { useDataMessages, useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
 type Format = 'text' | 'json' | 'hex';
@@ -24,7 +25,7 @@ interface KeyDetailProps {
 }
 
 export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
   const { etcdctl, run } = useViewCommands('keys');

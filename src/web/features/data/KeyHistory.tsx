@@ -4,6 +4,7 @@
  */
 
 import type { JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import { putLine } from '#protocol/data/key-commands.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -11,11 +12,11 @@ import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import {
   useData,
   useDataMember,
-  useDataMessages,
   useFlags,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const NO_END = new Uint8Array(0);
 const PAGE = 30;
@@ -28,7 +29,7 @@ export function KeyHistory({
   readonly of: Bytes;
   readonly modRevision: number;
 }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes } = useFlags();
   const member = useDataMember();
   const { etcdctl, run } = useViewCommands('keys');

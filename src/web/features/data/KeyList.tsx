@@ -8,16 +8,17 @@ import {
   type JSX,
   type KeyboardEvent,
 } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { showLine, decodePrintable } from '#protocol/data/byte-text.ts';
 import type { StoredKey } from '#protocol/data/data.ts';
 import type { KeyRow } from '#protocol/data/key-tree.ts';
-import { useDataMessages, useFlags } from '#web/features/data/parts/use-data.ts';
+import { useFlags } from '#web/features/data/parts/use-data.ts';
 import { utf8 } from '#base/bytes.ts';
 import { readEnvelope, titleOf } from '#web/features/data/kubernetes/envelope.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
 import { placeBelow } from '#web/shared/hooks/pointer-position.ts';
 import { isMenuKey, useMenu } from '#web/shared/menu/use-menu.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 
 const ROW_PX = 28;
@@ -78,7 +79,7 @@ function Row({
   style,
   onClick,
 }: RowProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes } = useFlags();
   const key = writes ? menuKey(row, stored) : undefined;
   const { openByKey: _byTree, ...menu } = useMenu({ type: 'key', key: key ?? '' });
@@ -136,7 +137,7 @@ export function KeyList({
   onSelect,
   onToggle,
 }: KeyListProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes } = useFlags();
   const { openMenu } = useActions();
   const scroller = useRef<HTMLDivElement>(null);

@@ -9,11 +9,11 @@ import { showBytes } from '#protocol/data/byte-text.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
 import type { KeyPage } from '#protocol/data/key-pages.ts';
 import { foldersOf, isOpenEnd } from '#protocol/data/key-range.ts';
-import type { DataMessages } from '#i18n/en/data.ts';
+import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { Pager } from '#web/features/data/parts/Pager.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
-import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 import type { KeyPages, Scanner } from '#web/features/data/parts/use-keys.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const SKIPS_MAX = 3;
 
@@ -27,7 +27,7 @@ export const countText = (
     : keys.countFromHere(count, countedAt);
 
 export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { page, range, cursors, recount } = pages;
   const last = page?.keys.at(-1)?.key;
   // The folders that continue on the next page and end before the range does.
@@ -64,7 +64,7 @@ export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
 
 /** Explains why a restricted user sees only some keys, or none. */
 export function Permissions({ page }: { readonly page: KeyPage | undefined }): JSX.Element | null {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   if (page?.readable === undefined)
     return page?.error?.includes('permission denied') === true ? (
       <p className="data-note">{messages.keys.enterPrefix}</p>
@@ -86,7 +86,7 @@ export function ScanControls({
   readonly scanner: Scanner;
   readonly text: string;
 }): JSX.Element {
-  const { keys } = useDataMessages();
+  const { keys } = useMessages(englishData);
   const { scan, isRunning, resume, pause } = scanner;
   const idle =
     scan === undefined ? keys.scan(text) : scan.next === undefined ? keys.scanAgain : keys.scanMore;

@@ -1,10 +1,11 @@
 /** Client-side load statistics: charts of the last minute, and totals. */
 
 import type { JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import type { TrafficQueryResult, TrafficBucket } from '#protocol/data/data.ts';
 import { lineChart, stackChart } from '#web/features/data/drawing/series-chart.ts';
 import { LinesDrawing, StackDrawing } from '#web/features/data/drawing/SeriesDrawing.tsx';
-import { useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
@@ -20,7 +21,7 @@ const msText = (micros: number): string =>
 
 /** Live charts of throughput, latency and requests in flight. */
 export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const [box, { width }] = useSize<HTMLDivElement>();
   const slots = SLOTS.find((fits) => traffic.buckets.length <= fits) ?? 120;
   const room = { slots, width: Math.max(160, width), height: CHART_PX };
@@ -103,7 +104,7 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }
 
 /** Totals by request type. */
 export function LoadTotals({ traffic }: { readonly traffic: TrafficQueryResult }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { total } = traffic;
   return (
     <>

@@ -1,9 +1,9 @@
 /** The load generator's settings form, with a preview of the resulting command. */
 
 import type { JSX, SubmitEvent } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useDataMessages } from '#web/features/data/parts/use-data.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const ALL_MEMBERS = 'all';
@@ -57,7 +57,7 @@ interface LoadFormProps {
 
 /** The form has the ID `load-form` because its submit button is outside it. */
 export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const members = useAppState((state) => state.frame?.members) ?? [];
   return (
     <form className="data-form" id="load-form" onSubmit={onSubmit} aria-label={messages.views.load}>

@@ -1,9 +1,10 @@
 /** Editor for one comparison in a transaction. */
 
 import type { JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { TXN_RELATIONS, TXN_TARGETS, type TxnCompare } from '#protocol/data/txn-text.ts';
 import { CheckField, ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface TxnCompareRowProps {
   readonly compare: TxnCompare;
@@ -22,7 +23,7 @@ export function TxnCompareRow({
   onChange,
   onRemove,
 }: TxnCompareRowProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   return (
     <li className="txn-row">
       <ChoiceField

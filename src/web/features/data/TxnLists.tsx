@@ -1,11 +1,12 @@
 /** Editors for a transaction's comparisons and branches, also used for nested transactions. */
 
 import { useEffect, useRef, type JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import type { Txn, TxnOp, TxnResult } from '#protocol/data/txn-text.ts';
 import { ChoiceField } from '#web/shared/components/TextField.tsx';
 import { TxnCompareRow } from '#web/features/data/TxnCompareRow.tsx';
 import { asKind, EMPTY_OP, SimpleFields } from '#web/features/data/TxnOpFields.tsx';
-import { useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** etcd's default limit on operations per transaction. */
 const OPS_MAX = 128;
@@ -23,7 +24,7 @@ interface OpRowProps {
 }
 
 function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const kinds =
     depth < DEPTH_MAX ? (['put', 'get', 'del', 'txn'] as const) : (['put', 'get', 'del'] as const);
   return (
@@ -76,7 +77,7 @@ interface BranchProps {
 }
 
 function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     if (taken === true) section.current?.scrollIntoView({ block: 'nearest' });
@@ -142,7 +143,7 @@ interface TxnListsProps {
 
 /** Renders the If, Then and Else sections. */
 export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   return (
     <>
       <section className="txn-branch" aria-label={messages.txn.ifTitle}>

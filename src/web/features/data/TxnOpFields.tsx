@@ -1,9 +1,10 @@
 /** Helpers and fields for editing one transaction operation. */
 
 import type { JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import type { SimpleOp, Txn, TxnOp } from '#protocol/data/txn-text.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
-import { useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Initial value of a new row. */
 export const EMPTY_OP: SimpleOp = { type: 'put', key: '', value: '', prefix: false };
@@ -24,7 +25,7 @@ export function SimpleFields({
   readonly op: SimpleOp;
   readonly onChange: (op: SimpleOp) => void;
 }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   return (
     <>
       <TextField

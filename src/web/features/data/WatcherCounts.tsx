@@ -1,12 +1,13 @@
 /** Shows watcher counts per member, for sources that expose no further details. */
 
 import type { JSX } from 'react';
-import { useData, useDataMessages } from '#web/features/data/parts/use-data.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { englishData } from '#i18n/en/data.ts';
+import { useData } from '#web/features/data/parts/use-data.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 export function WatcherCounts(): JSX.Element {
-  const { watchers: messages } = useDataMessages();
+  const { watchers: messages } = useMessages(englishData);
   const members = useAppState(({ frame }) => frame?.members) ?? [];
   const counts = useData({ type: 'watchers' }, 'time')?.counts;
   const nameOf = (id: string): string => members.find((member) => member.id === id)?.name ?? id;

@@ -6,7 +6,7 @@ import { groups } from 'virtual:docs';
 import { englishDocs } from '#i18n/en/docs.ts';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
-import { useAppState, useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { DocsIndex } from '#web/features/docs/DocsIndex.tsx';
 import { DocsSidebar } from '#web/features/docs/DocsSidebar.tsx';
 import { DocumentView } from '#web/features/docs/DocumentView.tsx';
@@ -15,7 +15,7 @@ const DOCUMENTS = groups.flatMap(({ documents }) => documents);
 
 export function DocsPage(): JSX.Element {
   const { navigation } = useMessages();
-  const messages = useNamespace('docs', englishDocs);
+  const messages = useMessages(englishDocs);
   const path = useAppState((state) => state.route.path);
   const isEnglish = useAppState((state) => state.language === 'en');
   const entry = DOCUMENTS.find((each) => each.path === path);

@@ -2,11 +2,11 @@ import { useState, type JSX } from 'react';
 import { groups } from 'virtual:docs';
 import { englishDocs } from '#i18n/en/docs.ts';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useNamespace } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** The table of contents. On a phone, it is collapsed behind a button. */
 export function DocsSidebar({ current }: { readonly current: string }): JSX.Element {
-  const messages = useNamespace('docs', englishDocs);
+  const messages = useMessages(englishDocs);
   const [isOpen, setOpen] = useState(false);
   return (
     <nav className="docs-sidebar" aria-label={messages.contents}>

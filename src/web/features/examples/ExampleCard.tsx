@@ -8,16 +8,11 @@ import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.t
 import { ClusterThumbnail } from '#web/features/examples/drawing/ClusterThumbnail.tsx';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
-import {
-  useActions,
-  useAppState,
-  useMessages,
-  useNamespace,
-} from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Shows the violated guarantee, or else a line of output. */
 function Outcome({ violated, output }: ExampleSummary): JSX.Element | undefined {
-  const messages = useNamespace('examples', englishExamples);
+  const messages = useMessages(englishExamples);
   if (violated !== undefined)
     return (
       <p className="example-outcome" data-error>
@@ -39,7 +34,7 @@ interface ExampleCardProps {
 }
 
 export function ExampleCard({ id, example }: ExampleCardProps): JSX.Element {
-  const messages = useNamespace('examples', englishExamples);
+  const messages = useMessages(englishExamples);
   const { lesson, share } = useMessages();
   const { copy, lessonLink } = useActions();
   const [, title] = useLocalizeLessonText()(example.title);

@@ -12,13 +12,13 @@ import { ExampleCard } from '#web/features/examples/ExampleCard.tsx';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useAppState, useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/examples/examples.css';
 
 const EXAMPLES: Readonly<Record<ExampleId, ExampleSummary>> = catalog;
 
 function Section({ id, examples }: ExampleSection): JSX.Element {
-  const { title, about } = useNamespace('examples', englishExamples).sections[id];
+  const { title, about } = useMessages(englishExamples).sections[id];
   const route = useAppState((state) => state.route);
   const heading = useRef<HTMLHeadingElement>(null);
   const headingId = useId();
@@ -43,7 +43,7 @@ function Section({ id, examples }: ExampleSection): JSX.Element {
 }
 
 export function ExamplesPage(): JSX.Element {
-  const messages = useNamespace('examples', englishExamples);
+  const messages = useMessages(englishExamples);
   return (
     <div className="examples">
       <PageHeading title={useMessages().navigation.pages.examples} summary={messages.about} />

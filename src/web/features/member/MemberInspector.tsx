@@ -6,10 +6,9 @@
 import { useState, type JSX, type ReactNode } from 'react';
 import type { LogLevelName, MemberInspection } from '#protocol/explain/member-inspection.ts';
 import { formatTime } from '#i18n/measure.ts';
-import { formatBinaryBytes } from '#i18n/en/inspect.ts';
+import { englishInspect, formatBinaryBytes } from '#i18n/en/inspect.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
-import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import '#web/shared/styles/sections.css';
 import '#web/features/member/inspector.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -42,7 +41,7 @@ function useInspection(name: string): MemberInspection | undefined {
 }
 
 function State({ name }: { readonly name: string }): JSX.Element {
-  const messages = useInspectMessages().member;
+  const messages = useMessages(englishInspect).member;
   const { names } = useMessages();
   const found = useInspection(name);
   if (found === undefined) return <p className="empty">{messages.notRunning}</p>;
@@ -71,7 +70,7 @@ function State({ name }: { readonly name: string }): JSX.Element {
 }
 
 function Disk({ name }: { readonly name: string }): JSX.Element {
-  const messages = useInspectMessages().member;
+  const messages = useMessages(englishInspect).member;
   const { names } = useMessages();
   const found = useInspection(name);
   if (found === undefined) return <p className="empty">{messages.notRunning}</p>;
@@ -109,7 +108,7 @@ function Disk({ name }: { readonly name: string }): JSX.Element {
 const LEVELS: readonly LogLevelName[] = ['debug', 'info', 'warn', 'error', 'fatal'];
 
 function LogConsole({ name }: { readonly name: string }): JSX.Element {
-  const messages = useInspectMessages().member;
+  const messages = useMessages(englishInspect).member;
   const { explainer, select, seek } = useActions();
   const [level, setLevel] = useState<LogLevelName>('info');
   const [text, setText] = useState('');
@@ -180,7 +179,7 @@ const FIRST_METRICS = [
 ];
 
 function Metrics({ name }: { readonly name: string }): JSX.Element {
-  const messages = useInspectMessages().member;
+  const messages = useMessages(englishInspect).member;
   const { explainer } = useActions();
   const text = useLiveQuery(`metrics/${name}`, () => explainer.memberMetrics(name));
   if (text === undefined || text === '') return <p className="empty">{messages.notRunning}</p>;
@@ -205,7 +204,7 @@ function Metrics({ name }: { readonly name: string }): JSX.Element {
 }
 
 export function MemberInspector({ name }: { readonly name: string }): JSX.Element {
-  const messages = useInspectMessages().member;
+  const messages = useMessages(englishInspect).member;
   return (
     <div className="member-inspector">
       <Section title={messages.state}>{() => <State name={name} />}</Section>

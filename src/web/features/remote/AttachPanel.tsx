@@ -9,7 +9,7 @@ import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
-import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/remote/remote.css';
 
@@ -61,7 +61,7 @@ function Sample({ sample }: Pick<RemoteMessages['attach'], 'sample'>): JSX.Eleme
 }
 
 export function AttachPanel(): JSX.Element {
-  const { attach: messages } = useNamespace('remote', englishRemote);
+  const { attach: messages } = useMessages(englishRemote);
   const { attach } = useActions();
   return (
     <>

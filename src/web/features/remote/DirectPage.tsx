@@ -5,7 +5,7 @@ import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import { englishRemote } from '#i18n/en/remote.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
-import { useMessages, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/remote/remote.css';
 
@@ -16,7 +16,7 @@ interface DirectPageProps {
 }
 
 export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
-  const { attach: messages } = useNamespace('remote', englishRemote);
+  const { attach: messages } = useMessages(englishRemote);
   const { name } = useMessages();
   return (
     <div className="attached">

@@ -25,7 +25,6 @@ import {
   usePage,
   useAppState,
   useMessages,
-  useNamespace,
 } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/remote/remote.css';
@@ -122,7 +121,7 @@ export function RemoteClusterPage({
   agreement,
   ...copying
 }: RemoteClusterPageProps): JSX.Element {
-  const messages = useNamespace('remote', englishRemote);
+  const messages = useMessages(englishRemote);
   const { name } = useMessages();
   const { timeline, isServerDown } = useCluster(look, kept);
   const [at, setAt] = useState<number>();

@@ -9,7 +9,7 @@ import type { SnapshotState } from '#web/store/state.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 import '#web/shared/styles/share.css';
 
@@ -18,7 +18,7 @@ export function SnapshotDialog({
 }: {
   readonly snapshot: SnapshotState;
 }): JSX.Element {
-  const messages = useNamespace('snapshot', englishSnapshot);
+  const messages = useMessages(englishSnapshot);
   const { readSnapshot, openCopy } = useActions();
   const [typed, setTyped] = useState(prefix);
   return (

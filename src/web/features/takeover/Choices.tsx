@@ -4,12 +4,12 @@
  */
 
 import { useState, type JSX } from 'react';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
+import { englishTakeover } from '#i18n/en/takeover.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 
 function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const { decide } = useActions();
   const [text, setText] = useState('');
   const { commit, last } = asked.self;
@@ -43,7 +43,7 @@ function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element
 }
 
 export function Choices({ asked }: { readonly asked: DecisionPrompt }): JSX.Element {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const { decide } = useActions();
   const isHelped = useAppState((state) => state.game.grade === 'help');
   // In a guided lesson, a rationale would give the answer away. The verdict explains it afterward.

@@ -1,14 +1,14 @@
 /** Wall-clock countdown for an answer. When it expires, the member decides automatically. */
 
 import { useEffect, useState, type JSX } from 'react';
+import { englishTakeover } from '#i18n/en/takeover.ts';
 import { CLOCK_MILLIS } from '#web/store/takeover-game.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const SECOND = 1000;
 
 export function Clock(): JSX.Element {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const { decide } = useActions();
   const [left, setLeft] = useState(CLOCK_MILLIS / SECOND);
   useEffect(() => {

@@ -1,15 +1,15 @@
 /** Difficulty and player settings. A class can take turns on one screen. */
 
 import type { JSX } from 'react';
+import { englishTakeover } from '#i18n/en/takeover.ts';
 import { TAKEOVER_DIFFICULTIES, PLAYERS_MAX } from '#web/store/takeover-game.ts';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const NAME_MAX = 30;
 
 /** Lists the players and their scores, and marks whose turn is next. */
 function Players(): JSX.Element {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const { namePlayer } = useActions();
   const { players, next } = useAppState((state) => state.game);
   return (
@@ -31,7 +31,7 @@ function Players(): JSX.Element {
 }
 
 export function Game(): JSX.Element {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const { setGrade, setPlayers } = useActions();
   const { grade, players } = useAppState((state) => state.game);
   const [only] = players;

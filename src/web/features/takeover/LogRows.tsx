@@ -1,8 +1,8 @@
 /** Shows the incoming entries above the member's log, so the user can check whether they match. */
 
 import type { JSX } from 'react';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
+import { englishTakeover } from '#i18n/en/takeover.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
@@ -10,7 +10,7 @@ import { termClass } from '#web/shared/drawing/term-color.ts';
 const COLUMNS_MAX = 8;
 
 export function LogRows({ asked }: { readonly asked: DecisionPrompt }): JSX.Element | undefined {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const member = useAppState((state) => state.takeover?.member);
   const cells =
     useAppState((state) => state.frame?.members.find(({ name }) => name === member)?.log.cells) ??

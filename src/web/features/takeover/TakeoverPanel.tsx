@@ -1,15 +1,15 @@
 /** Panel next to the cluster view for the member that the user has taken over. */
 
 import type { JSX } from 'react';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { englishTakeover } from '#i18n/en/takeover.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Game } from '#web/features/takeover/Game.tsx';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 import { Turn } from '#web/features/takeover/Turn.tsx';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/takeover/takeover.css';
 
 export function TakeoverPanel(): JSX.Element | undefined {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const { handBack } = useActions();
   const takeover = useAppState((state) => state.takeover);
   if (takeover === undefined) return undefined;

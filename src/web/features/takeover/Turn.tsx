@@ -4,15 +4,15 @@
  */
 
 import { useEffect, useRef, type JSX } from 'react';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { englishInspect } from '#i18n/en/inspect.ts';
+import { englishPlayer } from '#i18n/en/player.ts';
+import { englishTakeover } from '#i18n/en/takeover.ts';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
-import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Choices } from '#web/features/takeover/Choices.tsx';
 import { Clock } from '#web/features/takeover/Clock.tsx';
 import { LogRows } from '#web/features/takeover/LogRows.tsx';
-import { useTakeoverMessages } from '#web/features/takeover/takeover-messages.ts';
 import type { DecisionPrompt, TakeoverView, VerdictView } from '#protocol/takeover.ts';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/takeover/takeover.css';
@@ -24,7 +24,7 @@ function DecisionPromptView({
   readonly asked: DecisionPrompt;
   readonly round: number;
 }): JSX.Element {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const { grade, players, next } = useAppState((state) => state.game);
   const isAlone = useAppState((state) => state.lesson !== undefined) || players.length === 1;
   return (
@@ -53,7 +53,7 @@ function DecisionPromptView({
 
 /** Shows feedback on the last answer. */
 function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const { isRight, chosen } = last;
   const head = isRight
     ? messages.right
@@ -75,9 +75,9 @@ function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
 
 /** Lists all guarantees violated so far, regardless of the cause. */
 function ViolatedGuarantees(): JSX.Element | undefined {
-  const { broken } = useTakeoverMessages();
+  const { broken } = useMessages(englishTakeover);
   const listed = useMessages().names;
-  const { property } = useInspectMessages().safety;
+  const { property } = useMessages(englishInspect).safety;
   const safety = useAppState((state) => state.frame?.safety);
   const names = (safety ?? []).flatMap((each) =>
     each.state === 'violated' ? [property(each.property).name] : [],
@@ -92,7 +92,7 @@ function ViolatedGuarantees(): JSX.Element | undefined {
 
 /** Offers a retry, because a lesson cannot be completed once a required guarantee is violated. */
 function RetryButton(): JSX.Element | undefined {
-  const { tryAgain } = usePlayerMessages();
+  const { tryAgain } = useMessages(englishPlayer);
   const { goToStep } = useActions();
   const lesson = useAppState((state) => state.lesson);
   const isSafe = useAppState((state) => state.frame?.safe !== false);
@@ -105,7 +105,7 @@ function RetryButton(): JSX.Element | undefined {
 }
 
 function ContinueButton(): JSX.Element {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const { goOn } = useActions();
   return (
     <button type="button" className="button button-strong" onClick={goOn}>
@@ -116,7 +116,7 @@ function ContinueButton(): JSX.Element {
 
 /** Shown while no decision is pending. */
 function Waiting({ member }: { readonly member: string }): JSX.Element | undefined {
-  const messages = useTakeoverMessages();
+  const messages = useMessages(englishTakeover);
   const life = useAppState(
     (state) => state.frame?.members.find(({ name }) => name === member)?.life,
   );

@@ -1,12 +1,12 @@
 /** Lists the run's branches with their time ranges, and lets the user switch between them. */
 
 import type { JSX } from 'react';
+import { englishCompare } from '#i18n/en/compare.ts';
 import type { BranchView } from '#protocol/controller.ts';
 import { BookmarkList } from '#web/features/timeline/BookmarkList.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { NameField } from '#web/features/timeline/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useCompareMessages } from '#web/features/timeline/use-compare-messages.ts';
 
 /** Returns the branches in depth-first order, each with its depth. */
 function inTreeOrder(
@@ -28,7 +28,7 @@ function BranchRow({
   readonly depth: number;
 }): JSX.Element {
   const messages = useMessages();
-  const comparing = useCompareMessages();
+  const comparing = useMessages(englishCompare);
   const { goToBranch, renameBranch, deleteBranch, showComparison } = useActions();
   const title = messages.branches.name(branch.id, branch.name);
   return (

@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useState, type JSX } from 'react';
+import { englishCompare } from '#i18n/en/compare.ts';
 import type {
   BranchComparison,
   ComparedMember,
@@ -15,7 +16,6 @@ import type { BranchView } from '#protocol/controller.ts';
 import { branchLanes } from '#web/features/timeline/drawing/branch-lanes.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useCompareMessages } from '#web/features/timeline/use-compare-messages.ts';
 import '#web/features/timeline/compare.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
@@ -29,7 +29,7 @@ function Lanes({
   readonly comparison: BranchComparison;
 }): JSX.Element {
   const messages = useMessages();
-  const comparing = useCompareMessages();
+  const comparing = useMessages(englishCompare);
   const [a, b] = pair;
   const { divergence } = comparison;
   const parting =
@@ -70,7 +70,7 @@ function Lanes({
 
 function Event({ line }: { readonly line: TraceLine | undefined }): JSX.Element {
   const messages = useMessages();
-  const comparing = useCompareMessages();
+  const comparing = useMessages(englishCompare);
   if (line === undefined) return <p className="quiet">{comparing.nothing}</p>;
   return (
     <p className="mono compare-event">
@@ -89,7 +89,7 @@ function Differences({
   readonly title: string;
   readonly list: readonly BranchDifference[];
 }): JSX.Element | undefined {
-  const comparing = useCompareMessages();
+  const comparing = useMessages(englishCompare);
   if (list.length === 0) return undefined;
   return (
     <details open={list.length <= 6}>
@@ -121,7 +121,7 @@ function MemberPart({
   readonly names: readonly [string, string];
 }): JSX.Element {
   const messages = useMessages();
-  const comparing = useCompareMessages();
+  const comparing = useMessages(englishCompare);
   const text = (member: ComparedMember | undefined, row: (typeof ROWS)[number]): string => {
     if (member === undefined) return comparing.none;
     const value = member[row];
@@ -163,7 +163,7 @@ function ComparisonResult({
   readonly pair: readonly [BranchView, BranchView];
 }): JSX.Element {
   const messages = useMessages();
-  const comparing = useCompareMessages();
+  const comparing = useMessages(englishCompare);
   const { divergence, at, members } = comparison;
   const alike = members.filter(isEqual);
   const differing = members.filter((compared) => !isEqual(compared));
@@ -206,7 +206,7 @@ function ComparisonResult({
 }
 
 export function CompareDialog({ branch }: { readonly branch: number }): JSX.Element {
-  const comparing = useCompareMessages();
+  const comparing = useMessages(englishCompare);
   const { compareBranches } = useActions();
   const branches = useAppState((state) => state.branches);
   const [comparison, setComparison] = useState<BranchComparison | 'working' | 'gone'>('working');

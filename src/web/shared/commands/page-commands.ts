@@ -4,6 +4,7 @@
  * same keys.
  */
 
+import { shownMessages } from '#web/store/shown-language.ts';
 import { toolRoute } from '#web/store/navigation/analyze-route.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { SidePanelTab } from '#web/store/saved/preferences.ts';
@@ -11,8 +12,7 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
-import { LANGUAGE_NAMES } from '#i18n/locales.ts';
-import type { LocaleMessages } from '#i18n/en/page.ts';
+import { english, type LocaleMessages } from '#i18n/en/page.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { togglePanel } from '#web/shared/commands/panels.ts';
 import { isPanelOpen, layoutOf, layoutOptionsOf } from '#web/store/navigation/layout.ts';
@@ -20,8 +20,7 @@ import type { Panel } from '#web/store/navigation/panel.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
-import { nextLocale } from '#i18n/registry/language.ts';
-import { messagesFor } from '#i18n/registry/translations.ts';
+import { LANGUAGE_NAMES, nextLocale } from '#i18n/registry/language.ts';
 
 export type PageCommand = keyof LocaleMessages['controls']['commands'] | 'language';
 
@@ -115,8 +114,8 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   bookmark: {
     key: 'b',
     run: ({ store, actions }) => {
-      const { language, bookmarks } = store.getState();
-      actions.bookmark(messagesFor(language).controls.bookmark.name(bookmarks.length + 1));
+      const { bookmarks } = store.getState();
+      actions.bookmark(shownMessages(english).controls.bookmark.name(bookmarks.length + 1));
     },
   },
   breakpoints: dialog('breakpoints', 'B'),

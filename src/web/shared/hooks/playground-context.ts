@@ -8,8 +8,7 @@ import { useStore } from 'zustand';
 import { assertDefined } from '#base/assert.ts';
 import type { SolutionRunner } from '#protocol/build-raft/job.ts';
 import { english, type LocaleMessages } from '#i18n/en/page.ts';
-import type { Namespaces, Translation } from '#i18n/registry/namespaces.ts';
-import { loadedTranslations, translate } from '#i18n/registry/translations.ts';
+import { shownTranslation } from '#web/store/shown-language.ts';
 import type { Actions } from '#web/store/actions/actions.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -44,23 +43,15 @@ export function useActions(): Actions {
   return usePage().playground.actions;
 }
 
-/** Returns the current language's translation. Undefined for English and while it loads. */
-export function useTranslation(): Translation | undefined {
-  const language = useAppState((state) => state.language);
-  return useStore(loadedTranslations, (loaded) => loaded[language]);
-}
-
 /**
- * Returns a namespace's messages in the current language. The caller passes the English ones, so
- * that they are bundled with its feature instead of the page.
+ * Returns a namespace's messages in the current language, and suspends while they download.
+ * @param namespace its English messages, by default those of the page
  */
-export function useNamespace<Name extends keyof Namespaces>(
-  name: Name,
-  fallback: Namespaces[Name],
-): Namespaces[Name] {
-  return translate(name, fallback, useTranslation());
-}
-
-export function useMessages(): LocaleMessages {
-  return useNamespace('page', english);
+export function useMessages(): LocaleMessages;
+export function useMessages<T extends object>(namespace: T): T;
+export function useMessages(namespace: object = english): object {
+  const translation = useStore(shownTranslation);
+  const download = translation.download(namespace);
+  if (download !== undefined) use(download);
+  return translation.messages(namespace);
 }

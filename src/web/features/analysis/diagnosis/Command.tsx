@@ -1,13 +1,13 @@
 /** Shows a shell command with a button that copies it. */
 
 import { useState, type JSX } from 'react';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function Command({ line }: { readonly line: string }): JSX.Element {
-  const messages = useDiagnosisMessages().command;
+  const messages = useMessages(englishDiagnosis).command;
   const { copy } = useActions();
   const [outcome, setOutcome] = useState<'copied' | 'denied'>();
   return (

@@ -2,12 +2,12 @@
 
 import type { JSX } from 'react';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { OpenClusterButton } from '#web/features/analysis/page/OpenClusterButton.tsx';
 
 export function ConfiguredCluster({ diagnosis }: { readonly diagnosis: Diagnosis }): JSX.Element {
-  const { cluster: messages, replace } = useDiagnosisMessages();
+  const { cluster: messages, replace } = useMessages(englishDiagnosis);
   const { playFirst } = useActions();
   const { members, configuredCluster } = diagnosis;
   return (

@@ -3,15 +3,15 @@
 import { useState, type JSX } from 'react';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
 import { markdownReport } from '#analysis/findings/markdown-report.ts';
-import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
-import { useAdvice } from '#web/features/analysis/diagnosis/use-advice.ts';
-import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
-import { ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+import { englishReport } from '#i18n/en/diagnosis-report.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function CopyReport({ diagnosis }: { readonly diagnosis: Diagnosis }): JSX.Element {
-  const { report, command } = useDiagnosisMessages();
-  const advice = useAdvice();
-  const labels = useNamespace('diagnosisReport', ENGLISH_LABELS);
+  const { report, command } = useMessages(englishDiagnosis);
+  const advice = useMessages(englishAdvice);
+  const labels = useMessages(englishReport);
   const { copy } = useActions();
   const [mask, setMask] = useState(false);
   const [outcome, setOutcome] = useState<'copied' | 'denied'>();

@@ -1,16 +1,14 @@
 /** The Analyze page's first view: the user's files and their diagnosis. */
 
 import { lazy, useEffect, useRef, type JSX, type RefObject } from 'react';
+import { englishAnalyze } from '#i18n/en/analyze.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import type { DiagnosisState, RefusedFile } from '#web/store/state.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileList } from '#web/features/analysis/diagnosis/FileList.tsx';
 import { Introduction } from '#web/features/analysis/diagnosis/Introduction.tsx';
 import { PasteBox } from '#web/features/analysis/diagnosis/PasteBox.tsx';
-import {
-  useAnalyzeMessages,
-  useDiagnosisMessages,
-} from '#web/features/analysis/page/analyze-messages.ts';
 import { ToolLayout } from '#web/features/analysis/page/ToolLayout.tsx';
 import '#web/features/analysis/diagnosis/diagnosis.css';
 
@@ -20,7 +18,7 @@ const Findings = lazy(async () => ({ default: (await loadFindings()).Findings })
 
 function Refusals({ refused, done }: DiagnosisState): JSX.Element {
   const { reason: describe } = useMessages().files;
-  const messages = useDiagnosisMessages().refused;
+  const messages = useMessages(englishDiagnosis).refused;
   const reasonText = (reason: RefusedFile['reason']): string => {
     if (reason.type === 'duplicate') return messages.duplicate;
     if (reason.type === 'opens-elsewhere') return messages.opensElsewhere;
@@ -46,7 +44,7 @@ interface ProgressProps {
 }
 
 function Progress({ files, part, onCancel }: ProgressProps): JSX.Element {
-  const { reading, cancel } = useDiagnosisMessages();
+  const { reading, cancel } = useMessages(englishDiagnosis);
   useEffect(() => {
     // Loads while the worker reads. A failure is reported when the findings are rendered.
     loadFindings().catch(() => undefined);
@@ -81,8 +79,8 @@ function useScrollToResult(
 }
 
 export function DiagnosisTool(): JSX.Element {
-  const { unknown } = useAnalyzeMessages();
-  const messages = useDiagnosisMessages();
+  const { unknown } = useMessages(englishAnalyze);
+  const messages = useMessages(englishDiagnosis);
   const { loadingPage } = useMessages().navigation;
   const path = useAppState((state) => state.route.path);
   const diagnosis = useAppState((state) => state.diagnosis);

@@ -2,12 +2,12 @@
 
 import { useRef, type JSX } from 'react';
 import type { FileSummary } from '#analysis/findings/diagnosis.ts';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
-import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
 
 function Summary({ file }: { readonly file: FileSummary }): JSX.Element {
-  const messages = useDiagnosisMessages().files;
+  const messages = useMessages(englishDiagnosis).files;
   const { kinds, formats, version, lines, notUnderstood, otherPrograms } = file;
   const parts =
     kinds.length === 0
@@ -27,7 +27,7 @@ function Summary({ file }: { readonly file: FileSummary }): JSX.Element {
 }
 
 export function FileList(): JSX.Element {
-  const messages = useDiagnosisMessages().files;
+  const messages = useMessages(englishDiagnosis).files;
   const files = useAppState(({ diagnosis }) => (diagnosis.reading ?? diagnosis.done)?.files) ?? [];
   const done = useAppState(({ diagnosis }) => diagnosis.done);
   const { removeFromDiagnosis, clearDiagnosis } = useActions();

@@ -5,13 +5,13 @@ import { describeFinding, type Description } from '#analysis/findings/describe.t
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { lessonFor, reproductionOf } from '#analysis/findings/reproduce.ts';
 import type { Sign } from '#analysis/findings/reproduce/faults.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { localizeLessonText } from '#i18n/registry/lesson-text.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
-import { useActions, useAppState, useTranslation } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CopyReport } from '#web/features/analysis/diagnosis/CopyReport.tsx';
 import { Account, Spans, Steps } from '#web/features/analysis/diagnosis/FindingParts.tsx';
-import { useAdvice } from '#web/features/analysis/diagnosis/use-advice.ts';
-import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
 import { LessonAnchor } from '#web/features/analysis/page/LessonAnchor.tsx';
 import { OpenClusterButton } from '#web/features/analysis/page/OpenClusterButton.tsx';
 
@@ -33,10 +33,9 @@ function Actions({
   diagnosis,
   children,
 }: FindingProps & { readonly children?: ReactNode }): JSX.Element {
-  const { finding: messages, replace } = useDiagnosisMessages();
+  const { finding: messages, replace } = useMessages(englishDiagnosis);
   const { playFirst, setSpeed, showTab } = useActions();
   const language = useAppState((state) => state.language);
-  const translations = useTranslation()?.lessons;
   const reproduction = useMemo(() => reproductionOf(finding, diagnosis), [finding, diagnosis]);
   const lessonName = lessonFor(finding);
   const [lesson] = lessonsNamed(lessonName === undefined ? [] : [lessonName]);
@@ -68,7 +67,7 @@ function Actions({
       {children}
       {lesson !== undefined && (
         <LessonAnchor name={lesson.name}>
-          {messages.lesson(localizeLessonText(lesson.title, language, translations)[1])}
+          {messages.lesson(localizeLessonText(lesson.title, language)[1])}
         </LessonAnchor>
       )}
     </div>
@@ -79,7 +78,7 @@ function Remedies({
   description,
   ...subject
 }: FindingProps & { readonly description: Description }): JSX.Element | undefined {
-  const { showSteps } = useDiagnosisMessages().finding;
+  const { showSteps } = useMessages(englishDiagnosis).finding;
   const { check, fix, procedures } = description;
   if (check.length + fix.length + procedures.length === 0) return undefined;
   return (
@@ -94,8 +93,8 @@ function Remedies({
 }
 
 export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
-  const messages = useDiagnosisMessages().finding;
-  const description = describeFinding(finding, useAdvice());
+  const messages = useMessages(englishDiagnosis).finding;
+  const description = describeFinding(finding, useMessages(englishAdvice));
   const isFirst = finding === diagnosis.findings[0];
   const label = isFirst ? messages.first : messages.cause;
   return (
@@ -125,8 +124,8 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
 }
 
 export function ConsequenceCard({ finding, diagnosis }: FindingProps): JSX.Element {
-  const messages = useDiagnosisMessages().finding;
-  const description = describeFinding(finding, useAdvice());
+  const messages = useMessages(englishDiagnosis).finding;
+  const description = describeFinding(finding, useMessages(englishAdvice));
   const [isOpen, setOpen] = useState(false);
   return (
     <section className="card tool-card finding finding-consequence">

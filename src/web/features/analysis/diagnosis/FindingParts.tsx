@@ -10,9 +10,10 @@ import type {
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
 import { elementAt } from '#base/assert.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { Command } from '#web/features/analysis/diagnosis/Command.tsx';
-import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function Spans({ text }: { readonly text: Text }): JSX.Element {
   return (
@@ -37,7 +38,7 @@ function Paragraph({
   readonly sentences: readonly Text[];
   readonly className?: string;
 }): JSX.Element {
-  const { sentenceGap } = useDiagnosisMessages().finding;
+  const { sentenceGap } = useMessages(englishDiagnosis).finding;
   return (
     <p className={className}>
       {sentences.map((sentence, at) => (
@@ -58,7 +59,7 @@ interface AccountProps {
 
 /** Says what happened, quotes the evidence, and names any doubt. */
 export function Account({ finding, description, diagnosis }: AccountProps): JSX.Element {
-  const messages = useDiagnosisMessages().finding;
+  const messages = useMessages(englishDiagnosis).finding;
   const { what, doubt } = description;
   return (
     <>
@@ -88,7 +89,7 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
 }
 
 function StepItems({ steps }: { readonly steps: readonly DescribedStep[] }): JSX.Element[] {
-  const messages = useDiagnosisMessages().finding;
+  const messages = useMessages(englishDiagnosis).finding;
   return steps.map(({ text, command, warning }, at) => (
     <li key={at}>
       {warning !== undefined && (
@@ -130,7 +131,7 @@ function Procedure({
   readonly label: string;
   readonly procedure: DescribedProcedure;
 }): JSX.Element {
-  const messages = useDiagnosisMessages().finding;
+  const messages = useMessages(englishDiagnosis).finding;
   return (
     <div className="finding-procedure">
       <h3>
@@ -152,7 +153,7 @@ function Procedure({
 }
 
 export function Steps({ description }: { readonly description: Description }): JSX.Element {
-  const messages = useDiagnosisMessages().finding;
+  const messages = useMessages(englishDiagnosis).finding;
   const { check, fix, procedures } = description;
   return (
     <>

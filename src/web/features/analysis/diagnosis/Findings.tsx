@@ -2,15 +2,16 @@
 
 import type { JSX } from 'react';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { Command } from '#web/features/analysis/diagnosis/Command.tsx';
 import { ConfiguredCluster } from '#web/features/analysis/diagnosis/ConfiguredCluster.tsx';
 import { CopyReport } from '#web/features/analysis/diagnosis/CopyReport.tsx';
 import { CauseCard, ConsequenceCard } from '#web/features/analysis/diagnosis/FindingCard.tsx';
 import { STATUS_COMMAND } from '#web/features/analysis/diagnosis/Introduction.tsx';
 import { IncidentReport } from '#web/features/analysis/incident/IncidentReport.tsx';
-import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
 import '#web/features/analysis/page/analyze.css';
 import '#web/features/analysis/diagnosis/diagnosis.css';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface FindingsProps {
   readonly diagnosis: Diagnosis;
@@ -18,7 +19,7 @@ interface FindingsProps {
 
 /** Says what the absence of findings does and does not show. */
 function NoFindings({ diagnosis }: FindingsProps): JSX.Element {
-  const { healthy } = useDiagnosisMessages();
+  const { healthy } = useMessages(englishDiagnosis);
   const files = diagnosis.files.filter(({ kinds }) => kinds.length > 0);
   const lines = files.reduce((sum, file) => sum + file.lines, 0);
   const notUnderstood = files.reduce((sum, file) => sum + file.notUnderstood, 0);

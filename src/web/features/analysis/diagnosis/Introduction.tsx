@@ -1,12 +1,11 @@
 /** Explains how to collect the input. */
 
 import type { JSX } from 'react';
+import { englishAnalyze } from '#i18n/en/analyze.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { Command } from '#web/features/analysis/diagnosis/Command.tsx';
-import {
-  useAnalyzeMessages,
-  useDiagnosisMessages,
-} from '#web/features/analysis/page/analyze-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export const STATUS_COMMAND = 'etcdctl endpoint status --cluster -w table';
 
@@ -18,8 +17,8 @@ const SOURCES = [
 ] as const;
 
 export function Introduction(): JSX.Element {
-  const messages = useDiagnosisMessages().empty;
-  const { formats } = useAnalyzeMessages();
+  const messages = useMessages(englishDiagnosis).empty;
+  const { formats } = useMessages(englishAnalyze);
   return (
     <section className="card tool-card">
       <h2>{messages.title}</h2>

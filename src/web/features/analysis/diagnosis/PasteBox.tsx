@@ -1,9 +1,9 @@
 /** Takes pasted, dropped or typed text, and offers the file picker. The whole page takes files. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
-import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { SampleButton } from '#web/features/analysis/page/SampleButton.tsx';
 
 /** Longer text never enters the box, because laying it out would block the page. */
@@ -13,7 +13,7 @@ const asFile = (text: string): File => new File([text], 'pasted.txt');
 const isBlank = (text: string): boolean => !/\S/.test(text);
 
 export function PasteBox(): JSX.Element {
-  const messages = useDiagnosisMessages().input;
+  const messages = useMessages(englishDiagnosis).input;
   const { openFile } = useActions();
   const isEmpty = useAppState(
     ({ diagnosis }) => (diagnosis.reading ?? diagnosis.done) === undefined,

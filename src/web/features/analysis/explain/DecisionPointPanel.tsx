@@ -1,6 +1,7 @@
 /** The "Find the point of no return" button and its result. */
 
 import { useEffect, useRef, type JSX } from 'react';
+import { englishInspect } from '#i18n/en/inspect.ts';
 import type {
   QueriedOutcome,
   DecisionPointResult,
@@ -8,13 +9,7 @@ import type {
 } from '#protocol/explain/decision-point.ts';
 import { englishDecisionPoint } from '#i18n/en/decision-point.ts';
 import { formatTime } from '#i18n/measure.ts';
-import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
-import {
-  useActions,
-  useAppState,
-  useMessages,
-  useNamespace,
-} from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { DecisionChart } from '#web/features/analysis/drawing/DecisionChart.tsx';
 import { notableEvents } from '#web/features/analysis/explain/notable-events.ts';
@@ -28,9 +23,6 @@ type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 const NEARLY_ALL = 0.75;
 const CHART_WIDTH_MIN = 200;
 
-const useDecisionPointMessages = (): typeof englishDecisionPoint =>
-  useNamespace('decisionPoint', englishDecisionPoint);
-
 /** @param at Approximate virtual time of the outcome, in microseconds. */
 export function DecisionPointButton({
   asked,
@@ -39,7 +31,7 @@ export function DecisionPointButton({
   readonly asked: QueriedOutcome;
   readonly at: number;
 }): JSX.Element {
-  const messages = useDecisionPointMessages();
+  const messages = useMessages(englishDecisionPoint);
   const { queryDecisionPoint } = useActions();
   return (
     <div className="ask-decided">
@@ -58,7 +50,7 @@ interface StepProps {
 
 /** Describes a decision point by its commands or, if there are none, by its feed events. */
 function Step({ step, asked }: StepProps): JSX.Element {
-  const messages = useDecisionPointMessages();
+  const messages = useMessages(englishDecisionPoint);
   const all = useMessages();
   const { seek } = useActions();
   const feed = useAppState((state) => state.feed);
@@ -98,7 +90,7 @@ function Step({ step, asked }: StepProps): JSX.Element {
 }
 
 function Curves({ curves, steps }: Pick<Decided, 'curves' | 'steps'>): JSX.Element {
-  const messages = useDecisionPointMessages();
+  const messages = useMessages(englishDecisionPoint);
   const [ref, { width }] = useSize<HTMLElement>();
   return (
     <figure ref={ref} className="decided-figure">
@@ -143,7 +135,7 @@ function Found({
   readonly answer: Decided;
   readonly asked: QueriedOutcome;
 }): JSX.Element {
-  const messages = useDecisionPointMessages();
+  const messages = useMessages(englishDecisionPoint);
   const { curves, replays } = answer;
   const steps = answer.steps.toSorted((a, b) => a.at - b.at);
   const [first] = curves[0]?.points ?? [];
@@ -176,8 +168,8 @@ export function DecisionPointPanel({
 }: {
   readonly isOfLesson?: boolean;
 }): JSX.Element | undefined {
-  const messages = useDecisionPointMessages();
-  const { property } = useInspectMessages().safety;
+  const messages = useMessages(englishDecisionPoint);
+  const { property } = useMessages(englishInspect).safety;
   const { leaveDecided } = useActions();
   const decided = useAppState((state) => state.decided);
   const ref = useRef<HTMLElement>(null);

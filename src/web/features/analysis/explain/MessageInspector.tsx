@@ -4,13 +4,13 @@
  */
 
 import type { JSX } from 'react';
+import { englishInspect } from '#i18n/en/inspect.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import { messageFaults } from '#web/features/menus/network-menu.ts';
 
 export function MessageInspector(): JSX.Element | undefined {
   const all = useMessages();
-  const messages = useInspectMessages().message;
+  const messages = useMessages(englishInspect).message;
   const { say } = useActions();
   const message = useAppState((state) => {
     const { selected } = state;

@@ -4,6 +4,7 @@
  */
 
 import { useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
+import { englishInspect } from '#i18n/en/inspect.ts';
 import type {
   LifecycleStage,
   RequestLifecycle as Life,
@@ -11,14 +12,13 @@ import type {
 import { formatShortDuration } from '#i18n/measure.ts';
 import { RequestLifeDrawing } from '#web/features/analysis/drawing/RequestLifeDrawing.tsx';
 import { requestLifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
-import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 function Waterfall({ life }: { readonly life: Life }): JSX.Element {
-  const messages = useInspectMessages().life;
+  const messages = useMessages(englishInspect).life;
   const { select, seek } = useActions();
   const [ref, size] = useSize<HTMLDivElement>();
   const now = useAppState((state) => state.frame?.now ?? 0);
@@ -144,7 +144,7 @@ function useWholeLife(id: number | undefined, life: Life | undefined): Life | un
  * while one of its events is selected.
  */
 export function RequestLife(): JSX.Element {
-  const messages = useInspectMessages().life;
+  const messages = useMessages(englishInspect).life;
   const { explainer, select } = useActions();
   const chosen = useAppState((state) =>
     state.selected?.type === 'request' ? state.selected.id : undefined,

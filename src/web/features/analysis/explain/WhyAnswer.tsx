@@ -4,16 +4,16 @@
  */
 
 import type { JSX } from 'react';
+import { englishWhy } from '#i18n/en/why.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation as Answer, WhyReason } from '#protocol/explain/why.ts';
 import { formatTime } from '#i18n/measure.ts';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { queryableOutcome, outcomeAt } from '#web/features/analysis/explain/queryable-outcome.ts';
 import { DecisionPointButton } from '#web/features/analysis/explain/DecisionPointPanel.tsx';
-import { useExplainMessages } from '#web/features/analysis/explain/explain-messages.ts';
 import '#web/shared/styles/sections.css';
 import '#web/features/analysis/explain/explain.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -27,7 +27,7 @@ function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
 }
 
 function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
-  const { text, code, rule } = useExplainMessages().reason(reason.fact);
+  const { text, code, rule } = useMessages(englishWhy).reason(reason.fact);
   return (
     <>
       <NonBreakingNames text={text} />
@@ -46,7 +46,7 @@ function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
 
 /** Renders a reason, with its timestamp if that differs from the time shown. */
 function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
-  const why = useExplainMessages();
+  const why = useMessages(englishWhy);
   return (
     <>
       {reason.of !== undefined && (
@@ -60,7 +60,7 @@ function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
 /** Renders a reason's text, as a button if it links to an event. */
 function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
   const { select, seek } = useActions();
-  const why = useExplainMessages();
+  const why = useMessages(englishWhy);
   const selection = selectionOf(reason);
   const pointing = useHoverHighlight(selection);
   const { at } = reason;
@@ -90,7 +90,7 @@ function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
 }
 
 function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
-  const why = useExplainMessages();
+  const why = useMessages(englishWhy);
   if (answer.question.type === 'forgotten') return <p className="empty">{why.forgotten}</p>;
   if (answer.reasons.length === 0 && answer.chain.length === 0)
     return <p className="empty">{why.noReasons}</p>;
@@ -128,7 +128,7 @@ const keyOf = (selection: Selection | undefined): string =>
   selection === undefined ? '' : JSON.stringify(selection);
 
 export function WhyAnswer(): JSX.Element {
-  const why = useExplainMessages();
+  const why = useMessages(englishWhy);
   const { explainer, seek } = useActions();
   const selected = useAppState((state) => state.selected);
   const answer = useLiveQuery(keyOf(selected), () => explainer.why(selected));

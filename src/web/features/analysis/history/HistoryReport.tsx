@@ -7,14 +7,12 @@ import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { englishHistory } from '#i18n/en/history.ts';
-import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/shared/styles/sections.css';
 import '#web/features/analysis/explain/explain.css';
 import '#web/features/analysis/safety/safety.css';
 import '#web/features/analysis/history/history.css';
-
-const useHistoryMessages = (): typeof englishHistory => useNamespace('history', englishHistory);
 
 type CheckedHistory = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
 
@@ -28,12 +26,12 @@ function labelsOf({ call, text, key }: ClientOperation): readonly string[] {
 
 /** Jepsen numbers its processes, and a bare number would not read as a name. */
 function useClientName(): (client: string) => string {
-  const history = useHistoryMessages();
+  const history = useMessages(englishHistory);
   return (client) => (/^\d+$/.test(client) ? history.process(client) : client);
 }
 
 function Verdict({ judged }: { readonly judged: CheckedHistory }): JSX.Element {
-  const history = useHistoryMessages();
+  const history = useMessages(englishHistory);
   const clientOf = useClientName();
   const { staleRead } = judged;
   return (
@@ -44,7 +42,7 @@ function Verdict({ judged }: { readonly judged: CheckedHistory }): JSX.Element {
 }
 
 function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Element {
-  const messages = useHistoryMessages();
+  const messages = useMessages(englishHistory);
   const [ref, size] = useSize<HTMLDivElement>();
   const { operations, verdict, count, initial } = judged;
   const scene = useMemo(() => {
@@ -85,7 +83,7 @@ function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Elemen
 }
 
 export function HistoryReport({ history }: { readonly history: HistoryState }): JSX.Element {
-  const messages = useHistoryMessages();
+  const messages = useMessages(englishHistory);
   const { recheckHistory } = useActions();
   const { name, options, answer } = history;
   const { model, initial = '' } = options;

@@ -15,7 +15,7 @@ import { INCIDENT, incidentScene } from '#web/features/analysis/incident/drawing
 import { EventList } from '#web/features/analysis/incident/EventList.tsx';
 import { Explanation } from '#web/features/analysis/incident/Explanation.tsx';
 import { OpenClusterButton } from '#web/features/analysis/page/OpenClusterButton.tsx';
-import { useActions, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/analysis/incident/incident.css';
 
@@ -126,7 +126,7 @@ export function IncidentReport({
   readonly incident: Incident;
   readonly quotes: Quotes;
 }): JSX.Element {
-  const messages = useNamespace('incident', englishIncident);
+  const messages = useMessages(englishIncident);
   const [part, setPart] = useState(0);
   const incident = useMemo(() => partOf(whole, part), [whole, part]);
   const played = useMemo(() => reproduciblePart(whole, part), [whole, part]);

@@ -1,17 +1,17 @@
 /** The history checker's input and result. It offers the sample until there is a result. */
 
 import { useRef, type JSX } from 'react';
+import { englishAnalyze } from '#i18n/en/analyze.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { HistoryReport } from '#web/features/analysis/history/HistoryReport.tsx';
-import { useAnalyzeMessages } from '#web/features/analysis/page/analyze-messages.ts';
 import { SampleButton } from '#web/features/analysis/page/SampleButton.tsx';
 import { ToolLayout } from '#web/features/analysis/page/ToolLayout.tsx';
 
 /** Only marks the place, because the whole page accepts dropped files. */
 function DropZone(): JSX.Element {
-  const messages = useAnalyzeMessages();
+  const messages = useMessages(englishAnalyze);
   const { drop, choose, formats } = messages.history;
   const input = useRef<HTMLInputElement>(null);
   return (
@@ -37,7 +37,7 @@ function DropZone(): JSX.Element {
 }
 
 export function HistoryTool(): JSX.Element {
-  const messages = useAnalyzeMessages();
+  const messages = useMessages(englishAnalyze);
   const history = useAppState((state) => state.history);
   const { clearHistory } = useActions();
   const input = (

@@ -1,11 +1,11 @@
 /** A button that replaces the playground's cluster, after asking if anything would be lost. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { useDiagnosisMessages } from '#web/features/analysis/page/analyze-messages.ts';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function Confirmation({ onAnswer }: { readonly onAnswer: (agreed: boolean) => void }): JSX.Element {
-  const { replace, cancel } = useDiagnosisMessages();
+  const { replace, cancel } = useMessages(englishDiagnosis);
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     ref.current?.showModal();

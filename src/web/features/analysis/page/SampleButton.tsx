@@ -2,9 +2,9 @@
 
 import type { JSX } from 'react';
 import { EXAMPLES } from '#analysis/reachability/examples.ts';
+import { englishAnalyze } from '#i18n/en/analyze.ts';
 import type { AnalyzeTool } from '#web/store/navigation/analyze-route.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { useAnalyzeMessages } from '#web/features/analysis/page/analyze-messages.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import {
   loadSampleHistory,
   loadSampleLogs,
@@ -26,7 +26,7 @@ export function SampleButton({ tool }: { readonly tool: SampleTool }): JSX.Eleme
   };
   return (
     <button type="button" className="button" onClick={open[tool]}>
-      {useAnalyzeMessages().tools[tool].sample}
+      {useMessages(englishAnalyze).tools[tool].sample}
     </button>
   );
 }

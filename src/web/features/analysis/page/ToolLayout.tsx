@@ -1,11 +1,12 @@
 /** The layout of a tool: its heading and input on one side, and its result on the other. */
 
 import type { JSX, ReactNode } from 'react';
+import { englishAnalyze } from '#i18n/en/analyze.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ANALYZE_TOOLS, toolRoute, type AnalyzeTool } from '#web/store/navigation/analyze-route.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useAnalyzeMessages } from '#web/features/analysis/page/analyze-messages.ts';
 import { LessonAnchor } from '#web/features/analysis/page/LessonAnchor.tsx';
 
 interface ToolLayoutProps {
@@ -15,7 +16,7 @@ interface ToolLayoutProps {
 }
 
 export function ToolLayout({ tool, input, children }: ToolLayoutProps): JSX.Element {
-  const { tools, otherTools, decisionPoint } = useAnalyzeMessages();
+  const { tools, otherTools, decisionPoint } = useMessages(englishAnalyze);
   return (
     <div className="tool">
       <div className="tool-input">

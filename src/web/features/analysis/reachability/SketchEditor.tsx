@@ -12,7 +12,7 @@ import {
   EXAMPLES,
 } from '#analysis/reachability/examples.ts';
 import { englishReachability } from '#i18n/en/reachability.ts';
-import { useActions, useAppState, useNamespace } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import {
   withCommitted,
   withoutEntry,
@@ -76,7 +76,7 @@ function EntryTools({ drawing, chosen, messages }: ToolsProps): JSX.Element {
 }
 
 export function SketchEditor(): JSX.Element {
-  const messages = useNamespace('reachability', englishReachability);
+  const messages = useMessages(englishReachability);
   const { drawing, about, answer } = useAppState((state) => state.possible);
   const { draw, drawPresent, checkSketchReachability } = useActions();
   const [chosen, setChosen] = useState<Cell>();

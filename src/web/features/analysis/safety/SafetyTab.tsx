@@ -4,6 +4,7 @@
  */
 
 import { useMemo, type JSX } from 'react';
+import { englishInspect } from '#i18n/en/inspect.ts';
 import { SAFETY_GROUPS, type SafetyGroup, type SafetyView } from '#protocol/safety.ts';
 import { OPERATIONS_MAX } from '#protocol/explain/operations.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
@@ -16,7 +17,6 @@ import {
   DecisionPointButton,
   DecisionPointPanel,
 } from '#web/features/analysis/explain/DecisionPointPanel.tsx';
-import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 import '#web/features/analysis/safety/safety.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
@@ -26,7 +26,7 @@ const MARKS = { holds: '✓', violated: '✕', unchecked: '·' } as const;
 const REACH = 60_000_000;
 
 function Property({ view }: { readonly view: SafetyView }): JSX.Element {
-  const messages = useInspectMessages().safety;
+  const messages = useMessages(englishInspect).safety;
   const { clauses } = useMessages();
   const { seek } = useActions();
   const { name, meaning, source } = messages.property(view.property);
@@ -87,7 +87,7 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
 }
 
 function History(): JSX.Element {
-  const inspect = useInspectMessages().safety;
+  const inspect = useMessages(englishInspect).safety;
   const messages = useMessages();
   const { explainer } = useActions();
   const [ref, size] = useSize<HTMLDivElement>();
@@ -148,7 +148,7 @@ function History(): JSX.Element {
 const NONE: readonly SafetyView[] = [];
 
 export function SafetyTab(): JSX.Element {
-  const messages = useInspectMessages().safety;
+  const messages = useMessages(englishInspect).safety;
   const { say } = useActions();
   const safety = useAppState((state) => state.frame?.safety) ?? NONE;
   const broken = safety.filter((view) => view.state === 'violated');

@@ -15,6 +15,7 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import { elementAt } from '#base/assert.ts';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 import {
   CodeView,
   type CodeProblem,
@@ -28,7 +29,7 @@ import {
 } from '#web/features/build-raft/editor/extensions.ts';
 import { useSyntaxError } from '#web/features/build-raft/editor/use-syntax-error.ts';
 import { Figure2 } from '#web/features/build-raft/steps/Figure2.tsx';
-import { useWorkbenchMessages } from '#web/features/build-raft/use-workbench-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const API_FILES = import.meta.glob<string>('../../../../../content/build-raft/api.d.ts', {
   query: '?raw',
@@ -54,7 +55,7 @@ interface EditorCardProps {
 }
 
 function useExtensions() {
-  const { editor, apiDocs } = useWorkbenchMessages();
+  const { editor, apiDocs } = useMessages(englishWorkbench);
   return useMemo(() => {
     const base = [COMMON, EditorState.phrases.of(editor.phrases)];
     const named = (name: string) =>
@@ -68,7 +69,7 @@ function useExtensions() {
 
 export function EditorCard(props: EditorCardProps): JSX.Element {
   const { code, onChange, line, problem, isSaved, menu, ref } = props;
-  const { editor } = useWorkbenchMessages();
+  const { editor } = useMessages(englishWorkbench);
   const id = useId();
   const [tab, setTab] = useState<Tab>('code');
   // A tab stays mounted once it was opened, so that it keeps its scroll position.

@@ -2,6 +2,7 @@
 
 import { useMemo, useState, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { LiveCommand } from '#protocol/build-raft/live.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
@@ -13,7 +14,6 @@ import { useLiveRun } from '#web/features/build-raft/live/use-live-run.ts';
 import { toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import { describeLatestRequest } from '#web/features/build-raft/replay/events/describe-event.ts';
 import { RunViewer } from '#web/features/build-raft/replay/RunViewer.tsx';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/build-raft/live/live-cluster.css';
 
@@ -41,7 +41,7 @@ const WHOLE: readonly never[] = [];
 
 function StartOver({ size, onStartOver }: Pick<AttemptProps, 'size' | 'onStartOver'>): JSX.Element {
   const { actions } = useMessages();
-  const { live } = useViewerMessages();
+  const { live } = useMessages(englishRunViewer);
   return (
     <div className="live-row">
       <select
@@ -91,7 +91,7 @@ function Running({
       })),
     [partitions],
   );
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   const result = useMemo(() => describeLatestRequest(index.events, text), [index.events, text]);
   const shown = index.positions.get(selected ?? -1) ?? Infinity;
   const hasEnded = latest.end !== undefined || failure !== undefined;
@@ -136,7 +136,7 @@ function Running({
 }
 
 function Attempt(props: AttemptProps): JSX.Element {
-  const { live } = useViewerMessages();
+  const { live } = useMessages(englishRunViewer);
   const [{ run, failure }, send] = useLiveRun(props.source, props);
   if (run !== undefined) return <Running {...props} run={run} failure={failure} send={send} />;
   return (

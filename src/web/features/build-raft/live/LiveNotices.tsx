@@ -1,14 +1,15 @@
 /** Explains why a live cluster has stopped. */
 
 import type { JSX } from 'react';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { LoadFailure, WorkerFailure } from '#protocol/build-raft/job.ts';
 import type { LiveUpdate } from '#protocol/build-raft/live.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import { RULE_STEPS } from '#protocol/build-raft/verdict.ts';
 import type { MemberRecord } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { LongText } from '#web/features/build-raft/replay/events/LongValues.tsx';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import { useExplainViolation, useProblemText } from '#web/features/build-raft/use-problem-text.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface RunNoticeProps {
   readonly latest: LiveUpdate;
@@ -23,7 +24,7 @@ export function RunNotice({
   step,
   onSelectEvent,
 }: RunNoticeProps): JSX.Element | undefined {
-  const { live } = useViewerMessages();
+  const { live } = useMessages(englishRunViewer);
   const explain = useExplainViolation();
   const { end } = latest;
   if (end === 'full')
@@ -66,7 +67,7 @@ interface FailureNoticeProps {
 }
 
 export function FailureNotice({ failure, onLine }: FailureNoticeProps): JSX.Element {
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   const translate = useProblemText();
   const isLoadError = failure.type === 'load-error';
   const line = isLoadError ? failure.error.line : undefined;

@@ -1,8 +1,9 @@
 /** The controls of a live cluster: its size, partitions and client requests. */
 
 import { useState, type JSX, type ReactNode } from 'react';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { LiveCommand, LiveUpdate } from '#protocol/build-raft/live.ts';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface ControlProps {
   readonly latest: LiveUpdate;
@@ -23,7 +24,7 @@ function SideChoice({
   onCommand,
   onClose,
 }: ControlProps & { readonly onClose: () => void }): JSX.Element {
-  const { live } = useViewerMessages();
+  const { live } = useMessages(englishRunViewer);
   const [side, setSide] = useState<readonly string[]>([]);
   const toggled = (member: string): readonly string[] =>
     latest.members.filter((each) => side.includes(each) !== (each === member));
@@ -62,7 +63,7 @@ function RequestForm({
   onCommand,
   hasReads,
 }: Omit<LiveToolbarProps, 'hasEnded' | 'children'>): JSX.Element {
-  const { live } = useViewerMessages();
+  const { live } = useMessages(englishRunViewer);
   const [key, setKey] = useState('x');
   const [value, setValue] = useState('1');
   const isReady = latest.canRequest && key !== '';
@@ -118,7 +119,7 @@ export function LiveToolbar({
   children,
   ...control
 }: LiveToolbarProps): JSX.Element {
-  const { live } = useViewerMessages();
+  const { live } = useMessages(englishRunViewer);
   const [isChoosing, setChoosing] = useState(false);
   const [opener, setOpener] = useState<HTMLButtonElement | null>(null);
   const close = (): void => {

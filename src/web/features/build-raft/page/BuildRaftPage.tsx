@@ -1,6 +1,7 @@
 /** The Build Raft page. Shows the student's own code, or a separate copy of the code in a link. */
 
 import { useEffect, useState, useSyncExternalStore, type JSX } from 'react';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { CODE_FRAGMENT } from '#web/store/navigation/route.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
@@ -11,7 +12,6 @@ import { Workbench } from '#web/features/build-raft/page/Workbench.tsx';
 import { decodeCodeLink, type LinkedCode } from '#web/features/build-raft/saved/code-link.ts';
 import { createCopyStore } from '#web/features/build-raft/saved/work-store.ts';
 import { skeletonFor } from '#web/features/build-raft/steps/step-code.ts';
-import { useWorkbenchMessages } from '#web/features/build-raft/use-workbench-messages.ts';
 import '#web/features/build-raft/page/workbench.css';
 
 function subscribeToAddress(onChange: () => void): () => void {
@@ -20,7 +20,7 @@ function subscribeToAddress(onChange: () => void): () => void {
 }
 
 function SharedCopy({ session }: { readonly session: Session }): JSX.Element {
-  const { shared, replace } = useWorkbenchMessages();
+  const { shared, replace } = useMessages(englishWorkbench);
   const { navigate } = useActions();
   const [isAsking, setAsking] = useState(false);
   useEffect(() => session.cancel, [session]);
@@ -58,7 +58,7 @@ function SharedCopy({ session }: { readonly session: Session }): JSX.Element {
 }
 
 function LinkedWorkbench({ fragment }: { readonly fragment: string }): JSX.Element | undefined {
-  const { shared } = useWorkbenchMessages();
+  const { shared } = useMessages(englishWorkbench);
   const [opened, setOpened] = useState<Session | Extract<LinkedCode, { type: 'error' }>>();
   useEffect(() => {
     void decodeCodeLink(fragment).then((link) =>

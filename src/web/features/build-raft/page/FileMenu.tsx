@@ -2,7 +2,9 @@
 
 import { useEffect, useEffectEvent, useRef, useState, type JSX } from 'react';
 import { useStore } from 'zustand';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { downloadCode, type FileNotice } from '#web/features/build-raft/page/Notices.tsx';
@@ -12,7 +14,6 @@ import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { CODE_EXTENSIONS, readCodeFile } from '#web/features/build-raft/saved/code-file.ts';
 import { encodeCodeLink } from '#web/features/build-raft/saved/code-link.ts';
 import { skeletonFor } from '#web/features/build-raft/steps/step-code.ts';
-import { useWorkbenchMessages } from '#web/features/build-raft/use-workbench-messages.ts';
 
 interface Replacement {
   readonly text: string;
@@ -63,7 +64,7 @@ interface FileMenuProps {
 }
 
 export function FileMenu({ session, onNotice }: FileMenuProps): JSX.Element {
-  const { file, replace } = useWorkbenchMessages();
+  const { file, replace } = useMessages(englishWorkbench);
   const work = useStore(session.work.store);
   const [isOpen, setOpen] = useState(false);
   const [asked, setAsked] = useState<Replacement>();

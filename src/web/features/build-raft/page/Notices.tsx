@@ -2,11 +2,12 @@
 
 import type { JSX } from 'react';
 import { useStore } from 'zustand';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { CODE_KIB_MAX } from '#web/features/build-raft/saved/code-link.ts';
-import { useWorkbenchMessages } from '#web/features/build-raft/use-workbench-messages.ts';
 
 /** A notice with `code` applies only to that version, and closes when the code changes. */
 export type FileNotice =
@@ -24,7 +25,7 @@ export const downloadCode = ({ work, codeOf }: Session): void =>
   saveFile('raft.ts', codeOf(work.store.getState()), 'application/octet-stream');
 
 export function UnsavedNotice({ session }: { readonly session: Session }): JSX.Element | undefined {
-  const { notices, file } = useWorkbenchMessages();
+  const { notices, file } = useMessages(englishWorkbench);
   if (!useStore(session.work.store, (work) => work.isUnsaved)) return undefined;
   return (
     <div className="raft-notice raft-notice-grave">
@@ -43,7 +44,7 @@ interface NoticeProps {
 }
 
 function NoticeBody({ notice, session, onDismiss }: NoticeProps): JSX.Element {
-  const { notices, replace } = useWorkbenchMessages();
+  const { notices, replace } = useMessages(englishWorkbench);
   switch (notice.type) {
     case 'replaced': {
       const undo = (): void => {
@@ -84,7 +85,7 @@ function NoticeBody({ notice, session, onDismiss }: NoticeProps): JSX.Element {
 }
 
 export function FileNoticeBar(props: NoticeProps): JSX.Element {
-  const { dismiss } = useWorkbenchMessages().notices;
+  const { dismiss } = useMessages(englishWorkbench).notices;
   const isError = 'name' in props.notice || props.notice.type === 'tooLongForLink';
   return (
     <div className={isError ? 'raft-notice raft-notice-grave' : 'raft-notice'}>

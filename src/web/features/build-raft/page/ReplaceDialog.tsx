@@ -2,9 +2,10 @@
 
 import { useEffect, useRef, type JSX } from 'react';
 import { useStore } from 'zustand';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { BACKUPS_MAX } from '#web/features/build-raft/saved/backups.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
-import { useWorkbenchMessages } from '#web/features/build-raft/use-workbench-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface ReplaceDialogProps {
   /** The session whose code is replaced, and its new code. */
@@ -19,7 +20,7 @@ interface ReplaceDialogProps {
 
 export function ReplaceDialog(props: ReplaceDialogProps): JSX.Element {
   const { session, code, text, onReplace, onClose } = props;
-  const { replace, cancel } = useWorkbenchMessages();
+  const { replace, cancel } = useMessages(englishWorkbench);
   const effect = useStore(session.work.store, () => session.effectOfReplacing(code));
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);

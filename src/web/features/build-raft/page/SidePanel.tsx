@@ -2,12 +2,13 @@
 
 import { memo, type JSX } from 'react';
 import { useStore } from 'zustand';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { LiveCluster } from '#web/features/build-raft/live/LiveCluster.tsx';
 import { Replay } from '#web/features/build-raft/replay/Replay.tsx';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { StepBrief } from '#web/features/build-raft/steps/StepBrief.tsx';
-import { useWorkbenchMessages } from '#web/features/build-raft/use-workbench-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface SidePanelProps {
   readonly session: Session;
@@ -15,7 +16,7 @@ interface SidePanelProps {
 }
 
 function SideContent({ session, onLine }: SidePanelProps): JSX.Element {
-  const { steps } = useWorkbenchMessages();
+  const { steps } = useMessages(englishWorkbench);
   const side = useStore(session.store, (state) => state.side);
   const step = useStore(session.work.store, (work) => work.step);
   const isOutdated = useStore(

@@ -2,10 +2,11 @@
 
 import type { JSX } from 'react';
 import { useStore } from 'zustand';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { downloadCode } from '#web/features/build-raft/page/Notices.tsx';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { STEPS } from '#web/features/build-raft/saved/saved-work.ts';
-import { useWorkbenchMessages } from '#web/features/build-raft/use-workbench-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface ToolbarProps {
   readonly session: Session;
@@ -15,7 +16,7 @@ interface ToolbarProps {
 }
 
 export function Toolbar({ session, onBrief, onRunLive, onRunTests }: ToolbarProps): JSX.Element {
-  const { steps, file, runLive, runTests } = useWorkbenchMessages();
+  const { steps, file, runLive, runTests } = useMessages(englishWorkbench);
   const current = useStore(session.work.store, (work) => work.step);
   const passed = useStore(session.work.store, (work) => work.passed);
   return (

@@ -2,12 +2,12 @@
 
 import { useMemo, type JSX, type ReactNode } from 'react';
 import { elementAt } from '#base/assert.ts';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { clientViews, toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import { flightsAt, messageViews } from '#web/features/build-raft/replay/drawing/message-views.ts';
 import type { RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import type { Playback } from '#web/features/build-raft/replay/use-playback.ts';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import { ClientDrawing } from '#web/features/cluster/ClientDrawing.tsx';
 import { SideShades } from '#web/features/cluster/drawing/shades/SideShades.tsx';
 import {
@@ -124,7 +124,7 @@ interface MemberProps extends Pick<LayerProps, 'scene'> {
 
 function Member({ scene, shape, now, isActing, isInvolved }: MemberProps): JSX.Element {
   const messages = useMessages();
-  const { involved } = useViewerMessages();
+  const { involved } = useMessages(englishRunViewer);
   const { member, place, radius, label } = shape;
   const description = [memberLabel(member, messages), ...(isInvolved ? [involved] : [])];
   return (

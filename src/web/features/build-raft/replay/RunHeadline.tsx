@@ -2,11 +2,12 @@
 
 import type { JSX } from 'react';
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
+import { englishExplanations } from '#i18n/en/explanations.ts';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { newestLeader } from '#web/features/build-raft/replay/drawing/member-views.ts';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
-import { useExplanations } from '#web/features/build-raft/use-explanations.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface RunHeadlineProps {
   readonly members: readonly MemberView[];
@@ -14,8 +15,8 @@ interface RunHeadlineProps {
 }
 
 export function RunHeadline({ members, violation }: RunHeadlineProps): JSX.Element {
-  const { headline } = useViewerMessages();
-  const catalog = useExplanations();
+  const { headline } = useMessages(englishRunViewer);
+  const catalog = useMessages(englishExplanations);
   if (violation !== undefined) {
     const { lead, alarm } = explainViolation(violation, catalog).headline;
     return (

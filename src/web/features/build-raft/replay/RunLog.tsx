@@ -1,9 +1,9 @@
 /** The members' logs, with the entries involved in a violation outlined. */
 
 import { memo, useLayoutEffect, useState, type JSX } from 'react';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { newestLeader } from '#web/features/build-raft/replay/drawing/member-views.ts';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import { LOG, logRange, logScene, logWindow, logX } from '#web/features/log/drawing/log-scene.ts';
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -21,7 +21,7 @@ const ignore = (): void => undefined;
 
 export const RunLog = memo(function RunLog({ members, involved }: RunLogProps): JSX.Element {
   const messages = useMessages();
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   const [ref, { width }] = useSize<HTMLDivElement>();
   const [scrolled, setScrolled] = useState(0);
   const room = width + BLOCK;

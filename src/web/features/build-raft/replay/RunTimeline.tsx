@@ -3,12 +3,12 @@
 import { useCallback, useEffect, useMemo, useRef, type JSX } from 'react';
 import { scaleLinear } from 'd3';
 import { elementAt } from '#base/assert.ts';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import { toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import { positionAt, type RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { timelineItems } from '#web/features/build-raft/replay/drawing/timeline-items.ts';
 import type { Playback, Speed } from '#web/features/build-raft/replay/use-playback.ts';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import { coarseTimes, timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import { TransportIcon } from '#web/features/timeline/drawing/TransportIcon.tsx';
@@ -44,7 +44,7 @@ function Slider({
   width,
 }: RunTimelineProps & { readonly width: number }): JSX.Element {
   const messages = useMessages();
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   const { members, events, gapsAfter } = index;
   const [head, now] = [toMicros(end), toMicros(playback.now)];
   const items = useMemo((): readonly TimelineItem[] => {
@@ -106,7 +106,7 @@ function Slider({
 export function RunTimeline(props: RunTimelineProps): JSX.Element {
   const { position, now, isPlaying, speed, setSpeed, toggle, goTo } = props.playback;
   const { transport } = useMessages();
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   const [ref, { width }] = useSize<HTMLDivElement>();
   const playLabel = isPlaying ? transport.pause : text.play;
   return (

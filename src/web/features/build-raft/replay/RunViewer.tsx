@@ -10,6 +10,7 @@ import {
   type ReactNode,
 } from 'react';
 import { elementAt } from '#base/assert.ts';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -23,7 +24,6 @@ import { RunHeadline } from '#web/features/build-raft/replay/RunHeadline.tsx';
 import { RunLog } from '#web/features/build-raft/replay/RunLog.tsx';
 import { RunTimeline } from '#web/features/build-raft/replay/RunTimeline.tsx';
 import { usePlayback, type LiveHead } from '#web/features/build-raft/replay/use-playback.ts';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/build-raft/replay/run-viewer.css';
@@ -75,7 +75,7 @@ function useLineReport(
 export function RunViewer(props: RunViewerProps): JSX.Element {
   const { index, violation, selectedEvent, playedAt, onSelectEvent, onLine, live } = props;
   const messages = useMessages();
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   const { events } = index;
   const last = events.length - 1;
   const position = index.positions.get(selectedEvent ?? -1) ?? last;

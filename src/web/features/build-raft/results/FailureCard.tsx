@@ -2,15 +2,16 @@
 
 import { useState, type JSX } from 'react';
 import { testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
+import { englishExplanations } from '#i18n/en/explanations.ts';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { describeRunLength } from '#web/features/build-raft/results/run-length.ts';
 import type { SideView } from '#web/features/build-raft/saved/session.ts';
-import { useExplanations } from '#web/features/build-raft/use-explanations.ts';
 import { useExplainViolation } from '#web/features/build-raft/use-problem-text.ts';
-import { useWorkbenchMessages } from '#web/features/build-raft/use-workbench-messages.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export interface ResultActions {
   readonly onShow: (side: SideView) => void;
@@ -26,8 +27,8 @@ interface FailureCardProps extends ResultActions {
 
 export function FailureCard(props: FailureCardProps): JSX.Element {
   const { failure, changedVariables, code, onShow, onGoToLine } = props;
-  const { tests } = useWorkbenchMessages();
-  const catalog = useExplanations();
+  const { tests } = useMessages(englishWorkbench);
+  const catalog = useMessages(englishExplanations);
   const explain = useExplainViolation();
   const localize = useLocalizeLessonText();
   const [isHintShown, setHintShown] = useState(false);

@@ -3,14 +3,15 @@
 import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
+import { englishExplanations } from '#i18n/en/explanations.ts';
+import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { TestTally } from '#protocol/build-raft/verdict.ts';
 import { FailureCard, type ResultActions } from '#web/features/build-raft/results/FailureCard.tsx';
 import { stepOf } from '#web/features/build-raft/saved/saved-work.ts';
 import type { Check, FinishedCheck, Session } from '#web/features/build-raft/saved/session.ts';
-import { useExplanations } from '#web/features/build-raft/use-explanations.ts';
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
-import { useWorkbenchMessages } from '#web/features/build-raft/use-workbench-messages.ts';
 import '#web/features/build-raft/results/results.css';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface TestsPanelProps extends ResultActions {
   readonly session: Session;
@@ -27,7 +28,7 @@ const passedTests = (check: Check): readonly TestTally[] =>
   talliesOf(check).filter(({ passed, planned }) => passed >= planned);
 
 function Summary({ check }: { readonly check: Check }): string | undefined {
-  const { tests } = useWorkbenchMessages();
+  const { tests } = useMessages(englishWorkbench);
   if (check.type === 'canceled') return tests.canceled;
   if (check.type !== 'finished') return undefined;
   if (check.outcome.type !== 'checked') return tests.notRun;
@@ -41,7 +42,7 @@ interface ProgressProps {
 }
 
 function Progress({ check, onCancel }: ProgressProps): JSX.Element {
-  const { tests, cancel } = useWorkbenchMessages();
+  const { tests, cancel } = useMessages(englishWorkbench);
   const done = talliesOf(check).reduce((sum, { passed }) => sum + passed, 0);
   const planned = talliesOf(check).reduce((sum, tally) => sum + tally.planned, 0);
   const phase = check.progress?.phase ?? 'starting';
@@ -64,7 +65,7 @@ function Outcome({
   session,
   ...actions
 }: TestsPanelProps & { readonly check: FinishedCheck }): JSX.Element {
-  const { tests, steps } = useWorkbenchMessages();
+  const { tests, steps } = useMessages(englishWorkbench);
   const current = useStore(session.work.store, (work) => work.step);
   const translate = useProblemText();
   const { outcome, step, code } = check;
@@ -122,8 +123,8 @@ function Outcome({
 
 export function TestsPanel(props: TestsPanelProps): JSX.Element {
   const { session } = props;
-  const { tests } = useWorkbenchMessages();
-  const catalog = useExplanations();
+  const { tests } = useMessages(englishWorkbench);
+  const catalog = useMessages(englishExplanations);
   const check = useStore(session.store, (state) => state.check);
   const step = useStore(session.work.store, (work) => work.step);
   const code = useStore(session.work.store, session.codeOf);

@@ -1,13 +1,14 @@
 /** A one-page summary of Raft's state, messages and rules. */
 
 import { Suspense, type JSX } from 'react';
+import { englishSteps } from '#i18n/en/build-raft-steps.ts';
 import { MarkedList } from '#web/features/build-raft/steps/MarkedText.tsx';
 import { PAPER_URL } from '#web/features/build-raft/steps/step-resources.ts';
-import { useStepMessages } from '#web/features/build-raft/steps/use-step-messages.ts';
 import '#web/features/build-raft/steps/steps.css';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function Summary(): JSX.Element {
-  const { figure2, openPaper } = useStepMessages();
+  const { figure2, openPaper } = useMessages(englishSteps);
   return (
     <div className="raft-text">
       <p>{figure2.about}</p>

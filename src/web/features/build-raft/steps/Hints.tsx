@@ -2,16 +2,17 @@
 
 import type { JSX } from 'react';
 import { createStore, useStore } from 'zustand';
+import { englishSteps } from '#i18n/en/build-raft-steps.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import { MarkedText } from '#web/features/build-raft/steps/MarkedText.tsx';
 import { HINT_CODE } from '#web/features/build-raft/steps/step-resources.ts';
-import { useStepMessages } from '#web/features/build-raft/steps/use-step-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Outlives the brief, which a replay replaces, so that revealed hints stay open. */
 const shownHints = createStore<Record<Step, number>>(() => ({ 1: 0, 2: 0, 3: 0, 4: 0, 5: 0 }));
 
 export function Hints({ step }: { readonly step: Step }): JSX.Element {
-  const messages = useStepMessages();
+  const messages = useMessages(englishSteps);
   const { hints } = messages.briefs[step];
   const shown = useStore(shownHints, (counts) => counts[step]);
   const hasMore = shown < hints.length;

@@ -1,23 +1,24 @@
 /** A step's goal, tasks, tests, background reading and hints. */
 
 import { Suspense, type JSX } from 'react';
+import { englishSteps } from '#i18n/en/build-raft-steps.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import { Hints } from '#web/features/build-raft/steps/Hints.tsx';
 import { MarkedList, MarkedText } from '#web/features/build-raft/steps/MarkedText.tsx';
 import { stubsFor } from '#web/features/build-raft/steps/step-code.ts';
 import { PAPER_URL, STEP_LESSONS } from '#web/features/build-raft/steps/step-resources.ts';
-import { useStepMessages } from '#web/features/build-raft/steps/use-step-messages.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import '#web/features/build-raft/steps/steps.css';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface StepBriefProps {
   readonly step: Step;
 }
 
 function Reading({ step }: StepBriefProps): JSX.Element {
-  const messages = useStepMessages();
+  const messages = useMessages(englishSteps);
   const localize = useLocalizeLessonText();
   return (
     <section>
@@ -39,7 +40,7 @@ function Reading({ step }: StepBriefProps): JSX.Element {
 }
 
 function Brief({ step }: StepBriefProps): JSX.Element {
-  const messages = useStepMessages();
+  const messages = useMessages(englishSteps);
   const { goal, tasks, tests } = messages.briefs[step];
   return (
     <div className="raft-text">

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Frame, MessageView } from '#protocol/frame.ts';
-import { chinese } from '#i18n/zh-CN/page.ts';
+import { messages as chinese } from '#i18n/zh-CN/page.ts';
 import { english, type LocaleMessages } from '#i18n/en/page.ts';
 import { touchedBy } from '#web/features/cluster/drawing/cut-path.ts';
 import {

@@ -1,13 +1,13 @@
 /** A question's answers, chosen by click or number key, and then marked according to the run. */
 
 import type { JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 
 export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { answerLesson } = useActions();
   const { answers, chosen, phase } = lesson;
   if (answers.length === 0) return undefined;

@@ -1,6 +1,7 @@
 /** The buttons that move between a lesson's steps. */
 
 import { useEffect, useState, type JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { DOUBLE_PRESS_MILLIS } from '#web/shared/commands/double-press.ts';
 import {
@@ -13,7 +14,6 @@ import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { forwardOf, isWaiting, type Forward } from '#web/features/course/card/forward-state.ts';
 import type { BelowFold } from '#web/features/course/card/use-below-fold.ts';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
 
 interface Props {
@@ -26,7 +26,7 @@ interface Props {
  * phone, it first scrolls to the rest of the step.
  */
 function ForwardButton({ lesson, below }: Props): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { opening } = useMessages().lesson;
   const { nextStep, skipStep, revealAnswer } = useActions();
   const { hasAudience } = useLayout();
@@ -76,7 +76,7 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
 }
 
 export function CardFooter({ lesson, below }: Props): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { goToStep, navigate } = useActions();
   const { name, beat, phase } = lesson;
   const isRetry = useMedia(NARROW) && phase === 'mistake';

@@ -1,11 +1,12 @@
 import type { JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Shows the responses that clients received in this lesson step. */
 export function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   if (heard.length === 0) return undefined;
   return (
     <dl className="lesson-heard" aria-label={messages.heard}>

@@ -4,13 +4,13 @@
  */
 
 import type { JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 export function DrillLoss({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { names } = useMessages();
   const { goToStep } = useActions();
   const { lost, beat, phase } = lesson;
@@ -49,7 +49,7 @@ function Solution({
 }
 
 export function DrillSolutions({ ways }: Pick<LessonView, 'ways'>): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   if (ways === undefined) return undefined;
   const { own, known } = ways;
   return (

@@ -1,15 +1,15 @@
 import type { JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
 
 /** Shows where to go after a lesson's last step. */
 export function LessonEnd({ name }: { readonly name: string }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { continueInPlayground } = useActions();
   const next = useNextLesson(name, true);
   const list = listRouteOf(name);

@@ -1,9 +1,10 @@
 /** The step card: a lesson step's text, its question or task, and the result once it has played. */
 
 import { lazy, useRef, type JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
-import { useAppState, useLayout } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { Answers } from '#web/features/course/card/Answers.tsx';
 import { CardFooter } from '#web/features/course/card/CardFooter.tsx';
@@ -23,7 +24,6 @@ import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
 import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
 import { PathEnd } from '#web/features/course/page/PathEnd.tsx';
 import { Transcript } from '#web/features/course/panels/Transcript.tsx';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/card/lesson.css';
 
@@ -64,7 +64,7 @@ function PhoneTranscript({
 }
 
 function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { hasAudience } = useLayout();
   const { beat, beats, type, text, guided } = lesson;
   return (
@@ -101,7 +101,7 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
 }
 
 export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const isOpening = useAppState((state) => state.lessonOpening !== undefined);
   const isNarrow = useMedia(NARROW);
   const card = useRef<HTMLElement>(null);

@@ -1,11 +1,12 @@
 import type { JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import type { BelowFold } from '#web/features/course/card/use-below-fold.ts';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 
 /** Shows that the card can be scrolled. On a phone, the footer has the button for that. */
 export function MoreBelow({ below }: { readonly below: BelowFold }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const isNarrow = useMedia(NARROW);
   const { hasAnything, choices, scrollDown } = below;
   // Keyboards and screen readers reach the content without this button.

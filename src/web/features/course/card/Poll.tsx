@@ -4,10 +4,10 @@
  */
 
 import type { CSSProperties, JSX, KeyboardEvent } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const HANDS_MAX = 999;
 
@@ -23,7 +23,7 @@ function focusNextOnEnter(event: KeyboardEvent<HTMLInputElement>): void {
 }
 
 export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { countHands } = useActions();
   const hands = useAppState((state) => state.hands);
   const { answers, phase } = lesson;

@@ -4,16 +4,16 @@
  */
 
 import type { JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import { currentLessonName } from '#protocol/course/outline.ts';
 import type { LessonView, QuizQuestion } from '#protocol/lesson.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const answers = useAppState((state) => state.firstAnswers);
   const named = asked.flatMap(({ again }) => again.map(currentLessonName));
   const heads = useLessonSummaries([...new Set(named)]);

@@ -1,12 +1,12 @@
 /** Optional parts of a guided step. */
 
 import { useState, type JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
-import { useActions, useLayout } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Prose } from '#web/features/course/card/Prose.tsx';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 
 export function Snippet({
@@ -14,7 +14,7 @@ export function Snippet({
 }: {
   readonly snippet: NonNullable<GuidedView['snippet']>;
 }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { copy } = useActions();
   const { title } = snippet;
   const [, text] = useLocalizeLessonText()(snippet.text);
@@ -37,7 +37,7 @@ export function Snippet({
 }
 
 export function Notes({ notes }: Pick<GuidedView, 'notes'>): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   if (notes.length === 0) return undefined;
   return (
     <details className="lesson-details">
@@ -51,7 +51,7 @@ export function Notes({ notes }: Pick<GuidedView, 'notes'>): JSX.Element | undef
 
 /** Asks for an explanation in the learner's own words. A class answers aloud. */
 export function SampleAnswer({ text }: { readonly text: LessonText }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { hasAudience } = useLayout();
   return (
     <>

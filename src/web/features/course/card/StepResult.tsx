@@ -1,6 +1,7 @@
 /** The response to an answer or an action, and the explanation of the step's outcome. */
 
 import type { JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { formatTime } from '#i18n/measure.ts';
@@ -15,7 +16,6 @@ import { DrillSolutions } from '#web/features/course/card/DrillSolutions.tsx';
 import { LessonDecisionPoint } from '#web/features/course/card/LessonDecisionPoint.tsx';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { TaskFeedback } from '#web/features/course/card/Task.tsx';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 
 interface Props {
@@ -24,7 +24,7 @@ interface Props {
 
 /** Shows a short prompt for what to do next, unless the step's buttons make that clear. */
 export function Cue({ lesson }: Props): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const isTaken = useAppState((state) => state.takeover !== undefined);
   const { phase, type, click, guided } = lesson;
   const isFree = guided === undefined;
@@ -40,7 +40,7 @@ export function Cue({ lesson }: Props): JSX.Element | undefined {
 
 /** States whether the learner was right. */
 function Verdict({ lesson }: Props): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { hasAudience } = useLayout();
   const { type, chosen, right, click, answers } = lesson;
   if (type === 'do') return <p className="lesson-reached">{messages.reached}</p>;
@@ -73,7 +73,7 @@ function Verdict({ lesson }: Props): JSX.Element | undefined {
 
 /** Renders a source reference, as a link if it is an etcd issue URL. */
 function Source({ text }: { readonly text: LessonText }): JSX.Element {
-  const { issue } = usePlayerMessages();
+  const { issue } = useMessages(englishPlayer);
   const url = text[DEFAULT_LOCALE.tag] ?? '';
   const [, number] = /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(url) ?? [];
   if (number === undefined) return <Sentence text={text} />;
@@ -85,7 +85,7 @@ function Source({ text }: { readonly text: LessonText }): JSX.Element {
 }
 
 function Explanation({ lesson }: Props): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { possible } = useMessages().controls.commands;
   const { seek, drawText } = useActions();
   const { because, moment, source, idea, draw, decided } = lesson;
@@ -140,7 +140,7 @@ export function StepResult({ lesson }: Props): JSX.Element {
 
 /** Offers the explanations of the wrong answers that the learner did not choose. */
 export function OtherAnswers({ lesson }: Props): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const others = lesson.answers.flatMap(({ text, isTrue, idea }, i) =>
     isTrue === false && idea !== undefined && lesson.chosen !== `${i + 1}` ? [{ text, idea }] : [],
   );

@@ -1,12 +1,12 @@
 /** The controls of a task, and the feedback on an attempt. */
 
 import { useState, type JSX } from 'react';
+import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { distinctCommands } from '#web/features/course/action-command.ts';
 import { Prose } from '#web/features/course/card/Prose.tsx';
-import { usePlayerMessages } from '#web/features/course/player-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 
 interface Props {
@@ -14,7 +14,7 @@ interface Props {
 }
 
 export function TaskActions({ lesson }: Props): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { attemptTask } = useActions();
   const actions = lesson.guided?.actions ?? [];
   if (actions.length === 0) return undefined;
@@ -61,7 +61,7 @@ export function TaskActions({ lesson }: Props): JSX.Element | undefined {
 }
 
 export function TaskFeedback({ lesson }: Props): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { goToStep } = useActions();
   const feedback = lesson.guided?.feedback;
   if (lesson.phase === 'mistake') {
@@ -93,7 +93,7 @@ export function TaskFeedback({ lesson }: Props): JSX.Element | undefined {
 }
 
 function CommandField({ isReady }: { readonly isReady: boolean }): JSX.Element {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { attemptTask } = useActions();
   const [line, setLine] = useState('');
   const canRun = isReady && line.trim() !== '';
@@ -130,7 +130,7 @@ function CommandField({ isReady }: { readonly isReady: boolean }): JSX.Element {
 
 /** Offers a hint, the solution and, in a guided lesson, a field for a command. */
 export function TaskHelp({ lesson }: Props): JSX.Element | undefined {
-  const messages = usePlayerMessages();
+  const messages = useMessages(englishPlayer);
   const { showWay } = useActions();
   const isTaken = useAppState((state) => state.takeover !== undefined);
   const [hasHint, setHasHint] = useState(false);

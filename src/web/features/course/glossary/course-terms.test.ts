@@ -4,10 +4,11 @@ import { expect, it } from 'vitest';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { courseTerms, findTerm } from '#web/features/course/glossary/course-terms.ts';
-import { translation } from '#i18n/zh-CN/translation.ts';
+import { messages as chineseEtcdTerms } from '#i18n/zh-CN/etcd-terms.ts';
+import { messages as chineseRaftTerms } from '#i18n/zh-CN/raft-terms.ts';
 
-const english = courseTerms(undefined);
-const chinese = courseTerms(translation);
+const english = courseTerms({});
+const chinese = courseTerms({ ...chineseRaftTerms, ...chineseEtcdTerms });
 
 it('has terms for every lesson except the quizzes and the exercise, in course order', () => {
   expect([...new Set(english.map(({ lesson }) => lesson))]).toEqual(

@@ -4,8 +4,6 @@ import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import type { CourseTerm } from '#i18n/course-term.ts';
 import { englishEtcdTerms } from '#i18n/en/etcd-terms.ts';
 import { englishRaftTerms } from '#i18n/en/raft-terms.ts';
-import type { Translation } from '#i18n/registry/namespaces.ts';
-import { translate } from '#i18n/registry/translations.ts';
 
 export interface TaughtTerm extends CourseTerm {
   readonly id: string;
@@ -18,12 +16,8 @@ export interface TaughtTerm extends CourseTerm {
 type TermsByLesson = Readonly<Record<string, Readonly<Record<string, CourseTerm>>>>;
 
 /** Returns all terms in course order. A translated term also has its English forms. */
-export function courseTerms(translation: Translation | undefined): readonly TaughtTerm[] {
+export function courseTerms(translated: TermsByLesson): readonly TaughtTerm[] {
   const english: TermsByLesson = { ...englishRaftTerms, ...englishEtcdTerms };
-  const translated: TermsByLesson = {
-    ...translate('raftTerms', englishRaftTerms, translation),
-    ...translate('etcdTerms', englishEtcdTerms, translation),
-  };
   return Object.entries(english).flatMap(([lesson, terms]) =>
     Object.entries(terms).map(([id, original]) => {
       const { name, means, aliases } = translated[lesson]?.[id] ?? original;

@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
 import { english } from '#i18n/en/page.ts';
 import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
-import { translation } from '#i18n/zh-CN/translation.ts';
+import { messages as chineseEtcdTerms } from '#i18n/zh-CN/etcd-terms.ts';
+import { messages as chineseRaftTerms } from '#i18n/zh-CN/raft-terms.ts';
 import { glossarySpans } from '#web/features/course/glossary/glossary-spans.ts';
 import { courseTerms, findTerm } from '#web/features/course/glossary/course-terms.ts';
 
-const terms = courseTerms(undefined);
+const terms = courseTerms({});
 const find = (phrase: string) => findTerm(terms, phrase, 'leases');
 
 const termsIn = (text: string, ...earlier: string[]): readonly string[] =>
@@ -35,7 +36,7 @@ it('marks a longer term in place of the common term inside it', () => {
 });
 
 it('marks a longer term in Chinese, which has no spaces between words', () => {
-  const chinese = courseTerms(translation);
+  const chinese = courseTerms({ ...chineseRaftTerms, ...chineseEtcdTerms });
   const spans = glossarySpans('预写日志和监听缓存都不是日志。', [], {
     common: chineseGlossary,
     terms: chinese,

@@ -1,10 +1,10 @@
 /** A chapter's lessons, with the user's progress. Those on the chosen path are numbered. */
 
 import { useId, type JSX } from 'react';
+import { englishCourse } from '#i18n/en/course.ts';
 import type { CourseLesson, LessonGroup } from '#protocol/course/catalog.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
-import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
 import { savedStepOf } from '#web/features/course/page/next-lesson.ts';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -17,7 +17,7 @@ interface LessonRowProps {
 }
 
 function LessonRow({ lesson, number, isNext }: LessonRowProps): JSX.Element {
-  const messages = useCourseMessages();
+  const messages = useMessages(englishCourse);
   const { opening } = useMessages().lesson;
   const { name, title, beats, minutes } = lesson;
   const beat = useAppState(({ course }) => savedStepOf(lesson, course));
@@ -57,7 +57,7 @@ interface ChapterProps {
 }
 
 export function Chapter({ chapter, path, next }: ChapterProps): JSX.Element {
-  const messages = useCourseMessages();
+  const messages = useMessages(englishCourse);
   const [tag, title] = useLocalizeLessonText()(chapter.title);
   const heading = useId();
   const { summary, lessons } = chapter;

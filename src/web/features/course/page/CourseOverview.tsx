@@ -1,11 +1,11 @@
 /** The course's paths and chapters, and a button that continues the chosen path. */
 
 import { useState, type JSX } from 'react';
+import { englishCourse } from '#i18n/en/course.ts';
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Chapter } from '#web/features/course/page/Chapter.tsx';
 import { CHAPTERS, lessonsNamed, pathOf } from '#web/shared/course/course-catalog.ts';
-import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
 import { nextLessonOf, savedStepOf } from '#web/features/course/page/next-lesson.ts';
 import { PathEnd } from '#web/features/course/page/PathEnd.tsx';
 import { PathPicker } from '#web/features/course/page/PathPicker.tsx';
@@ -13,10 +13,10 @@ import { ProgressFile } from '#web/features/course/page/ProgressFile.tsx';
 import { useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function MoreLinks(): JSX.Element {
-  const messages = useCourseMessages();
+  const messages = useMessages(englishCourse);
   return (
     <nav className="course-links" aria-label={messages.more}>
       <OpenLessonLink name="be-a-member">{messages.practice}</OpenLessonLink>
@@ -29,7 +29,7 @@ function MoreLinks(): JSX.Element {
 }
 
 export function CourseOverview(): JSX.Element {
-  const messages = useCourseMessages();
+  const messages = useMessages(englishCourse);
   const localize = useLocalizeLessonText();
   const progress = useAppState((state) => state.course);
   // A phone lists only the chosen path's lessons at first.

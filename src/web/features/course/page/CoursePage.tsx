@@ -1,12 +1,12 @@
 /** The Course page, and its parts at `?page=course/glossary` and `?page=course/teachers`. */
 
 import type { JSX } from 'react';
-import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
+import { englishCourse } from '#i18n/en/course.ts';
 import { CourseOverview } from '#web/features/course/page/CourseOverview.tsx';
 import { GlossaryPage } from '#web/features/course/page/GlossaryPage.tsx';
 import { TeachersPage } from '#web/features/course/page/TeachersPage.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/page/course.css';
 
 const PARTS = new Map<string | undefined, JSX.Element>([
@@ -15,7 +15,7 @@ const PARTS = new Map<string | undefined, JSX.Element>([
 ]);
 
 export function CoursePage(): JSX.Element {
-  const messages = useCourseMessages();
+  const messages = useMessages(englishCourse);
   const path = useAppState((state) => state.route.path);
   const part = PARTS.get(path);
   if (part === undefined)

@@ -1,18 +1,18 @@
 /** The course's terms in alphabetical order, each with a link to the lesson that teaches it. */
 
 import { useState, type JSX } from 'react';
+import { englishCourse } from '#i18n/en/course.ts';
 import type { TaughtTerm } from '#web/features/course/glossary/course-terms.ts';
 import { useCourseTerms } from '#web/features/course/glossary/use-course-terms.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
-import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { localeOf } from '#i18n/registry/language.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function Definition({ term }: { readonly term: TaughtTerm }): JSX.Element {
-  const messages = useCourseMessages().glossary;
+  const messages = useMessages(englishCourse).glossary;
   return (
     <div>
       <dt>{term.label}</dt>
@@ -30,7 +30,7 @@ function Definition({ term }: { readonly term: TaughtTerm }): JSX.Element {
 }
 
 export function GlossaryPage(): JSX.Element {
-  const messages = useCourseMessages().glossary;
+  const messages = useMessages(englishCourse).glossary;
   const { tag } = localeOf(useAppState((state) => state.language));
   const [query, setQuery] = useState('');
   const wanted = query.trim().toLowerCase();

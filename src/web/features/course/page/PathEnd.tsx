@@ -1,15 +1,15 @@
 /** Suggests what to do at the end of the chosen path. */
 
 import type { JSX } from 'react';
+import { englishCourse } from '#i18n/en/course.ts';
 import type { LessonGroup } from '#protocol/course/catalog.ts';
 import type { PathId } from '#protocol/course/outline.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { lessonsNamed, minutesOf, pathOf, PATHS } from '#web/shared/course/course-catalog.ts';
-import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
 import { savedStepOf } from '#web/features/course/page/next-lesson.ts';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/page/path-end.css';
 
 interface SuggestionProps {
@@ -20,7 +20,7 @@ interface SuggestionProps {
 
 /** Links to the first unfinished lesson of a group, if it has one. */
 function Suggestion({ group, path }: SuggestionProps): JSX.Element | undefined {
-  const messages = useCourseMessages();
+  const messages = useMessages(englishCourse);
   const progress = useAppState((state) => state.course);
   const left = group.lessons.filter((name) => progress.lessons[name]?.done !== true);
   const [first] = lessonsNamed(left);
@@ -37,7 +37,7 @@ function Suggestion({ group, path }: SuggestionProps): JSX.Element | undefined {
 
 /** Renders nothing unless the lesson `name` ends the chosen path or its extra lessons. */
 export function PathEnd({ name }: { readonly name: string }): JSX.Element | undefined {
-  const messages = useCourseMessages();
+  const messages = useMessages(englishCourse);
   const localize = useLocalizeLessonText();
   const { title, lessons, end } = pathOf(useAppState(({ course }) => course.path));
   const { summary, extra, page } = end;

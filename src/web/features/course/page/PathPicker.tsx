@@ -1,12 +1,12 @@
 import { useId, type JSX } from 'react';
+import { englishCourse } from '#i18n/en/course.ts';
 import { minutesOf, PATHS } from '#web/shared/course/course-catalog.ts';
-import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Lets the user choose the path that Continue and Next follow. */
 export function PathPicker(): JSX.Element {
-  const messages = useCourseMessages();
+  const messages = useMessages(englishCourse);
   const { choosePath } = useActions();
   const chosen = useAppState(({ course }) => course.path);
   const group = useId();

@@ -1,13 +1,13 @@
 import { useRef, type JSX } from 'react';
-import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
+import { englishCourse } from '#i18n/en/course.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 
 /** Exports and imports course progress. */
 export function ProgressFile(): JSX.Element {
-  const messages = useCourseMessages();
+  const messages = useMessages(englishCourse);
   const progress = useAppState((state) => state.course);
   const input = useRef<HTMLInputElement>(null);
   return (

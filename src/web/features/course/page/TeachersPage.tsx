@@ -1,14 +1,14 @@
 /** Material for teaching the course: presenting, printable plans and writing lessons. */
 
 import type { JSX } from 'react';
+import { englishCourse } from '#i18n/en/course.ts';
 import type { LessonGroup } from '#protocol/course/catalog.ts';
 import { CHAPTERS, PATHS } from '#web/shared/course/course-catalog.ts';
-import { useCourseMessages } from '#web/features/course/page/course-messages.ts';
 import { ProgressFile } from '#web/features/course/page/ProgressFile.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface PlanButtonsProps {
   readonly label: string;
@@ -29,7 +29,7 @@ function PlanButtons({ label, groups }: PlanButtonsProps): JSX.Element {
 }
 
 export function TeachersPage(): JSX.Element {
-  const { title, about, present, plans, write, progress } = useCourseMessages().teachers;
+  const { title, about, present, plans, write, progress } = useMessages(englishCourse).teachers;
   return (
     <>
       <PageHeading title={title} summary={about} />

@@ -1,14 +1,14 @@
 /** The `disks` panel of a guided lesson: Raft's persistent state in memory and on disk. */
 
 import type { JSX } from 'react';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { PersistentState } from '#protocol/data/persistent-state.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
 import { useMembers } from '#web/features/course/panels/members.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { usePanelData } from '#web/features/course/panels/use-panel-data.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const FIELDS = ['term', 'vote', 'lastIndex'] as const;
 const PLACES = ['memory', 'disk'] as const;
@@ -21,7 +21,7 @@ interface StateCellProps {
 }
 
 function StateCell({ state, saved, emptyText }: StateCellProps): JSX.Element {
-  const messages = usePanelMessages().disks;
+  const messages = useMessages(englishLessonPanels).disks;
   if (state === undefined) return <td data-empty>{emptyText}</td>;
   return (
     <td>
@@ -36,7 +36,7 @@ function StateCell({ state, saved, emptyText }: StateCellProps): JSX.Element {
 }
 
 export function DisksPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
-  const { disks: messages, member: memberHeading } = usePanelMessages();
+  const { disks: messages, member: memberHeading } = useMessages(englishLessonPanels);
   const { persistentStates } = useActions();
   const members = useMembers();
   const states = usePanelData('disks', persistentStates);

@@ -1,10 +1,10 @@
 import type { JSX, ReactNode } from 'react';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { isDown, isRowOf } from '#web/features/course/panels/members.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface MemberRowProps {
   readonly member: MemberView;
@@ -14,7 +14,7 @@ interface MemberRowProps {
 
 /** A table row that starts with a member's name. */
 export function MemberRow({ member, highlights, children }: MemberRowProps): JSX.Element {
-  const messages = usePanelMessages();
+  const messages = useMessages(englishLessonPanels);
   // During a takeover a phone hides the cluster, so the row stands in for the member.
   const isTakeover = useAppState((state) => state.takeover !== undefined);
   const isShown = (highlight: LessonHighlight): boolean =>

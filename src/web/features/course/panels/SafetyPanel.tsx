@@ -1,17 +1,17 @@
 /** The `safety` panel of a guided lesson: the properties in figure 3 of the Raft paper. */
 
 import type { JSX } from 'react';
+import { englishInspect } from '#i18n/en/inspect.ts';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { FIGURE_3, otherViolations } from '#web/features/course/panels/safety-properties.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
-import { useInspectMessages } from '#web/shared/text/inspect-messages.ts';
 
 export function SafetyPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
-  const messages = usePanelMessages().safety;
-  const { property: describe, states } = useInspectMessages().safety;
+  const messages = useMessages(englishLessonPanels).safety;
+  const { property: describe, states } = useMessages(englishInspect).safety;
   const violated =
     useAppState(({ frame }) => frame?.safety)?.filter(({ state }) => state === 'violated') ?? [];
   const hasRoom = !useMedia(NARROW) && !guided.picture.hasCluster;

@@ -1,16 +1,16 @@
 /** A member's cells in the `sizes` panel: its bar, its alarms and its sizes as text. */
 
+import type { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { JSX } from 'react';
 import { humanBytes } from '#base/text/human-bytes.ts';
 import type { ClusterRow } from '#protocol/data/data.ts';
-import type { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import type { sizeScale } from '#web/features/course/panels/size-scale.ts';
 
 interface SizeCellsProps {
   readonly status: Pick<NonNullable<ClusterRow['status']>, 'dbSize' | 'dbSizeInUse' | 'busyUntil'>;
   readonly alarms: readonly string[];
   readonly scale: ReturnType<typeof sizeScale>;
-  readonly messages: ReturnType<typeof usePanelMessages>['sizes'];
+  readonly messages: (typeof englishLessonPanels)['sizes'];
 }
 
 export function SizeCells({ status, alarms, scale, messages }: SizeCellsProps): JSX.Element {

@@ -2,15 +2,15 @@
 
 import { useState, type JSX } from 'react';
 import { humanBytes } from '#base/text/human-bytes.ts';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
 import { isDown, useMembers, useSourceMember } from '#web/features/course/panels/members.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { sizeScale } from '#web/features/course/panels/size-scale.ts';
 import { SizeCells } from '#web/features/course/panels/SizeCells.tsx';
 import { usePanelData } from '#web/features/course/panels/use-panel-data.ts';
-import { useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 
 /** Returns the largest size seen in this cluster, so that a bar shrinks when its file does. */
 function usePeak(size: number): number {
@@ -22,7 +22,7 @@ function usePeak(size: number): number {
 }
 
 export function SizesPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
-  const { sizes: messages, down } = usePanelMessages();
+  const { sizes: messages, down } = useMessages(englishLessonPanels);
   const { source } = usePage().playground;
   const members = useMembers();
   const asked = useSourceMember();

@@ -1,13 +1,13 @@
 /** The commands of a guided lesson and their output, as in a terminal. */
 
 import { useLayoutEffect, useRef, useState, type JSX } from 'react';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import {
   shownClientName,
   type GuidedView,
   type TranscriptEntry,
 } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import {
   featuredEntries,
   lastChange,
@@ -16,12 +16,12 @@ import {
   txnParts,
 } from '#web/features/course/panels/transcript-view.ts';
 import { isGenericClient } from '#i18n/user.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/panels/panels.css';
 import '#web/features/course/panels/transcript.css';
 
 function Input({ entry }: { readonly entry: TranscriptEntry }): JSX.Element | undefined {
-  const messages = usePanelMessages().transcript;
+  const messages = useMessages(englishLessonPanels).transcript;
   const parts = txnParts(entry);
   if (parts === undefined)
     return entry.input === '' ? undefined : (
@@ -46,7 +46,7 @@ interface CommandProps {
 }
 
 function Command({ entry, isLatest }: CommandProps): JSX.Element {
-  const messages = usePanelMessages().transcript;
+  const messages = useMessages(englishLessonPanels).transcript;
   const isActive = useAppState(({ frame }) =>
     frame?.clients.some(
       ({ name, activity }) => activity !== undefined && shownClientName(name) === entry.client,
@@ -80,7 +80,7 @@ function Command({ entry, isLatest }: CommandProps): JSX.Element {
 }
 
 export function Transcript({ guided }: { readonly guided: GuidedView }): JSX.Element | undefined {
-  const messages = usePanelMessages().transcript;
+  const messages = useMessages(englishLessonPanels).transcript;
   const changedAt = useAppState(({ frame }) => lastChange(guided.transcript, frame?.now ?? 0));
   const step = useAppState(({ lesson }) => `${lesson?.name} ${lesson?.beat}`);
   const isPlaying = useAppState(({ lesson }) => lesson?.phase === 'playing');

@@ -1,11 +1,12 @@
 /** Selects the member whose store is read and that receives commands. */
 
 import type { JSX } from 'react';
-import { useDataMember, useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { englishData } from '#i18n/en/data.ts';
+import { useDataMember } from '#web/features/data/parts/use-data.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function MemberSelect(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { lives, roles } = useMessages();
   const { askMember } = useActions();
   const chosen = useDataMember();

@@ -1,7 +1,8 @@
 /** Previous and Next buttons for a list that can only be read forward from a cursor. */
 
 import { useState, type JSX, type ReactNode } from 'react';
-import { useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { englishData } from '#i18n/en/data.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export interface Cursors<T> {
   /** Where the current page starts; undefined on the first page. */
@@ -40,7 +41,7 @@ export function Pager<T>({
   next,
   children,
 }: PagerProps<T>): JSX.Element | null {
-  const { pages } = useDataMessages();
+  const { pages } = useMessages(englishData);
   if (trail.length === 0 && next === undefined) return null;
   const button = (text: string, to: readonly T[] | undefined): JSX.Element => (
     // Not `disabled`, which would drop the keyboard focus while a page loads.

@@ -4,6 +4,7 @@
  */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { putLine } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
@@ -11,11 +12,11 @@ import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,
   useDataMember,
-  useDataMessages,
   useFlags,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface PutFormProps {
   readonly view: DataView;
@@ -34,7 +35,7 @@ export function PutForm({
   lease: firstLease = known?.lease ?? '',
   onDone,
 }: PutFormProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { shell } = useFlags();
   const member = useDataMember();
   const { etcdctl, run } = useViewCommands(view);

@@ -1,10 +1,10 @@
 /** Shows the last command that a view ran, with its status and output. */
 
 import type { JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import type { RunState } from '#web/store/data-state.ts';
-import { useDataMessages } from '#web/features/data/parts/use-data.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 /** Maximum characters of output shown. */
@@ -17,7 +17,7 @@ export function RunLine({
   readonly run: RunState | undefined;
   readonly quiet?: boolean;
 }): JSX.Element | null {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { stopRun } = useActions();
   if (run === undefined) return null;
   const { busy, code = 0 } = run.output;

@@ -5,10 +5,11 @@
 
 import { diffWordsWithSpace } from 'diff';
 import { useMemo, type JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import { readEnvelope } from '#web/features/data/kubernetes/envelope.ts';
 import { useJsonText } from '#web/features/data/kubernetes/use-json-text.ts';
-import { useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Longer values are shown without a diff. */
 const DIFF_MAX = 20_000;
@@ -21,7 +22,7 @@ export function ValueDiff({
   readonly before: Uint8Array | undefined;
   readonly after: Uint8Array | undefined;
 }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const [oldJson, newJson] = [useJsonText(before), useJsonText(after)];
   const parts = useMemo(() => {
     const isJson = oldJson !== undefined && newJson !== undefined;

@@ -9,22 +9,12 @@ import type { ResponseFor, DataFlags, DataQuery } from '#protocol/data/data.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
-import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { lastShownRun, type RunState } from '#web/store/data-state.ts';
-import {
-  useActions,
-  usePage,
-  useAppState,
-  useNamespace,
-} from '#web/shared/hooks/playground-context.ts';
+import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum interval between queries. */
 const REFETCH_MS = 200;
-
-export function useDataMessages(): DataMessages {
-  return useNamespace('data', englishData);
-}
 
 /** Serializes a query as an ID. Queries with the same ID have the same result. */
 const queryId = (query: DataQuery | undefined): string =>

@@ -2,6 +2,7 @@
 
 import { useMemo, useState, type JSX } from 'react';
 import { equalBytes, toHex } from '#base/bytes.ts';
+import { englishData } from '#i18n/en/data.ts';
 import { shellWord, showBytes } from '#protocol/data/byte-text.ts';
 import { lastShownRun } from '#web/store/data-state.ts';
 import type { KeyRange, StoredKey } from '#protocol/data/data.ts';
@@ -16,10 +17,10 @@ import { PutForm } from '#web/features/data/parts/PutForm.tsx';
 import { parseQuorumRead } from '#web/features/data/parts/quorum-read.ts';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useDataMessages, useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { useFlags, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { useKeySearch } from '#web/features/data/parts/use-key-search.ts';
 import { useCurrentKey } from '#web/features/data/parts/use-keys.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const NONE: readonly StoredKey[] = [];
 type Reading = 'serializable' | 'linearizable';
@@ -78,7 +79,7 @@ function LayoutSwitch({
   readonly isTree: boolean;
   readonly onChange: (isTree: boolean) => void;
 }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   return (
     <div
       className="segment"
@@ -104,7 +105,7 @@ function LayoutSwitch({
 }
 
 export function KeysView(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes, internals } = useFlags();
   const { etcdctl, run, last } = useViewCommands('keys');
   const [reading, setReading] = useState<Reading>('serializable');

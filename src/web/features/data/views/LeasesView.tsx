@@ -4,6 +4,7 @@
  */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import type { LeaseRow } from '#protocol/data/data.ts';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
@@ -15,12 +16,11 @@ import { TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,
   useDataMember,
-  useDataMessages,
   useFlags,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const MICROS = 1_000_000;
@@ -31,7 +31,7 @@ function Countdown({
 }: {
   readonly lease: LeaseRow & { readonly expiresAt: number };
 }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const now = useNow(true);
   const left = Math.max(0, lease.expiresAt - now);
   const text =
@@ -57,7 +57,7 @@ function Lease({
   readonly lease: LeaseRow;
   readonly onPut: () => void;
 }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
   const { etcdctl, run } = useViewCommands('leases');
@@ -121,7 +121,7 @@ function Lease({
 }
 
 export function LeasesView(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes } = useFlags();
   const member = useDataMember();
   const { etcdctl, run, last } = useViewCommands('leases');

@@ -1,6 +1,7 @@
 /** The load generator's settings and client-side statistics. */
 
 import type { JSX, SubmitEvent } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { LoadCharts, LoadTotals } from '#web/features/data/LoadFigures.tsx';
 import {
@@ -10,13 +11,14 @@ import {
   type LoadFormValues,
 } from '#web/features/data/LoadSettings.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
-import { useData, useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { useData, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const useSettings = createPageStateHook<LoadFormValues>(LOAD_PRESETS.mixed);
 
 export function LoadView(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { run, last } = useViewCommands('load');
   const [settings, setSettings] = useSettings();
   const set = (changed: Partial<LoadFormValues>): void => setSettings({ ...settings, ...changed });

@@ -4,6 +4,7 @@
  */
 
 import { useState, type JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import type { ClusterQueryResult, ClusterRow } from '#protocol/data/data.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { AddMember } from '#web/features/data/AddMember.tsx';
@@ -13,11 +14,10 @@ import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import {
   useData,
   useDataMember,
-  useDataMessages,
   useViewCommands,
   useFlags,
 } from '#web/features/data/parts/use-data.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const FIRST_PEER_PORT = 2380;
 const PORTS_APART = 100;
@@ -41,7 +41,7 @@ function Badge({
   readonly row: ClusterRow;
   readonly leader: string;
 }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { internals } = useFlags();
   const { members } = messages;
   const silent = internals ? members.down : members.silent;
@@ -72,7 +72,7 @@ interface RowProps {
 }
 
 function MemberRow({ row, cluster }: RowProps): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes, internals } = useFlags();
   const { etcdctl, run } = useViewCommands('members');
   const leaderUrl = useAppState(
@@ -160,7 +160,7 @@ export function AddMemberWizard({
 }: {
   readonly cluster: ClusterQueryResult;
 }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { etcdctl, run } = useViewCommands('members');
   const { faults, internals } = useFlags();
   const unstarted = cluster.rows.find((row) => row.isMember && row.name === '');
@@ -250,7 +250,7 @@ export function AddMemberWizard({
 }
 
 export function MembersView(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes, faults } = useFlags();
   const member = useDataMember();
   const { last } = useViewCommands('members');

@@ -1,6 +1,7 @@
 /** Shows the store at any revision, that revision's changes, and the compacted range. */
 
 import { useRef, useState, type JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { byteId, showBytes } from '#protocol/data/byte-text.ts';
 import type { StoredChange } from '#protocol/data/data.ts';
 import { revisionTrack, type RevisionMark } from '#web/features/data/drawing/revision-track.ts';
@@ -13,14 +14,13 @@ import { TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,
   useDataMember,
-  useDataMessages,
   useFlags,
   useViewCommands,
   useLive,
 } from '#web/features/data/parts/use-data.ts';
 import { useKeyPages } from '#web/features/data/parts/use-keys.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
-import { usePage } from '#web/shared/hooks/playground-context.ts';
+import { useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
@@ -81,7 +81,7 @@ function useMarks(member: string | undefined): Marks | undefined {
 }
 
 function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   return (
     <>
       <ul className="changes">
@@ -103,7 +103,7 @@ function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }):
 }
 
 export function RevisionsView(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const member = useDataMember();
   const { writes, internals } = useFlags();
   const { etcdctl, run, last } = useViewCommands('revisions');

@@ -4,7 +4,9 @@
  */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import type { ClusterRow } from '#protocol/data/data.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
@@ -13,7 +15,6 @@ import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,
   useDataMember,
-  useDataMessages,
   useFlags,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
@@ -21,7 +22,7 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 function Busy({ until }: { readonly until: number }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const now = useNow(true);
   return (
     <p className="data-error" role="status">
@@ -31,7 +32,7 @@ function Busy({ until }: { readonly until: number }): JSX.Element {
 }
 
 function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes, internals } = useFlags();
   const { run } = useViewCommands('storage');
   const { status } = row;
@@ -93,7 +94,7 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
 }
 
 export function StorageView(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
   const member = useDataMember();
   const { etcdctl, run, last } = useViewCommands('storage');

@@ -1,18 +1,15 @@
 /** Builds a transaction, previews its etcdctl input, runs it, and highlights the branch taken. */
 
 import type { JSX } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { gatewayLine, needsGateway, parseGatewayTxn } from '#protocol/data/txn-json.ts';
 import { parseTxnResult, txnInput, txnLine, type Txn } from '#protocol/data/txn-text.ts';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { TxnLists } from '#web/features/data/TxnLists.tsx';
-import {
-  useDataMember,
-  useDataMessages,
-  useViewCommands,
-} from '#web/features/data/parts/use-data.ts';
+import { useDataMember, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { createPageStateHook } from '#web/features/data/parts/page-state.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
   create: {
@@ -35,7 +32,7 @@ const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
 const useTxn = createPageStateHook(PRESETS.create);
 
 export function TxnView(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { clearRuns } = useActions();
   const { etcdctl, run, last } = useViewCommands('txn');
   const [txn, setTxnState] = useTxn();

@@ -1,6 +1,7 @@
 /** Manages users, roles and permissions, and toggles authentication. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import type { AuthQueryResult, AuthQuery, RoleView } from '#protocol/data/data.ts';
 import { utf8 } from '#base/bytes.ts';
@@ -12,11 +13,10 @@ import { CheckField, ChoiceField, TextField } from '#web/shared/components/TextF
 import {
   useData,
   useDataMember,
-  useDataMessages,
   useFlags,
   useViewCommands,
 } from '#web/features/data/parts/use-data.ts';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const word = (text: string): string => shellWord(utf8(text));
 /** Quotes positional arguments, with `--` before them if one would be read as a flag. */
@@ -36,7 +36,7 @@ function useAuthLines(as: string): { readonly run: (...words: readonly string[])
 }
 
 function Role({ role, as }: { readonly role: RoleView; readonly as: string }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes } = useFlags();
   const { run } = useAuthLines(as);
   const [key, setKey] = useState('');
@@ -109,7 +109,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
 }
 
 function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: string }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes } = useFlags();
   const { run } = useAuthLines(as);
   const [name, setName] = useState('');
@@ -245,7 +245,7 @@ function useQuery(): {
 }
 
 export function UsersView(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { writes, shell } = useFlags();
   const query = useQuery();
   const [as, setAs] = useState('');

@@ -1,6 +1,7 @@
 /** Shows the v2 key tree, if the cluster has the v2 API enabled. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { utf8 } from '#base/bytes.ts';
 import { encodeUriBytes } from '#base/text/byte-escapes.ts';
@@ -10,17 +11,17 @@ import { TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,
   useDataMember,
-  useDataMessages,
   useViewCommands,
   useFlags,
 } from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const word = (text: string): string => shellWord(utf8(text));
 const INDENT_PX = 16;
 
 export function V2View(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const member = useDataMember();
   const { run, last } = useViewCommands('v2');
   const [path, setPath] = useState('/message');

@@ -4,6 +4,7 @@
  */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
+import { englishData } from '#i18n/en/data.ts';
 import { byteId, showBytes } from '#protocol/data/byte-text.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { WatcherView } from '#protocol/data/data.ts';
@@ -12,7 +13,7 @@ import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMessages, useViewCommands } from '#web/features/data/parts/use-data.ts';
+import { useData, useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -23,7 +24,7 @@ const ENDED_MAX = 5;
 const MARKS = { synced: '●', unsynced: '◐', victim: '■' } as const;
 
 function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { member, key, rangeEnd, nextRevision, since } = watcher;
   const answer = useData({
     type: 'changes',
@@ -52,7 +53,7 @@ function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Elem
 }
 
 function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { you } = useMessages();
   const { interrupt } = useActions();
   const client = watcher.client === 'you' ? you : watcher.client;
@@ -105,7 +106,7 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
 }
 
 function Ended(): JSX.Element | null {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const feed = useAppState((state) => state.feed);
   const ended = feed.filter(({ fact }) => fact.type === 'watch-cancelled').slice(-ENDED_MAX);
   if (ended.length === 0) return null;
@@ -124,7 +125,7 @@ function Ended(): JSX.Element | null {
 }
 
 function WatchForm(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const { openInTerminal } = useActions();
   const { etcdctl } = useViewCommands('watchers');
   const [key, setKey] = useState('');
@@ -169,7 +170,7 @@ function WatchForm(): JSX.Element {
 }
 
 export function WatchersView(): JSX.Element {
-  const messages = useDataMessages();
+  const messages = useMessages(englishData);
   const answer = useData({ type: 'watchers' }, 'time');
   return (
     <div className="data-view scroll">

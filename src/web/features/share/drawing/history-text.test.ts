@@ -1,7 +1,7 @@
 /** Tests for the Mermaid and ShiViz exports. */
 import { describe, expect, it } from 'vitest';
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
-import { chinese } from '#i18n/zh-CN/page.ts';
+import { messages as chinese } from '#i18n/zh-CN/page.ts';
 import { english } from '#i18n/en/page.ts';
 import { selectionFilter } from '#web/features/space-time/drawing/flights-of-selection.ts';
 import { MERMAID_MESSAGES_MAX, formatMermaid } from '#web/features/share/drawing/mermaid-text.ts';

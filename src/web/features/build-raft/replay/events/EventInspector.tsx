@@ -2,6 +2,7 @@
 
 import { memo, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Effect, HandlerProblem, JsonObject } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
 import type { Flight } from '#web/features/build-raft/replay/drawing/flights.ts';
@@ -21,8 +22,8 @@ import {
   LongList,
   LongText,
 } from '#web/features/build-raft/replay/events/LongValues.tsx';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface Links {
   readonly onPosition: (position: number) => void;
@@ -48,7 +49,7 @@ function LineButton({
   line,
   onLine,
 }: Pick<Links, 'onLine'> & { readonly line: number | undefined }): JSX.Element | undefined {
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   if (line === undefined) return undefined;
   return (
     <button type="button" className="link-button" onClick={() => onLine(line)}>
@@ -61,7 +62,7 @@ function Delivery({
   flight,
   onPosition,
 }: Pick<Links, 'onPosition'> & { readonly flight: Flight }): JSX.Element {
-  const { delivery } = useViewerMessages();
+  const { delivery } = useMessages(englishRunViewer);
   const { received, arrivesAt, content } = flight;
   if (received !== undefined)
     return (
@@ -74,7 +75,7 @@ function Delivery({
 }
 
 function Change({ path, before, after }: StateRow): JSX.Element {
-  const { added, removed } = useViewerMessages().inspector;
+  const { added, removed } = useMessages(englishRunViewer).inspector;
   const old = before !== undefined && (
     <del>
       <LongText text={before} />
@@ -104,7 +105,7 @@ function Change({ path, before, after }: StateRow): JSX.Element {
 }
 
 function StateChanges({ event }: { readonly event: HandlerRan }): JSX.Element {
-  const { inspector } = useViewerMessages();
+  const { inspector } = useMessages(englishRunViewer);
   const rows = stateRows(event.before, event.after);
   const changed = rows.filter(({ before, after }) => before !== after);
   const unchanged = rows
@@ -146,7 +147,7 @@ function EffectList({
   onPosition,
   onLine,
 }: EffectListProps): JSX.Element | undefined {
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   if (effects.length === 0) return undefined;
   return (
     <>
@@ -185,7 +186,7 @@ export const EventInspector = memo(function EventInspector(
   props: EventInspectorProps,
 ): JSX.Element {
   const { index, position, problem, onPosition, onLine } = props;
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   const { inspector } = text;
   const translate = useProblemText();
   const event = elementAt(index.events, position);

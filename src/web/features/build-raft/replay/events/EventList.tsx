@@ -2,6 +2,7 @@
 
 import { memo, useId, useLayoutEffect, useState, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import { toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import {
   driftAt,
@@ -13,7 +14,6 @@ import {
   describeEvent,
 } from '#web/features/build-raft/replay/events/describe-event.ts';
 import type { Playback } from '#web/features/build-raft/replay/use-playback.ts';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
@@ -38,7 +38,7 @@ const Summary = memo(function Summary({
   readonly isCited: boolean;
 }): JSX.Element {
   const messages = useMessages();
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   const event = elementAt(index.events, position);
   const lost = lostFlights(index, position);
   const drift = driftAt(index, position);
@@ -69,7 +69,7 @@ const Summary = memo(function Summary({
 });
 
 export function EventList({ index, playback, cited }: EventListProps): JSX.Element {
-  const text = useViewerMessages();
+  const text = useMessages(englishRunViewer);
   const id = useId();
   const [ref, { height }] = useSize<HTMLDivElement>();
   const [scrolled, setScrolled] = useState(0);

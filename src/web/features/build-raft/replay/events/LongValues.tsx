@@ -1,8 +1,9 @@
 /** Shows the beginning of a long text or list, and more on request. */
 
 import { Fragment, useState, type JSX, type ReactNode } from 'react';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import { clip, type Field } from '#web/features/build-raft/replay/drawing/value-text.ts';
-import { useViewerMessages } from '#web/features/build-raft/replay/viewer-messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** The characters and items shown at first, and the factor by which each request adds to them. */
 const [CHARACTERS, ITEMS, GROWTH] = [160, 30, 5];
@@ -11,7 +12,7 @@ const PATH_MAX = 60;
 function ShowMore({ onClick }: { readonly onClick: () => void }): JSX.Element {
   return (
     <button type="button" className="link-button" onClick={onClick}>
-      {useViewerMessages().showMore}
+      {useMessages(englishRunViewer).showMore}
     </button>
   );
 }

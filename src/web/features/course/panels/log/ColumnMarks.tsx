@@ -1,8 +1,8 @@
 import type { JSX } from 'react';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface ColumnMarksProps {
   readonly index: number;
@@ -13,7 +13,7 @@ interface ColumnMarksProps {
 
 /** The parts that cover a whole column of the log: its outline, answer button and verdict. */
 export function ColumnMarks({ index, line, highlights }: ColumnMarksProps): JSX.Element {
-  const messages = usePanelMessages().log;
+  const messages = useMessages(englishLessonPanels).log;
   const { answerLesson } = useActions();
   const question = useAppState(({ lesson }) => (lesson?.click === 'entry' ? lesson : undefined));
   const isCorrect = question?.right === `${index}`;

@@ -1,6 +1,7 @@
 /** The `log` panel of a guided lesson: one row of entries per member. */
 
 import type { JSX } from 'react';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { ColumnMarks } from '#web/features/course/panels/log/ColumnMarks.tsx';
@@ -10,11 +11,10 @@ import { LogRowPart } from '#web/features/course/panels/log/LogRowPart.tsx';
 import { useOverwritten } from '#web/features/course/panels/log/use-overwritten.ts';
 import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
 import { isRowOf, useMembers } from '#web/features/course/panels/members.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/course/panels/log/log-panel.css';
 
@@ -29,7 +29,7 @@ interface LogTableProps {
 }
 
 function LogTable({ guided, members, layout }: LogTableProps): JSX.Element {
-  const messages = usePanelMessages().log;
+  const messages = useMessages(englishLessonPanels).log;
   const overwritten = useOverwritten(members);
   const { highlights } = guided;
   const { columns, facts } = layout;
@@ -81,7 +81,7 @@ function LogTable({ guided, members, layout }: LogTableProps): JSX.Element {
 }
 
 function Callouts({ guided, members }: Pick<LogTableProps, 'guided' | 'members'>): JSX.Element {
-  const messages = usePanelMessages().log;
+  const messages = useMessages(englishLessonPanels).log;
   const isAsking = useAppState(
     ({ lesson }) => lesson?.click === 'entry' && lesson.phase === 'asking',
   );
@@ -108,7 +108,7 @@ function Callouts({ guided, members }: Pick<LogTableProps, 'guided' | 'members'>
 }
 
 export function LogPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
-  const messages = usePanelMessages().log;
+  const messages = useMessages(englishLessonPanels).log;
   const members = useMembers();
   const question = useAppState(({ lesson }) => (lesson?.click === 'entry' ? lesson : undefined));
   const [body, bodySize] = useSize<HTMLDivElement>();

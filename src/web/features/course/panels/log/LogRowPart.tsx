@@ -1,11 +1,12 @@
 import type { JSX } from 'react';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import type { LogLayout } from '#web/features/course/panels/log/log-layout.ts';
 import type { RowPart } from '#web/features/course/panels/log/log-rows.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface EntryProps {
   readonly cell: LogCell;
@@ -14,7 +15,7 @@ interface EntryProps {
 }
 
 function Entry({ cell, text, hasTerms }: EntryProps): JSX.Element {
-  const messages = usePanelMessages().log;
+  const messages = useMessages(englishLessonPanels).log;
   const state = cell.applied ? 'applied' : cell.committed ? 'committed' : 'uncommitted';
   return (
     <span
@@ -35,7 +36,7 @@ function Block({
   member,
   layout,
 }: Pick<PartProps, 'part' | 'member' | 'layout'>): JSX.Element {
-  const messages = usePanelMessages().log;
+  const messages = useMessages(englishLessonPanels).log;
   const end = messages.upTo(member.lastIndex);
   // A narrow block has no room for the index, which its column heading shows.
   const compacted =

@@ -2,11 +2,11 @@
 
 import type { JSX } from 'react';
 import { utf8 } from '#base/bytes.ts';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import { prefixRange } from '#protocol/data/key-range.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { useSourceMember } from '#web/features/course/panels/members.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import {
   historyRows,
   showsHighlight,
@@ -19,12 +19,12 @@ import {
   ValueCell,
 } from '#web/features/course/panels/store/StoreCard.tsx';
 import { usePanelData } from '#web/features/course/panels/use-panel-data.ts';
-import { usePage } from '#web/shared/hooks/playground-context.ts';
+import { useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 
 const CHANGES_MAX = 1000;
 
 function Cells({ row }: { readonly row: HistoryRow }): JSX.Element {
-  const messages = usePanelMessages().history;
+  const messages = useMessages(englishLessonPanels).history;
   switch (row.type) {
     case 'compaction':
       return (
@@ -75,7 +75,7 @@ function Cells({ row }: { readonly row: HistoryRow }): JSX.Element {
 }
 
 export function HistoryPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
-  const { history: messages, store } = usePanelMessages();
+  const { history: messages, store } = useMessages(englishLessonPanels);
   const { source } = usePage().playground;
   const member = useSourceMember();
   const { prefix } = guided.picture;

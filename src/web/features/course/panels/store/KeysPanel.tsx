@@ -2,12 +2,12 @@
 
 import type { JSX } from 'react';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { DataSource, LeaseRow, RangeQueryResult } from '#protocol/data/data.ts';
 import { prefixRange } from '#protocol/data/key-range.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { useSourceMember } from '#web/features/course/panels/members.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { highlightedKeys, keyRows } from '#web/features/course/panels/store/key-rows.ts';
 import {
   KeyName,
@@ -16,7 +16,7 @@ import {
   ValueCell,
 } from '#web/features/course/panels/store/StoreCard.tsx';
 import { usePanelData } from '#web/features/course/panels/use-panel-data.ts';
-import { useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 
 const KEYS_MAX = 200;
@@ -42,7 +42,7 @@ async function readKeys(
 }
 
 function LeaseCountdown({ lease }: { readonly lease: LeaseRow }): JSX.Element {
-  const messages = usePanelMessages().keys;
+  const messages = useMessages(englishLessonPanels).keys;
   const { expiresAt, ttl } = lease;
   const seconds = useAppState(({ frame }) =>
     frame === undefined || expiresAt === undefined
@@ -54,7 +54,7 @@ function LeaseCountdown({ lease }: { readonly lease: LeaseRow }): JSX.Element {
 }
 
 export function KeysPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
-  const { keys: messages, store } = usePanelMessages();
+  const { keys: messages, store } = useMessages(englishLessonPanels);
   const { source } = usePage().playground;
   const isNarrow = useMedia(NARROW);
   const member = useSourceMember();

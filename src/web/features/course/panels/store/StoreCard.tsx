@@ -2,14 +2,15 @@
 
 import type { JSX, ReactNode } from 'react';
 import { humanBytes } from '#base/text/human-bytes.ts';
+import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
 import type { DataResponseBase, StoredKey } from '#protocol/data/data.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { useSourceMember } from '#web/features/course/panels/members.ts';
-import { usePanelMessages } from '#web/features/course/panels/panel-messages.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import '#web/features/course/panels/store/store-panels.css';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Larger values are shown as their size. */
 const VALUE_BYTES_MAX = 200;
@@ -53,7 +54,7 @@ interface StoreCardProps {
 
 export function StoreCard(props: StoreCardProps): JSX.Element {
   const { guided, title, response, hidden, columns, template, isStacked, children } = props;
-  const messages = usePanelMessages().store;
+  const messages = useMessages(englishLessonPanels).store;
   const isAvailable = useSourceMember() !== undefined;
   const note = response && (
     <>

@@ -1,0 +1,35 @@
+import type { englishCheckRaft } from '#i18n/en/check-raft.ts';
+
+export const messages: typeof englishCheckRaft = {
+  colon: '：',
+  step: (step) => `第 ${step} 步`,
+  runs: (runs) => `${runs} 次运行`,
+  shrinking: '发现失败，正在精简运行…',
+  passed: (step, runs) =>
+    `已通过${step === 1 ? '第 1 步' : `第 1 至 ${step} 步`}：${runs} 次运行均未发现失败。`,
+  failed: (step, test, seed) => `第 ${step} 步未通过：${test}（种子 ${seed}）`,
+  cannotLoad: '无法加载代码',
+  line: (line) => `第 ${line} 行`,
+  event: (id) => `事件 ${id}`,
+  hint: '提示',
+  unrepeatable:
+    '重复这次运行时，你的代码对相同的调用给出了不同的结果，因此无法精简。' +
+    '请把所有数据保存在 state 中，并且只用 ctx.random 生成随机数。',
+  variables: (names) => `处理函数修改了这些由所有成员共用的顶层变量：${names}。`,
+  run: (events, before) =>
+    events < before ? `运行过程（${events} 个事件，精简前为 ${before} 个）` : '运行过程',
+  omitted: (events) => `省略了 ${events} 个事件，省略处以 … 标出`,
+  stderr: '标准错误输出',
+  rerun: '要重现这次失败，请运行',
+  summary: (passed, all) => `${all} 份代码中有 ${passed} 份通过。`,
+  starts: (member) => `${member} 启动`,
+  crashes: (member) => `${member} 崩溃`,
+  timer: (member, name) => `${member} 的计时器 ${name} 到期`,
+  drift: ({ member, clock, setMs, elapsedMs }) =>
+    `（设为 ${setMs} ms，${elapsedMs} ms 后到期：测试把 ${member} 的时钟调` +
+    `${clock === 'fast' ? '快' : '慢'}了，其他计时器也可能提前或推迟到期）`,
+  receives: (receiver, what, from) => `${receiver} 收到来自 ${from} 的 ${what}`,
+  begins: (client, request) => `${client} 发起 ${request}`,
+  sends: (what, to) => `向 ${to} 发送 ${what}`,
+  applies: (indexes) => `应用 ${indexes}`,
+};

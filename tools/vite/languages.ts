@@ -1,0 +1,32 @@
+/** Finds the language folders, and adds their text to the notices that need no JavaScript. */
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import * as v from 'valibot';
+import type { Plugin } from 'vite';
+
+const I18N = new URL('../../src/i18n/', import.meta.url);
+
+const LOCALE_FILE = v.strictObject({
+  id: v.optional(v.string()),
+  name: v.string(),
+  notices: v.optional(v.record(v.string(), v.string()), {}),
+});
+
+/** Every language other than English, ordered by tag. */
+export const TRANSLATED_LOCALES = readdirSync(I18N)
+  .toSorted()
+  .flatMap((tag) => {
+    const file = new URL(`${tag}/locale.json`, I18N);
+    if (!existsSync(file)) return [];
+    const { id = tag, ...locale } = v.parse(LOCALE_FILE, JSON.parse(readFileSync(file, 'utf8')));
+    return [{ id, tag, ...locale }];
+  });
+
+/** Replaces `{{name}}` in the HTML files with all translations of that notice. */
+export const translatedNotices = (): Plugin => ({
+  name: 'playground:translated-notices',
+  transformIndexHtml: (html) =>
+    html.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) =>
+      ['', ...TRANSLATED_LOCALES.flatMap(({ notices }) => notices[name] ?? [])].join(' / '),
+    ),
+});
