@@ -2,12 +2,17 @@
 import { describe, expect, it } from 'vitest';
 import { messages as chinese } from '#i18n/zh-CN/page.ts';
 import { english } from '#i18n/en/page.ts';
-import { GLOSSARY_IDS, glossaryParts, type Glossary } from '#i18n/glossary.ts';
+import { localizeTerms, termMatcher, type TermsById } from '#i18n/glossary.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 
-const found = (text: string, glossary: Glossary): readonly string[] =>
-  glossaryParts(text, glossary).flatMap(({ text: word, id }) =>
-    id === undefined ? [] : [`${id}: ${word}`],
+function found(text: string, glossary: TermsById): readonly string[] {
+  const terms = localizeTerms(english.glossary.of, glossary);
+  const spans = termMatcher(terms)([{ type: 'plain', text }]);
+  expect(toPlainText(spans)).toBe(text);
+  return spans.flatMap((span) =>
+    terms.filter((term) => term === span.term).map(({ id }) => `${id}: ${span.text}`),
   );
+}
 
 describe('glossary', () => {
   it('marks the first occurrence of each term without losing text', () => {
@@ -18,11 +23,6 @@ describe('glossary', () => {
       'quorum: majority',
       'log: log',
     ]);
-    expect(
-      glossaryParts(text, english.glossary.of)
-        .map((part) => part.text)
-        .join(''),
-    ).toBe(text);
     expect(found('预候选者在任期 3 请求候选者投票', chinese.glossary.of)).toEqual([
       'pre-candidate: 预候选者',
       'term: 任期',
@@ -48,6 +48,6 @@ describe('glossary', () => {
       'match',
       'next',
     ]);
-    for (const id of GLOSSARY_IDS) expect(messages.glossary.of[id].means).toMatch(/[.。]$/u);
+    for (const { means } of Object.values(messages.glossary.of)) expect(means).toMatch(/[.。]$/u);
   });
 });

@@ -1,71 +1,109 @@
-/** Glossary of the Raft and etcd terms used on the page, and matching of those terms in text. */
+/** The terms of the glossary, and how they are found in the text of the page and of lessons. */
 
-export const GLOSSARY_IDS = [
-  'leader',
-  'term',
-  'candidate',
-  'pre-candidate',
-  'quorum',
-  'log',
-  'committed',
-  'applied',
-  'heartbeat',
-  'match',
-  'next',
-  'bootstrap',
-  'publish',
-  'empty',
-  'snapshot',
-  'revision',
-  'lease',
-  'watch',
-] as const;
-export type GlossaryId = (typeof GLOSSARY_IDS)[number];
+import { escapeRegExp } from '#base/text/escape-regexp.ts';
+import type { RichText, TextSpan } from '#base/text/text-span.ts';
 
-export interface GlossaryEntry {
+export interface Term {
   readonly name: string;
-  /** One-sentence definition. */
   readonly means: string;
-  /** Source of a regular expression that matches the term. */
-  readonly found: string;
-}
-export type Glossary = Readonly<Record<GlossaryId, GlossaryEntry>>;
-
-export interface GlossaryPart {
-  readonly text: string;
-  /** Undefined for plain text between terms. */
-  readonly id: GlossaryId | undefined;
+  /** Other forms in which lessons write the term. English plurals with "s" need no entry. */
+  readonly aliases?: readonly string[];
+  /**
+   * Marks the term even where it is not bold. `true` marks its name, and a list marks those phrases
+   * instead, such as "a watch" but not the verb "watch".
+   */
+  readonly common?: true | readonly string[];
 }
 
-const patterns = new WeakMap<Glossary, RegExp>();
+export const term = (name: string, means: string, ...aliases: readonly string[]): Term => ({
+  name,
+  means,
+  aliases,
+});
 
-function patternOf(glossary: Glossary): RegExp {
-  const known = patterns.get(glossary);
-  if (known !== undefined) return known;
-  // The first alternative wins, so put longer IDs first to keep "pre-candidate" from matching as
-  // "candidate".
-  const ids = [...GLOSSARY_IDS].sort((a, b) => b.length - a.length);
-  const made = new RegExp(
-    ids.map((id) => `(?<${id.replace('-', '_')}>${glossary[id].found})`).join('|'),
-    'giu',
+/** A term in the page's language. */
+export interface LocalTerm extends Term {
+  readonly id: string;
+  /** The name, followed by the English name if that differs. */
+  readonly label: string;
+  /** Includes the English forms. */
+  readonly aliases: readonly string[];
+}
+
+export type TermsById = Readonly<Record<string, Term>>;
+
+export function localizeTerms(english: TermsById, translated: TermsById = {}): LocalTerm[] {
+  return Object.entries(english).map(([id, original]) => {
+    const local = translated[id] ?? original;
+    const label = local.name === original.name ? local.name : `${local.name} (${original.name})`;
+    const aliases = new Set([local.aliases ?? [], original.name, original.aliases ?? []].flat());
+    return { ...local, id, label, aliases: [...aliases] };
+  });
+}
+
+/** Words that look like common terms, but are not. A capitalized Lease is Kubernetes' object. */
+const OTHER_SENSE = /\b(applies (?:only )?to|logs an?|Leases?(?<=[a-z,] Leases?))\b/u;
+
+const commonPhrases = ({ name, common = [] }: Term): readonly string[] =>
+  common === true ? [name] : common;
+
+/** Returns a pattern that captures the longest of the phrases, as whole words. */
+function anyOf(phrases: readonly string[]): RegExp {
+  const patterns = phrases
+    .toSorted((a, b) => b.length - a.length)
+    .map((phrase) => escapeRegExp(phrase).replace(/^\w/, '\\b$&').replace(/\w$/, '$&s?\\b'));
+  return new RegExp(`(${patterns.join('|') || '(?!)'})`, 'i');
+}
+
+/**
+ * Attaches definitions to text. A bold term always gets one, and any other only the first time.
+ * @param earlier the text above, whose terms are already defined
+ */
+export type TermMatcher = (text: RichText, earlier?: RichText) => RichText;
+
+/** Returns whether a phrase is a form of a term, or the plural of that form. */
+export const isForm = (form: string, phrase: string): boolean =>
+  phrase === form || phrase === `${form}s`;
+
+function findCommon(terms: readonly LocalTerm[], phrase: string): LocalTerm | undefined {
+  const wanted = phrase.toLowerCase();
+  return terms.find((each) =>
+    [...commonPhrases(each), ...each.aliases].some((form) => isForm(form.toLowerCase(), wanted)),
   );
-  patterns.set(glossary, made);
-  return made;
 }
 
-/** Splits text at the first occurrence of each glossary term. */
-export function glossaryParts(text: string, glossary: Glossary): readonly GlossaryPart[] {
-  const parts: GlossaryPart[] = [];
-  const seen = new Set<GlossaryId>();
-  let from = 0;
-  for (const match of text.matchAll(patternOf(glossary))) {
-    const id = GLOSSARY_IDS.find((each) => match.groups?.[each.replace('-', '_')] !== undefined);
-    if (id === undefined || seen.has(id)) continue;
-    seen.add(id);
-    if (match.index > from) parts.push({ text: text.slice(from, match.index), id: undefined });
-    parts.push({ text: match[0], id });
-    from = match.index + match[0].length;
-  }
-  if (from < text.length) parts.push({ text: text.slice(from), id: undefined });
-  return parts;
+/** @param find returns the term that a whole phrase names */
+export function termMatcher(
+  terms: readonly LocalTerm[],
+  find = (phrase: string) => findCommon(terms, phrase),
+): TermMatcher {
+  const common = anyOf(terms.flatMap(commonPhrases));
+  // A term such as "write-ahead log" is marked in place of the common term inside it.
+  const longer = anyOf(
+    terms
+      .flatMap(({ name, aliases }) => [name, ...aliases])
+      .filter((form) => common.test(form) && form.replace(common, '') !== ''),
+  );
+  /** Splits text at each pattern in turn, so that an earlier one wins where they overlap. */
+  const split = (text: string, [pattern, ...rest]: readonly RegExp[]): TextSpan[] => {
+    if (pattern === undefined) return text === '' ? [] : [{ type: 'plain', text }];
+    return text.split(pattern).flatMap((part, at) => {
+      if (at % 2 === 0) return split(part, rest);
+      return { type: 'plain', text: part, term: pattern === OTHER_SENSE ? undefined : find(part) };
+    });
+  };
+  const mark = (span: TextSpan): RichText => {
+    if (span.type === 'plain') return split(span.text, [longer, OTHER_SENSE, common]);
+    return [span.type === 'bold' ? { ...span, term: find(span.text) } : span];
+  };
+  return (text, earlier = []) => {
+    const spans = text.flatMap(mark);
+    const bold = spans.filter(({ type }) => type === 'bold');
+    const seen = new Set([...earlier.flatMap(mark), ...bold].map((span) => span.term));
+    return spans.map((span) => {
+      if (span.type === 'plain' && seen.has(span.term)) return { ...span, term: undefined };
+      seen.add(span.term);
+      return span;
+    });
+  };
 }

@@ -8,8 +8,9 @@ import { messages as chinese } from '#i18n/zh-CN/page.ts';
 import { messages as chineseData } from '#i18n/zh-CN/data.ts';
 import { english, type LocaleMessages } from '#i18n/en/page.ts';
 import { formatShortDuration, formatTime, formatSpeed } from '#i18n/measure.ts';
-import { joinRichText, toPlainText, richText } from '#i18n/rich-text.ts';
+import { joinRichText, toPlainText, richText } from '#base/text/text-span.ts';
 import type { SafetyProperty, SafetyView } from '#protocol/safety.ts';
+import { localizeTerms } from '#i18n/glossary.ts';
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
 
 /** One sample per event type. A missing type is a compile error. */
@@ -203,12 +204,17 @@ describe.each<readonly [string, LocaleMessages]>([
 
 describe('English and Chinese catalogs', () => {
   it('have the same keys', () => {
-    expect(paths(chinese)).toEqual(paths(english));
+    // The number of a term's forms depends on the language.
+    const isKey = (path: string): boolean => !/^\.glossary\.of\..*\.(?:aliases|common)/.test(path);
+    expect(paths(chinese).filter(isKey)).toEqual(paths(english).filter(isKey));
   });
 
   it('keep the English Raft terms alongside the Chinese ones', () => {
+    const labels = localizeTerms(english.glossary.of, chinese.glossary.of).map(
+      ({ label }) => label,
+    );
     // The data views have a separate catalog.
-    const text = [...strings(chinese), ...strings(chineseData)].join(' ');
+    const text = [...strings(chinese), ...strings(chineseData), ...labels].join(' ');
     for (const term of [
       'term',
       'log',
@@ -302,7 +308,7 @@ describe('event and headline sentences', () => {
     expect(toPlainText(phrase)).toBe(
       'etcd-4 is leader in term 3. Commit index: 18. etcd-1 and etcd-2 are partitioned.',
     );
-    expect(phrase.filter((part) => part.strong).map((part) => part.text)).toEqual([
+    expect(phrase.filter((part) => part.type === 'bold').map((part) => part.text)).toEqual([
       'etcd-4',
       '3',
       '18',

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { englishWhy } from '#i18n/en/why.ts';
 import { english } from '#i18n/en/page.ts';
-import { toPlainText } from '#i18n/rich-text.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 import type { ClusterSummary } from '#i18n/cluster-summary.ts';
 
 const CALM: ClusterSummary = {

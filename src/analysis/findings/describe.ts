@@ -8,46 +8,38 @@ import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import type { StepId } from '#analysis/findings/procedures/steps.ts';
 import { assertDefined } from '#base/assert.ts';
 import { canFill, fillTemplate, placeholdersIn } from '#base/text/template.ts';
-
-/** A run of text. Values from the input never become markup, whatever they contain. */
-export interface Span {
-  readonly text: string;
-  readonly isCode: boolean;
-}
-
-export type Text = readonly Span[];
+import { splitCode, type RichText } from '#base/text/text-span.ts';
 
 export interface DescribedStep {
-  readonly text: Text;
+  readonly text: RichText;
   readonly command: string | undefined;
-  readonly warning: Text | undefined;
+  readonly warning: RichText | undefined;
 }
 
 export interface DescribedProcedure {
   readonly id: ProcedureId;
-  readonly title: Text;
+  readonly title: RichText;
   /** Sentences that say when to choose it, and where to run its steps. */
-  readonly intro: readonly Text[];
+  readonly intro: readonly RichText[];
   readonly steps: readonly (DescribedStep & { readonly id: StepId })[];
 }
 
 export interface Description {
-  readonly title: Text;
-  readonly what: readonly Text[];
-  readonly doubt: Text | undefined;
+  readonly title: RichText;
+  readonly what: readonly RichText[];
+  readonly doubt: RichText | undefined;
   readonly check: readonly DescribedStep[];
   readonly fix: readonly DescribedStep[];
   /** Alternatives, for problems that the steps in `fix` do not solve. */
   readonly procedures: readonly DescribedProcedure[];
 }
 
-const fill = (template: string, values: Values): Text =>
-  template.split('`').map((part, index) => ({
-    isCode: index % 2 === 1,
-    text: fillTemplate(part, values, { missing: unknown }),
+/** Values from the input never become markup, whatever they contain. */
+const fill = (template: string, values: Values): RichText =>
+  splitCode(template).map(({ type, text }) => ({
+    type,
+    text: fillTemplate(text, values, { missing: unknown }),
   }));
-
-export const plainText = (text: Text): string => text.map((span) => span.text).join('');
 
 function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): DescribedProcedure {
   const { id, targets } = plan;
@@ -86,7 +78,7 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
   const advice = assertDefined(catalog.rules[finding.rule], `advice for rule ${finding.rule}`);
   const values: Values = { member: finding.member, ...finding.values };
   const usable = (template: string): boolean => canFill(template, values);
-  const optional = (template: string | undefined): Text | undefined =>
+  const optional = (template: string | undefined): RichText | undefined =>
     template === undefined ? undefined : fill(template, values);
   const steps = (all: readonly Step[]): DescribedStep[] =>
     all

@@ -1,7 +1,7 @@
 /** Formats a diagnosis for a bug report. Text from the input never becomes markup. */
 
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
-import { describeFinding, type DescribedStep, type Text } from '#analysis/findings/describe.ts';
+import { describeFinding, type DescribedStep } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding, KnownMember } from '#analysis/findings/diagnosis.ts';
 import { ENGLISH_LABELS, type ReportLabels } from '#analysis/findings/report/labels.ts';
 import {
@@ -11,6 +11,7 @@ import {
   printable,
 } from '#analysis/findings/report/lines.ts';
 import { masked, withoutSecrets } from '#analysis/findings/report/sanitize.ts';
+import type { RichText } from '#base/text/text-span.ts';
 
 export interface ReportOptions {
   /** Whether to replace addresses and key names with placeholders. Secrets are always removed. */
@@ -38,9 +39,9 @@ const prose = (text: string): string =>
     )
     .join('');
 
-const inline = (text: Text): string =>
+const inline = (text: RichText): string =>
   text
-    .map((span) => (span.isCode ? code(span.text) : prose(span.text)))
+    .map((span) => (span.type === 'code' ? code(span.text) : prose(span.text)))
     // Two adjacent code spans would merge their backticks.
     .reduce((all, part) => all + (all.endsWith('`') && part.startsWith('`') ? ' ' : '') + part, '');
 

@@ -1,7 +1,7 @@
 /** English definitions of the etcd and Kubernetes terms, by the lesson that teaches them. */
 
 import { englishGlossary } from '#i18n/en/page/glossary.ts';
-import { term } from '#i18n/course-term.ts';
+import { term } from '#i18n/glossary.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishEtcdTerms = defineNamespace('etcd-terms', {
@@ -12,7 +12,7 @@ export const englishEtcdTerms = defineNamespace('etcd-terms', {
       'The start of a key. One request can read, watch or delete all keys with the same prefix.',
       'prefixes',
     ),
-    revision: term('revision', englishGlossary.revision.means),
+    revision: englishGlossary.revision,
     createRevision: term(
       'create_revision',
       'The revision at which a key was created. A transaction sees 0 if the key does not exist.',
@@ -74,15 +74,7 @@ export const englishEtcdTerms = defineNamespace('etcd-terms', {
     ),
   },
   watches: {
-    watch: term(
-      'watch',
-      englishGlossary.watch.means,
-      'watches',
-      'watcher',
-      'a watch',
-      'the watch',
-      'your watch',
-    ),
+    watch: englishGlossary.watch,
     event: term(
       'event',
       'A watch’s report of one put or delete, with the key and the revision of the change.',
@@ -99,7 +91,7 @@ export const englishEtcdTerms = defineNamespace('etcd-terms', {
     ),
   },
   leases: {
-    lease: term('lease', englishGlossary.lease.means, 'etcd lease'),
+    lease: englishGlossary.lease,
     ttl: term(
       'TTL',
       'Time to live: how long a lease lasts without renewal. It runs on the leader’s clock, and starts over when the leader changes.',

@@ -22,7 +22,7 @@ import { englishHeadline } from '#i18n/en/page/headline.ts';
 import { englishEventCaptions } from '#i18n/en/cluster/event-captions.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration, formatTime } from '#i18n/measure.ts';
-import type { RichText } from '#i18n/rich-text.ts';
+import type { RichText } from '#base/text/text-span.ts';
 import type { ClusterSummary } from '#i18n/cluster-summary.ts';
 
 const ROLES: Readonly<Record<MemberRole, string>> = {

@@ -1,7 +1,7 @@
 /** English definitions of the Raft terms, by the lesson that teaches them. */
 
 import { englishGlossary } from '#i18n/en/page/glossary.ts';
-import { term } from '#i18n/course-term.ts';
+import { term } from '#i18n/glossary.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishRaftTerms = defineNamespace('raft-terms', {
@@ -37,8 +37,8 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'Agreement among several servers on the same sequence of changes, even if some servers fail or messages are lost.',
       'consensus algorithm',
     ),
-    leader: term('leader', englishGlossary.leader.means, 'leads'),
-    log: term('log', englishGlossary.log.means, 'Raft log'),
+    leader: englishGlossary.leader,
+    log: englishGlossary.log,
     stateMachine: term(
       'replicated state machine',
       'Servers that start in the same state and apply the same log in the same order, so that they reach the same result.',
@@ -55,7 +55,7 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'follower',
       'A member that copies the leader’s log and responds to vote requests. Every member starts as a follower.',
     ),
-    candidate: term('candidate', englishGlossary.candidate.means),
+    candidate: englishGlossary.candidate,
     election: term(
       'election',
       'A vote for the leader of a new term. A candidate wins with the votes of a quorum, including its own.',
@@ -66,14 +66,14 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'How long a member waits without hearing from a leader before it starts an election.',
       'election timer',
     ),
-    term: term('term', englishGlossary.term.means),
+    term: englishGlossary.term,
     requestVote: term(
       'RequestVote',
       'The message in which a candidate requests a vote. It carries the candidate’s term and the index and term of its last entry.',
       'vote request',
     ),
-    quorum: term('quorum', englishGlossary.quorum.means),
-    heartbeat: term('heartbeat', englishGlossary.heartbeat.means),
+    quorum: englishGlossary.quorum,
+    heartbeat: englishGlossary.heartbeat,
   },
   'split-votes': {
     splitVote: term(
@@ -104,7 +104,7 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'A trial vote that changes no terms. A member starts a real election only if a quorum would vote for it.',
       'pre-vote',
     ),
-    preCandidate: term('pre-candidate', englishGlossary['pre-candidate'].means),
+    preCandidate: englishGlossary['pre-candidate'],
   },
   'replicating-a-write': {
     entry: term(
@@ -124,12 +124,12 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'AppendEntries',
       'The message in which a leader sends entries and its commit index to a follower.',
     ),
-    committed: term('committed', englishGlossary.committed.means, 'commit'),
+    committed: englishGlossary.committed,
     commitIndex: term(
       'commit index',
       'The index of the last entry that a member knows to be committed.',
     ),
-    applied: term('applied', englishGlossary.applied.means, 'apply', 'applies'),
+    applied: englishGlossary.applied,
   },
   partitions: {
     partition: term(
@@ -146,7 +146,7 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'CheckQuorum',
       'The rule that a leader steps down if it has not heard from a quorum for an election timeout.',
     ),
-    noOp: term('no-op entry', englishGlossary.empty.means, 'no-op', 'empty entry'),
+    noOp: englishGlossary.empty,
   },
   'log-matching': {
     consistencyCheck: term(
@@ -170,7 +170,7 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
     ),
   },
   snapshots: {
-    snapshot: term('snapshot', englishGlossary.snapshot.means),
+    snapshot: englishGlossary.snapshot,
     logCompaction: term(
       'log compaction',
       'Discarding the start of the Raft log once a snapshot covers it. This does not remove old revisions of keys.',

@@ -2,13 +2,13 @@
 
 import type { englishEtcdTerms } from '#i18n/en/etcd-terms.ts';
 import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
-import { term } from '#i18n/course-term.ts';
+import { term } from '#i18n/glossary.ts';
 
 export const messages: typeof englishEtcdTerms = {
   'keys-and-revisions': {
     endpoint: term('端点', '客户端连接某个成员所用的地址。'),
     prefix: term('前缀', '键的开头部分。一个请求可以读取、监听或删除具有相同前缀的所有键。'),
-    revision: term('修订版本', chineseGlossary.revision.means),
+    revision: chineseGlossary.revision,
     createRevision: term('create_revision', '键被创建时的修订版本。键不存在时，事务看到的是 0。'),
     modRevision: term('mod_revision', '键最后一次被修改时的修订版本。'),
     version: term('version', '键自创建以来被写入的次数，从 1 开始。删除键后重新计数。', '版本'),
@@ -55,7 +55,7 @@ export const messages: typeof englishEtcdTerms = {
     ),
   },
   watches: {
-    watch: term('监听', chineseGlossary.watch.means, '监听者'),
+    watch: chineseGlossary.watch,
     event: term('事件', '监听对一次写入或删除的通知，带有键和这次修改的修订版本。'),
     startRevision: term(
       '起始修订版本',
@@ -70,7 +70,7 @@ export const messages: typeof englishEtcdTerms = {
     ),
   },
   leases: {
-    lease: term('租约', chineseGlossary.lease.means, 'etcd 租约'),
+    lease: chineseGlossary.lease,
     ttl: term(
       '生存时间',
       '租约在不续约时的有效时长。它按领导者的时钟计时，领导者更换后重新计时。',

@@ -2,7 +2,7 @@
 
 import type { englishRaftTerms } from '#i18n/en/raft-terms.ts';
 import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
-import { term } from '#i18n/course-term.ts';
+import { term } from '#i18n/glossary.ts';
 
 export const messages: typeof englishRaftTerms = {
   'what-is-etcd': {
@@ -20,8 +20,8 @@ export const messages: typeof englishRaftTerms = {
       '即使部分服务器故障或消息丢失，多台服务器仍就同一个修改序列达成一致。',
       '共识算法',
     ),
-    leader: term('领导者', chineseGlossary.leader.means),
-    log: term('日志', chineseGlossary.log.means, 'Raft 日志'),
+    leader: chineseGlossary.leader,
+    log: chineseGlossary.log,
     stateMachine: term(
       '复制状态机',
       '多台服务器从相同的状态开始，按相同的顺序应用相同的日志，因而得到相同的结果。',
@@ -35,7 +35,7 @@ export const messages: typeof englishRaftTerms = {
   },
   'terms-and-elections': {
     follower: term('跟随者', '复制领导者的日志并响应投票请求的成员。每个成员启动时都是跟随者。'),
-    candidate: term('候选者', chineseGlossary.candidate.means),
+    candidate: chineseGlossary.candidate,
     election: term(
       '选举',
       '为新任期选出领导者的投票。候选者得到多数派的选票（包括自己的一票）即当选。',
@@ -46,14 +46,14 @@ export const messages: typeof englishRaftTerms = {
       '成员收不到领导者的消息时，发起选举前等待的时间。',
       '选举计时器',
     ),
-    term: term('任期', chineseGlossary.term.means),
+    term: chineseGlossary.term,
     requestVote: term(
       'RequestVote',
       '候选者请求投票的消息，带有它的任期，以及它最后一个条目的索引和任期。',
       '投票请求',
     ),
-    quorum: term('多数派', chineseGlossary.quorum.means, '法定人数'),
-    heartbeat: term('心跳', chineseGlossary.heartbeat.means),
+    quorum: chineseGlossary.quorum,
+    heartbeat: chineseGlossary.heartbeat,
   },
   'split-votes': {
     splitVote: term(
@@ -88,15 +88,15 @@ export const messages: typeof englishRaftTerms = {
       '预投票',
       '不改变任期的试探性投票。只有多数派愿意投票给它，成员才发起真正的选举。',
     ),
-    preCandidate: term('预候选者', chineseGlossary['pre-candidate'].means),
+    preCandidate: chineseGlossary['pre-candidate'],
   },
   'replicating-a-write': {
     entry: term('条目', '日志中的一次修改，带有索引和创建它的领导者的任期。', '日志条目'),
     index: term('索引', '条目在日志中的位置，从 1 开始计数。', '日志索引'),
     appendEntries: term('AppendEntries', '领导者把条目和自己的提交索引发给跟随者的消息。'),
-    committed: term('已提交', chineseGlossary.committed.means, '提交'),
+    committed: chineseGlossary.committed,
     commitIndex: term('提交索引', '成员已知已提交的最后一个条目的索引。'),
-    applied: term('已应用', chineseGlossary.applied.means, '应用'),
+    applied: chineseGlossary.applied,
   },
   partitions: {
     partition: term('网络分区', '一种网络故障：仍在运行的成员被分成互相无法通信的几组。', '分区'),
@@ -108,7 +108,7 @@ export const messages: typeof englishRaftTerms = {
       'CheckQuorum',
       '一条规则：领导者在一个选举超时内没有收到多数派的消息，就退位。',
     ),
-    noOp: term('空条目', chineseGlossary.empty.means, '空操作条目', 'no-op 条目', 'no-op'),
+    noOp: chineseGlossary.empty,
   },
   'log-matching': {
     consistencyCheck: term(
@@ -129,7 +129,7 @@ export const messages: typeof englishRaftTerms = {
     matchIndex: term('匹配索引', '领导者已知某个跟随者的日志与自己一致的最高索引。'),
   },
   snapshots: {
-    snapshot: term('快照', chineseGlossary.snapshot.means),
+    snapshot: chineseGlossary.snapshot,
     logCompaction: term(
       '日志压缩',
       '在快照涵盖日志开头的条目之后丢弃它们。这不会删除键的旧修订版本。',

@@ -6,10 +6,11 @@ import { describe, expect, it } from 'vitest';
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { capnslog, journal, zap } from '#analysis/diagnose/testing/timed-lines.ts';
 import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
-import { describeFinding, plainText } from '#analysis/findings/describe.ts';
+import { describeFinding } from '#analysis/findings/describe.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
 import { markdownReport } from '#analysis/findings/markdown-report.ts';
 import { elementAt } from '#base/assert.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 
 const FOLDER = 'testdata/diagnose/advice';
 
@@ -23,7 +24,7 @@ const findingsOf = (input: Parameters<typeof diagnoseText>[0]) => diagnoseText(i
 const firstOf = (input: Parameters<typeof diagnoseText>[0]) => elementAt(findingsOf(input), 0);
 const lines = (...all: readonly (string | readonly string[])[]) => all.flat().join('\n');
 const describeIt = (finding: Finding) => describeFinding(finding, ENGLISH_ADVICE);
-const explanationOf = (finding: Finding) => describeIt(finding).what.map(plainText).join(' ');
+const explanationOf = (finding: Finding) => describeIt(finding).what.map(toPlainText).join(' ');
 
 function commandsOf(finding: Finding) {
   const { check, fix, procedures } = describeIt(finding);
@@ -333,7 +334,7 @@ describe('the platform', () => {
   it('suggests a restart after a crash on the temporary copy of RKE2', () => {
     const finding = firstOf(read('rke2-temporary-copy.log'));
     expect(finding.isCertain).toBe(false);
-    expect(plainText(elementAt(describeIt(finding).fix, 0).text)).toMatch(/^Restart/);
+    expect(toPlainText(elementAt(describeIt(finding).fix, 0).text)).toMatch(/^Restart/);
     expect(JSON.stringify([finding.values, finding.targets, commandsOf(finding)])).not.toMatch(
       /etcd-tmp|:2400|:2399/,
     );

@@ -3,12 +3,12 @@
 import { englishList } from '#i18n/en/cluster/facts.ts';
 import { ENGLISH_PROPERTIES } from '#i18n/en/cluster/properties.ts';
 import { formatTime } from '#i18n/measure.ts';
-import { joinRichText, richText, type RichText } from '#i18n/rich-text.ts';
+import { joinRichText, richText, type RichText } from '#base/text/text-span.ts';
 import type { ClusterSummary } from '#i18n/cluster-summary.ts';
 
 const are = (names: readonly string[], what: string): RichText => [
-  { text: englishList(names), strong: true },
-  { text: ` ${names.length === 1 ? 'is' : 'are'} ${what}.`, strong: false },
+  { type: 'bold', text: englishList(names) },
+  { type: 'plain', text: ` ${names.length === 1 ? 'is' : 'are'} ${what}.` },
 ];
 
 const asking = (names: readonly string[]): RichText =>

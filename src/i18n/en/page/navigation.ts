@@ -1,6 +1,6 @@
 /** English messages for the site header, the introduction and the fault toolbar. */
 
-import { richText } from '#i18n/rich-text.ts';
+import { richText } from '#base/text/text-span.ts';
 
 export const englishNavigation = {
   title: 'Pages',

@@ -3,7 +3,7 @@
 import { chineseList } from '#i18n/zh-CN/cluster/facts.ts';
 import { CHINESE_PROPERTIES } from '#i18n/zh-CN/cluster/properties.ts';
 import { formatTime } from '#i18n/measure.ts';
-import { joinRichText, richText, type RichText } from '#i18n/rich-text.ts';
+import { joinRichText, richText, type RichText } from '#base/text/text-span.ts';
 import type { ClusterSummary } from '#i18n/cluster-summary.ts';
 
 /** Returns up to two problems, most severe first. */

@@ -1,7 +1,7 @@
 /** Chinese messages for the site header, the introduction and the fault toolbar. */
 
 import type { englishFaultToolbar, englishNavigation } from '#i18n/en/page/navigation.ts';
-import { richText } from '#i18n/rich-text.ts';
+import { richText } from '#base/text/text-span.ts';
 
 export const chineseNavigation: typeof englishNavigation = {
   title: '页面',

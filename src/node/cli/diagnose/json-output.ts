@@ -3,24 +3,24 @@
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
 import {
   describeFinding,
-  plainText,
   type DescribedProcedure,
   type DescribedStep,
 } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { printable } from '#analysis/findings/report/lines.ts';
 import { elementAt } from '#base/assert.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 
 const stepJson = ({ text, command, warning }: DescribedStep): object => ({
-  text: plainText(text),
+  text: toPlainText(text),
   command: command ?? null,
-  warning: warning === undefined ? null : plainText(warning),
+  warning: warning === undefined ? null : toPlainText(warning),
 });
 
 /** Scripts expect every step in `fix`, so it repeats each procedure after its heading. */
 const flattened = ({ id, title, intro, steps }: DescribedProcedure): object[] =>
   [
-    { text: [title, ...intro].map(plainText).join('\n'), command: null, warning: null },
+    { text: [title, ...intro].map(toPlainText).join('\n'), command: null, warning: null },
     ...steps.map(stepJson),
   ].map((step) => ({ ...step, procedure: id }));
 
@@ -31,9 +31,9 @@ function findingJson(finding: Finding, { files }: Diagnosis, advice: AdviceCatal
     member: finding.member ?? null,
     role: finding.role,
     certain: finding.isCertain,
-    title: plainText(title),
-    explanation: what.map(plainText),
-    doubt: doubt === undefined ? null : plainText(doubt),
+    title: toPlainText(title),
+    explanation: what.map(toPlainText),
+    doubt: doubt === undefined ? null : toPlainText(doubt),
     evidence: finding.evidence.map(({ file, line, time, text, count }) => ({
       file: elementAt(files, file).name,
       line,
@@ -46,8 +46,8 @@ function findingJson(finding: Finding, { files }: Diagnosis, advice: AdviceCatal
     platform: finding.setup.platform,
     procedures: procedures.map((procedure) => ({
       id: procedure.id,
-      title: plainText(procedure.title),
-      explanation: procedure.intro.map(plainText),
+      title: toPlainText(procedure.title),
+      explanation: procedure.intro.map(toPlainText),
       steps: procedure.steps.map(stepJson),
     })),
   };

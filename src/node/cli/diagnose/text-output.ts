@@ -1,7 +1,7 @@
 /** The default output. Scripts rely on exactly one line that starts with `finding` per finding. */
 
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
-import { describeFinding, plainText, type DescribedStep } from '#analysis/findings/describe.ts';
+import { describeFinding, type DescribedStep } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import type { ReportLabels } from '#analysis/findings/report/labels.ts';
 import {
@@ -10,6 +10,7 @@ import {
   noFindingsText,
   printable,
 } from '#analysis/findings/report/lines.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 
 const section = (label: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [label, ...lines.map((line) => `  ${line}`)];
@@ -22,8 +23,11 @@ function stepLines(
   const indent = ' '.repeat(marker.length);
   return [
     ...(warning === undefined
-      ? [marker + plainText(text)]
-      : [marker + labels.warning + labels.colon + plainText(warning), indent + plainText(text)]),
+      ? [marker + toPlainText(text)]
+      : [
+          marker + labels.warning + labels.colon + toPlainText(warning),
+          indent + toPlainText(text),
+        ]),
     ...(command?.split('\n').map((line) => `${indent}  ${line}`) ?? []),
   ];
 }
@@ -41,23 +45,23 @@ function findingLines(
     all.flatMap((step) => stepLines(step, '- ', labels));
   const evidence = finding.evidence.map((one) => `> ${evidenceLine(one, files)}`);
   const details = [
-    ...what.map(plainText),
-    ...(doubt === undefined ? [] : [labels.uncertain + labels.colon + plainText(doubt)]),
+    ...what.map(toPlainText),
+    ...(doubt === undefined ? [] : [labels.uncertain + labels.colon + toPlainText(doubt)]),
     ...section(labels.evidence, evidence),
     ...section(labels.check, steps(check)),
     ...section(labels.fix, steps(fix)),
     ...procedures.flatMap((procedure, index) =>
       section(
-        labels.procedure(index, procedures.length) + labels.colon + plainText(procedure.title),
+        labels.procedure(index, procedures.length) + labels.colon + toPlainText(procedure.title),
         [
-          ...procedure.intro.map(plainText),
+          ...procedure.intro.map(toPlainText),
           ...procedure.steps.flatMap((step, at) => stepLines(step, `${at + 1}. `, labels)),
         ],
       ),
     ),
   ];
   return [
-    `finding ${finding.cause} ${member === '' ? '-' : member} ${role}${plainText(title)}`,
+    `finding ${finding.cause} ${member === '' ? '-' : member} ${role}${toPlainText(title)}`,
     ...details.map((line) => `  ${line}`),
     '',
   ];

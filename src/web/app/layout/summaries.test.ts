@@ -10,7 +10,7 @@ import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
 import { english } from '#i18n/en/page.ts';
-import { toPlainText } from '#i18n/rich-text.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 
 const START = `play timeout etcd-1
 play until "leader = etcd-1 and commit >= 8 on all" --within 10s`;

@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
-import { JargonText } from '#web/shared/glossary/JargonText.tsx';
+import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { quorumAdvice } from '#web/features/client/quorum-advice.ts';
 import { previewOf } from '#web/features/client/request-draft.ts';

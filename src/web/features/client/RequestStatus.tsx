@@ -2,7 +2,7 @@
 
 import { useMemo, type JSX } from 'react';
 import type { RequestState } from '#web/store/state.ts';
-import { JargonText } from '#web/shared/glossary/JargonText.tsx';
+import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
 import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';

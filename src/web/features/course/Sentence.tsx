@@ -5,7 +5,8 @@ import type { LessonText } from '#protocol/lesson-text.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { localizeLessonText, type LocalizedText } from '#i18n/registry/lesson-text.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
-import { parseMarkup, type TextSpan } from '#web/features/course/markup.ts';
+import { parseMarkup } from '#web/shared/text/markup.ts';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 
 /** Returns a function that finds the best available translation of a lesson's text. */
 export function useLocalizeLessonText(): (text: LessonText) => LocalizedText {
@@ -16,22 +17,6 @@ export function useLocalizeLessonText(): (text: LessonText) => LocalizedText {
 /** Whether the texts below have markup. By default, they do if the open lesson is guided. */
 export const HasMarkup = createContext<boolean | undefined>(undefined);
 
-/** Code with up to this many characters fits on a line of the narrowest card, so it never wraps. */
-const SHORT_CODE = 30;
-
-export function Span({ span: { type, text } }: { readonly span: TextSpan }): JSX.Element {
-  if (type === 'code')
-    return <code className={text.length <= SHORT_CODE ? 'unbroken' : undefined}>{text}</code>;
-  if (type === 'plain') return <NonBreakingNames text={text} />;
-  return (
-    <strong>
-      {parseMarkup(text).map((inner, at) => (
-        <Span key={at} span={inner} />
-      ))}
-    </strong>
-  );
-}
-
 /** Has no interactive parts, so it can label a button. `card/Prose.tsx` adds glossary tooltips. */
 export function Sentence({ text }: { readonly text: LessonText }): JSX.Element {
   const [tag, said] = useLocalizeLessonText()(text);
@@ -39,11 +24,7 @@ export function Sentence({ text }: { readonly text: LessonText }): JSX.Element {
   const hasMarkup = use(HasMarkup) ?? isGuided;
   return (
     <span lang={tag}>
-      {hasMarkup ? (
-        parseMarkup(said).map((span, at) => <Span key={at} span={span} />)
-      ) : (
-        <NonBreakingNames text={said} />
-      )}
+      {hasMarkup ? <RichTextView spans={parseMarkup(said)} /> : <NonBreakingNames text={said} />}
     </span>
   );
 }

@@ -1,16 +1,17 @@
 import type { JSX } from 'react';
-import { GLOSSARY_IDS } from '#i18n/glossary.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useGlossary } from '#web/shared/glossary/use-glossary.ts';
 
-/** Lists all glossary terms and their definitions. */
+/** Lists the common terms and their definitions. */
 export function GlossaryList(): JSX.Element {
   const { glossary } = useMessages();
+  const { terms } = useGlossary();
   return (
     <dl className="glossary" aria-label={glossary.title}>
-      {GLOSSARY_IDS.map((id) => (
+      {terms.map(({ id, label, means }) => (
         <div key={id}>
-          <dt>{glossary.of[id].name}</dt>
-          <dd>{glossary.of[id].means}</dd>
+          <dt>{label}</dt>
+          <dd>{means}</dd>
         </div>
       ))}
     </dl>

@@ -1,13 +1,12 @@
 /**
  * Tooltip that defines the hovered, focused or tapped glossary term. Works for any HTML or SVG
- * element with a `data-word` attribute, which is the ID of a term in the page's glossary. For any
- * other term, it is the name, and `data-means` is the definition.
+ * element with a `data-word` attribute, which is the term's name if `data-means` has the
+ * definition, and otherwise the ID of a common term.
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import { GLOSSARY_IDS } from '#i18n/glossary.ts';
-import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+import { useGlossary } from '#web/shared/glossary/use-glossary.ts';
 
 interface TooltipState {
   readonly word: string;
@@ -39,7 +38,7 @@ function wordAt(target: EventTarget | null): TooltipState | undefined {
 }
 
 export function GlossaryTooltip(): JSX.Element {
-  const messages = useMessages();
+  const { terms } = useGlossary();
   const [shown, setShown] = useState<TooltipState>();
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -61,10 +60,9 @@ export function GlossaryTooltip(): JSX.Element {
       document.removeEventListener('keydown', onKey);
     };
   }, []);
-  const id = GLOSSARY_IDS.find((each) => each === shown?.word);
   const entry = shown?.means
-    ? { name: shown.word, means: shown.means }
-    : id && messages.glossary.of[id];
+    ? { label: shown.word, means: shown.means }
+    : terms.find(({ id }) => id === shown?.word);
   const isShown = entry !== undefined;
   useEffect(() => {
     // A popover renders in the top layer, even above dialogs.
@@ -81,7 +79,7 @@ export function GlossaryTooltip(): JSX.Element {
     >
       {entry !== undefined && (
         <>
-          <strong>{entry.name}</strong> {entry.means}
+          <strong>{entry.label}</strong> {entry.means}
         </>
       )}
     </div>

@@ -13,11 +13,7 @@ import { join } from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
 
 import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
-import {
-  describeFinding,
-  plainText,
-  type DescribedProcedure,
-} from '#analysis/findings/describe.ts';
+import { describeFinding, type DescribedProcedure } from '#analysis/findings/describe.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
 import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import { everyProcedure } from '#analysis/findings/testing/every-procedure.ts';
@@ -29,6 +25,7 @@ import { Operator, type Choices } from '#node/cli/diagnose/procedures/testing/op
 import { Site, type SiteOptions } from '#node/cli/diagnose/procedures/testing/site.ts';
 import { OPENSSL } from '#node/server/testing/certificates.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 
 const release = (version: string) =>
   assertDefined(
@@ -76,7 +73,7 @@ async function repair(site: Site, procedure: DescribedProcedure, choices: Choice
 /** Gives up a key, which the procedure must announce before it replaces any data. */
 function acceptLoss(site: Site, key: string, { steps }: DescribedProcedure, announcement: RegExp) {
   const first = steps.find(({ warning }) => warning !== undefined);
-  expect(plainText(first?.warning ?? [])).toMatch(announcement);
+  expect(toPlainText(first?.warning ?? [])).toMatch(announcement);
   site.acknowledged.delete(key);
 }
 

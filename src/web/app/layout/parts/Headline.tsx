@@ -1,12 +1,13 @@
 /** The status sentence: the leader, its term, and anything that is wrong. */
 
 import type { JSX } from 'react';
-import { toPlainText, type RichText } from '#i18n/rich-text.ts';
+import { toPlainText, type RichText } from '#base/text/text-span.ts';
 import { summarizeCluster, type ClusterSummary } from '#i18n/cluster-summary.ts';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
+import { useGlossary } from '#web/shared/glossary/use-glossary.ts';
 
 export function Headline(): JSX.Element {
   const messages = useMessages();
@@ -25,6 +26,7 @@ function Sentence({
   readonly phrase: RichText;
   readonly violated: boolean;
 }): JSX.Element {
+  const { markTerms } = useGlossary();
   const text = toPlainText(phrase);
   const ref = useShrinkToFit(text, 'headline-long');
   return (
@@ -35,7 +37,7 @@ function Sentence({
       aria-live="off"
       aria-label={text}
     >
-      <RichTextView phrase={phrase} />
+      <RichTextView spans={markTerms(phrase)} />
     </p>
   );
 }

@@ -2,6 +2,7 @@ import type { JSX } from 'react';
 import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 
 /** One line that says what this site is, until the user dismisses it. */
 export function Introduction(): JSX.Element | undefined {
@@ -16,9 +17,7 @@ export function Introduction(): JSX.Element | undefined {
     <div className="introduction">
       <p>
         <span>
-          {messages.introduction.map(({ text, strong }) =>
-            strong ? <strong key={text}>{text}</strong> : text,
-          )}
+          <RichTextView spans={messages.introduction} />
         </span>{' '}
         <OpenLessonLink name="what-is-etcd" path="short">
           {messages.startCourse}

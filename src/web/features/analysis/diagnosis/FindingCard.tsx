@@ -11,9 +11,10 @@ import { localizeLessonText } from '#i18n/registry/lesson-text.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CopyReport } from '#web/features/analysis/diagnosis/CopyReport.tsx';
-import { Account, Spans, Steps } from '#web/features/analysis/diagnosis/FindingParts.tsx';
+import { Account, Steps } from '#web/features/analysis/diagnosis/FindingParts.tsx';
 import { LessonAnchor } from '#web/features/analysis/page/LessonAnchor.tsx';
 import { OpenClusterButton } from '#web/features/analysis/page/OpenClusterButton.tsx';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 
 const SEEN_IN_TERMINAL: ReadonlySet<Sign> = new Set([
   'configured',
@@ -106,7 +107,7 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
         {finding.isCertain ? label : `${label} · ${messages.uncertain}`}
       </p>
       <h2>
-        <Spans text={description.title} />
+        <RichTextView spans={description.title} wraps />
       </h2>
       <Account finding={finding} description={description} diagnosis={diagnosis} />
       {isFirst ? (
@@ -131,7 +132,7 @@ export function ConsequenceCard({ finding, diagnosis }: FindingProps): JSX.Eleme
     <section className="card tool-card finding finding-consequence">
       <header>
         <h2>
-          <strong>{messages.consequence}</strong> <Spans text={description.title} />
+          <strong>{messages.consequence}</strong> <RichTextView spans={description.title} wraps />
         </h2>
         <button
           type="button"

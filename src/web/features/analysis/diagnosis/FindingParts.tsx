@@ -5,37 +5,21 @@ import type {
   DescribedProcedure,
   DescribedStep,
   Description,
-  Text,
 } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
 import { elementAt } from '#base/assert.ts';
-import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { Command } from '#web/features/analysis/diagnosis/Command.tsx';
+import type { RichText } from '#base/text/text-span.ts';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
+import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
-
-export function Spans({ text }: { readonly text: Text }): JSX.Element {
-  return (
-    <>
-      {text.map((span, at) =>
-        span.isCode ? (
-          <code key={at}>
-            <CommandLine line={span.text} />
-          </code>
-        ) : (
-          span.text
-        ),
-      )}
-    </>
-  );
-}
 
 function Paragraph({
   sentences,
   className,
 }: {
-  readonly sentences: readonly Text[];
+  readonly sentences: readonly RichText[];
   readonly className?: string;
 }): JSX.Element {
   const { sentenceGap } = useMessages(englishDiagnosis).finding;
@@ -44,7 +28,7 @@ function Paragraph({
       {sentences.map((sentence, at) => (
         <Fragment key={at}>
           {at > 0 && sentenceGap}
-          <Spans text={sentence} />
+          <RichTextView spans={sentence} wraps />
         </Fragment>
       ))}
     </p>
@@ -81,7 +65,7 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
       )}
       {doubt !== undefined && (
         <p className="finding-doubt">
-          <strong>{messages.doubt}</strong> <Spans text={doubt} />
+          <strong>{messages.doubt}</strong> <RichTextView spans={doubt} wraps />
         </p>
       )}
     </>
@@ -94,11 +78,11 @@ function StepItems({ steps }: { readonly steps: readonly DescribedStep[] }): JSX
     <li key={at}>
       {warning !== undefined && (
         <p className="finding-warning">
-          <strong>{messages.warning}</strong> <Spans text={warning} />
+          <strong>{messages.warning}</strong> <RichTextView spans={warning} wraps />
         </p>
       )}
       <p>
-        <Spans text={text} />
+        <RichTextView spans={text} wraps />
       </p>
       {command !== undefined && <Command line={command} />}
     </li>
@@ -136,7 +120,7 @@ function Procedure({
     <div className="finding-procedure">
       <h3>
         {label}
-        <Spans text={title} />
+        <RichTextView spans={title} wraps />
       </h3>
       <Paragraph sentences={intro.slice(0, 1)} />
       <details>

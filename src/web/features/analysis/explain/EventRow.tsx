@@ -5,7 +5,7 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
-import { JargonText } from '#web/shared/glossary/JargonText.tsx';
+import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { clientName } from '#web/shared/text/client-name.ts';

@@ -8,23 +8,12 @@ import { formatUncertainties, formatElection } from '#i18n/incident-uncertaintie
 import type { englishIncident } from '#i18n/en/incident.ts';
 import type { LineRef } from '#analysis/logs/log-file.ts';
 import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
-import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
+import { splitCode } from '#base/text/text-span.ts';
 
 /** Renders a sentence, formatting text in backticks as code. */
 function Sentence({ text }: { readonly text: string }): JSX.Element {
-  return (
-    <>
-      {text.split('`').map((part, at) =>
-        at % 2 === 1 ? (
-          <code key={at}>
-            <CommandLine line={part} />
-          </code>
-        ) : (
-          part
-        ),
-      )}
-    </>
-  );
+  return <RichTextView spans={splitCode(text)} wraps />;
 }
 
 interface ExplanationProps {

@@ -1,17 +1,11 @@
 /** Text with the markup of the lessons. */
 
 import type { JSX } from 'react';
-import { parseMarkup } from '#web/features/course/markup.ts';
-import { Span } from '#web/features/course/Sentence.tsx';
+import { parseMarkup } from '#web/shared/text/markup.ts';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 
 export function MarkedText({ text }: { readonly text: string }): JSX.Element {
-  return (
-    <>
-      {parseMarkup(text).map((span, at) => (
-        <Span key={at} span={span} />
-      ))}
-    </>
-  );
+  return <RichTextView spans={parseMarkup(text)} />;
 }
 
 interface MarkedListProps {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { STEP_LESSONS } from '#web/features/build-raft/steps/step-resources.ts';
-import { parseMarkup } from '#web/features/course/markup.ts';
+import { parseMarkup } from '#web/shared/text/markup.ts';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
 import { messages as chineseSteps } from '#i18n/zh-CN/build-raft-steps.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';

@@ -1,14 +1,14 @@
 /** Paragraphs of the open step. In a guided lesson, glossary terms show their definitions. */
 
-import type { JSX } from 'react';
+import { useMemo, type JSX } from 'react';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { glossarySpans } from '#web/features/course/glossary/glossary-spans.ts';
-import { findTerm } from '#web/features/course/glossary/course-terms.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { lessonMatcher } from '#web/features/course/glossary/course-terms.ts';
 import { useCourseTerms } from '#web/features/course/glossary/use-course-terms.ts';
-import { splitQuestion } from '#web/features/course/markup.ts';
-import { Span, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+import { parseMarkup, splitQuestion } from '#web/shared/text/markup.ts';
+import { useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 
 interface TermsProps {
   readonly text: string;
@@ -16,30 +16,14 @@ interface TermsProps {
 }
 
 function TextWithTerms({ text, earlier }: TermsProps): JSX.Element {
-  const common = useMessages().glossary.of;
   const terms = useCourseTerms();
   const lesson = useAppState((state) => state.lesson?.name ?? '');
-  const find = (phrase: string) => findTerm(terms, phrase, lesson);
+  const markTerms = useMemo(() => lessonMatcher(terms, lesson), [terms, lesson]);
   const marksOnlyBold = useAppState((state) => state.lesson?.guided?.marksOnlyBold === true);
-  return (
-    <>
-      {glossarySpans(text, earlier, { common, terms, find }).map((span, at) =>
-        span.term === undefined || (marksOnlyBold && span.type === 'plain') ? (
-          <Span key={at} span={span} />
-        ) : (
-          <dfn
-            key={at}
-            className="word"
-            data-word={span.term.label}
-            data-means={span.term.means}
-            tabIndex={0}
-          >
-            <Span span={span} />
-          </dfn>
-        ),
-      )}
-    </>
+  const spans = markTerms(parseMarkup(text), earlier.flatMap(parseMarkup)).map((span) =>
+    marksOnlyBold && span.type === 'plain' ? { ...span, term: undefined } : span,
   );
+  return <RichTextView spans={spans} />;
 }
 
 interface ProseProps {

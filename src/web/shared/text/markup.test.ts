@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseMarkup, splitQuestion } from '#web/features/course/markup.ts';
+import { parseMarkup, splitQuestion } from '#web/shared/text/markup.ts';
 
 describe('parseMarkup', () => {
   it('finds bold text and code', () => {

@@ -1,17 +1,15 @@
 import { expect, it } from 'vitest';
-import { english } from '#i18n/en/page.ts';
-import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
 import { messages as chineseEtcdTerms } from '#i18n/zh-CN/etcd-terms.ts';
 import { messages as chineseRaftTerms } from '#i18n/zh-CN/raft-terms.ts';
-import { glossarySpans } from '#web/features/course/glossary/glossary-spans.ts';
-import { courseTerms, findTerm } from '#web/features/course/glossary/course-terms.ts';
+import { courseTerms, lessonMatcher } from '#web/features/course/glossary/course-terms.ts';
+import { parseMarkup } from '#web/shared/text/markup.ts';
 
 const terms = courseTerms({});
-const find = (phrase: string) => findTerm(terms, phrase, 'leases');
+const markTerms = lessonMatcher(terms, 'leases');
 
 const termsIn = (text: string, ...earlier: string[]): readonly string[] =>
-  glossarySpans(text, earlier, { common: english.glossary.of, terms, find }).flatMap((span) =>
-    span.term === undefined ? [] : [`${span.type} ${span.term.id}`],
+  markTerms(parseMarkup(text), earlier.flatMap(parseMarkup)).flatMap((span) =>
+    span.term === undefined ? [] : [`${span.type} ${terms.find((term) => term === span.term)?.id}`],
   );
 
 it('marks a term only where it first occurs in a step, and never in code', () => {
@@ -37,11 +35,7 @@ it('marks a longer term in place of the common term inside it', () => {
 
 it('marks a longer term in Chinese, which has no spaces between words', () => {
   const chinese = courseTerms({ ...chineseRaftTerms, ...chineseEtcdTerms });
-  const spans = glossarySpans('预写日志和监听缓存都不是日志。', [], {
-    common: chineseGlossary,
-    terms: chinese,
-    find: (phrase) => findTerm(chinese, phrase, 'leases'),
-  });
+  const spans = lessonMatcher(chinese, 'leases')(parseMarkup('预写日志和监听缓存都不是日志。'));
   expect(spans.flatMap(({ text, term }) => (term === undefined ? [] : [text]))).toEqual([
     '预写日志',
     '监听缓存',

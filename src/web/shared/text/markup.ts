@@ -1,9 +1,6 @@
 /** The markup of guided lessons: `**bold**` and `` `code` ``. Everything else is plain text. */
 
-export interface TextSpan {
-  readonly type: 'plain' | 'bold' | 'code';
-  readonly text: string;
-}
+import type { TextSpan } from '#base/text/text-span.ts';
 
 const MARKED = /(`[^`]+`|\*\*[^*\s](?:[^*]*[^*\s])?\*\*)/gu;
 
