@@ -7,6 +7,8 @@
 export interface FactSentence {
   readonly actor: string;
   readonly text: string;
+  /** A whole sentence without its period, for the caption and the feed, if `text` is too long. */
+  readonly short?: string | undefined;
   readonly rule?: string;
 }
 

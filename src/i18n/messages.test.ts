@@ -12,6 +12,7 @@ import { joinRichText, toPlainText, richText } from '#base/text/text-span.ts';
 import type { SafetyProperty, SafetyView } from '#protocol/safety.ts';
 import { localizeTerms } from '#i18n/glossary.ts';
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
+import { shortEventText } from '#web/shared/text/event-text.ts';
 
 /** One sample per event type. A missing type is a compile error. */
 const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly type: T }> } = {
@@ -236,7 +237,7 @@ describe('event and headline sentences', () => {
     'caption every event in one short sentence ($languageName)',
     (messages) => {
       for (const fact of Object.values(FACTS)) {
-        const text = messages.told.fact(item(fact));
+        const text = messages.events.sentence(shortEventText(item(fact), messages));
         expect(text).toMatch(/^\S[^\n]*[^.。][.。]$/u);
         expect(text).not.toMatch(/undefined| {2}|\p{Script=Han} \p{Script=Han}/u);
       }
@@ -247,6 +248,7 @@ describe('event and headline sentences', () => {
     expect(english.fact(item(FACTS['became-leader']))).toEqual({
       actor: 'etcd-1',
       text: 'became leader in term 3 with 2 of 3 votes',
+      short: 'etcd-1 won the election for term 3 with 2 of 3 votes',
       rule: 'Raft §5.2',
     });
     expect(english.fact(item(FACTS['vote-refused'])).text).toBe(
@@ -268,8 +270,8 @@ describe('event and headline sentences', () => {
       to: 'etcd-2',
       reason: 'dead',
     });
-    expect(english.told.fact(missed)).toBe(
-      'etcd-2 missed an AppendEntries request from etcd-1: it is not running.',
+    expect(shortEventText(missed, english)).toBe(
+      'etcd-2 missed an AppendEntries request from etcd-1: it is not running',
     );
     expect(chinese.fact(missed).actor).toBe('etcd-2');
   });

@@ -7,7 +7,6 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/controller.ts';
 import type { ProcessStatus, MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
-import { englishBriefFact } from '#i18n/en/cluster/brief-facts.ts';
 import { englishFact, englishList } from '#i18n/en/cluster/facts.ts';
 import { englishFaultToolbar, englishNavigation } from '#i18n/en/page/navigation.ts';
 import { englishLesson } from '#i18n/en/page/lesson.ts';
@@ -19,7 +18,6 @@ import { englishViews } from '#i18n/en/page/views.ts';
 import { englishControls } from '#i18n/en/page/controls.ts';
 import { englishGlossary } from '#i18n/en/page/glossary.ts';
 import { englishHeadline } from '#i18n/en/page/headline.ts';
-import { englishEventCaptions } from '#i18n/en/cluster/event-captions.ts';
 import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { formatShortDuration, formatTime } from '#i18n/measure.ts';
 import type { RichText } from '#base/text/text-span.ts';
@@ -104,7 +102,13 @@ export const english = defineNamespace('page', {
   /** Joins sentences for screen readers. */
   spoken: (sentences: readonly string[]): string =>
     sentences.map((sentence) => `${sentence}.`).join(' '),
-  told: englishEventCaptions,
+  caption: {
+    label: 'Latest event',
+    arrived: (from: string, to: string, kind: string): string =>
+      `From ${from} to ${to}: ${kind}, arrived.`,
+    sent: (from: string, to: string, kind: string): string =>
+      `From ${from} to ${to}: ${kind}, sent.`,
+  },
   glossary: { title: 'Glossary', of: englishGlossary },
   navigation: englishNavigation,
   faults: englishFaultToolbar,
@@ -327,7 +331,6 @@ export const english = defineNamespace('page', {
   },
   events: {
     empty: 'No events yet. Elections, requests and faults will appear here.',
-    brief: englishBriefFact,
     sentence: (text: string): string =>
       `${text.replace(/^(you|the)\b/, (word) => (word === 'you' ? 'You' : 'The'))}.`,
     why: 'Why?',

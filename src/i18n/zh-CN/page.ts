@@ -2,10 +2,8 @@
  * Chinese message catalog. Technical terms include the English word on first use, as in “任期 term”.
  */
 
-import { chineseBriefFact } from '#i18n/zh-CN/cluster/brief-facts.ts';
 import { chineseFact, chineseList } from '#i18n/zh-CN/cluster/facts.ts';
 import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
-import { chineseEventCaptions } from '#i18n/zh-CN/cluster/event-captions.ts';
 import { chineseFaultToolbar, chineseNavigation } from '#i18n/zh-CN/page/navigation.ts';
 import { chineseViews } from '#i18n/zh-CN/page/views.ts';
 import { chineseControls } from '#i18n/zh-CN/page/controls.ts';
@@ -16,7 +14,7 @@ import { chineseClient } from '#i18n/zh-CN/page/client.ts';
 import { chineseFiles } from '#i18n/zh-CN/page/files.ts';
 import { chineseShare } from '#i18n/zh-CN/page/share.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { chineseSpace } from '#i18n/zh-CN/page/sentence.ts';
+import { chineseSentence, chineseSpace } from '#i18n/zh-CN/page/sentence.ts';
 import { formatShortDuration, formatTime } from '#i18n/measure.ts';
 
 /** 运行回来了，此前由引擎的另一版本执行。 */
@@ -51,7 +49,12 @@ export const messages: LocaleMessages = {
   clauses: (parts) => parts.join('，'),
   space: chineseSpace,
   spoken: (sentences) => sentences.map((sentence) => `${sentence}。`).join(''),
-  told: chineseEventCaptions,
+  caption: {
+    label: '刚刚发生了什么',
+    arrived: (from, to, kind) =>
+      ['从', from, '到', to, `的${kind}已到达。`].reduce(chineseSentence),
+    sent: (from, to, kind) => ['从', from, '到', to, `的${kind}已发出。`].reduce(chineseSentence),
+  },
   glossary: { title: '词汇', of: chineseGlossary },
   navigation: chineseNavigation,
   faults: chineseFaultToolbar,
@@ -270,7 +273,6 @@ export const messages: LocaleMessages = {
   },
   events: {
     empty: '还没有事件。选举、请求和故障会显示在这里。',
-    brief: chineseBriefFact,
     sentence: (text) => `${text}。`,
     why: '为什么？',
     whyLeader: (leader) =>

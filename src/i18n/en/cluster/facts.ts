@@ -5,6 +5,7 @@ import { RULE, type FactSentence } from '#i18n/fact-sentence.ts';
 import { englishFault } from '#i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#i18n/en/cluster/properties.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
+import { isUser } from '#i18n/user.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
@@ -29,7 +30,8 @@ const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   dropped: 'you dropped it',
 };
 
-const whose = (client: string): string => (client === 'you' ? 'your' : `${client}’s`);
+const who = (client: string): string => (isUser(client) ? 'you' : client);
+const whose = (client: string): string => (isUser(client) ? 'your' : `${client}’s`);
 
 /** Descriptions keyed by etcd-io/raft message type. */
 const MESSAGES: Readonly<Record<string, string>> = {
@@ -57,11 +59,12 @@ const NO_MATCH: Readonly<Record<string, string>> = {
 
 const messageName = (kind: string): string => MESSAGES[kind] ?? `a message (${kind})`;
 
-function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
+function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
   switch (fact.reason) {
     case 'quorum-lost':
       return {
         text: 'stepped down: it lost contact with a quorum for a full election timeout',
+        short: `${actor} stepped down: it lost contact with a quorum`,
         rule: RULE.checkQuorum,
       };
     case 'higher-term':
@@ -74,7 +77,7 @@ function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> 
   }
 }
 
-function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
+function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
   const refused = fact.pre
     ? `rejected ${fact.to}’s pre-vote request`
     : `rejected ${fact.to}’s vote request`;
@@ -89,6 +92,7 @@ function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> 
     case 'lease':
       return {
         text: `${refused}: it heard from ${fact.leader ?? 'a leader'} less than an election timeout ago`,
+        short: `${actor} ${refused}: it is still in contact with ${fact.leader ?? 'a leader'}`,
         rule: RULE.checkQuorum,
       };
     case 'lower-term':
@@ -96,7 +100,7 @@ function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> 
   }
 }
 
-/** Returns the sentence describing an event. */
+/** Returns the long and short forms of an event. */
 export function englishFact(item: FeedItem): FactSentence {
   const { fact } = item;
   const actor = item.member ?? 'the network';
@@ -105,6 +109,7 @@ export function englishFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: `reached its election timeout after ${fact.ticks} ticks without a leader, about ${formatShortDuration(fact.afterMicros)} by its clock (randomized${fact.skipped ? '; etcd shortens the first timeout after startup' : ''})`,
+        short: `${actor} reached its election timeout`,
         rule: RULE.election,
       };
     case 'became-follower':
@@ -112,47 +117,54 @@ export function englishFact(item: FeedItem): FactSentence {
         ? {
             actor,
             text: `became a follower in term ${item.term ?? '?'}; it does not know the leader yet`,
+            short: `${actor} is waiting for the leader of term ${item.term ?? '?'}`,
             rule: RULE.terms,
           }
         : {
             actor,
             text: `follows ${fact.lead} as the leader of term ${item.term ?? '?'}`,
+            short: `${actor} follows ${fact.lead}`,
             rule: RULE.election,
           };
     case 'became-pre-candidate':
       return {
         actor,
         text: 'started a pre-vote to check that it can win before incrementing its term',
+        short: `${actor} started a pre-vote to check that it can win`,
         rule: RULE.preVote,
       };
     case 'became-candidate':
       return {
         actor,
         text: `became a candidate in term ${item.term ?? '?'}, voted for itself and requested votes`,
+        short: `${actor} started an election for term ${item.term ?? '?'}`,
         rule: RULE.election,
       };
     case 'became-leader':
       return {
         actor,
         text: `became leader in term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`,
+        short: `${actor} won the election for term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`,
         rule: RULE.election,
       };
     case 'stepped-down':
-      return { actor, ...steppedDown(fact) };
+      return { actor, ...steppedDown(actor, fact) };
     case 'vote-granted':
       return fact.pre
         ? {
             actor,
             text: `granted ${fact.to} a pre-vote: it has no active leader, and the candidate’s log is at least as up to date`,
+            short: `${actor} granted ${fact.to} a pre-vote`,
             rule: RULE.preVote,
           }
         : {
             actor,
             text: `voted for ${fact.to}: the candidate’s log is at least as up to date as its own`,
+            short: `${actor} voted for ${fact.to}`,
             rule: RULE.upToDate,
           };
     case 'vote-refused':
-      return { actor, ...voteRefused(fact) };
+      return { actor, ...voteRefused(actor, fact) };
     case 'appended':
       return {
         actor,
@@ -169,35 +181,41 @@ export function englishFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: `learned that ${fact.from} has replicated the log up to index ${fact.index}`,
+        short: `${actor} learned that ${fact.from} has entry ${fact.index} on disk`,
         rule: RULE.replication,
       };
     case 'append-refused':
       return {
         actor,
         text: `could not append to ${fact.from}’s log after index ${fact.index}: ${NO_MATCH[String(fact.missing)] ?? ''}; ${fact.from} suggests retrying after ${fact.hint}`,
+        short: `${fact.from} rejected the entries from ${actor}: the preceding entry is missing or different`,
         rule: RULE.replication,
       };
     case 'truncated':
       return {
         actor,
         text: `truncated its log from index ${fact.from}: its entries from term ${fact.existingTerm} conflict with the leader’s from term ${fact.newTerm}`,
+        short: `${actor} removed its conflicting entries from index ${fact.from} on`,
         rule: RULE.replication,
       };
     case 'committed':
       return {
         actor,
         text: `committed up to index ${fact.index}${fact.holders.length === 0 ? '' : `: ${englishList(fact.holders)} ${fact.holders.length === 1 ? 'has' : 'have'} it, forming a quorum`}`,
+        short: `Entry ${fact.index} was committed${fact.holders.length < 2 ? '' : `: ${englishList(fact.holders)} have it`}`,
         rule: RULE.commit,
       };
     case 'applied':
       return {
         actor,
         text: `applied entry ${fact.index}${fact.label === '' ? '' : ` (${fact.label})`}${fact.revision > 0 ? `: its store is at revision ${fact.revision}` : ''}`,
+        short: `${actor} applied entry ${fact.index}${fact.label === '' ? '' : `: ${fact.label}`}`,
       };
     case 'saved':
       return {
         actor,
         text: `synced ${fact.bytes} bytes to its write-ahead log, up to entry ${fact.lastIndex}`,
+        short: `${actor} synced its log to disk, up to entry ${fact.lastIndex}`,
         rule: RULE.persistence,
       };
     case 'forwarded':
@@ -215,13 +233,17 @@ export function englishFact(item: FeedItem): FactSentence {
       return fact.ok
         ? {
             actor,
-            text: `responded to ${fact.client}: ${fact.label} succeeded${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
+            text: `responded to ${who(fact.client)}: ${fact.label} succeeded${fact.revision > 0 ? `, revision ${fact.revision}` : ''}`,
+            short: isUser(fact.client) ? `Your ${fact.label} succeeded` : undefined,
           }
-        : { actor, text: `could not complete ${fact.label} for ${fact.client}: ${fact.error}` };
+        : {
+            actor,
+            text: `could not complete ${fact.label} for ${who(fact.client)}: ${fact.error}`,
+          };
     case 'watch-created':
       return {
         actor,
-        text: `created a watch on ${fact.label} for ${fact.client}${fact.startRevision > 0 ? `, from revision ${fact.startRevision}` : ''}`,
+        text: `created a watch on ${fact.label} for ${who(fact.client)}${fact.startRevision > 0 ? `, from revision ${fact.startRevision}` : ''}`,
       };
     case 'watch-fired':
       return {
@@ -261,6 +283,7 @@ export function englishFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: fact.incarnation > 1 ? `restarted (run ${fact.incarnation})` : 'started',
+        short: `${actor} ${fact.incarnation > 1 ? 'restarted' : 'started'}`,
       };
     case 'killed':
       return {
@@ -268,6 +291,7 @@ export function englishFact(item: FeedItem): FactSentence {
         text: fact.powerLoss
           ? 'lost power: unsynced writes are lost'
           : 'was killed: in-memory state is lost, but its disk is intact',
+        short: `${actor} ${fact.powerLoss ? 'lost power' : 'was killed'}`,
       };
     case 'frozen':
       return { actor, text: 'was frozen: its process is suspended' };

@@ -7,6 +7,7 @@ import { chineseFault } from '#i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#i18n/zh-CN/cluster/properties.ts';
 import { violationInChinese } from '#i18n/zh-CN/cluster/violations.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
+import { isUser } from '#i18n/user.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
@@ -28,7 +29,7 @@ const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
 };
 
 /** Formats a client name for use mid-sentence, with spaces around Latin names only. */
-const who = (client: string): string => (client === 'you' ? '你' : ` ${client} `);
+const who = (client: string): string => (isUser(client) ? '你' : ` ${client} `);
 
 /** Descriptions keyed by etcd-io/raft message type. */
 const MESSAGES: Readonly<Record<string, string>> = {
@@ -56,10 +57,14 @@ const NO_MATCH: Readonly<Record<string, string>> = {
 
 const messageName = (kind: string): string => MESSAGES[kind] ?? `消息（${kind}）`;
 
-function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
+function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
   switch (fact.reason) {
     case 'quorum-lost':
-      return { text: '退位：整整一个选举超时内没有收到多数派的消息', rule: RULE.checkQuorum };
+      return {
+        text: '退位：整整一个选举超时内没有收到多数派的消息',
+        short: `${actor} 退位：收不到多数派的消息`,
+        rule: RULE.checkQuorum,
+      };
     case 'higher-term':
       return {
         text: `退位：${fact.byMember === undefined ? '另一个成员' : `${fact.byMember} `}已在更高的任期${fact.newTerm === undefined ? '' : ` ${fact.newTerm}`}`,
@@ -70,7 +75,7 @@ function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> 
   }
 }
 
-function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
+function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
   const refused = fact.pre ? `不会投票给 ${fact.to}` : `拒绝投票给 ${fact.to}`;
   switch (fact.reason) {
     case 'already-voted':
@@ -83,6 +88,7 @@ function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> 
     case 'lease':
       return {
         text: `${refused}：不到一个选举超时之前，它还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息`,
+        short: `${actor} ${refused}：它仍能收到${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息`,
         rule: RULE.checkQuorum,
       };
     case 'lower-term':
@@ -90,7 +96,7 @@ function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> 
   }
 }
 
-/** Returns the sentence describing an event. */
+/** Returns the long and short forms of an event. */
 export function chineseFact(item: FeedItem): FactSentence {
   const { fact } = item;
   const actor = item.member ?? '网络';
@@ -99,6 +105,7 @@ export function chineseFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: `已有 ${fact.ticks} 个 tick（随机抽到，按自己的时钟约 ${formatShortDuration(fact.afterMicros)}${fact.skipped ? '；etcd 启动后的第一次等待会缩短' : ''}）没有收到领导者的消息：选举计时器到期`,
+        short: `${actor} 的选举计时器到期`,
         rule: RULE.election,
       };
     case 'became-follower':
@@ -106,23 +113,27 @@ export function chineseFact(item: FeedItem): FactSentence {
         ? {
             actor,
             text: `在任期 ${item.term ?? '?'} 成为跟随者，还不知道谁是领导者`,
+            short: `${actor} 等待任期 ${item.term ?? '?'} 的领导者`,
             rule: RULE.terms,
           }
         : {
             actor,
             text: `在任期 ${item.term ?? '?'} 跟随领导者 ${fact.lead}`,
+            short: `${actor} 跟随 ${fact.lead}`,
             rule: RULE.election,
           };
     case 'became-pre-candidate':
       return {
         actor,
         text: '发起预投票（pre-vote）：增加任期之前，先确认能否当选',
+        short: `${actor} 先问其他成员：会不会投票给它`,
         rule: RULE.preVote,
       };
     case 'became-candidate':
       return {
         actor,
         text: `开始任期 ${item.term ?? '?'}，投票给自己，并请求其他成员投票`,
+        short: `${actor} 发起了任期 ${item.term ?? '?'} 的选举`,
         rule: RULE.election,
       };
     case 'became-leader':
@@ -132,17 +143,23 @@ export function chineseFact(item: FeedItem): FactSentence {
         rule: RULE.election,
       };
     case 'stepped-down':
-      return { actor, ...steppedDown(fact) };
+      return { actor, ...steppedDown(actor, fact) };
     case 'vote-granted':
       return fact.pre
         ? {
             actor,
             text: `愿意投票给 ${fact.to}（pre-vote）：它没有收到领导者的消息，对方日志不比它旧`,
+            short: `${actor} 愿意投票给 ${fact.to}`,
             rule: RULE.preVote,
           }
-        : { actor, text: `投票给 ${fact.to}：对方的日志不比自己的旧`, rule: RULE.upToDate };
+        : {
+            actor,
+            text: `投票给 ${fact.to}：对方的日志不比自己的旧`,
+            short: `${actor} 投票给 ${fact.to}`,
+            rule: RULE.upToDate,
+          };
     case 'vote-refused':
-      return { actor, ...voteRefused(fact) };
+      return { actor, ...voteRefused(actor, fact) };
     case 'appended':
       return {
         actor,
@@ -159,35 +176,41 @@ export function chineseFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: `得知 ${fact.from} 的日志已保存到 ${fact.index}`,
+        short: `${actor} 得知 ${fact.from} 已把条目 ${fact.index} 落盘`,
         rule: RULE.replication,
       };
     case 'append-refused':
       return {
         actor,
         text: `无法在 ${fact.from} 的日志条目 ${fact.index} 之后追加：${NO_MATCH[String(fact.missing)] ?? ''}；${fact.from} 提议从 ${fact.hint} 之后继续`,
+        short: `${fact.from} 无法追加 ${actor} 发来的条目：它前面的日志有缺口或不同`,
         rule: RULE.replication,
       };
     case 'truncated':
       return {
         actor,
         text: `删除从 ${fact.from} 起的条目：它们属于任期 ${fact.existingTerm}，领导者在该处是任期 ${fact.newTerm}`,
+        short: `${actor} 删除了从索引 ${fact.from} 起的冲突条目`,
         rule: RULE.replication,
       };
     case 'committed':
       return {
         actor,
         text: `提交到 ${fact.index}${fact.holders.length === 0 ? '' : `：${chineseList(fact.holders)} 已保存，达到多数派`}`,
+        short: `条目 ${fact.index} 已提交${fact.holders.length < 2 ? '' : `：${chineseList(fact.holders)} 已保存`}`,
         rule: RULE.commit,
       };
     case 'applied':
       return {
         actor,
         text: `应用条目 ${fact.index}${fact.label === '' ? '' : `（${fact.label}）`}${fact.revision > 0 ? `：存储到达修订版本 ${fact.revision}` : ''}`,
+        short: `${actor} 应用条目 ${fact.index}${fact.label === '' ? '' : `：${fact.label}`}`,
       };
     case 'saved':
       return {
         actor,
         text: `把 ${fact.bytes} 字节落盘到预写日志，直到条目 ${fact.lastIndex}`,
+        short: `${actor} 的日志已落盘，直到条目 ${fact.lastIndex}`,
         rule: RULE.persistence,
       };
     case 'forwarded':
@@ -202,6 +225,7 @@ export function chineseFact(item: FeedItem): FactSentence {
         ? {
             actor,
             text: `响应${who(fact.client)}的请求：${fact.label} 已完成${fact.revision > 0 ? `，修订版本 ${fact.revision}` : ''}`,
+            short: isUser(fact.client) ? `你的 ${fact.label} 已完成` : undefined,
           }
         : { actor, text: `未能为${who(fact.client)}完成 ${fact.label}：${fact.error}` };
     case 'watch-created':
@@ -247,11 +271,13 @@ export function chineseFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: fact.incarnation > 1 ? `再次启动（第 ${fact.incarnation} 次）` : '启动',
+        short: `${actor} ${fact.incarnation > 1 ? '已重启' : '已启动'}`,
       };
     case 'killed':
       return {
         actor,
         text: fact.powerLoss ? '断电：没有落盘的内容都丢失了' : '被杀死：内存丢失，磁盘还在',
+        short: `${actor} ${fact.powerLoss ? '断电了' : '被杀死了'}`,
       };
     case 'frozen':
       return { actor, text: '被冻结：不再运行，自己却不知道' };

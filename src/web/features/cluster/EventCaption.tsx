@@ -15,6 +15,8 @@ import {
   type CaptionEvent,
 } from '#web/features/cluster/newest-event.ts';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
+import { clientName } from '#web/shared/text/client-name.ts';
+import { shortEventText } from '#web/shared/text/event-text.ts';
 
 /** Wall-clock interval for rechecking events that were held back. */
 const POLL_MILLIS = 200;
@@ -47,9 +49,13 @@ function useNewestEvent(): CaptionEvent | undefined {
 }
 
 function sentence(event: CaptionEvent, messages: LocaleMessages): string {
-  return event.type === 'fact'
-    ? messages.told.fact(event.item)
-    : messages.told[event.type](event.message, messages.kinds[event.message.kind]);
+  if (event.type === 'fact') return messages.events.sentence(shortEventText(event.item, messages));
+  const { from, to, kind } = event.message;
+  return messages.caption[event.type](
+    clientName(from, messages),
+    clientName(to, messages),
+    messages.kinds[kind],
+  );
 }
 
 export function EventCaption(): JSX.Element {
@@ -58,7 +64,7 @@ export function EventCaption(): JSX.Element {
   const text = event === undefined ? '' : sentence(event, messages);
   const ref = useShrinkToFit(text, 'what-happened-long');
   return (
-    <p ref={ref} className="what-happened" aria-label={messages.told.label}>
+    <p ref={ref} className="what-happened" aria-label={messages.caption.label}>
       {event !== undefined && (
         <>
           <GlossaryText text={text} />{' '}

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState, type JSX } from 'react';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { clientName } from '#web/shared/text/client-name.ts';
+import { longEventText } from '#web/shared/text/event-text.ts';
 
 /** Wall-clock milliseconds between announcements. */
 const PAUSE = 4_000;
@@ -38,11 +38,7 @@ export function narration(items: readonly FeedItem[], messages: LocaleMessages):
   const sentences = worth
     .filter((item) => item.fact.type !== 'committed' || item === lastCommit)
     .slice(-SENTENCES_MAX)
-    .map((item) => {
-      const { actor, text } = messages.fact(item);
-      const name = clientName(actor, messages);
-      return `${name}${messages.space(name, text)}${text}`;
-    });
+    .map((item) => longEventText(item, messages));
   return messages.spoken(sentences);
 }
 

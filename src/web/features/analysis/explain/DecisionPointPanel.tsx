@@ -16,6 +16,7 @@ import { notableEvents } from '#web/features/analysis/explain/notable-events.ts'
 import '#web/features/analysis/explain/decision-point.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { longEventText } from '#web/shared/text/event-text.ts';
 
 type Decided = Extract<DecisionPointResult, { readonly type: 'decided' }>;
 
@@ -74,12 +75,7 @@ function Step({ step, asked }: StepProps): JSX.Element {
       {facts.length > 0 && (
         <details className="quiet">
           <summary>{messages.events}</summary>
-          {all.clauses(
-            facts.map((item) => {
-              const { actor, text } = all.fact(item);
-              return `${actor}${all.space(actor, text)}${text}`;
-            }),
-          )}
+          {all.clauses(facts.map((item) => longEventText(item, all)))}
         </details>
       )}
       <button type="button" className="button" onClick={() => seek(before)}>

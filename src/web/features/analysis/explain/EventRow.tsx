@@ -8,8 +8,8 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
-import { clientName } from '#web/shared/text/client-name.ts';
 import { isFailure } from '#web/features/analysis/explain/feed-filter.ts';
+import { longEventText, shortEventText } from '#web/shared/text/event-text.ts';
 
 /** An event's relation to the hovered or selected item. */
 export type EventMark = 'selected' | 'cause' | 'effect' | undefined;
@@ -22,20 +22,17 @@ interface SentenceProps {
 
 function Sentence({ item, detailed }: SentenceProps): JSX.Element {
   const messages = useMessages();
-  const { actor, text, rule } = messages.fact(item);
+  const { text, rule } = messages.fact(item);
   if (item.fact.type === 'command')
     return (
       <code>
         $ <CommandLine line={text} />
       </code>
     );
-  const name = clientName(actor, messages);
-  const brief = detailed ? undefined : messages.events.brief(item);
+  const sentence = detailed ? longEventText(item, messages) : shortEventText(item, messages);
   return (
     <>
-      <JargonText
-        text={brief ?? messages.events.sentence(`${name}${messages.space(name, text)}${text}`)}
-      />
+      <JargonText text={messages.events.sentence(sentence)} />
       {detailed && rule !== undefined && <small>{rule}</small>}
     </>
   );

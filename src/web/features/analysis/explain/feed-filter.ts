@@ -2,6 +2,7 @@
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import { longEventText } from '#web/shared/text/event-text.ts';
 
 export type FeedGroup = 'election' | 'log' | 'request' | 'fault';
 export const FEED_GROUPS: readonly FeedGroup[] = ['election', 'log', 'request', 'fault'];
@@ -81,8 +82,7 @@ export function filterFeed(
     if (member !== undefined && item.member !== member) return false;
     if (group !== undefined && (GROUP[item.fact.type] ?? 'fault') !== group) return false;
     if (wanted.length === 0) return true;
-    const { actor, text: said } = messages.fact(item);
-    const sentence = `${actor}${messages.space(actor, said)}${said}`.toLowerCase();
+    const sentence = longEventText(item, messages).toLowerCase();
     return wanted.every((word) => sentence.includes(word));
   });
 }

@@ -3,6 +3,7 @@ import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { english } from '#i18n/en/page.ts';
 import { isFailure } from '#web/features/analysis/explain/feed-filter.ts';
 import { keyEvents } from '#web/features/analysis/explain/notable-events.ts';
+import { shortEventText } from '#web/shared/text/event-text.ts';
 
 const feedOf = (...facts: readonly FeedEvent[]): readonly FeedItem[] =>
   facts.map((fact, seq) => ({
@@ -14,8 +15,8 @@ const feedOf = (...facts: readonly FeedEvent[]): readonly FeedItem[] =>
     term: 2,
     fact,
   }));
-const listed = (...facts: readonly FeedEvent[]): readonly (string | undefined)[] =>
-  keyEvents(feedOf(...facts)).map(english.events.brief);
+const listed = (...facts: readonly FeedEvent[]): readonly string[] =>
+  keyEvents(feedOf(...facts)).map((item) => english.events.sentence(shortEventText(item, english)));
 const appended = (index: number, label: string): FeedEvent => ({
   type: 'appended',
   index,

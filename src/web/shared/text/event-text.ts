@@ -1,0 +1,14 @@
+/** The two forms of an event's sentence. Neither has final punctuation. */
+
+import type { LocaleMessages } from '#i18n/en/page.ts';
+import type { FeedItem } from '#protocol/feed.ts';
+import { clientName } from '#web/shared/text/client-name.ts';
+
+export function longEventText(item: FeedItem, messages: LocaleMessages): string {
+  const { actor, text } = messages.fact(item);
+  const name = clientName(actor, messages);
+  return `${name}${messages.space(name, text)}${text}`;
+}
+
+export const shortEventText = (item: FeedItem, messages: LocaleMessages): string =>
+  messages.fact(item).short ?? longEventText(item, messages);
