@@ -1,64 +1,45 @@
-/** Checks that every violation message from the in-page checkers has a Chinese translation. */
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { violationInChinese } from '#i18n/zh-CN/cluster/violations.ts';
+import { ownValue } from '#base/text/own-value.ts';
+import { fillTemplate, placeholdersIn } from '#base/text/template.ts';
+import { chineseViolations } from '#i18n/zh-CN/cluster/violations.ts';
+import { translateViolation, VIOLATION_TEMPLATES } from '#protocol/violation-messages.ts';
+import { parseViolation } from '#runtime/run/stored-violations.ts';
 
-/** Checkers that run in the page. */
-const LIVE_CHECKS = ['raft/trace-checks', 'live/watch', 'live/v2', 'live/cluster-checks'];
+const SAMPLES = {
+  key: '"a {b} $&"',
+  value: '"x y" (create 2, mod 3, version 2)',
+  previous: '"z z"',
+};
 
-/** Sample values for the placeholders in checker messages. */
-const FILLED: readonly (readonly [name: RegExp, text: string])[] = [
-  [/^text$/, 'put "a/b" of revision 7'],
-  [/^what$/, 'an acknowledgement of entry 7 in term 2'],
-  [/memberText/, 'etcd-2'],
-  [/JSON\.stringify/, '"a/b"'],
-  [/versionText/, 'x of version 3'],
-  [/name|by$|key/i, 'etcd-2'],
-];
-const fill = (template: string): string =>
-  template.replaceAll(
-    /\$\{([^}]*)\}/g,
-    (_, name: string) => FILLED.find(([pattern]) => pattern.test(name))?.[1] ?? '7',
+describe.each(Object.entries<string>(VIOLATION_TEMPLATES))('the violation %s', (kind, template) => {
+  const names = placeholdersIn(template);
+
+  it('has the same values in Chinese', () => {
+    expect(new Set(placeholdersIn(ownValue(chineseViolations, kind) ?? ''))).toEqual(
+      new Set(names),
+    );
+  });
+
+  it('is recovered from its English sentence', () => {
+    const values = Object.fromEntries(
+      names.map((name, at) => [name, ownValue(SAMPLES, name) ?? `${at}`]),
+    );
+    expect(parseViolation(fillTemplate(template, values))).toEqual({ kind, values });
+  });
+});
+
+it.each([
+  ['both led in term 2', '两者都在任期 2 中当过领导者'],
+  ['in term 2 it voted for etcd-1, then for 72ab37cc', '在任期 2 中先投给 etcd-1，又投给 72ab37cc'],
+  [
+    'sent a vote of term 3 when only term 2 was on its disk',
+    '发送任期 3 的选票时，磁盘上只有任期 2',
+  ],
+  ['put "a" of revision 9 came twice', '修订版本 9 的 put "a" 到了两次'],
+  ['they applied the same entry with different results', '它们应用了同一条目，结果却不同'],
+  ['something else was found', 'something else was found'],
+])('shows the stored sentence "%s" as "%s"', (detail, text) => {
+  expect(translateViolation({ detail, message: parseViolation(detail) }, chineseViolations)).toBe(
+    text,
   );
-
-/** Extracts the first multiword string literal from each `report` call. */
-function sentencesOf(source: string): readonly string[] {
-  return source
-    .split(/report\(/)
-    .slice(1)
-    .flatMap((call) => {
-      const [found = ''] =
-        /(?<=[,?:(]\s*)(?:`[^`]* [^`]*`|'[^']* [^']*')/.exec(call.slice(0, 420)) ?? [];
-      return found === '' ? [] : [fill(found.slice(1, -1))];
-    });
-}
-
-describe('violationInChinese', () => {
-  it.each(LIVE_CHECKS)('translates every message in %s', (name) => {
-    const sentences = sentencesOf(
-      readFileSync(new URL(`../analysis/checker/${name}.ts`, import.meta.url), 'utf8'),
-    );
-    expect(sentences.length).toBeGreaterThan(0);
-    expect(sentences.filter((sentence) => violationInChinese(sentence) === sentence)).toEqual([]);
-  });
-
-  it('preserves the values in a message', () => {
-    expect(violationInChinese('both led in term 2')).toBe('两者都在任期 2 中当过领导者');
-    expect(
-      violationInChinese('in term 2 it voted for ee287c4d42f6becf, then for 72ab37cc61e2023b'),
-    ).toContain('72ab37cc61e2023b');
-    expect(violationInChinese('sent a vote of term 3 when only term 2 was on its disk')).toBe(
-      '发送任期 3 的选票时，磁盘上只有任期 2',
-    );
-    expect(violationInChinese('put "a" of revision 9 came twice')).toBe(
-      '修订版本 9 的 put "a" 到了两次',
-    );
-    expect(violationInChinese('they applied the same entry with different results')).not.toMatch(
-      /[a-z]/,
-    );
-  });
-
-  it('returns an unknown message unchanged', () => {
-    expect(violationInChinese('something else was found')).toBe('something else was found');
-  });
 });

@@ -3,6 +3,8 @@
  * event and its cause. They contain no prose; the message catalogs turn them into sentences.
  */
 
+import type { ViolationText } from '#protocol/violation-messages.ts';
+
 /**
  * Fields common to all feed items. `at` is in µs, `member` is where the event occurred, and `term`
  * is that member's term at the time.
@@ -154,7 +156,7 @@ export type FeedEvent =
     }
   | { readonly type: 'command'; readonly line: string }
   | { readonly type: 'ticks-lost'; readonly count: number }
-  | { readonly type: 'violated'; readonly property: string; readonly detail: string };
+  | ({ readonly type: 'violated'; readonly property: string } & ViolationText);
 
 export type FeedItem = FeedBase & { readonly fact: FeedEvent };
 

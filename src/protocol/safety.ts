@@ -3,6 +3,8 @@
  * the page supplies the wording. Names match the checkers, so the page and the CLI agree.
  */
 
+import type { ViolationText } from '#protocol/violation-messages.ts';
+
 /** All monitored properties by topic, in display order. */
 export const SAFETY_GROUPS = {
   /**
@@ -49,7 +51,7 @@ export type SafetyGroup = keyof typeof SAFETY_GROUPS;
 export type SafetyProperty = (typeof SAFETY_GROUPS)[SafetyGroup][number];
 
 /** A violation and its minimal evidence. */
-export interface SafetyViolation {
+export interface SafetyViolation extends ViolationText {
   /** Virtual µs. */
   readonly at: number;
   /**
@@ -58,8 +60,6 @@ export interface SafetyViolation {
   readonly members: readonly string[];
   /** Log index, or 0 if not applicable. */
   readonly index: number;
-  /** One-sentence description, as printed by the CLI. */
-  readonly detail: string;
   /** Evidence in chronological order, one line each. May be empty. */
   readonly events: readonly string[];
 }

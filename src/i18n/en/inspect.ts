@@ -4,7 +4,7 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { LifecycleStage, RequestOutcome } from '#protocol/explain/request-lifecycle.ts';
 import type { LogLevelName } from '#protocol/explain/member-inspection.ts';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
-import type { SafetyGroup, SafetyProperty } from '#protocol/safety.ts';
+import type { SafetyGroup, SafetyProperty, SafetyViolation } from '#protocol/safety.ts';
 import { ENGLISH_PROPERTIES, type PropertyMessages } from '#i18n/en/cluster/properties.ts';
 import { formatShortDuration, formatTime } from '#i18n/measure.ts';
 
@@ -178,7 +178,7 @@ export const englishInspect = defineNamespace('inspect', {
     broken: (count: number): string =>
       count === 1 ? 'A guarantee was violated.' : `${count} guarantees were violated.`,
     /** Formats a violation and the members involved, matching the CLI output. */
-    found: (members: readonly string[], index: number, detail: string): string =>
+    found: ({ members, index, detail }: SafetyViolation): string =>
       `${members.join(' and ')}${index === 0 ? '' : `, index ${index}`}: ${detail}`,
     states: { holds: 'holds', violated: 'violated', unchecked: 'nothing to check yet' },
     times,

@@ -1,11 +1,12 @@
 /** Chinese messages for the inspectors, the request lifecycle view and the safety panel. */
 
-import { violationInChinese } from '#i18n/zh-CN/cluster/violations.ts';
+import { chineseViolations } from '#i18n/zh-CN/cluster/violations.ts';
 import type { LifecycleStage, RequestOutcome } from '#protocol/explain/request-lifecycle.ts';
 import type { SafetyGroup } from '#protocol/safety.ts';
 import { formatBinaryBytes, type InspectMessages } from '#i18n/en/inspect.ts';
 import { CHINESE_PROPERTIES } from '#i18n/zh-CN/cluster/properties.ts';
 import { formatShortDuration, formatTime } from '#i18n/measure.ts';
+import { translateViolation } from '#protocol/violation-messages.ts';
 
 const GROUPS: Readonly<Record<SafetyGroup, string>> = {
   raft: 'Raft',
@@ -142,8 +143,8 @@ export const messages: InspectMessages = {
     title: '保证',
     kept: (checks) => `到目前为止，所有保证都成立：检查了 ${checks.toLocaleString('en')} 次。`,
     broken: (count) => `有 ${count} 项保证被破坏。`,
-    found: (members, index, detail) =>
-      `${members.join('、')}${index === 0 ? '' : `，索引 ${index}`}：${violationInChinese(detail)}`,
+    found: ({ members, index, ...text }) =>
+      `${members.join('、')}${index === 0 ? '' : `，索引 ${index}`}：${translateViolation(text, chineseViolations)}`,
     states: { holds: '成立', violated: '被破坏', unchecked: '还没有可检查的' },
     times: (count) => `检查了 ${count.toLocaleString('en')} 次`,
     group: (group) => GROUPS[group],

@@ -36,6 +36,7 @@ import type { MemberResult } from '#sim/state/member-host.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
+import { VIOLATION_FORMAT } from '#runtime/run/stored-violations.ts';
 
 /** State restored after a reload, apart from the members. */
 export interface ResumedRunState extends SavedSafety {
@@ -329,8 +330,8 @@ export class LiveRun {
     for (const [i, { check }] of logs.entries()) check(answers[i]);
   }
 
-  #violated({ at, property, detail }: Violation): void {
-    const item = this.feed.note(at, { type: 'violated', property, detail });
+  #violated({ at, property, detail, message }: Violation): void {
+    const item = this.feed.note(at, { type: 'violated', property, detail, message });
     this.timeline.add(item);
     this.#recent.push(item);
   }
@@ -376,7 +377,14 @@ export class LiveRun {
     const details = asSerializable([...this.details].filter(([actor]) => silent.includes(actor)));
     return {
       checkpoint: { world: this.sim.save(), members },
-      view: { feedSeq: this.feed.seq, tape: timeline, feed, details, ...this.safety.save() },
+      view: {
+        feedSeq: this.feed.seq,
+        tape: timeline,
+        feed,
+        details,
+        ...this.safety.save(),
+        violationFormat: VIOLATION_FORMAT,
+      },
     };
   }
 }

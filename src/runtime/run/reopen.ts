@@ -20,6 +20,7 @@ import { advanceTo } from '#sim/hosts/player.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
+import { upgradeFeed, upgradeVerdicts } from '#runtime/run/stored-violations.ts';
 
 export interface ReopenedRun {
   readonly resumed: ResumedRunState;
@@ -133,6 +134,7 @@ export function parseCheckpointView(
     readonly details?: Serializable;
     readonly safety?: Serializable;
     readonly safetyMemory?: Serializable;
+    readonly violationFormat?: Serializable;
   }; // Checked above to be an object.
   const { feedSeq, tape } = parts;
   if (
@@ -146,12 +148,13 @@ export function parseCheckpointView(
   // The feed, timeline and details were written by LiveRun.checkpoint and are protected by a CRC.
   const feed: readonly FeedItem[] = Array.isArray(parts.feed) ? parts.feed : [];
   const details: ResumedRunState['details'] = Array.isArray(parts.details) ? parts.details : [];
+  const hasMessages = parts.violationFormat !== undefined;
   return {
     feedSeq,
     tape: fromSerializable<TimelineState>(tape),
-    feed,
+    feed: hasMessages ? feed : upgradeFeed(feed),
     details,
-    safety: parts.safety,
+    safety: hasMessages ? parts.safety : upgradeVerdicts(parts.safety),
     safetyMemory: parts.safetyMemory,
   }; // Written by LiveRun.checkpoint and protected by a CRC.
 }

@@ -9,6 +9,7 @@ const STORED = new URL('../../../e2e/released/version-violations-1/wiped.storage
 const VIOLATION = {
   property: 'linearizability',
   detail: 'returned revision 2, but revision 3 was returned before the request started',
+  message: { kind: 'staleRevision', values: { revision: '2', floor: '3' } },
 };
 
 it('shows a violation of format 1 in the Safety panel and the feed', async () => {

@@ -24,6 +24,7 @@ import {
 } from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
+import type { ViolationMessage } from '#protocol/violation-messages.ts';
 
 /** Maximum number of writes, sessions and leases to remember. The oldest are evicted. */
 const REMEMBERED_MAX = 5000;
@@ -148,20 +149,20 @@ export class ClientChecks {
     property: Property,
     at: number,
     members: readonly string[],
-    detail: string,
+    message: ViolationMessage,
     events: readonly string[],
   ): void {
-    this.#board.violated({ property, members, index: 0, at: simTime(at), detail, events });
+    this.#board.violated({ property, members, index: 0, at: simTime(at), message, events });
   }
 
   #reportOperation(
     property: Property,
     op: Operation,
-    detail: string,
+    message: ViolationMessage,
     ...others: readonly (string | undefined)[]
   ): void {
     const events = others.filter((other) => other !== undefined);
-    this.report(property, op.returnedAt, [operationName(op)], detail, [
+    this.report(property, op.returnedAt, [operationName(op)], message, [
       ...events,
       formatOperation(op),
     ]);
@@ -183,7 +184,7 @@ export class ClientChecks {
         this.#reportOperation(
           'linearizability',
           op,
-          `returned revision ${revision}, but revision ${floor.revision} was returned before the request started`,
+          { kind: 'staleRevision', values: { revision, floor: floor.revision } },
           floor.by,
         );
     }
@@ -206,7 +207,7 @@ export class ClientChecks {
       this.#reportOperation(
         'one-revision',
         op,
-        `revision ${revision} was also assigned to ${other.name}`,
+        { kind: 'revisionReused', values: { revision, other: other.name } },
         other.text,
       );
     for (const [i, action] of actions.entries()) {
@@ -235,7 +236,7 @@ export class ClientChecks {
       this.#reportOperation(
         'linearizability',
         op,
-        `shows ${JSON.stringify(key)} of revision ${revision} as ${valueText(value)}, but it was previously ${valueText(known.value)}`,
+        contradiction(key, revision, value, known.value),
         known.by,
       );
   }
@@ -256,16 +257,23 @@ export class ClientChecks {
     for (const kv of result.kvs) {
       const last = this.known.lastAt(kv.key, at);
       if (kv.mod > at)
-        this.#reportOperation(
-          property,
-          op,
-          `shows ${JSON.stringify(kv.key)} of revision ${kv.mod} in a read at revision ${at}`,
-        );
+        this.#reportOperation(property, op, {
+          kind: 'futureRead',
+          values: { key: JSON.stringify(kv.key), modified: kv.mod, revision: at },
+        });
       else if (last !== undefined && last.revision > kv.mod)
         this.#reportOperation(
           property,
           op,
-          `read ${JSON.stringify(kv.key)} as ${formatKeyVersion(kv)} at revision ${at}, after it had been changed at revision ${last.revision}`,
+          {
+            kind: 'staleRead',
+            values: {
+              key: JSON.stringify(kv.key),
+              value: formatKeyVersion(kv),
+              revision: at,
+              changed: last.revision,
+            },
+          },
           last.by,
         );
       this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= formatOperation(op)));
@@ -287,7 +295,7 @@ export class ClientChecks {
       this.#reportOperation(
         'monotone-revision',
         op,
-        `the member returned revision ${seen.revision} after ${before.revision}`,
+        { kind: 'revisionDecreased', values: { revision: seen.revision, before: before.revision } },
         before.text,
       );
   }
@@ -315,7 +323,10 @@ export class ClientChecks {
       this.#reportOperation(
         'lease-floor',
         op,
-        `lease ${id.toString(16)} expired before its deadline of ${(lease.until / 1000).toFixed(3)} ms`,
+        {
+          kind: 'leaseExpiredEarly',
+          values: { id: id.toString(16), millis: (lease.until / 1000).toFixed(3) },
+        },
         lease.by,
       );
     }
@@ -333,5 +344,22 @@ const hasWritten = (actions: readonly TxnAction[], { results }: TxnResult): bool
     return type === 'put' || (type === 'delete' && result?.type === 'delete' && result.deleted > 0);
   });
 
-const valueText = (value: string | undefined): string =>
-  value === undefined ? 'deleted' : JSON.stringify(value.slice(0, 24));
+const valueText = (value: string): string => JSON.stringify(value.slice(0, 24));
+
+/** Describes two different values for one change. An undefined value is a deletion. */
+function contradiction(
+  key: string,
+  revision: number,
+  value: string | undefined,
+  previous: string | undefined,
+): ViolationMessage {
+  const values = {
+    key: JSON.stringify(key),
+    revision,
+    value: valueText(value ?? ''),
+    previous: valueText(previous ?? ''),
+  };
+  if (value === undefined) return { kind: 'valueVanished', values };
+  if (previous === undefined) return { kind: 'valueAppeared', values };
+  return { kind: 'valueChanged', values };
+}

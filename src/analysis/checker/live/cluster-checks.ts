@@ -90,7 +90,10 @@ export class ClusterChecks {
       'state-machine-safety',
       at,
       [by, name],
-      `after entry ${applied}: revision ${expected} on ${by}, ${revision} on ${name}`,
+      {
+        kind: 'revisionsDiffer',
+        values: { index: applied, expected, first: by, revision, second: name },
+      },
       [],
     );
   }

@@ -17,6 +17,7 @@ import {
   type SavedMap,
 } from '#analysis/checker/report/bounded-map.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
+import type { ViolationMessage } from '#protocol/violation-messages.ts';
 
 /** Maximum number of writes and sessions to remember. The oldest are evicted. */
 const REMEMBERED_MAX = 5000;
@@ -149,13 +150,18 @@ export class V2Checks {
     } else if (event.type !== 'message') this.#open.delete(name);
   }
 
-  #report({ name }: OpenRequest, at: number, detail: string, ...events: readonly string[]): void {
+  #report(
+    { name }: OpenRequest,
+    at: number,
+    message: ViolationMessage,
+    ...events: readonly string[]
+  ): void {
     this.#board.violated({
       property: 'v2-order',
       members: [name],
       index: 0,
       at: simTime(at),
-      detail,
+      message,
       events,
     });
   }
@@ -178,7 +184,7 @@ export class V2Checks {
         this.#report(
           request,
           at,
-          `the member returned index ${index} after ${before.index}`,
+          { kind: 'v2IndexDecreased', values: { index, before: before.index } },
           before.by,
           text,
         );
@@ -198,7 +204,7 @@ export class V2Checks {
       this.#report(
         request,
         at,
-        `index ${modified} was also assigned to a different write`,
+        { kind: 'v2IndexReused', values: { index: modified } },
         other,
         text,
       );
@@ -207,7 +213,7 @@ export class V2Checks {
       this.#report(
         request,
         at,
-        `wrote at index ${modified}, but index ${request.floor.index} was returned before the request started`,
+        { kind: 'v2StaleWrite', values: { index: modified, floor: request.floor.index } },
         request.floor.by,
         text,
       );
@@ -232,7 +238,7 @@ export class V2Checks {
       this.#report(
         request,
         at,
-        `the value of ${key} at index ${revision} differs from an earlier response`,
+        { kind: 'v2ValueChanged', values: { key, index: revision } },
         known.by,
         text,
       );
@@ -249,7 +255,7 @@ export class V2Checks {
       this.#report(
         request,
         at,
-        `a quorum read returned index ${index}, but index ${floor.index} was returned before it started`,
+        { kind: 'v2StaleQuorumRead', values: { index, floor: floor.index } },
         floor.by,
         text,
       );
@@ -260,7 +266,10 @@ export class V2Checks {
       this.#report(
         request,
         at,
-        `read ${answer.key} of index ${answer.modified} at index ${index}, after it had been changed at ${last.revision}`,
+        {
+          kind: 'v2StaleRead',
+          values: { key: answer.key, modified: answer.modified, index, changed: last.revision },
+        },
         last.by,
         text,
       );

@@ -18,6 +18,7 @@ import type {
 import { formatKeyRange, formatKeyVersion } from '#analysis/checker/history/format.ts';
 import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
+import type { ViolationMessage } from '#protocol/violation-messages.ts';
 
 interface Progress {
   readonly name: string;
@@ -78,12 +79,10 @@ export class WatchChecks {
       return;
     }
     if (!progress.isFragment && events[0]?.kv.mod === progress.last)
-      this.#report(
-        'watch-atomic',
-        progress,
-        at,
-        `revision ${progress.last} was split across two responses`,
-      );
+      this.#report('watch-atomic', progress, at, {
+        kind: 'revisionSplit',
+        values: { revision: progress.last },
+      });
     for (const event of events) this.#checkEvent(watch, progress, event, at, known);
     for (const property of ALWAYS) this.#board.checked(property, at);
     progress.isFragment = fragment;
@@ -102,10 +101,10 @@ export class WatchChecks {
     property: Property,
     { name }: Progress,
     at: number,
-    detail: string,
+    message: ViolationMessage,
     ...events: readonly string[]
   ): void {
-    this.#board.violated({ property, members: [name], index: 0, at: simTime(at), detail, events });
+    this.#board.violated({ property, members: [name], index: 0, at: simTime(at), message, events });
   }
 
   #checkEvent(
@@ -116,24 +115,25 @@ export class WatchChecks {
     known: KnownChanges,
   ): void {
     const { kv, type } = event;
-    const text = eventText(type, kv);
+    const seen = eventValues(type, kv);
     if (!isInRange(kv.key, watch.range))
-      this.#report('watch-filter', progress, at, `${text} is outside the watched range`);
+      this.#report('watch-filter', progress, at, { kind: 'eventOutsideRange', values: seen });
     if (type === 'put' ? watch.noPut : watch.noDelete)
-      this.#report('watch-filter', progress, at, `${text} was filtered out`);
+      this.#report('watch-filter', progress, at, { kind: 'eventFiltered', values: seen });
     if (kv.mod < progress.last)
-      this.#report('watch-ordered', progress, at, `${text} came after revision ${progress.last}`);
+      this.#report('watch-ordered', progress, at, {
+        kind: 'eventOutOfOrder',
+        values: { ...seen, last: progress.last },
+      });
     if (kv.mod === progress.last && progress.lastKeys.has(kv.key))
-      this.#report('watch-unique', progress, at, `${text} came twice`);
+      this.#report('watch-unique', progress, at, { kind: 'eventRepeated', values: seen });
     if (kv.mod < (watch.startRevision > 0 ? watch.startRevision : watch.createdRevision + 1))
-      this.#report('watch-resumable', progress, at, `${text} precedes the start revision`);
+      this.#report('watch-resumable', progress, at, { kind: 'eventBeforeStart', values: seen });
     if (kv.mod <= progress.bookmark)
-      this.#report(
-        'watch-bookmarkable',
-        progress,
-        at,
-        `${text} came after a progress notification for revision ${progress.bookmark}`,
-      );
+      this.#report('watch-bookmarkable', progress, at, {
+        kind: 'eventAfterProgress',
+        values: { ...seen, bookmark: progress.bookmark },
+      });
     this.#checkContent(watch, progress, event, at, known);
     if (kv.mod > progress.last) {
       progress.last = kv.mod;
@@ -149,7 +149,7 @@ export class WatchChecks {
     at: number,
     known: KnownChanges,
   ): void {
-    const text = eventText(type, kv);
+    const seen = eventValues(type, kv);
     const before = known.lastAt(kv.key, kv.mod - 1);
     // A watch delivers every change to a key, so a known change after the last delivered revision
     // was skipped.
@@ -165,18 +165,21 @@ export class WatchChecks {
           'watch-reliable',
           progress,
           at,
-          `revision ${before.revision} of ${JSON.stringify(kv.key)} never came, though ${text} did`,
+          { kind: 'eventSkipped', values: { skipped: before.revision, ...seen } },
           before.by,
         );
     }
     if (type === 'put' && (kv.create === kv.mod) !== (kv.version === 1))
-      this.#report('watch-is-create', progress, at, `${text} shows ${formatKeyVersion(kv)}`);
+      this.#report('watch-is-create', progress, at, {
+        kind: 'wrongVersion',
+        values: { ...seen, value: formatKeyVersion(kv) },
+      });
     if (previous !== undefined && before !== undefined && previous.mod < before.revision)
       this.#report(
         'watch-prev-kv',
         progress,
         at,
-        `${text} shows ${formatKeyVersion(previous)} before it`,
+        { kind: 'wrongPreviousValue', values: { ...seen, value: formatKeyVersion(previous) } },
         before.by,
       );
     const whole = type === 'put' ? kv : undefined;
@@ -185,21 +188,24 @@ export class WatchChecks {
       revision: kv.mod,
       value: whole?.value,
       whole,
-      by: `${progress.name}: ${text}`,
+      by: `${progress.name}: ${type} ${seen.key} of revision ${kv.mod}`,
     });
     if (other !== undefined)
       this.#report(
         'watch-reliable',
         progress,
         at,
-        `${text} differs from an earlier response`,
+        { kind: 'eventDiffers', values: seen },
         other.by,
       );
   }
 }
 
-const eventText = (type: WatchedEvent['type'], kv: WatchedEvent['kv']): string =>
-  `${type} ${JSON.stringify(kv.key)} of revision ${kv.mod}`;
+const eventValues = (type: WatchedEvent['type'], kv: WatchedEvent['kv']) => ({
+  type,
+  key: JSON.stringify(kv.key),
+  revision: kv.mod,
+});
 
 const ALWAYS = [
   'watch-filter',

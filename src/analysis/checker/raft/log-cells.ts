@@ -65,7 +65,7 @@ export class LogCells {
           at: simTime(at),
           members: [known.by, name],
           index,
-          detail: `both have an entry of term ${term} at this index, but their earlier entries differ`,
+          message: { kind: 'logsDiffer', values: { term } },
           events: [
             `${known.by}: ${known.text}, after one of term ${known.before}`,
             `${name}: ${text}, after one of term ${before}`,

@@ -30,6 +30,7 @@ import {
   VOTE_RESPONSE,
 } from '#analysis/checker/raft/trace-kinds.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
+import type { ViolationMessage } from '#protocol/violation-messages.ts';
 
 /** Maximum number of indexes and terms to remember per cluster. The oldest are evicted. */
 const REMEMBERED_MAX = 20_000;
@@ -179,7 +180,12 @@ export class TraceChecks {
         'monotone-vote',
         [who.name],
         0,
-        `its vote of term ${status.term} was on disk, and now it is ${this.#memberText(status.vote)}`,
+        status.vote === NO_NODE
+          ? { kind: 'durableVoteLost', values: { term: status.term } }
+          : {
+              kind: 'durableVoteChanged',
+              values: { term: status.term, vote: this.#memberText(status.vote) },
+            },
         [`on disk: ${this.#memberText(durable.vote)} in term ${durable.term}`],
       );
     if (durable.vote === undefined) durable.know(status.term, status.vote);
@@ -188,7 +194,6 @@ export class TraceChecks {
 
   /** Returns a member's name, or its ID in hex if no member has reported that ID yet. */
   #memberText(id: bigint): string {
-    if (id === NO_NODE) return 'nobody';
     const [actor] = [...this.#members].find(([, { status }]) => status?.id === id) ?? [];
     return actor === undefined ? id.toString(16) : this.#who(actor).name;
   }
@@ -197,35 +202,46 @@ export class TraceChecks {
     property: Property,
     members: readonly string[],
     index: number,
-    detail: string,
+    message: ViolationMessage,
     events: readonly string[] = [],
   ): void {
-    this.#board.violated({ property, at: simTime(this.#at), members, index, detail, events });
+    this.#board.violated({ property, at: simTime(this.#at), members, index, message, events });
   }
 
   #checkMonotone({ name }: TracedMember, before: Status, now: Status): void {
     if (now.term < before.term)
-      this.#report('monotone-term', [name], 0, `term decreased from ${before.term} to ${now.term}`);
+      this.#report('monotone-term', [name], 0, {
+        kind: 'termDecreased',
+        values: { from: before.term, to: now.term },
+      });
     if (now.commit < before.commit)
-      this.#report(
-        'monotone-commit',
-        [name],
-        now.commit,
-        `commit index decreased from ${before.commit} to ${now.commit}`,
-      );
+      this.#report('monotone-commit', [name], now.commit, {
+        kind: 'commitDecreased',
+        values: { from: before.commit, to: now.commit },
+      });
     if (now.applied < before.applied)
-      this.#report(
-        'monotone-commit',
-        [name],
-        now.applied,
-        `applied index decreased from ${before.applied} to ${now.applied}`,
-      );
+      this.#report('monotone-commit', [name], now.applied, {
+        kind: 'appliedDecreased',
+        values: { from: before.applied, to: now.applied },
+      });
     if (now.term === before.term && before.vote !== NO_NODE && now.vote !== before.vote)
       this.#report(
         'monotone-vote',
         [name],
         0,
-        `in term ${now.term} it voted for ${this.#memberText(before.vote)}, then for ${this.#memberText(now.vote)}`,
+        now.vote === NO_NODE
+          ? {
+              kind: 'voteWithdrawn',
+              values: { term: now.term, first: this.#memberText(before.vote) },
+            }
+          : {
+              kind: 'votedTwice',
+              values: {
+                term: now.term,
+                first: this.#memberText(before.vote),
+                second: this.#memberText(now.vote),
+              },
+            },
       );
   }
 
@@ -284,26 +300,20 @@ export class TraceChecks {
     const { durable } = member;
     if (durable.isKnown) {
       if (term < durable.term)
-        this.#report(
-          'monotone-term',
-          [who.name],
-          0,
-          `restarted with term ${term}, but term ${durable.term} was on disk`,
-        );
+        this.#report('monotone-term', [who.name], 0, {
+          kind: 'termLost',
+          values: { term, durable: durable.term },
+        });
       if (commit < durable.commit)
-        this.#report(
-          'monotone-commit',
-          [who.name],
-          commit,
-          `restarted with commit index ${commit}, but ${durable.commit} was on disk`,
-        );
+        this.#report('monotone-commit', [who.name], commit, {
+          kind: 'commitLost',
+          values: { commit, durable: durable.commit },
+        });
       if (last < durable.to)
-        this.#report(
-          'durable-before-sent',
-          [who.name],
-          last,
-          `restarted with entries up to ${last}, but entries up to ${durable.to} were on disk`,
-        );
+        this.#report('durable-before-sent', [who.name], last, {
+          kind: 'entriesLost',
+          values: { last, durable: durable.to },
+        });
     }
     const vote = durable.term === term ? durable.vote : undefined;
     member.durable = new DurableState();
@@ -354,10 +364,13 @@ export class TraceChecks {
     const other = leaders.get(term);
     if (other === undefined) leaders.set(term, who.name);
     else if (other !== who.name)
-      this.#report('election-safety', [other, who.name], 0, `both led in term ${term}`, [
-        `${other} became leader of term ${term}`,
-        `${who.name} became leader of term ${term}`,
-      ]);
+      this.#report(
+        'election-safety',
+        [other, who.name],
+        0,
+        { kind: 'twoLeaders', values: { term } },
+        [`${other} became leader of term ${term}`, `${who.name} became leader of term ${term}`],
+      );
     const last = member.status?.lastIndex;
     if (last === undefined || newest.term >= term) return;
     this.#board.checked('leader-completeness', this.#at);
@@ -365,22 +378,18 @@ export class TraceChecks {
     // underestimates it.
     const has = Math.max(last, member.durable.to);
     if (has < newest.index)
-      this.#report(
-        'leader-completeness',
-        [who.name, newest.by],
-        newest.index,
-        `the leader of term ${term} lacks the entry of term ${newest.term} that was committed: its log ends at ${has}`,
-      );
+      this.#report('leader-completeness', [who.name, newest.by], newest.index, {
+        kind: 'leaderLacksEntry',
+        values: { term, entryTerm: newest.term, last: has },
+      });
   }
 
   #onOverwritten(member: Member, who: TracedMember, index: number): void {
     if (member.leads === 0) return;
-    this.#report(
-      'leader-append-only',
-      [who.name],
-      index,
-      `as leader of term ${member.leads}, it overwrote its own log from index ${index}`,
-    );
+    this.#report('leader-append-only', [who.name], index, {
+      kind: 'leaderOverwrote',
+      values: { term: member.leads, index },
+    });
   }
 
   #onCommitted(member: Member, who: TracedMember, r: Reader): void {
@@ -392,12 +401,10 @@ export class TraceChecks {
       if (r.u64() !== self) continue;
       this.#board.checked('durable-before-sent', this.#at);
       if (member.durable.isKnown && member.durable.to < index)
-        this.#report(
-          'durable-before-sent',
-          [who.name],
-          index,
-          `counted itself toward the quorum for entry ${index}, but its disk only has entries up to ${member.durable.to}`,
-        );
+        this.#report('durable-before-sent', [who.name], index, {
+          kind: 'countedUnsavedEntry',
+          values: { index, durable: member.durable.to },
+        });
     }
   }
 
@@ -416,24 +423,20 @@ export class TraceChecks {
     r.varint(); // commit
     if (r.bool() || !durable.isKnown) return;
     this.#board.checked('durable-before-sent', this.#at);
-    const what =
-      name === VOTE_RESPONSE
-        ? `a vote of term ${term}`
-        : `an acknowledgement of entry ${index} in term ${term}`;
     if (durable.term < term)
       this.#report(
         'durable-before-sent',
         [who.name],
         index,
-        `sent ${what} when only term ${durable.term} was on its disk`,
+        name === VOTE_RESPONSE
+          ? { kind: 'voteBeforeTermSaved', values: { term, durable: durable.term } }
+          : { kind: 'ackBeforeTermSaved', values: { index, term, durable: durable.term } },
       );
     else if (name === APPEND_RESPONSE && durable.to < index)
-      this.#report(
-        'durable-before-sent',
-        [who.name],
-        index,
-        `sent ${what} when its disk had entries up to ${durable.to}`,
-      );
+      this.#report('durable-before-sent', [who.name], index, {
+        kind: 'ackBeforeEntrySaved',
+        values: { index, term, durable: durable.to },
+      });
     else if (
       name === VOTE_RESPONSE &&
       durable.term === term &&
@@ -444,7 +447,12 @@ export class TraceChecks {
         'durable-before-sent',
         [who.name],
         0,
-        `sent ${what} to ${this.#memberText(to)}, but the vote on its disk was for ${this.#memberText(durable.vote)}`,
+        durable.vote === NO_NODE
+          ? { kind: 'voteNotSaved', values: { term, to: this.#memberText(to) } }
+          : {
+              kind: 'otherVoteSaved',
+              values: { term, to: this.#memberText(to), vote: this.#memberText(durable.vote) },
+            },
       );
   }
 
@@ -472,8 +480,8 @@ export class TraceChecks {
         [by, who.name],
         index,
         firstTerm === term
-          ? 'they applied the same entry with different results'
-          : `one applied an entry of term ${firstTerm}, the other of term ${term}`,
+          ? { kind: 'resultsDiffer', values: {} }
+          : { kind: 'appliedEntriesDiffer', values: { first: firstTerm, second: term } },
         [`${by} applied it first`, `${who.name} applied a different entry`],
       );
   }

@@ -2,6 +2,7 @@
 
 import { asSerializable, fromSerializable, type Serializable } from '#base/serializable.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
+import { englishViolation, type ViolationMessage } from '#protocol/violation-messages.ts';
 
 export interface PropertyStatus {
   /** Virtual time of the first check, in µs. */
@@ -28,10 +29,11 @@ export class PropertyTracker {
     else known.checks++;
   }
 
-  violated(violation: Violation): void {
-    this.checked(violation.property, violation.at);
-    const standing = this.#standings.get(violation.property);
+  violated(found: Omit<Violation, 'detail'> & { readonly message: ViolationMessage }): void {
+    this.checked(found.property, found.at);
+    const standing = this.#standings.get(found.property);
     if (standing === undefined || standing.violation !== undefined) return;
+    const violation = { ...found, detail: englishViolation(found.message) };
     standing.violation = violation;
     this.#isClean = false;
     this.#fresh.push(violation);

@@ -4,6 +4,7 @@
  */
 
 import type { SimTime } from '#base/brand.ts';
+import type { ViolationText } from '#protocol/violation-messages.ts';
 
 /**
  * A checked property:
@@ -54,14 +55,13 @@ export type Property =
   | 'watch-prev-kv'
   | 'watch-is-create';
 
-export interface Violation {
+export interface Violation extends ViolationText {
   readonly property: Property;
   /** Names of the members or client calls that contradict each other, or of the one at fault. */
   readonly members: readonly string[];
   /** Log index, or 0 if not applicable. */
   readonly index: number;
   readonly at: SimTime;
-  readonly detail: string;
   /** The minimal evidence, one event per line, in time order. */
   readonly events?: readonly string[];
 }

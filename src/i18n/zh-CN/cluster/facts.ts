@@ -5,9 +5,10 @@ import type { FactSentence } from '#i18n/fact-sentence.ts';
 import { CHINESE_RULE as RULE } from '#i18n/zh-CN/page/sentence.ts';
 import { chineseFault } from '#i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#i18n/zh-CN/cluster/properties.ts';
-import { violationInChinese } from '#i18n/zh-CN/cluster/violations.ts';
+import { chineseViolations } from '#i18n/zh-CN/cluster/violations.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import { isUser } from '#i18n/user.ts';
+import { translateViolation } from '#protocol/violation-messages.ts';
 
 type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
@@ -321,7 +322,7 @@ export function chineseFact(item: FeedItem): FactSentence {
     case 'violated':
       return {
         actor: '检查器',
-        text: `发现保证被破坏：${chinesePropertyName(fact.property)}（${violationInChinese(fact.detail)}）`,
+        text: `发现保证被破坏：${chinesePropertyName(fact.property)}（${translateViolation(fact, chineseViolations)}）`,
       };
   }
 }

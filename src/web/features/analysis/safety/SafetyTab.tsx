@@ -53,7 +53,7 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
         </p>
         {violation !== undefined && (
           <div className="violation">
-            <p>{messages.found(violation.members, violation.index, violation.detail)}</p>
+            <p>{messages.found(violation)}</p>
             {violation.events.length > 0 && (
               <details>
                 <summary>{messages.shows}</summary>
