@@ -8,7 +8,7 @@ import type {
   TxnRequest,
   KeyVersion,
 } from '#analysis/checker/history/operations.ts';
-import { checkLinearizable } from '#analysis/checker/guarantees/linearizable.ts';
+import { checkLinearizable } from '#analysis/checker/testing/linearizable.ts';
 import { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import { searchOrder, type Interval, type Model } from '#analysis/checker/guarantees/search.ts';
 import { evaluate, type KeyState } from '#analysis/checker/history/txn-model.ts';

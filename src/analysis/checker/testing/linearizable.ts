@@ -1,6 +1,6 @@
 /**
- * Checks linearizability by exhaustive search (search.ts). Used for imported histories whose
- * responses carry no revisions, and to cross-check the fast path in all.ts, which trusts revisions.
+ * Checks linearizability by exhaustive search (guarantees/search.ts). Tests use it to cross-check
+ * guarantees/all.ts, which trusts revisions.
  *
  * Transactions follow txn-model.ts. Operations with an unknown outcome may or may not have
  * happened, and failed ones had no effect. When revisions are not compared, keys that no operation
