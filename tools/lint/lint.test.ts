@@ -37,6 +37,11 @@ const FORBIDDEN: readonly Violation[] = [
     'export const now = (): number => Date.now();',
     'eslint(no-restricted-globals)',
   ],
+  ...['button', 'select', 'dialog'].map((tag): Violation => [
+    `src/web/features/raw-${tag}.tsx`,
+    `export const x = <${tag} />;`,
+    'react(forbid-elements)',
+  ]),
   ['src/sim/say.ts', "console.log('x');", 'eslint(no-console)'],
   ['src/etcd/raft/any.ts', 'export const x: any = 1;', 'typescript(no-explicit-any)'],
   [

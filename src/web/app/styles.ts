@@ -2,6 +2,8 @@
 
 import '#web/shared/styles/tokens.css';
 import '#web/shared/styles/base.css';
+import '#web/shared/styles/buttons.css';
+import '#web/shared/styles/containers.css';
 import '#web/shared/styles/layout.css';
 import '#web/shared/styles/header.css';
 import '#web/shared/styles/cluster-card.css';

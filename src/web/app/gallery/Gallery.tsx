@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { english } from '#i18n/en/page.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { SAMPLE_DRAWINGS } from '#web/app/gallery/drawings.tsx';
 import '#web/features/analysis/incident/incident.css';
 
@@ -9,10 +10,10 @@ export function Gallery(): JSX.Element {
   return (
     <main className="gallery">
       {SAMPLE_DRAWINGS.map(({ name, draw }) => (
-        <figure key={name} className="card">
+        <Card key={name} as="figure">
           {draw(english)}
           <figcaption className="quiet">{name}</figcaption>
-        </figure>
+        </Card>
       ))}
     </main>
   );

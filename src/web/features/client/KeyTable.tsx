@@ -3,6 +3,8 @@
 import { useMemo, type JSX } from 'react';
 import { COPIED_KEYS_MAX, type KeyCopies, type KeyCopy } from '#protocol/data/key-copies.ts';
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { keyCopiesQuery, keyCopiesVersion } from '#web/features/client/key-table-query.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
@@ -46,9 +48,9 @@ function Cell(props: CellProps): JSX.Element {
   return (
     <td className={isOutdated(copy) ? 'key-outdated' : 'value' in copy ? undefined : 'quiet'}>
       {member !== undefined && canRead(props) ? (
-        <button type="button" title={copies.read(member.name)} onClick={() => read(member.name)}>
+        <Button variant="plain" title={copies.read(member.name)} onClick={() => read(member.name)}>
           {content}
-        </button>
+        </Button>
       ) : (
         <div>{content}</div>
       )}
@@ -123,16 +125,16 @@ export function KeyTable(): JSX.Element | undefined {
           </tbody>
         </table>
       </div>
-      <div className="client-item">
+      <Row align="baseline" className="client-item">
         <p className="quiet">
           {client.copies[hasReadable ? 'readHint' : hasOutdated ? 'legend' : caption]}
         </p>
         {rows.length === COPIED_KEYS_MAX && (
-          <button type="button" className="link-button" onClick={() => showData('keys')}>
+          <Button variant="link" onClick={() => showData('keys')}>
             {client.copies.more}
-          </button>
+          </Button>
         )}
-      </div>
+      </Row>
     </div>
   );
 }

@@ -2,6 +2,10 @@
 
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
+import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { requestTarget } from '#web/store/requests/request-target.ts';
 import { ACTIVE_REQUESTS_MAX, type RequestDraft } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -15,19 +19,12 @@ function MethodButtons(): JSX.Element {
   const { editRequest } = useActions();
   const selected = useAppState((state) => state.requestDraft.method);
   return (
-    <div className="segmented" role="group" aria-label={client.method}>
-      {METHODS.map((method) => (
-        <button
-          key={method}
-          type="button"
-          className="button"
-          aria-pressed={method === selected}
-          onClick={() => editRequest({ method })}
-        >
-          {client.methods[method]}
-        </button>
-      ))}
-    </div>
+    <Segmented
+      aria-label={client.method}
+      value={selected}
+      options={METHODS.map((method) => [method, client.methods[method]])}
+      onChange={(method) => editRequest({ method })}
+    />
   );
 }
 
@@ -43,18 +40,15 @@ function MemberSelect(): JSX.Element {
     useShallow((state) => state.frame?.members.map(({ name }) => name) ?? []),
   );
   return (
-    <select
+    <Select
       aria-label={client.member}
-      value={endpoint ?? ''}
-      onChange={({ target }) => setEndpoint(target.value === '' ? undefined : target.value)}
-    >
-      <option value="">{isToLeader ? client.toLeader : client.toAny}</option>
-      {names.map((name) => (
-        <option key={name} value={name}>
-          {client.to(name)}
-        </option>
-      ))}
-    </select>
+      value={endpoint}
+      options={[
+        [undefined, isToLeader ? client.toLeader : client.toAny],
+        ...names.map((name) => [name, client.to(name)] as const),
+      ]}
+      onChange={setEndpoint}
+    />
   );
 }
 
@@ -93,14 +87,15 @@ function RangeOptions({ draft }: { readonly draft: RequestDraft }): JSX.Element 
         {client.prefix}
       </label>
       {draft.method === 'get' && (
-        <select
+        <Select
           aria-label={client.consistency}
           value={draft.serializable ? 'serializable' : 'linearizable'}
-          onChange={({ target }) => editRequest({ serializable: target.value === 'serializable' })}
-        >
-          <option value="linearizable">{client.reads.linearizable}</option>
-          <option value="serializable">{client.reads.serializable}</option>
-        </select>
+          options={[
+            ['linearizable', client.reads.linearizable],
+            ['serializable', client.reads.serializable],
+          ]}
+          onChange={(read) => editRequest({ serializable: read === 'serializable' })}
+        />
       )}
     </>
   );
@@ -125,17 +120,17 @@ export function RequestForm(): JSX.Element {
           request(inputOf(draft), endpoint);
         }}
       >
-        <div className="request-row">
+        <Row gap={6} justify="between" wrap className="request-row">
           <MethodButtons />
           <MemberSelect />
-        </div>
-        <div className="request-row">
+        </Row>
+        <Row gap={6} justify="between" wrap className="request-row">
           <DraftField field="key" />
           {draft.method === 'put' ? <DraftField field="value" /> : <RangeOptions draft={draft} />}
-          <button type="submit" className="button button-strong" disabled={!isReady || isFull}>
+          <Button type="submit" variant="primary" disabled={!isReady || isFull}>
             {client.send}
-          </button>
-        </div>
+          </Button>
+        </Row>
       </form>
       <RequestPreview />
       {isFull && <p className="client-warning">{client.tooMany}</p>}

@@ -1,6 +1,8 @@
 /** The latest request and any still in progress. Earlier ones are shown on demand. */
 
 import { useState, type JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import type { RequestState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
@@ -20,18 +22,18 @@ function Response({ request }: { readonly request: RequestState }): JSX.Element 
   const isReplayed = useAppState(({ frame }) => isPast(frame));
   const label = [input.method, input.key, ...(input.method === 'put' ? [input.value] : [])];
   return (
-    <li className="client-item">
+    <Row as="li" align="baseline" className="client-item">
       <div>
         <code>{shortened(label.join(' '), LABEL_MAX)}</code>
         <span aria-hidden="true"> → </span>
         {output.busy ? <Progress request={request} /> : <Result request={request} />}
       </div>
       {output.busy && !isReplayed && (
-        <button type="button" className="link-button" onClick={() => stopRequest(id)}>
+        <Button variant="link" onClick={() => stopRequest(id)}>
           {client.stop}
-        </button>
+        </Button>
       )}
-    </li>
+    </Row>
   );
 }
 
@@ -51,23 +53,23 @@ export function Responses(): JSX.Element {
   );
   return (
     <>
-      <div className="client-responses client-item">
+      <Row align="baseline" className="client-responses client-item">
         <ul ref={list} aria-label={client.responses} aria-live="polite">
           {(showsAll ? requests : current).map((request) => (
             <Response key={request.id} request={request} />
           ))}
         </ul>
         {current.length < requests.length && (showsAll || !isBusy) && (
-          <button
-            type="button"
-            className="link-button button-menu"
+          <Button
+            variant="link"
+            hasArrow
             aria-expanded={showsAll}
             onClick={() => setShowsAll(!showsAll)}
           >
             {client.earlier(requests.length - current.length)}
-          </button>
+          </Button>
         )}
-      </div>
+      </Row>
       {isBusy && <PausedNote />}
     </>
   );

@@ -1,6 +1,8 @@
 /** Active watches with their events, and watches that ended with an error. */
 
 import { useMemo, useState, type JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import type { RequestState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { resultOf, shortened } from '#web/features/client/request-result.ts';
@@ -34,7 +36,7 @@ function Events({ watch }: Props): JSX.Element {
       {isOffline && <p className="client-warning">{client.watchOffline}</p>}
       {last?.kind === 'error' && <p className="client-warning">{last.text}</p>}
       {events.length === 0 && !isOffline && <p className="quiet">{client.noEvents}</p>}
-      <div className="client-item">
+      <Row align="baseline" className="client-item">
         <ol aria-label={client.watchEvents}>
           {events.slice(0, showsAll ? undefined : 1).map(({ type, key, value, revision }, at) => (
             <li key={at}>
@@ -44,16 +46,16 @@ function Events({ watch }: Props): JSX.Element {
           ))}
         </ol>
         {events.length > 1 && (
-          <button
-            type="button"
-            className="link-button button-menu"
+          <Button
+            variant="link"
+            hasArrow
             aria-expanded={showsAll}
             onClick={() => setShowsAll(!showsAll)}
           >
             {client.earlier(events.length - 1)}
-          </button>
+          </Button>
         )}
-      </div>
+      </Row>
     </>
   );
 }
@@ -69,7 +71,7 @@ function Watch({ watch }: Props): JSX.Element {
   };
   return (
     <li className={output.busy ? undefined : 'watch-ended'}>
-      <div className="client-item">
+      <Row align="baseline" className="client-item">
         <div title={result?.type === 'error' ? result.text : undefined}>
           <strong>{output.busy ? client.watching : client.watchEnded}</strong>{' '}
           <code>
@@ -85,14 +87,14 @@ function Watch({ watch }: Props): JSX.Element {
           {output.busy && endpoint !== undefined && <span className="quiet"> · {endpoint}</span>}
         </div>
         {!output.busy && (
-          <button type="button" className="link-button" onClick={restart}>
+          <Button variant="link" onClick={restart}>
             {client.watchAgain}
-          </button>
+          </Button>
         )}
-        <button type="button" className="link-button" onClick={() => stopRequest(id)}>
+        <Button variant="link" onClick={() => stopRequest(id)}>
           {output.busy ? client.stop : client.dismiss}
-        </button>
-      </div>
+        </Button>
+      </Row>
       {output.busy && <Events watch={watch} />}
       {result?.type === 'error' && result.advice === 'auth' && <p>{client.advice.auth}</p>}
     </li>

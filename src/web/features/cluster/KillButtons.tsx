@@ -1,6 +1,7 @@
 /** The Kill or Restart button of each member. They are HTML elements on top of the drawing. */
 
 import { memo, type JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { isDown } from '#i18n/member-status.ts';
@@ -18,15 +19,15 @@ const KillButton = memo(function KillButton({ name, action, box }: KillButtonPro
   const { clickMemberAction } = useActions();
   const { left, top, right, bottom } = box;
   return (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       className="kill-button"
       style={{ left, top, width: right - left, height: bottom - top }}
       aria-label={`${text} ${name}`}
       onClick={() => clickMemberAction(action === 'kill' ? 'kill' : 'restart', name)}
     >
       <span>{text}</span>
-    </button>
+    </Button>
   );
 });
 

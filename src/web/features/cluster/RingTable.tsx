@@ -1,6 +1,7 @@
 /** A table version of the cluster view, with the same actions. */
 
 import type { JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import type { MenuTarget } from '#web/store/state.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
@@ -29,9 +30,8 @@ function ActionsOf({
   const messages = useMessages();
   const { openMenu } = useActions();
   return (
-    <button
-      type="button"
-      className="link-button"
+    <Button
+      variant="link"
       aria-haspopup="menu"
       aria-label={messages.controls.table.actionsOf(name)}
       onClick={(event) => {
@@ -40,7 +40,7 @@ function ActionsOf({
       }}
     >
       {messages.controls.actions}…
-    </button>
+    </Button>
   );
 }
 
@@ -170,7 +170,7 @@ export function RingTable(): JSX.Element {
       <Messages />
       {/* Presentation mode has no view switch. */}
       {hasAudience && (
-        <CommandButton id="table" className="button ring-table-close">
+        <CommandButton id="table" variant="outline" className="ring-table-close">
           {messages.controls.table.close}
         </CommandButton>
       )}

@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Leaves the lesson and keeps its cluster. */
@@ -7,8 +8,8 @@ export function OpenInPlayground(): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { continueInPlayground } = useActions();
   return (
-    <button type="button" className="text-button lesson-leave" onClick={continueInPlayground}>
+    <Button variant="text" className="lesson-leave" onClick={continueInPlayground}>
       {messages.openInPlayground}
-    </button>
+    </Button>
   );
 }

@@ -7,6 +7,8 @@ import { useEffect, useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { commandsOfAction } from '#web/features/course/action-command.ts';
 import { HasMarkup, Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
@@ -64,7 +66,7 @@ function Actions({ actions }: Pick<SheetStep, 'actions'>): JSX.Element | undefin
   );
 }
 
-function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
+function StepItem({ beat }: { readonly beat: SheetStep }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const localize = useLocalizeLessonText();
   return (
@@ -152,7 +154,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
       </header>
       <ol className="sheet-steps">
         {beats.map((beat, i) => (
-          <Row key={i} beat={beat} />
+          <StepItem key={i} beat={beat} />
         ))}
       </ol>
     </article>
@@ -185,17 +187,12 @@ export function SheetDialog(): JSX.Element {
   return (
     <Dialog title={messages.sheet} isTall>
       <p>{messages.sheetAbout}</p>
-      <p className="sheet-print">
-        <button
-          type="button"
-          className="button button-strong"
-          disabled={!isReady}
-          onClick={() => window.print()}
-        >
+      <Row as="p" gap={12}>
+        <Button variant="primary" disabled={!isReady} onClick={() => window.print()}>
           {messages.print}
-        </button>
+        </Button>
         {!isReady && <span role="status">{messages.sheetWorking(done, names.length)}</span>}
-      </p>
+      </Row>
       <div className="sheets">
         {sheets.map((sheet) => (
           <HasMarkup key={sheet.name} value={sheet.beats[0]?.guided !== undefined}>

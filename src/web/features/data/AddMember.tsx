@@ -7,6 +7,7 @@ import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -38,13 +39,13 @@ export function AddMember({ voters }: { readonly voters: number }): JSX.Element 
         <TextField label={messages.newPeer} value={url} onChange={setUrl} required />
       </div>
       <p className="quiet">{messages.addExplained}</p>
-      <button type="submit" className="button button-strong" value="learner">
+      <Button type="submit" variant="primary" value="learner">
         {messages.asLearner}
-      </button>
+      </Button>
       <p className="quiet">{messages.addVoterExplained(Math.floor((voters + 1) / 2) + 1)}</p>
-      <button type="submit" className="button" value="voter">
+      <Button type="submit" value="voter">
         {messages.asVoter}
-      </button>
+      </Button>
     </form>
   );
 }

@@ -3,6 +3,7 @@
 import { useEffect, useRef, useState, type JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { viewsOf, type DataView } from '#protocol/data/data-view.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { KeysView } from '#web/features/data/views/KeysView.tsx';
 import { LeasesView } from '#web/features/data/views/LeasesView.tsx';
 import { LoadView } from '#web/features/data/views/LoadView.tsx';
@@ -87,26 +88,26 @@ export function DataViews(): JSX.Element {
     <>
       <nav ref={buttons} className="data-tabs" aria-label={messages.title}>
         {shown.map((each) => (
-          <button
+          <Button
             key={each}
-            type="button"
+            variant="plain"
             aria-current={each === view ? 'page' : undefined}
             onClick={() => {
               showData(each);
             }}
           >
             {messages.views[each]}
-          </button>
+          </Button>
         ))}
         {shown.length < able.length && (
-          <button
-            type="button"
+          <Button
+            variant="plain"
             onClick={() => {
               setAll(true);
             }}
           >
             {messages.more}
-          </button>
+          </Button>
         )}
       </nav>
       <Body key={view} view={view} />

@@ -5,6 +5,8 @@ import { englishData } from '#i18n/en/data.ts';
 import { hexDump, showBytes, decodePrintable } from '#protocol/data/byte-text.ts';
 import type { StoredKey } from '#protocol/data/data.ts';
 import { deleteLine, watchLine } from '#protocol/data/key-commands.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { KeyHistory } from '#web/features/data/KeyHistory.tsx';
 import { readEnvelope, titleOf } from '#web/features/data/kubernetes/envelope.ts';
 import { useJsonText } from '#web/features/data/kubernetes/use-json-text.ts';
@@ -55,18 +57,16 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
   };
   return (
     <section ref={section} className="key-detail" aria-label={name}>
-      <div className="key-detail-head">
+      <Row lineGap={4} wrap className="key-detail-head">
         <h3 className="mono">{name}</h3>
-        <button type="button" className="icon-button" aria-label={messages.close} onClick={onClose}>
+        <Button variant="icon" aria-label={messages.close} onClick={onClose}>
           ×
-        </button>
-      </div>
+        </Button>
+      </Row>
       {isGone && <p className="data-note">{messages.keys.gone}</p>}
-      <div className="choice">
+      <Row gap={6} wrap className="choice">
         {writes && (
-          <button
-            type="button"
-            className="button"
+          <Button
             aria-pressed={part === 'edit'}
             disabled={!isLoaded || !isText || whole.value.length < whole.size}
             onClick={() => {
@@ -74,42 +74,37 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
             }}
           >
             {messages.keys.edit}
-          </button>
+          </Button>
         )}
-        <button
-          type="button"
-          className="button"
+        <Button
           aria-pressed={part === 'history'}
           onClick={() => {
             toggle('history');
           }}
         >
           {messages.keys.history}
-        </button>
+        </Button>
         {shell && (
-          <button
-            type="button"
-            className="button"
+          <Button
             onClick={() => {
               openInTerminal(watchLine(etcdctl, stored.key, ['--prev-kv']));
             }}
           >
             {messages.keys.watch}
-          </button>
+          </Button>
         )}
         {writes && (
-          <button
-            type="button"
-            className="button button-danger"
+          <Button
+            variant="danger"
             disabled={isGone}
             onClick={() => {
               run(deleteLine(etcdctl, stored.key));
             }}
           >
             {messages.keys.remove}
-          </button>
+          </Button>
         )}
-      </div>
+      </Row>
       {part === 'edit' && (
         <PutForm
           view="keys"
@@ -125,14 +120,19 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
       {part === 'value' && !isLoaded && !isGone && <p className="empty">{messages.loading}</p>}
       {part === 'value' && isLoaded && (
         <>
-          <div className="value-head">
+          <Row lineGap={4} justify="between" wrap>
             <span className="quiet">{messages.keys.bytes(whole.size)}</span>
-            <div className="choice" role="group" aria-label={messages.keys.show}>
+            <Row
+              gap={6}
+
+              wrap
+              className="choice"
+              role="group"
+              aria-label={messages.keys.show}
+            >
               {(['text', 'json', 'hex'] as const).map((each) => (
-                <button
+                <Button
                   key={each}
-                  type="button"
-                  className="button"
                   aria-pressed={format === each}
                   disabled={each === 'json' && !isJson}
                   onClick={() => {
@@ -140,10 +140,10 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
                   }}
                 >
                   {messages.keys.formats[each]}
-                </button>
+                </Button>
               ))}
-            </div>
-          </div>
+            </Row>
+          </Row>
           <pre className="value" tabIndex={0} aria-label={messages.keys.value}>
             {format === 'hex'
               ? hexDump(whole.value)

@@ -8,6 +8,8 @@ import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import { putLine } from '#protocol/data/key-commands.ts';
 import type { Bytes } from '#base/bytes.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import {
   useData,
@@ -48,7 +50,7 @@ export function KeyHistory({
   return (
     <>
       {answer.changes.length === 0 && <p className="empty">{messages.history.none}</p>}
-      <ol className="history" aria-label={messages.history.title(name)}>
+      <Stack as="ol" aria-label={messages.history.title(name)}>
         {answer.changes.map((change) => {
           const isNow = change.modRevision === newest;
           return (
@@ -56,7 +58,7 @@ export function KeyHistory({
               key={change.modRevision}
               className={change.tombstone ? 'history-tombstone' : undefined}
             >
-              <div className="history-head">
+              <Row lineGap={4} wrap className="history-head">
                 <strong className="mono">{change.modRevision}</strong>
                 <span className="quiet">
                   {change.tombstone
@@ -66,18 +68,17 @@ export function KeyHistory({
                   {isNow && ` · ${messages.history.newest}`}
                 </span>
                 {writes && !change.tombstone && !isNow && change.value.length === change.size && (
-                  <button
-                    type="button"
-                    className="link-button"
+                  <Button
+                    variant="link"
                     aria-label={messages.history.backLabel(change.modRevision)}
                     onClick={() => {
                       run(putLine(etcdctl, key, change.value));
                     }}
                   >
                     {messages.history.back}
-                  </button>
+                  </Button>
                 )}
-              </div>
+              </Row>
               <ValueDiff
                 before={change.before}
                 after={change.tombstone ? undefined : change.value}
@@ -85,7 +86,7 @@ export function KeyHistory({
             </li>
           );
         })}
-      </ol>
+      </Stack>
       <Pager
         cursors={cursors}
         next={answer.more ? answer.changes.at(-1)?.modRevision : undefined}

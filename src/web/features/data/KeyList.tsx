@@ -69,7 +69,7 @@ export function ValuePreview({
   return showLine(object === undefined ? value : utf8(titleOf(object)));
 }
 
-function Row({
+function KeyItem({
   row,
   place,
   stored,
@@ -223,7 +223,7 @@ export function KeyList({
         {rows.slice(first, last).map((row, i) => {
           const index = first + i;
           return (
-            <Row
+            <KeyItem
               key={row.id}
               row={row}
               place={index}

@@ -10,6 +10,7 @@ import { prefixEnd } from '#protocol/data/data.ts';
 import type { KeyPage } from '#protocol/data/key-pages.ts';
 import { foldersOf, isOpenEnd } from '#protocol/data/key-range.ts';
 import { englishData, type DataMessages } from '#i18n/en/data.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { Pager } from '#web/features/data/parts/Pager.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import type { KeyPages, Scanner } from '#web/features/data/parts/use-keys.ts';
@@ -42,21 +43,20 @@ export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
   return (
     <Pager cursors={cursors} next={page?.next}>
       {skippable.slice(0, SKIPS_MAX).map((folder) => (
-        <button
+        <Button
           key={folder.length}
-          type="button"
-          className="link-button"
+          variant="link"
           onClick={() => {
             cursors.setTrail([...cursors.trail, prefixEnd(folder)]);
           }}
         >
           {messages.keys.skip(showBytes(folder))}
-        </button>
+        </Button>
       ))}
       {page !== undefined && page.error === undefined && page.countedAt !== page.readAt && (
-        <button type="button" className="link-button" onClick={recount}>
+        <Button variant="link" onClick={recount}>
           {messages.keys.recount}
-        </button>
+        </Button>
       )}
     </Pager>
   );
@@ -98,9 +98,9 @@ export function ScanControls({
           : keys.scanned(scan.matches.length, scan.scanned, scan.scanned + scan.remaining)}
       </p>
       {scan?.error !== undefined && <p className="data-error">{scan.error}</p>}
-      <button type="button" className="link-button" onClick={isRunning ? pause : resume}>
+      <Button variant="link" onClick={isRunning ? pause : resume}>
         {isRunning ? keys.scanPause : idle}
-      </button>
+      </Button>
     </div>
   );
 }

@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import type { TrafficQueryResult, TrafficBucket } from '#protocol/data/data.ts';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { lineChart, stackChart } from '#web/features/data/drawing/series-chart.ts';
 import { LinesDrawing, StackDrawing } from '#web/features/data/drawing/SeriesDrawing.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -37,7 +38,7 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }
   const flights = lineChart({ ...room, values: whole.map((b) => [b.inFlight]) });
   const rate = messages.load.perSecond(String(Math.round((last?.ok ?? 0) * perSecond)));
   return (
-    <div className="charts" ref={box} role="group" aria-label={messages.load.charts}>
+    <Stack className="charts" ref={box} role="group" aria-label={messages.load.charts}>
       <figure>
         <figcaption>
           {messages.load.throughput} <strong className="mono">{rate}</strong>
@@ -98,7 +99,7 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficQueryResult }
           )}
         />
       </figure>
-    </div>
+    </Stack>
   );
 }
 

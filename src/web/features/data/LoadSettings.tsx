@@ -2,6 +2,8 @@
 
 import type { JSX, SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -61,20 +63,25 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
   const members = useAppState((state) => state.frame?.members) ?? [];
   return (
     <form className="data-form" id="load-form" onSubmit={onSubmit} aria-label={messages.views.load}>
-      <div className="choice" role="group" aria-label={messages.load.preset}>
+      <Row
+        gap={6}
+
+        wrap
+        className="choice"
+        role="group"
+        aria-label={messages.load.preset}
+      >
         {(['gentle', 'mixed', 'heavy'] as const).map((preset) => (
-          <button
+          <Button
             key={preset}
-            type="button"
-            className="button"
             onClick={() => {
               onChange(LOAD_PRESETS[preset]);
             }}
           >
             {messages.load.presets[preset]}
-          </button>
+          </Button>
         ))}
-      </div>
+      </Row>
       <div className="fields fields-wrap">
         <TextField
           label={messages.load.clients}

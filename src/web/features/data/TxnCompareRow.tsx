@@ -3,6 +3,8 @@
 import type { JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { TXN_RELATIONS, TXN_TARGETS, type TxnCompare } from '#protocol/data/txn-text.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { CheckField, ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -25,7 +27,7 @@ export function TxnCompareRow({
 }: TxnCompareRowProps): JSX.Element {
   const messages = useMessages(englishData);
   return (
-    <li className="txn-row">
+    <Row as="li" gap={6} align="end" wrap className="txn-row">
       <ChoiceField
         label={messages.txn.target}
         value={compare.target}
@@ -61,14 +63,9 @@ export function TxnCompareRow({
           onChange({ ...compare, operand });
         }}
       />
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={messages.txn.removeCompare(number)}
-        onClick={onRemove}
-      >
+      <Button variant="icon" aria-label={messages.txn.removeCompare(number)} onClick={onRemove}>
         ×
-      </button>
-    </li>
+      </Button>
+    </Row>
   );
 }

@@ -3,6 +3,8 @@
 import { useEffect, useRef, type JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import type { Txn, TxnOp, TxnResult } from '#protocol/data/txn-text.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { ChoiceField } from '#web/shared/components/TextField.tsx';
 import { TxnCompareRow } from '#web/features/data/TxnCompareRow.tsx';
 import { asKind, EMPTY_OP, SimpleFields } from '#web/features/data/TxnOpFields.tsx';
@@ -28,7 +30,7 @@ function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): J
   const kinds =
     depth < DEPTH_MAX ? (['put', 'get', 'del', 'txn'] as const) : (['put', 'get', 'del'] as const);
   return (
-    <li className="txn-row">
+    <Row as="li" gap={6} align="end" wrap className="txn-row">
       <ChoiceField<TxnOp['type']>
         label={messages.txn.op}
         value={op.type}
@@ -38,20 +40,11 @@ function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): J
         }}
       />
       {op.type !== 'txn' && <SimpleFields op={op} onChange={onChange} />}
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={messages.txn.removeOp(branch, number)}
-        onClick={onRemove}
-      >
+      <Button variant="icon" aria-label={messages.txn.removeOp(branch, number)} onClick={onRemove}>
         ×
-      </button>
+      </Button>
       {op.type === 'txn' && (
-        <div
-          className="txn txn-nested"
-          role="group"
-          aria-label={messages.txn.nested(branch, number)}
-        >
+        <Stack className="txn-nested" role="group" aria-label={messages.txn.nested(branch, number)}>
           <TxnLists
             txn={op.txn}
             result={undefined}
@@ -60,9 +53,9 @@ function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): J
               onChange({ type: 'txn', txn });
             }}
           />
-        </div>
+        </Stack>
       )}
-    </li>
+    </Row>
   );
 }
 
@@ -89,7 +82,7 @@ function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JS
       className={`txn-branch${taken === true ? ' txn-taken' : taken === false ? ' txn-not-taken' : ''}`}
       aria-label={mark === '' ? title : `${title}, ${mark}`}
     >
-      <div className="watcher-head">
+      <Row lineGap={4} wrap className="watcher-head">
         <h3>{title}</h3>
         {mark !== '' && (
           <span className="txn-mark">
@@ -97,9 +90,8 @@ function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JS
             {mark}
           </span>
         )}
-        <button
-          type="button"
-          className="link-button"
+        <Button
+          variant="link"
           disabled={ops.length >= OPS_MAX}
           aria-label={`${title}: + ${messages.txn.addOp}`}
           onClick={() => {
@@ -107,8 +99,8 @@ function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JS
           }}
         >
           + {messages.txn.addOp}
-        </button>
-      </div>
+        </Button>
+      </Row>
       {ops.length === 0 && <p className="empty">{messages.txn.noOps}</p>}
       <ol>
         {ops.map((op, i) => (
@@ -147,11 +139,10 @@ export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.E
   return (
     <>
       <section className="txn-branch" aria-label={messages.txn.ifTitle}>
-        <div className="watcher-head">
+        <Row lineGap={4} wrap className="watcher-head">
           <h3>{messages.txn.ifTitle}</h3>
-          <button
-            type="button"
-            className="link-button"
+          <Button
+            variant="link"
             onClick={() => {
               onChange({
                 ...txn,
@@ -163,8 +154,8 @@ export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.E
             }}
           >
             + {messages.txn.addCompare}
-          </button>
-        </div>
+          </Button>
+        </Row>
         {txn.compares.length === 0 && <p className="empty">{messages.txn.noCompare}</p>}
         <ol>
           {txn.compares.map((compare, i) => (

@@ -1,6 +1,7 @@
 import { useState, type JSX } from 'react';
 import { groups } from 'virtual:docs';
 import { englishDocs } from '#i18n/en/docs.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -10,14 +11,9 @@ export function DocsSidebar({ current }: { readonly current: string }): JSX.Elem
   const [isOpen, setOpen] = useState(false);
   return (
     <nav className="docs-sidebar" aria-label={messages.contents}>
-      <button
-        type="button"
-        className="button button-menu"
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
+      <Button hasArrow aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {messages.contents}
-      </button>
+      </Button>
       <div>
         <PageLink to={{ page: 'docs' }}>{messages.overview}</PageLink>
         {groups.map((group) => (

@@ -3,6 +3,8 @@
 import { useId, useState, type JSX } from 'react';
 import type { ExampleId, ExampleSummary } from '#protocol/examples.ts';
 import { issueNumberOf } from '#protocol/known-issues.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { ClusterThumbnail } from '#web/features/examples/drawing/ClusterThumbnail.tsx';
@@ -45,7 +47,7 @@ export function ExampleCard({ id, example }: ExampleCardProps): JSX.Element {
   const link = lessonLink(id, 0);
   const issue = issueNumberOf(id);
   return (
-    <li className="card example" aria-labelledby={heading}>
+    <Card as="li" className="example" aria-labelledby={heading}>
       <div className="example-picture">
         <ClusterThumbnail picture={example.picture} />
         <Outcome {...example} />
@@ -67,28 +69,22 @@ export function ExampleCard({ id, example }: ExampleCardProps): JSX.Element {
             {messages.issue(issue)}
           </a>
         )}
-        <button
-          type="button"
-          className="text-button"
+        <Button
+          variant="text"
           aria-describedby={heading}
           aria-live="polite"
           onClick={() => void copy(link).then(setCopied)}
           onBlur={() => setCopied(false)}
         >
           {isCopied ? share.copied : messages.copyLink}
-        </button>
-        <button
-          type="button"
-          className="text-button"
-          aria-describedby={heading}
-          onClick={() => setShowsQr(true)}
-        >
+        </Button>
+        <Button variant="text" aria-describedby={heading} onClick={() => setShowsQr(true)}>
           {messages.qr}
-        </button>
+        </Button>
       </div>
       {showsQr && (
         <QrCode text={link} label={messages.qrLabel(title)} onClose={() => setShowsQr(false)} />
       )}
-    </li>
+    </Card>
   );
 }

@@ -1,6 +1,7 @@
 /** The gallery of examples. `npm run docs` generates their pictures and lengths. */
 
 import { useEffect, useId, useRef, type JSX } from 'react';
+import { buttonClass } from '#web/shared/components/Button.tsx';
 import {
   EXAMPLE_SECTIONS,
   type ExampleId,
@@ -49,7 +50,7 @@ export function ExamplesPage(): JSX.Element {
       <PageHeading title={useMessages().navigation.pages.examples} summary={messages.about} />
       <nav aria-label={messages.contents}>
         {EXAMPLE_SECTIONS.map(({ id, examples }) => (
-          <PageLink key={id} to={{ page: 'examples', section: id }} className="button">
+          <PageLink key={id} to={{ page: 'examples', section: id }} className={buttonClass()}>
             {messages.sections[id].title} <span>{examples.length}</span>
           </PageLink>
         ))}

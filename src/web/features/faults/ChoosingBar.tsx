@@ -1,4 +1,5 @@
 import type { JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Instructions and buttons that are shown while the user chooses the sides of a partition. */
@@ -17,17 +18,14 @@ export function ChoosingBar(): JSX.Element | undefined {
       <span className="choosing-text" role="status">
         {messages.actions.chosen(chosen)}
       </span>
-      <button
-        type="button"
-        className="button button-danger"
+      <Button
+        variant="danger"
         disabled={chosen.length === 0 || chosen.length === count}
         onClick={cut}
       >
         {messages.actions.cutHere}
-      </button>
-      <button type="button" className="button" onClick={letGo}>
-        {messages.actions.cancel}
-      </button>
+      </Button>
+      <Button onClick={letGo}>{messages.actions.cancel}</Button>
     </div>
   );
 }

@@ -2,6 +2,7 @@
 
 import type { JSX, MouseEvent } from 'react';
 import { shownLeaderOf } from '#protocol/member-roles.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { presetLines } from '#web/store/presets.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
@@ -23,15 +24,14 @@ function KillLeaderButton(): JSX.Element {
   const leader = useAppState(({ frame }) => shownLeaderOf(frame?.members ?? [])?.name);
   return (
     // Not `disabled`, because the button would lose the focus when it is pressed.
-    <button
-      type="button"
-      className="button button-danger"
+    <Button
+      variant="danger"
       aria-disabled={leader === undefined}
       title={leader === undefined ? messages.noLeader : undefined}
       onClick={() => leader !== undefined && clickMemberAction('kill', leader)}
     >
       {messages.killLeader}
-    </button>
+    </Button>
   );
 }
 
@@ -45,16 +45,9 @@ function MenuButton({ menu }: { readonly menu: 'partitions' | 'faults' }): JSX.E
     openMenu({ type: menu }, box.left, box.bottom + 4);
   };
   return (
-    <button
-      type="button"
-      className="button button-menu"
-      aria-label={text}
-      aria-haspopup="menu"
-      aria-expanded={isOpen}
-      onClick={toggle}
-    >
+    <Button hasArrow aria-label={text} aria-haspopup="menu" aria-expanded={isOpen} onClick={toggle}>
       <Label text={text} short={short} />
-    </button>
+    </Button>
   );
 }
 
@@ -63,15 +56,9 @@ function RepairButton(): JSX.Element {
   const { say } = useActions();
   const line = useAppState(({ frame }) => presetLines('calm', frame?.members ?? []).join('; '));
   return (
-    <button
-      type="button"
-      className="button"
-      aria-label={text}
-      title={explained}
-      onClick={() => say(line)}
-    >
+    <Button aria-label={text} title={explained} onClick={() => say(line)}>
       <Label text={text} short={short} />
-    </button>
+    </Button>
   );
 }
 

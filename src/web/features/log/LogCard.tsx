@@ -2,6 +2,8 @@
 
 import { memo, type JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -51,15 +53,14 @@ const Header = memo(function Header({ leader, term, detailed, status }: HeaderPr
           </span>
         ))}
       </p>
-      <button
-        type="button"
-        className="icon-button"
+      <Button
+        variant="icon"
         aria-label={log.close}
         title={log.close}
         onClick={() => setPanelOpen('log', false)}
       >
         ×
-      </button>
+      </Button>
     </header>
   );
 });
@@ -77,8 +78,9 @@ export function LogCard(): JSX.Element {
   const canCompare = useAppState(({ frame }) => canCompareLogs(frame?.safety ?? []));
   const status = canCompare ? logStatus(members, messages) : undefined;
   return (
-    <section
-      className="card log-card"
+    <Card
+      as="section"
+      className="log-card"
       aria-label={messages.log.title}
       style={height > 0 ? { height, maxHeight: 'none' } : {}}
     >
@@ -102,6 +104,6 @@ export function LogCard(): JSX.Element {
         </div>
         <LogMatrix members={members} leader={leader} row={row} detailed={detailed} />
       </div>
-    </section>
+    </Card>
   );
 }

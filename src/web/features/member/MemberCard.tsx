@@ -2,6 +2,8 @@
 
 import type { CSSProperties, JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import {
@@ -44,21 +46,19 @@ export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Eleme
   const { clickMemberAction } = useActions();
   const alone = useAppState((state) => state.frame?.members.length === 1);
   return (
-    <div className="member-actions">
+    <Row gap={6} wrap>
       {VERBS.filter((verb) => MEMBER_VERBS[verb].can(member, alone)).map((verb) => (
-        <button
+        <Button
           key={verb}
-          type="button"
-          className="button"
           onClick={() => {
             clickMemberAction(verb, member.name);
             onDone?.();
           }}
         >
           {messages.actions[verb]}
-        </button>
+        </Button>
       ))}
-    </div>
+    </Row>
   );
 }
 
@@ -92,23 +92,21 @@ export function MemberCard({
       <header>
         <h2>{member.name}</h2>
         <span className="quiet">{memberStatus(member, messages)}</span>
-        <button
-          type="button"
-          className="icon-button"
+        <Button
+          variant="icon"
           aria-label={messages.actions.close}
           onClick={() => {
             select(undefined);
           }}
         >
           ×
-        </button>
+        </Button>
       </header>
       <MemberActions member={member} {...(covers ? { onDone: () => select(undefined) } : {})} />
       <DescriptionList facts={facts} tight />
-      <div className="member-links">
-        <button
-          type="button"
-          className="link-button"
+      <Row lineGap={0} align="stretch" wrap>
+        <Button
+          variant="link"
           aria-haspopup="menu"
           onClick={(event) => {
             const box = boxInWindow(event.currentTarget);
@@ -116,16 +114,16 @@ export function MemberCard({
           }}
         >
           {messages.controls.actions} …
-        </button>
+        </Button>
         {member.life === 'up' && !alone && (
-          <button type="button" className="link-button" onClick={() => takeOver(member.name)}>
+          <Button variant="link" onClick={() => takeOver(member.name)}>
             {messages.controls.entries.takeOver}
-          </button>
+          </Button>
         )}
-        <button type="button" className="link-button" onClick={() => showTab('member')}>
+        <Button variant="link" onClick={() => showTab('member')}>
           {messages.actions.inspect} ›
-        </button>
-      </div>
+        </Button>
+      </Row>
     </section>
   );
 }

@@ -7,6 +7,9 @@ import { useState, type JSX, type ReactNode } from 'react';
 import type { LogLevelName, MemberInspection } from '#protocol/explain/member-inspection.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { englishInspect, formatBinaryBytes } from '#i18n/en/inspect.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import '#web/shared/styles/sections.css';
@@ -127,34 +130,27 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
             setText(event.target.value);
           }}
         />
-        <select
+        <Select
           aria-label={messages.level}
           value={level}
-          onChange={(event) => {
-            setLevel(LEVELS.find((each) => each === event.target.value) ?? 'info');
-          }}
-        >
-          {LEVELS.map((each) => (
-            <option key={each} value={each}>
-              {messages.levels[each]}
-            </option>
-          ))}
-        </select>
+          options={LEVELS.map((each) => [each, messages.levels[each]])}
+          onChange={setLevel}
+        />
       </div>
       {lines?.length === 0 && <p className="empty">{messages.noLines}</p>}
       <ol className="log-lines mono" aria-label={messages.log} tabIndex={0}>
         {lines?.toReversed().map((line) => (
           <li key={`${line.event} ${line.text}`} className={`log-line log-line-${line.level}`}>
-            <button
-              type="button"
-              className="link-button mono"
+            <Button
+              variant="link"
+              className="mono"
               onClick={() => {
                 select({ type: 'event', id: line.event, at: line.at });
                 seek(line.at);
               }}
             >
               {formatTime(line.at)}
-            </button>{' '}
+            </Button>{' '}
             <b>{messages.levels[line.level]}</b> {line.logger !== '' && `${line.logger}: `}
             {line.text}
           </li>
@@ -206,11 +202,11 @@ function Metrics({ name }: { readonly name: string }): JSX.Element {
 export function MemberInspector({ name }: { readonly name: string }): JSX.Element {
   const messages = useMessages(englishInspect).member;
   return (
-    <div className="member-inspector">
+    <Stack>
       <Section title={messages.state}>{() => <State name={name} />}</Section>
       <Section title={messages.disk}>{() => <Disk name={name} />}</Section>
       <Section title={messages.log}>{() => <LogConsole name={name} />}</Section>
       <Section title={messages.metrics}>{() => <Metrics name={name} />}</Section>
-    </div>
+    </Stack>
   );
 }

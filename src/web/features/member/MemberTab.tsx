@@ -4,6 +4,8 @@ import type { JSX } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { MemberInspector } from '#web/features/member/MemberInspector.tsx';
@@ -110,21 +112,26 @@ export function MemberChoice({
   const messages = useMessages();
   const members = useAppState((state) => state.frame?.members);
   return (
-    <div className="choice" role="group" aria-label={messages.panels.member}>
+    <Row
+      gap={6}
+
+      wrap
+      className="choice"
+      role="group"
+      aria-label={messages.panels.member}
+    >
       {members?.map((member) => (
-        <button
+        <Button
           key={member.name}
-          type="button"
-          className="button"
           aria-pressed={member.name === chosen}
           onClick={() => {
             onChoose(member.name);
           }}
         >
           {member.name}
-        </button>
+        </Button>
       ))}
-    </div>
+    </Row>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The context menu: grouped entries, plus the focused entry's command with a copy button. */
 
 import { useEffect, useLayoutEffect, useRef, useState, type JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import type { MenuState } from '#web/store/state.ts';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import {
@@ -28,12 +29,11 @@ function Entries({
   return content.groups.map((group, at) => (
     <div role="group" key={group[0]?.id ?? at} className="menu-group">
       {group.map((entry) => (
-        <button
+        <Button
           key={entry.id}
-          type="button"
           role="menuitem"
           tabIndex={-1}
-          className="menu-entry"
+          variant="menuItem"
           aria-haspopup={'menu' in entry ? 'menu' : undefined}
           onFocus={() => {
             onFocus(entry);
@@ -48,7 +48,7 @@ function Entries({
           <span>{entry.text}</span>
           {entry.key !== undefined && <kbd aria-hidden>{entry.key}</kbd>}
           {'menu' in entry && <span aria-hidden>›</span>}
-        </button>
+        </Button>
       ))}
     </div>
   ));
@@ -62,9 +62,8 @@ function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Eleme
   return (
     <div className="menu-line">
       <code>{line === '' ? '\u00a0' : `$ ${line}`}</code>
-      <button
-        type="button"
-        className="link-button"
+      <Button
+        variant="link"
         disabled={line === ''}
         aria-label={messages.controls.copyLine}
         onClick={() => {
@@ -74,7 +73,7 @@ function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Eleme
         }}
       >
         <CopyIcon done={copied !== '' && copied === line} />
-      </button>
+      </Button>
     </div>
   );
 }
@@ -143,14 +142,9 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
     >
       <header>
         {content.parent !== undefined && (
-          <button
-            type="button"
-            className="icon-button"
-            aria-label={messages.controls.back}
-            onClick={back}
-          >
+          <Button variant="icon" aria-label={messages.controls.back} onClick={back}>
             ‹
-          </button>
+          </Button>
         )}
         <strong>{content.title}</strong>
       </header>

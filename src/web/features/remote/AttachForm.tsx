@@ -3,6 +3,7 @@
 import { useState, type JSX, type SubmitEvent } from 'react';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import '#web/features/remote/remote.css';
 
@@ -78,9 +79,9 @@ export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX
             </label>
           ))}
       </details>
-      <button type="submit" className="button button-strong">
+      <Button type="submit" variant="primary">
         {messages.show}
-      </button>
+      </Button>
       {answer?.type === 'error' && (
         <p className="data-error" role="alert">
           {messages.problems[answer.problem]}{' '}

@@ -5,6 +5,8 @@
 
 import { useState, type JSX } from 'react';
 import { englishRemote, type RemoteMessages } from '#i18n/en/remote.ts';
+import { Button, buttonClass } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
@@ -29,7 +31,7 @@ function Sample({ sample }: Pick<RemoteMessages['attach'], 'sample'>): JSX.Eleme
   const { copy } = useActions();
   const [copied, setCopied] = useState('');
   return (
-    <section className="card attach-card">
+    <Card as="section" padding="normal" className="attach-card">
       <h2>{sample.title}</h2>
       {SAMPLE_COMMANDS.map(([step, line]) => (
         <div key={step}>
@@ -38,14 +40,13 @@ function Sample({ sample }: Pick<RemoteMessages['attach'], 'sample'>): JSX.Eleme
             <code>
               <CommandLine line={line} />
             </code>
-            <button
-              type="button"
-              className="icon-button"
+            <Button
+              variant="icon"
               aria-label={sample.copy(line)}
               onClick={() => void copy(line).then((isDone) => setCopied(isDone ? line : ''))}
             >
               <CopyIcon done={copied === line} />
-            </button>
+            </Button>
           </p>
         </div>
       ))}
@@ -56,7 +57,7 @@ function Sample({ sample }: Pick<RemoteMessages['attach'], 'sample'>): JSX.Eleme
           {sample.install}
         </PageLink>
       </p>
-    </section>
+    </Card>
   );
 }
 
@@ -65,12 +66,12 @@ export function AttachPanel(): JSX.Element {
   const { attach } = useActions();
   return (
     <>
-      <div className="card attach-card">
+      <Card padding="normal" className="attach-card">
         {attach === undefined ? (
           <>
             <p>{messages.elsewhere}</p>
             <p>
-              <a className="button button-strong" href={PAGE}>
+              <a className={buttonClass('primary')} href={PAGE}>
                 {messages.open}
               </a>
             </p>
@@ -82,7 +83,7 @@ export function AttachPanel(): JSX.Element {
             <AttachForm attach={attach} hasFiles messages={messages} />
           </>
         )}
-      </div>
+      </Card>
       <Sample sample={messages.sample} />
     </>
   );

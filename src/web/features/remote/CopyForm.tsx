@@ -5,6 +5,8 @@ import { utf8 } from '#base/bytes.ts';
 import type { CopyResponse, CopyQuery } from '#protocol/remote.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { useDataMember } from '#web/features/data/parts/use-data.ts';
@@ -47,27 +49,29 @@ export function CopyForm({
       .finally(() => setBusy(false));
   };
   return (
-    <form className="card attached-copy" onSubmit={submit} aria-label={messages.copy.title}>
+    <Card
+      as="form"
+      padding="normal"
+      className="attached-copy"
+      onSubmit={submit}
+      aria-label={messages.copy.title}
+    >
       <h2>{messages.copy.title}</h2>
       <p className="quiet">
         {messages.copy.explained(COPY_KEYS_MAX, formatByteSize(COPY_BYTES_MAX))}
       </p>
       <div className="fields">
         <TextField label={messages.copy.prefix} value={prefix} onChange={setPrefix} />
-        <button
-          type="submit"
-          className="button button-strong"
-          disabled={isBusy || member === undefined}
-        >
+        <Button type="submit" variant="primary" disabled={isBusy || member === undefined}>
           {messages.copy.take}
-        </button>
+        </Button>
       </div>
       {answer !== undefined && (
         <p role="status">
           {messages.copy.cut(answer.copied, answer.count)}{' '}
-          <button type="button" className="link-button" onClick={() => open(answer.text)}>
+          <Button variant="link" onClick={() => open(answer.text)}>
             {messages.copy.open}
-          </button>
+          </Button>
         </p>
       )}
       {failure !== undefined && (
@@ -75,6 +79,6 @@ export function CopyForm({
           {failure}
         </p>
       )}
-    </form>
+    </Card>
   );
 }

@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import { englishRemote } from '#i18n/en/remote.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -24,7 +25,7 @@ export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
         <h1>{name}</h1>
         <PageTools />
       </header>
-      <main className="card attached-direct">
+      <Card as="main" padding="normal" className="attached-direct">
         <h2>{messages.title}</h2>
         <p>{messages.direct(origin)}</p>
         {origin.startsWith('https:') && <p>{messages.secure}</p>}
@@ -33,7 +34,7 @@ export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
         <p>
           <a href="./">{messages.back}</a>
         </p>
-      </main>
+      </Card>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 /** Language and theme toggles for the remote cluster pages. */
 
 import type { JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useLanguageButton } from '#web/shared/text/use-language-button.ts';
 
@@ -11,23 +12,21 @@ export function PageTools(): JSX.Element {
   const { setLanguage, setTheme } = useActions();
   return (
     <nav className="page-tools" aria-label={name}>
-      <button
-        type="button"
-        className="text-button"
+      <Button
+        variant="text"
         lang={language.next.tag}
         aria-label={language.label}
         onClick={() => setLanguage(language.next.id)}
       >
         {language.next.name}
-      </button>
-      <button
-        type="button"
-        className="text-button"
+      </Button>
+      <Button
+        variant="text"
         aria-label={header.themeLabel(header.theme[other])}
         onClick={() => setTheme(other)}
       >
         {header.theme[other]}
-      </button>
+      </Button>
     </nav>
   );
 }

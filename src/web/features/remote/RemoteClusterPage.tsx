@@ -4,6 +4,7 @@ import { useEffect, useMemo, useRef, useState, type JSX } from 'react';
 import type { RemoteClusterView } from '#protocol/remote.ts';
 import type { DataSource } from '#protocol/data/data.ts';
 import { englishRemote } from '#i18n/en/remote.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { ConfirmCommand, type PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
 import { CopyForm, type CopyActions } from '#web/features/remote/CopyForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
@@ -162,10 +163,10 @@ export function RemoteClusterPage({
         <div className="attached-parts">
           <div className="attached-data">
             {cluster !== undefined && cluster.members.length > 0 && (
-              <div className="card">
+              <Card padding="normal">
                 <RemoteRing cluster={cluster} messages={messages} />
                 <RemoteMembers cluster={cluster} messages={messages} />
-              </div>
+              </Card>
             )}
             <SampleTimeline
               timeline={timeline}
@@ -174,14 +175,23 @@ export function RemoteClusterPage({
               messages={messages.timeline}
             />
           </div>
-          {past !== undefined && <p className="card quiet">{messages.past}</p>}
+          {past !== undefined && (
+            <Card as="p" padding="normal" className="quiet">
+              {messages.past}
+            </Card>
+          )}
           {newest !== undefined && newest.members.length > 0 && (
             <div className="attached-data" hidden={past !== undefined}>
-              <section className="card attached-views" aria-label={messages.data}>
+              <Card
+                as="section"
+                padding="normal"
+                className="attached-views"
+                aria-label={messages.data}
+              >
                 <ErrorBoundary>
                   <RemoteDataViews sourceOf={sourceOf} mayWrite={newest.mayWrite} />
                 </ErrorBoundary>
-              </section>
+              </Card>
               <CopyForm {...copying} messages={messages} />
             </div>
           )}

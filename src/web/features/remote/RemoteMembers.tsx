@@ -12,7 +12,7 @@ interface Props {
   readonly messages: RemoteMessages;
 }
 
-function Row({
+function MemberItem({
   cluster,
   member,
   messages,
@@ -66,7 +66,7 @@ export function RemoteMembers({ cluster, messages }: Props): JSX.Element {
         <TableHead columns={Object.values(messages.columns)} />
         <tbody>
           {cluster.members.map((member) => (
-            <Row key={member.id} cluster={cluster} member={member} messages={messages} />
+            <MemberItem key={member.id} cluster={cluster} member={member} messages={messages} />
           ))}
         </tbody>
       </table>

@@ -2,6 +2,9 @@
 
 import type { JSX } from 'react';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import type { ClusterChange, SampleHistory } from '#web/features/remote/sample-history.ts';
 
 /** A longer interval between two samples is reported as a gap. */
@@ -54,21 +57,16 @@ export function SampleTimeline({
   const show = (next: number): void => onShow(next >= last ? undefined : samples[next]?.at);
   const place = new Map(samples.map(({ at }, each) => [at, each]));
   return (
-    <section className="card seen-timeline" aria-label={messages.title}>
-      <div className="watcher-head">
+    <Card as="section" padding="normal" className="seen-timeline" aria-label={messages.title}>
+      <Row lineGap={4} wrap className="watcher-head">
         <h2>{messages.title}</h2>
         <output className="mono">
           {messages.sample(timeText(sample.at), index + 1, samples.length)}
         </output>
-        <button
-          type="button"
-          className="button"
-          disabled={shown === undefined}
-          onClick={() => onShow(undefined)}
-        >
+        <Button disabled={shown === undefined} onClick={() => onShow(undefined)}>
           {messages.now}
-        </button>
-      </div>
+        </Button>
+      </Row>
       <div className="seen-marks" aria-hidden="true">
         {[...new Set(changes.map(({ at }) => at))].map((at) => (
           <i key={at} style={{ left: `${(100 * (place.get(at) ?? 0)) / Math.max(1, last)}%` }} />
@@ -94,17 +92,13 @@ export function SampleTimeline({
             .toReversed()
             .map(({ at, change }, each) => (
               <li key={changes.length - each}>
-                <button
-                  type="button"
-                  className="link-button"
-                  onClick={() => show(place.get(at) ?? last)}
-                >
+                <Button variant="link" onClick={() => show(place.get(at) ?? last)}>
                   <span className="mono">{timeText(at)}</span> {changeText(change, messages)}
-                </button>
+                </Button>
               </li>
             ))}
         </ol>
       )}
-    </section>
+    </Card>
   );
 }

@@ -1,6 +1,8 @@
 /** Link to a lesson step, as copyable text or a QR code. */
 
 import { useState, type JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { AddressField } from '#web/features/share/AddressField.tsx';
 import { QrButton } from '#web/features/share/QrButton.tsx';
@@ -21,16 +23,14 @@ export function LessonLink({
     <section>
       <h3>{messages.lesson.link}</h3>
       <p>{messages.lesson.linkExplained}</p>
-      <div className="share-row">
+      <Row wrap>
         <AddressField value={address} label={messages.lesson.link} />
-        <button type="button" className="button button-strong" onClick={() => copy(address)}>
+        <Button variant="primary" onClick={() => copy(address)}>
           {messages.share.copyLink}
-        </button>
+        </Button>
         <QrButton name={messages.share.showQr} shown={qr} onShown={setQr} />
-        <button type="button" className="button" onClick={() => showSheets([lesson.name])}>
-          {messages.lesson.paper}
-        </button>
-      </div>
+        <Button onClick={() => showSheets([lesson.name])}>{messages.lesson.paper}</Button>
+      </Row>
       {qr && <QrCode text={address} label={messages.lesson.linkQr} onClose={() => setQr(false)} />}
     </section>
   );

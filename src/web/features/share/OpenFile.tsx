@@ -1,6 +1,7 @@
 /** Opens a file from the file picker or from a drop anywhere on the page. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 
@@ -9,9 +10,7 @@ export function OpenFileButton(): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <button type="button" className="button" onClick={() => input.current?.click()}>
-        {messages.share.openFile}
-      </button>
+      <Button onClick={() => input.current?.click()}>{messages.share.openFile}</Button>
       <FileInput input={input} label={messages.share.openFile} />
     </>
   );

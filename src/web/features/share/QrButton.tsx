@@ -1,6 +1,7 @@
 /** Toggles the QR code for a link. */
 
 import type { JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 
 interface QrButtonProps {
   readonly name: string;
@@ -10,8 +11,8 @@ interface QrButtonProps {
 
 export function QrButton({ name, shown, onShown }: QrButtonProps): JSX.Element {
   return (
-    <button type="button" className="button" aria-pressed={shown} onClick={() => onShown(!shown)}>
+    <Button aria-pressed={shown} onClick={() => onShown(!shown)}>
       {name}
-    </button>
+    </Button>
   );
 }

@@ -1,6 +1,8 @@
 /** Share dialog: links, files, exports for other tools and embed code. */
 
 import { useEffect, useState, type JSX } from 'react';
+import { Button, buttonClass } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import {
@@ -51,7 +53,7 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
     <section>
       <h3>{messages.share.link}</h3>
       <p>{messages.share.linkExplained}</p>
-      <fieldset className="share-row">
+      <Row as="fieldset" wrap>
         <legend className="visually-hidden">{messages.share.opens}</legend>
         {([false, true] as const).map((runs) => (
           <label key={String(runs)} className="check">
@@ -64,14 +66,14 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
             <span>{runs ? messages.share.running : messages.share.paused}</span>
           </label>
         ))}
-      </fieldset>
-      <div className="share-row">
+      </Row>
+      <Row wrap>
         <AddressField value={address} label={messages.share.link} />
-        <button type="button" className="button button-strong" onClick={() => copy(address)}>
+        <Button variant="primary" onClick={() => copy(address)}>
           {messages.share.copyLink}
-        </button>
+        </Button>
         <QrButton name={messages.share.showQr} shown={qr} onShown={setQr} />
-      </div>
+      </Row>
       {qr && address.length <= QR_TEXT_MAX && (
         <QrCode text={address} label={messages.share.qrLabel} onClose={() => setQr(false)} />
       )}
@@ -93,19 +95,13 @@ function FilesPart({
   return (
     <section>
       <h3>{messages.share.files}</h3>
-      <div className="share-row">
-        <button
-          type="button"
-          className="button"
-          onClick={() => saveFile('run.json', shared.file, 'application/json')}
-        >
+      <Row wrap>
+        <Button onClick={() => saveFile('run.json', shared.file, 'application/json')}>
           {messages.share.saveRun}
-        </button>
-        <button type="button" className="button" onClick={onSaveTrace}>
-          {messages.share.saveTrace}
-        </button>
+        </Button>
+        <Button onClick={onSaveTrace}>{messages.share.saveTrace}</Button>
         <OpenFileButton />
-      </div>
+      </Row>
       <p>{messages.share.dropExplained}</p>
     </section>
   );
@@ -174,13 +170,13 @@ function ToolsPart({
     <section>
       <h3>{messages.share.tools}</h3>
       <p>{messages.share.stretch}</p>
-      <div className="share-row">
+      <Row wrap>
         {exports.map(([name, work]) => (
-          <button key={name} type="button" className="button" onClick={() => act(work)}>
+          <Button key={name} onClick={() => act(work)}>
             {name}
-          </button>
+          </Button>
         ))}
-      </div>
+      </Row>
     </section>
   );
 }
@@ -198,12 +194,10 @@ function EmbedPart({
     <section>
       <h3>{messages.share.embed}</h3>
       <p>{messages.share.embedExplained}</p>
-      <div className="share-row">
+      <Row wrap>
         <AddressField value={html} label={messages.share.embed} />
-        <button type="button" className="button" onClick={() => copy(html)}>
-          {messages.share.copyEmbed}
-        </button>
-      </div>
+        <Button onClick={() => copy(html)}>{messages.share.copyEmbed}</Button>
+      </Row>
     </section>
   );
 }
@@ -271,7 +265,7 @@ export function ShareDialog(): JSX.Element {
           <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />
         )}
         <p>
-          <PageLink to={{ page: 'examples' }} className="button">
+          <PageLink to={{ page: 'examples' }} className={buttonClass()}>
             {messages.controls.commands.scenarios}
           </PageLink>
         </p>

@@ -5,6 +5,7 @@
 import { useState, type JSX } from 'react';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX, SNAPSHOT_BYTES_MAX } from '#protocol/data/snapshot.ts';
 import { englishSnapshot } from '#i18n/en/snapshot.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import type { SnapshotState } from '#web/store/state.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
@@ -44,21 +45,20 @@ export function SnapshotDialog({
             }}
           >
             <TextField label={messages.prefix} value={typed} onChange={setTyped} />
-            <button type="submit" className="button" disabled={typed === prefix}>
+            <Button type="submit" disabled={typed === prefix}>
               {messages.choose}
-            </button>
+            </Button>
           </form>
           <div>
-            <button
-              type="button"
-              className="button button-strong"
+            <Button
+              variant="primary"
               disabled={answer === undefined || answer.copied === 0 || typed !== prefix}
               onClick={() => {
                 if (answer !== undefined) openCopy(file.name, answer.text);
               }}
             >
               {messages.begin}
-            </button>
+            </Button>
           </div>
         </>
       )}

@@ -5,11 +5,12 @@
 
 import { useMemo, useState, type JSX, type KeyboardEvent, type MouseEvent } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import {
   FLIGHT_GROUPS,
   type FlightFilter,
-  type FlightGroup,
 } from '#web/features/space-time/drawing/space-time-flights.ts';
 import {
   axisOf,
@@ -37,23 +38,13 @@ function Filters({ filter, onFilter }: FilterProps): JSX.Element {
   const messages = useMessages();
   return (
     <>
-      <select
-        className="small-select"
+      <Select
+        isCompact
         aria-label={messages.views.messages}
         value={filter.group}
-        onChange={(event) => {
-          onFilter({
-            ...filter,
-            group: FLIGHT_GROUPS.find((each) => each === event.target.value) ?? 'all',
-          });
-        }}
-      >
-        {FLIGHT_GROUPS.map((group: FlightGroup) => (
-          <option key={group} value={group}>
-            {messages.views.groups[group]}
-          </option>
-        ))}
-      </select>
+        options={FLIGHT_GROUPS.map((group) => [group, messages.views.groups[group]])}
+        onChange={(group) => onFilter({ ...filter, group })}
+      />
       <input
         className="space-time-search"
         type="search"
@@ -153,34 +144,31 @@ export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
     <div className="space-time-view">
       <div className="space-time-tools" role="toolbar" aria-label={messages.spaceTime.title}>
         <Filters filter={asked} onFilter={setAsked} />
-        <button
-          type="button"
-          className="icon-button"
+        <Button
+          variant="icon"
           aria-label={messages.spaceTime.zoomOut}
           onClick={() => {
             gestures.by(ZOOM);
           }}
         >
           −
-        </button>
-        <button
-          type="button"
-          className="icon-button"
+        </Button>
+        <Button
+          variant="icon"
           aria-label={messages.spaceTime.zoomIn}
           onClick={() => {
             gestures.by(1 / ZOOM);
           }}
         >
           +
-        </button>
-        <button
-          type="button"
-          className="text-button"
+        </Button>
+        <Button
+          variant="text"
           disabled={shownTime.endAt === undefined}
           onClick={gestures.toPresent}
         >
           {messages.views.follow}
-        </button>
+        </Button>
       </div>
       {scene !== undefined && (
         <div

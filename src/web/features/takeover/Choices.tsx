@@ -5,6 +5,7 @@
 
 import { useState, type JSX } from 'react';
 import { englishTakeover } from '#i18n/en/takeover.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 
@@ -35,9 +36,9 @@ function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element
           onChange={({ target }) => setText(target.value)}
         />
       </label>
-      <button type="submit" className="button button-strong" disabled={!isPossible}>
+      <Button type="submit" variant="primary" disabled={!isPossible}>
         {messages.decide}
-      </button>
+      </Button>
     </form>
   );
 }
@@ -53,7 +54,7 @@ export function Choices({ asked }: { readonly asked: DecisionPrompt }): JSX.Elem
     <ol className="lesson-answers" aria-label={messages.choices}>
       {asked.choices.map((choice, i) => (
         <li key={i}>
-          <button type="button" onClick={() => decide(choice)}>
+          <Button variant="plain" onClick={() => decide(choice)}>
             <kbd aria-hidden>{i + 1}</kbd>
             <span>
               {messages.choice(asked, choice)}
@@ -61,7 +62,7 @@ export function Choices({ asked }: { readonly asked: DecisionPrompt }): JSX.Elem
                 <span className="lesson-verdict">{messages.because(asked, choice)}</span>
               )}
             </span>
-          </button>
+          </Button>
         </li>
       ))}
     </ol>

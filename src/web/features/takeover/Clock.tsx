@@ -2,6 +2,7 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import { englishTakeover } from '#i18n/en/takeover.ts';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { CLOCK_MILLIS } from '#web/store/takeover-game.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -19,9 +20,9 @@ export function Clock(): JSX.Element {
     return () => clearTimeout(timer);
   }, [left, decide]);
   return (
-    <span className="takeover-clock" role="timer">
+    <Row as="span" className="takeover-clock" role="timer">
       <progress max={CLOCK_MILLIS / SECOND} value={left} aria-hidden />
       {messages.left(left)}
-    </span>
+    </Row>
   );
 }

@@ -2,6 +2,9 @@
 
 import type { JSX } from 'react';
 import { englishTakeover } from '#i18n/en/takeover.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import { TAKEOVER_DIFFICULTIES, PLAYERS_MAX } from '#web/store/takeover-game.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -13,7 +16,7 @@ function Players(): JSX.Element {
   const { namePlayer } = useActions();
   const { players, next } = useAppState((state) => state.game);
   return (
-    <ol className="takeover-players" aria-label={messages.players}>
+    <Stack as="ol" gap={4} className="takeover-players" aria-label={messages.players}>
       {players.map(({ name, right, answers }, i) => (
         <li key={i} aria-current={i === next}>
           <input
@@ -26,7 +29,7 @@ function Players(): JSX.Element {
           <span>{messages.score(right, answers)}</span>
         </li>
       ))}
-    </ol>
+    </Stack>
   );
 }
 
@@ -37,30 +40,21 @@ export function Game(): JSX.Element {
   const [only] = players;
   return (
     <div className="takeover-game">
-      <div className="choice" role="group" aria-label={messages.grade}>
+      <Row gap={6} wrap className="choice" role="group" aria-label={messages.grade}>
         {TAKEOVER_DIFFICULTIES.map((each) => (
-          <button
-            key={each}
-            type="button"
-            className="button"
-            aria-pressed={each === grade}
-            onClick={() => setGrade(each)}
-          >
+          <Button key={each} aria-pressed={each === grade} onClick={() => setGrade(each)}>
             {messages.grades[each]}
-          </button>
+          </Button>
         ))}
-      </div>
+      </Row>
       <p className="takeover-count">
         <label>
           {messages.players}{' '}
-          <select
+          <Select
             value={players.length}
-            onChange={({ target }) => setPlayers(Number(target.value))}
-          >
-            {Array.from({ length: PLAYERS_MAX }, (_, i) => (
-              <option key={i}>{i + 1}</option>
-            ))}
-          </select>
+            options={Array.from({ length: PLAYERS_MAX }, (_, i) => [i + 1, `${i + 1}`])}
+            onChange={setPlayers}
+          />
         </label>
         {players.length === 1 && only !== undefined && only.answers > 0 && (
           <span>{messages.score(only.right, only.answers)}</span>

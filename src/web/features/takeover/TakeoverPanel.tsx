@@ -2,6 +2,8 @@
 
 import type { JSX } from 'react';
 import { englishTakeover } from '#i18n/en/takeover.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Game } from '#web/features/takeover/Game.tsx';
 import { Turn } from '#web/features/takeover/Turn.tsx';
@@ -14,17 +16,17 @@ export function TakeoverPanel(): JSX.Element | undefined {
   const takeover = useAppState((state) => state.takeover);
   if (takeover === undefined) return undefined;
   return (
-    <section className="card lesson takeover sheet" aria-label={messages.region}>
+    <Card as="section" className="lesson takeover sheet" aria-label={messages.region}>
       <header>
         <h2>{messages.title(takeover.member)}</h2>
-        <button type="button" className="text-button" onClick={handBack}>
+        <Button variant="text" onClick={handBack}>
           {messages.handBack}
-        </button>
+        </Button>
       </header>
       <div className="lesson-body">
         <Turn takeover={takeover} />
         <Game />
       </div>
-    </section>
+    </Card>
   );
 }

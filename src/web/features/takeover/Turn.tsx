@@ -7,6 +7,7 @@ import { useEffect, useRef, type JSX } from 'react';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { englishTakeover } from '#i18n/en/takeover.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
 import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -97,20 +98,16 @@ function RetryButton(): JSX.Element | undefined {
   const lesson = useAppState((state) => state.lesson);
   const isSafe = useAppState((state) => state.frame?.safe !== false);
   if (isSafe || lesson?.phase !== 'doing') return undefined;
-  return (
-    <button type="button" className="button" onClick={() => goToStep(lesson.beat)}>
-      {tryAgain}
-    </button>
-  );
+  return <Button onClick={() => goToStep(lesson.beat)}>{tryAgain}</Button>;
 }
 
 function ContinueButton(): JSX.Element {
   const messages = useMessages(englishTakeover);
   const { goOn } = useActions();
   return (
-    <button type="button" className="button button-strong" onClick={goOn}>
+    <Button variant="primary" onClick={goOn}>
       {messages.goOn}
-    </button>
+    </Button>
   );
 }
 

@@ -1,6 +1,7 @@
 /** Keys missing from touch keyboards. */
 
 import type { JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { BarKey } from '#web/features/terminal/use-line-editor.ts';
 
@@ -19,10 +20,8 @@ export function KeyBar({ onPress }: { readonly onPress: (key: BarKey) => void })
   return (
     <div className="key-bar" role="toolbar" aria-label={messages.terminal.keyBar}>
       {KEYS.map(([key, text]) => (
-        <button
+        <Button
           key={key}
-          type="button"
-          className="button"
           aria-label={messages.terminal.keys[key]}
           onPointerDown={(event) => {
             event.preventDefault();
@@ -32,7 +31,7 @@ export function KeyBar({ onPress }: { readonly onPress: (key: BarKey) => void })
           }}
         >
           {text}
-        </button>
+        </Button>
       ))}
     </div>
   );

@@ -4,6 +4,7 @@
  */
 
 import type { JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -27,9 +28,9 @@ export function PausedNotice({ name }: { readonly name: string }): JSX.Element |
   return (
     <div className="tline quiet terminal-waits" role="status">
       {messages.needsTime}{' '}
-      <button type="button" className="text-button" onClick={play}>
+      <Button variant="text" onClick={play}>
         {messages.run}
-      </button>
+      </Button>
     </div>
   );
 }

@@ -1,6 +1,8 @@
 /** Terminals, shown as tabs or side by side. Each has its own shell. */
 
 import type { JSX, KeyboardEvent } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import { endpointsLine } from '#web/store/command-lines.ts';
 import { screenOf, TABS_MAX } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -35,9 +37,9 @@ function Tabs(): JSX.Element {
         onKeyDown={onKeyDown}
       >
         {tabs.map(({ name, screen }, at) => (
-          <button
+          <Button
             key={name}
-            type="button"
+            variant="plain"
             role="tab"
             aria-selected={name === active}
             tabIndex={name === active ? 0 : -1}
@@ -48,7 +50,7 @@ function Tabs(): JSX.Element {
           >
             {at + 1}
             {screen.busy && ' •'}
-          </button>
+          </Button>
         ))}
       </div>
     </>
@@ -64,25 +66,20 @@ function EndpointChoice(): JSX.Element | undefined {
   const members = useAppState((state) => state.frame?.members);
   if (members === undefined || members.length < 2) return undefined;
   return (
-    <select
-      className="small-select"
+    <Select
+      isCompact
       aria-label={messages.terminal.endpoint}
       value=""
       disabled={busy}
-      onChange={(event) => {
-        if (event.target.value !== '') type(active, event.target.value);
+      options={[
+        ['', messages.terminal.talksTo],
+        ...members.map(({ name, clientUrl }) => [endpointsLine([clientUrl]), name] as const),
+        [endpointsLine(members.map(({ clientUrl }) => clientUrl)), messages.terminal.allMembers],
+      ]}
+      onChange={(line) => {
+        if (line !== '') type(active, line);
       }}
-    >
-      <option value="">{messages.terminal.talksTo}</option>
-      {members.map(({ name, clientUrl }) => (
-        <option key={name} value={endpointsLine([clientUrl])}>
-          {name}
-        </option>
-      ))}
-      <option value={endpointsLine(members.map(({ clientUrl }) => clientUrl))}>
-        {messages.terminal.allMembers}
-      </option>
-    </select>
+    />
   );
 }
 
@@ -97,27 +94,21 @@ export function Terminal(): JSX.Element {
       <header className="card-header terminal-header">
         <Tabs />
         {tabs.length < TABS_MAX && (
-          <button
-            type="button"
-            className="icon-button"
-            aria-label={messages.terminal.open}
-            onClick={openTerminal}
-          >
+          <Button variant="icon" aria-label={messages.terminal.open} onClick={openTerminal}>
             +
-          </button>
+          </Button>
         )}
         <span className="spacer" />
         {busy && (
-          <button
-            type="button"
-            className="text-button"
+          <Button
+            variant="text"
             title="Ctrl-C"
             onClick={() => {
               interrupt(active);
             }}
           >
             {messages.terminal.interrupt}
-          </button>
+          </Button>
         )}
         <EndpointChoice />
         <TerminalMenu />

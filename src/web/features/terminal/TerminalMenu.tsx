@@ -1,6 +1,7 @@
 /** Overflow menu for terminal actions. */
 
 import { useRef, useState, type JSX, type RefObject } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { MAIN_TERMINAL, screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -66,14 +67,13 @@ function Entries({
       onClose={onClose}
     >
       {entries.map(({ text, key, checked, disabled = false, act }) => (
-        <button
+        <Button
           key={text}
-          type="button"
           role={checked === undefined ? 'menuitem' : 'menuitemcheckbox'}
           aria-checked={checked}
           aria-disabled={disabled}
           tabIndex={-1}
-          className="menu-entry"
+          variant="menuItem"
           onClick={() => {
             if (disabled) return;
             onClose(true);
@@ -83,7 +83,7 @@ function Entries({
           <span>{text}</span>
           {checked === true && <span aria-hidden>✓</span>}
           {key !== undefined && <kbd aria-hidden>{key}</kbd>}
-        </button>
+        </Button>
       ))}
     </MenuList>
   );
@@ -102,10 +102,9 @@ export function TerminalMenu(): JSX.Element {
   });
   return (
     <div className="terminal-more" ref={menu}>
-      <button
+      <Button
         ref={button}
-        type="button"
-        className="icon-button"
+        variant="icon"
         aria-label={messages.terminal.more}
         aria-haspopup="menu"
         aria-expanded={open}
@@ -114,7 +113,7 @@ export function TerminalMenu(): JSX.Element {
         }}
       >
         …
-      </button>
+      </Button>
       {open && <Entries entries={entries} menu={menu} onClose={close} />}
       <FileInput input={input} label={messages.terminal.load} />
     </div>

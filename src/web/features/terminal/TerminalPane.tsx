@@ -1,6 +1,7 @@
 /** A single terminal with its scrollback and input line. */
 
 import { memo, useEffect, useLayoutEffect, useRef, type JSX, type RefObject } from 'react';
+import { Row } from '#web/shared/components/Flex.tsx';
 import type { TerminalBlock, TerminalLine } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -138,7 +139,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
           {messages.terminal.searching(typing.searching)}
         </div>
       )}
-      <label className="terminal-line">
+      <Row as="label" align="baseline" className="terminal-line">
         <span className="prompt" aria-hidden>
           {busy ? ' ' : prompt}
         </span>
@@ -156,7 +157,7 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
           onKeyDown={typing.onKeyDown}
           onPaste={typing.onPaste}
         />
-      </label>
+      </Row>
     </>
   );
 }

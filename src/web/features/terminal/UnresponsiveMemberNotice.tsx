@@ -4,6 +4,7 @@
  */
 
 import type { JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { endpointsLine } from '#web/store/command-lines.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -28,15 +29,14 @@ export function UnresponsiveMemberNotice({
     <div className="tline quiet terminal-silent" role="status">
       {messages.silent(silent.name)}
       {other !== undefined && !busy && (
-        <button
-          type="button"
-          className="text-button"
+        <Button
+          variant="text"
           onClick={() => {
             type(name, endpointsLine([other.clientUrl]));
           }}
         >
           {messages.talkTo(other.name)}
-        </button>
+        </Button>
       )}
     </div>
   );

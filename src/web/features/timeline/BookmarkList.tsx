@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import type { BookmarkView } from '#protocol/controller.ts';
 import { formatTime } from '#i18n/measure.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { NameField } from '#web/features/timeline/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -27,27 +28,24 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
           }}
         />
         {bookmark.here && (
-          <button
-            type="button"
-            className="button"
+          <Button
             onClick={() => {
               show(undefined);
               seek(bookmark.at);
             }}
           >
             {messages.controls.bookmark.go(bookmark.name)}
-          </button>
+          </Button>
         )}
-        <button
-          type="button"
-          className="text-button"
+        <Button
+          variant="text"
           aria-label={messages.controls.bookmark.remove(bookmark.name)}
           onClick={() => {
             deleteBookmark(bookmark.id);
           }}
         >
           {messages.branches.delete}
-        </button>
+        </Button>
       </div>
     </li>
   );

@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import { englishCompare } from '#i18n/en/compare.ts';
 import type { BranchView } from '#protocol/controller.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { BookmarkList } from '#web/features/timeline/BookmarkList.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { NameField } from '#web/features/timeline/NameField.tsx';
@@ -51,30 +52,25 @@ function BranchRow({
           <span className="here">{messages.branches.here}</span>
         ) : (
           <>
-            <button
-              type="button"
-              className="button"
+            <Button
               aria-label={`${messages.branches.go}: ${title}`}
               onClick={() => goToBranch(branch.id)}
             >
               {messages.branches.go}
-            </button>
-            <button
-              type="button"
-              className="button"
+            </Button>
+            <Button
               aria-label={`${comparing.compare}: ${title}`}
               onClick={() => showComparison(branch.id)}
             >
               {comparing.compare}
-            </button>
-            <button
-              type="button"
-              className="text-button"
+            </Button>
+            <Button
+              variant="text"
               aria-label={`${messages.branches.delete}: ${title}`}
               onClick={() => deleteBranch(branch.id)}
             >
               {messages.branches.delete}
-            </button>
+            </Button>
           </>
         )}
       </div>

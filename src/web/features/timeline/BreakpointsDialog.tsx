@@ -3,6 +3,8 @@
 import { useState, type JSX, type SubmitEvent } from 'react';
 import type { BreakpointView } from '#protocol/breakpoint.ts';
 import { formatTime } from '#i18n/measure.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -38,16 +40,15 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }):
         {messages.views.hits(hits)}
         {lastHitAt !== undefined && ` · ${messages.views.lastHit(`${formatTime(lastHitAt)} s`)}`}
       </span>
-      <button
-        type="button"
-        className="text-button"
+      <Button
+        variant="text"
         aria-label={messages.views.removeBreakpoint(condition)}
         onClick={() => {
           removeBreakpoint(id);
         }}
       >
         {messages.branches.delete}
-      </button>
+      </Button>
       {problem !== undefined && <span className="breakpoint-problem">{problem}</span>}
     </li>
   );
@@ -88,29 +89,36 @@ export function BreakpointsDialog(): JSX.Element {
             }}
           />
         </label>
-        <button type="submit" className="button button-strong">
+        <Button type="submit" variant="primary">
           {messages.views.addBreakpoint}
-        </button>
+        </Button>
       </form>
       {problem !== '' && (
         <p className="breakpoint-problem" role="alert">
           {problem}
         </p>
       )}
-      <p className="choice" role="group" aria-label={messages.views.ideas}>
+      <Row
+        as="p"
+        gap={6}
+
+        wrap
+        className="choice"
+        role="group"
+        aria-label={messages.views.ideas}
+      >
         {SUGGESTED_CONDITIONS.map((idea) => (
-          <button
+          <Button
             key={idea}
-            type="button"
-            className="button mono"
+            className="mono"
             onClick={() => {
               add(idea);
             }}
           >
             {idea}
-          </button>
+          </Button>
         ))}
-      </p>
+      </Row>
       {breakpoints.length === 0 && <p className="quiet">{messages.views.noBreakpoints}</p>}
       <ul className="branch-list" aria-label={messages.views.breakpoints}>
         {breakpoints.map((breakpoint) => (

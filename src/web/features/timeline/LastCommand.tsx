@@ -1,4 +1,5 @@
 import { useState, type JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -19,9 +20,8 @@ export function LastCommand(): JSX.Element | undefined {
       <code tabIndex={0}>
         <CommandLine line={last.line} />
       </code>
-      <button
-        type="button"
-        className="link-button"
+      <Button
+        variant="link"
         aria-label={messages.controls.copyLine}
         onClick={() => {
           void copy(last.line).then((done) => {
@@ -30,7 +30,7 @@ export function LastCommand(): JSX.Element | undefined {
         }}
       >
         <CopyIcon done={copied === last.line} />
-      </button>
+      </Button>
       {last.error !== undefined && (
         <span className="last-error" role="alert" title={last.error}>
           {last.error}

@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
+import { Select } from '#web/shared/components/Select.tsx';
 import { STEP_CHOICES } from '#web/store/saved/preferences.ts';
 import { stepOf } from '#web/store/navigation/layout.ts';
 import { TransportIcon } from '#web/features/timeline/drawing/TransportIcon.tsx';
@@ -25,7 +26,8 @@ export function PlaybackButtons(): JSX.Element {
     <div className="transport-buttons">
       <CommandButton
         id="stepBack"
-        className="button"
+        size="square"
+        variant="outline"
         aria-label={messages.transport.stepBack}
         title={messages.transport.stepBack}
         disabled={!ready}
@@ -34,7 +36,8 @@ export function PlaybackButtons(): JSX.Element {
       </CommandButton>
       <CommandButton
         id="play"
-        className="button button-strong"
+        size="square"
+        variant="primary"
         aria-label={playing ? messages.transport.pause : messages.transport.play}
         disabled={!ready}
       >
@@ -42,7 +45,8 @@ export function PlaybackButtons(): JSX.Element {
       </CommandButton>
       <CommandButton
         id="step"
-        className="button"
+        size="square"
+        variant="outline"
         aria-label={messages.transport.step}
         title={messages.transport.step}
         disabled={!ready}
@@ -60,21 +64,13 @@ export function StepSizeChoice(): JSX.Element {
   return (
     <label className="transport-choice">
       <span>{messages.transport.stepSize}</span>
-      <select
-        className="small-select"
+      <Select
+        isCompact
         aria-label={messages.transport.stepSize}
         value={step}
-        onChange={(event) => {
-          const chosen = STEP_CHOICES.find((each) => each === event.target.value) ?? 'event';
-          setStepSize(chosen);
-        }}
-      >
-        {STEP_CHOICES.map((each) => (
-          <option key={each} value={each}>
-            {messages.transport.stepSizes[each]}
-          </option>
-        ))}
-      </select>
+        options={STEP_CHOICES.map((each) => [each, messages.transport.stepSizes[each]])}
+        onChange={setStepSize}
+      />
     </label>
   );
 }
@@ -85,26 +81,21 @@ export function SpeedChoice(): JSX.Element {
   const value = useAppState(({ frame }) => speedValue(frame?.pace ?? { type: 'adaptive' }));
   const known =
     value === 'adaptive' || value === 'fastest' || RATES.some((rate) => String(rate) === value);
+  const rates = known ? RATES : [...RATES, Number(value)];
   return (
     <label className="transport-choice">
       <span>{messages.transport.pace}</span>
-      <select
-        className="small-select"
+      <Select
+        isCompact
         aria-label={messages.transport.pace}
         value={value}
-        onChange={(event) => {
-          setSpeed(speedOf(event.target.value));
-        }}
-      >
-        <option value="adaptive">{messages.transport.adaptive}</option>
-        {RATES.map((rate) => (
-          <option key={rate} value={String(rate)}>
-            {messages.transport.rate(rate)}
-          </option>
-        ))}
-        {!known && <option value={value}>{messages.transport.rate(Number(value))}</option>}
-        <option value="fastest">{messages.transport.fastest}</option>
-      </select>
+        options={[
+          ['adaptive', messages.transport.adaptive],
+          ...rates.map((rate) => [String(rate), messages.transport.rate(rate)] as const),
+          ['fastest', messages.transport.fastest],
+        ]}
+        onChange={(chosen) => setSpeed(speedOf(chosen))}
+      />
     </label>
   );
 }

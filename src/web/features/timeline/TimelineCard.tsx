@@ -1,6 +1,7 @@
 /** Timeline card with playback controls, the clock and the scrubber. */
 
 import type { JSX } from 'react';
+import { Card } from '#web/shared/components/Card.tsx';
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
@@ -39,8 +40,9 @@ export function TimelineCard(): JSX.Element {
   const isCompact = useMedia(COMPACT) && !largeText;
   const past = useAppState((state) => isPast(state.frame));
   return (
-    <section
-      className={isCompact ? 'card timeline-card timeline-compact' : 'card timeline-card'}
+    <Card
+      as="section"
+      className={isCompact ? 'timeline-card timeline-compact' : 'timeline-card'}
       aria-label={messages.transport.title}
     >
       <div className="transport">
@@ -54,7 +56,7 @@ export function TimelineCard(): JSX.Element {
       <div className="timeline-area">
         <TimelineStatusBar>
           {!isCompact && past && <PresentButton />}
-          {!isCompact && <BranchesButton className="text-button branches-button" />}
+          {!isCompact && <BranchesButton className="branches-button" />}
         </TimelineStatusBar>
         <div ref={ref} className="timeline-place">
           {size.width > 0 && <Timeline width={size.width} />}
@@ -64,9 +66,9 @@ export function TimelineCard(): JSX.Element {
         <TimelineMenu />
       ) : (
         <div className="timeline-tools">
-          <TimelineTools className="button" />
+          <TimelineTools variant="outline" />
         </div>
       )}
-    </section>
+    </Card>
   );
 }

@@ -8,7 +8,7 @@ import { isAtRecordedEnd, isPast } from '#web/features/timeline/is-past.ts';
 
 export function PresentButton(): JSX.Element {
   return (
-    <CommandButton id="present" className="link-button past-back">
+    <CommandButton id="present" variant="link" className="past-back">
       {useMessages().transport.present}
     </CommandButton>
   );

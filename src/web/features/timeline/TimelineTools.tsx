@@ -1,15 +1,16 @@
 /** The timeline's less common controls, and the menu that holds them on small screens. */
 
-import { useId, useState, type ComponentProps, type JSX } from 'react';
+import { useId, useState, type JSX } from 'react';
+import { Button, type ButtonProps } from '#web/shared/components/Button.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { LastCommand } from '#web/features/timeline/LastCommand.tsx';
 import { StepSizeChoice } from '#web/features/timeline/PlaybackControls.tsx';
 
-type ButtonProps = Pick<ComponentProps<'button'>, 'className' | 'popoverTarget'>;
+type ToolProps = Pick<ButtonProps, 'variant' | 'className' | 'popoverTarget'>;
 
 /** Opens the list of branches and bookmarks, if there are any. */
-export function BranchesButton(props: ButtonProps): JSX.Element | undefined {
+export function BranchesButton(props: ToolProps): JSX.Element | undefined {
   const messages = useMessages();
   const branches = useAppState((state) => state.branches.length);
   const bookmarks = useAppState((state) => state.bookmarks.length);
@@ -22,7 +23,7 @@ export function BranchesButton(props: ButtonProps): JSX.Element | undefined {
   );
 }
 
-export function TimelineTools(props: ButtonProps): JSX.Element {
+export function TimelineTools(props: ToolProps): JSX.Element {
   const messages = useMessages();
   const breakpoints = useAppState((state) => state.breakpoints.length);
   return (
@@ -43,12 +44,12 @@ export function TimelineMenu(): JSX.Element {
   const id = useId();
   const [isOpen, setOpen] = useState(false);
   // A button that targets the open popover closes it.
-  const item = { className: 'text-button', popoverTarget: id };
+  const item = { popoverTarget: id };
   return (
     <>
-      <button
-        type="button"
-        className="button timeline-more"
+      <Button
+        size="square"
+        className="timeline-more"
         popoverTarget={id}
         aria-label={messages.transport.more}
         title={messages.transport.more}
@@ -58,7 +59,7 @@ export function TimelineMenu(): JSX.Element {
             <circle key={x} cx={x} r={1.7} />
           ))}
         </svg>
-      </button>
+      </Button>
       <div
         id={id}
         popover="auto"

@@ -1,10 +1,11 @@
 /** Button that runs a page command and exposes its shortcut to screen readers. */
 
-import type { ComponentProps, JSX } from 'react';
+import type { JSX } from 'react';
+import { Button, type ButtonProps } from '#web/shared/components/Button.tsx';
 import { COMMANDS, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
 
-interface CommandButtonProps extends Omit<ComponentProps<'button'>, 'id'> {
+interface CommandButtonProps extends Omit<ButtonProps, 'id'> {
   readonly id: PageCommand;
 }
 
@@ -12,14 +13,13 @@ export function CommandButton({ id, children, ...rest }: CommandButtonProps): JS
   const { playground } = usePage();
   const { key } = COMMANDS[id];
   return (
-    <button
-      type="button"
-      className="text-button"
+    <Button
+      variant="text"
       aria-keyshortcuts={key?.replace(/^(?=[A-Z]$)/, 'Shift+').replace('Ctrl', 'Control')}
       onClick={() => runCommand(id, playground)}
       {...rest}
     >
       {children}
-    </button>
+    </Button>
   );
 }

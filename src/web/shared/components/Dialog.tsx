@@ -1,4 +1,6 @@
 import { useEffect, useRef, type JSX, type ReactNode } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Modal } from '#web/shared/components/Modal.tsx';
 import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { PHONE } from '#web/shared/hooks/use-media.ts';
@@ -27,28 +29,17 @@ export function Dialog({
   const loadFailed = useAppState((state) => state.loadFailed);
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
-    ref.current?.showModal();
     // Focus the first field so that Enter submits the form. By default, the browser would focus the
     // close button.
     if (!window.matchMedia(PHONE).matches)
       ref.current?.querySelector<HTMLElement>(FIRST_FIELD)?.focus();
   }, []);
   return (
-    <dialog
+    <Modal
       ref={ref}
       className={`dialog${isTall ? ' dialog-tall' : ''}${isWide ? ' dialog-wide' : ''}`}
-      aria-label={title}
-      onCancel={(event) => {
-        // Close immediately, because the `close` event fires later and keys pressed until then
-        // would be lost.
-        if (event.target !== event.currentTarget) return;
-        event.preventDefault();
-        event.currentTarget.close();
-        show(undefined);
-      }}
-      onClose={(event) => {
-        if (event.target === event.currentTarget) show(undefined);
-      }}
+      label={title}
+      onClose={() => show(undefined)}
       onClick={(event) => {
         if (event.target === event.currentTarget) show(undefined);
       }}
@@ -56,20 +47,19 @@ export function Dialog({
       <div className="dialog-body">
         <header>
           <h2>{title}</h2>
-          <button
-            type="button"
-            className="icon-button"
+          <Button
+            variant="icon"
             aria-label={messages.help.close}
             onClick={() => {
               show(undefined);
             }}
           >
             ×
-          </button>
+          </Button>
         </header>
         {loadFailed && <FailureMessage messages={messages.failedPart} />}
         {children}
       </div>
-    </dialog>
+    </Modal>
   );
 }

@@ -3,6 +3,7 @@
  */
 
 import { Component, Suspense, type JSX, type ReactNode } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -21,14 +22,8 @@ export function FailureMessage({ messages, retry, className = '' }: FailureProps
   return (
     <div className={`failed-part ${className}`} role="alert">
       <p>{retry === undefined ? messages.notLoaded : messages.notRendered}</p>
-      {retry !== undefined && (
-        <button type="button" className="button" onClick={retry}>
-          {messages.retry}
-        </button>
-      )}
-      <button type="button" className="button" onClick={() => location.reload()}>
-        {messages.reload}
-      </button>
+      {retry !== undefined && <Button onClick={retry}>{messages.retry}</Button>}
+      <Button onClick={() => location.reload()}>{messages.reload}</Button>
     </div>
   );
 }

@@ -3,8 +3,9 @@
  * full-screen so it can be scanned from the back of a room.
  */
 
-import { useEffect, useMemo, useRef, type JSX } from 'react';
+import { useMemo, useRef, type JSX } from 'react';
 import { encode } from 'uqr';
+import { Modal } from '#web/shared/components/Modal.tsx';
 import '#web/shared/components/qr.css';
 
 /** Empty modules around the code. The standard requires four. */
@@ -42,18 +43,15 @@ export function QrCodeSvg({ text, label }: Omit<QrCodeProps, 'onClose'>): JSX.El
 /** Shows the QR code full-screen until a click or Escape dismisses it. */
 export function QrCode({ text, label, onClose }: QrCodeProps): JSX.Element {
   const ref = useRef<HTMLDialogElement>(null);
-  useEffect(() => {
-    ref.current?.showModal();
-  }, []);
   return (
-    <dialog
+    <Modal
       ref={ref}
       className="qr-screen"
-      aria-label={label}
+      label={label}
       onClose={onClose}
       onClick={() => ref.current?.close()}
     >
       <QrCodeSvg text={text} label={label} />
-    </dialog>
+    </Modal>
   );
 }

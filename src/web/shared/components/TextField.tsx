@@ -1,6 +1,7 @@
 /** Labeled form fields for the data views. */
 
 import type { JSX } from 'react';
+import { Select } from '#web/shared/components/Select.tsx';
 
 interface TextFieldProps {
   readonly label: string;
@@ -60,19 +61,7 @@ export function ChoiceField<T extends string>({
   return (
     <label className={`field ${small === true ? 'field-small' : ''}`}>
       <span>{label}</span>
-      <select
-        value={value}
-        onChange={(event) => {
-          const chosen = choices.find(([one]) => one === event.target.value);
-          if (chosen !== undefined) onChange(chosen[0]);
-        }}
-      >
-        {choices.map(([one, text]) => (
-          <option key={one} value={one}>
-            {text}
-          </option>
-        ))}
-      </select>
+      <Select value={value} options={choices} onChange={onChange} />
     </label>
   );
 }

@@ -5,6 +5,7 @@
 
 import { useState, type JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
@@ -70,16 +71,15 @@ function DeleteStored(): JSX.Element {
   const [sure, setSure] = useState(false);
   return (
     <p className="delete-stored">
-      <button
-        type="button"
-        className="button button-danger"
+      <Button
+        variant="danger"
         onClick={() => {
           if (sure) deleteStored();
           else setSure(true);
         }}
       >
         {sure ? messages.help.deleteConfirm : messages.help.deleteStored}
-      </button>
+      </Button>
       <span className="quiet">
         {messages.help.deleteExplained} {storage !== undefined && messages.help.storage[storage]}
       </span>
@@ -95,13 +95,13 @@ export function HelpDialog(): JSX.Element {
         <p key={paragraph}>{paragraph}</p>
       ))}
       <p>
-        <CommandButton id="scenarios" className="button">
+        <CommandButton id="scenarios" variant="outline">
           {messages.controls.commands.scenarios}
         </CommandButton>{' '}
-        <CommandButton id="defects" className="button">
+        <CommandButton id="defects" variant="outline">
           {messages.controls.commands.defects}
         </CommandButton>{' '}
-        <CommandButton id="possible" className="button">
+        <CommandButton id="possible" variant="outline">
           {messages.controls.commands.possible}
         </CommandButton>
       </p>

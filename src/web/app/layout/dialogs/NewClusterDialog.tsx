@@ -4,13 +4,10 @@
  */
 
 import { useState, type SubmitEvent, type JSX } from 'react';
-import {
-  DEFAULT_PROFILE,
-  profileOf,
-  PROFILES_DEFAULT_FIRST,
-  releaseOf,
-  type EtcdVersion,
-} from '#base/etcd-version.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
+import { PROFILES_DEFAULT_FIRST, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { newClusterLine, type NewClusterInput } from '#web/store/command-lines.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
@@ -68,21 +65,17 @@ function VersionField({ more, change }: MoreProps): JSX.Element {
   return (
     <label className="field field-small">
       <span>{messages.profile}</span>
-      <select
+      <Select
         value={more.profile}
-        onChange={(event) => {
-          const profile = profileOf(event.target.value) ?? DEFAULT_PROFILE;
+        options={PROFILES_DEFAULT_FIRST.map((profile) => [profile, profile])}
+        onChange={(profile) =>
           change({
             profile,
             preVote: preVoteOf(profile),
             ...(releaseOf(profile).hasV2 ? {} : { enableV2: false }),
-          });
-        }}
-      >
-        {PROFILES_DEFAULT_FIRST.map((profile) => (
-          <option key={profile}>{profile}</option>
-        ))}
-      </select>
+          })
+        }
+      />
     </label>
   );
 }
@@ -98,7 +91,7 @@ function MoreSettings({ more, change }: MoreProps): JSX.Element {
   return (
     <details className="new-cluster-more">
       <summary>{messages.more}</summary>
-      <div className="new-cluster-fields">
+      <Row gap={12} align="stretch" wrap className="new-cluster-fields">
         <label className="field field-small">
           <span>{messages.snapshotCount}</span>
           <input
@@ -119,7 +112,7 @@ function MoreSettings({ more, change }: MoreProps): JSX.Element {
             onChange={(event) => change({ latency: event.target.value })}
           />
         </label>
-      </div>
+      </Row>
       {checks
         .filter(([name]) => name !== 'enableV2' || releaseOf(more.profile).hasV2)
         .map(([name, text]) => (
@@ -183,16 +176,16 @@ export function NewClusterDialog(): JSX.Element {
           />
         </label>
         <MoreSettings more={more} change={change} />
-        <p className="new-cluster-line">
+        <Row as="p" align="stretch" className="new-cluster-line">
           <span className="prompt">$</span>{' '}
           <code>
             <CommandLine line={newClusterLine(input)} />
           </code>
-        </p>
-        <button type="submit" className="button button-strong">
+        </Row>
+        <Button type="submit" variant="primary">
           {messages.actions.start}
-        </button>
-        <CommandButton id="attach" className="link-button">
+        </Button>
+        <CommandButton id="attach" variant="link">
           {messages.controls.commands.attach}
         </CommandButton>
       </form>

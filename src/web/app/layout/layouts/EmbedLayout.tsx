@@ -1,6 +1,7 @@
 /** For an iframe (`?embed`): the cluster, scaled to fit, and the panels that the link opens. */
 
 import type { JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { isPanelOpen } from '#web/store/navigation/layout.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
@@ -29,16 +30,9 @@ export function EmbedTools(): JSX.Element {
   return (
     <nav className="embed-tools" aria-label={messages.name}>
       {tools.map(([sign, name, act]) => (
-        <button
-          key={sign}
-          type="button"
-          className="text-button"
-          aria-label={name}
-          title={name}
-          onClick={act}
-        >
+        <Button key={sign} variant="text" aria-label={name} title={name} onClick={act}>
           {sign}
-        </button>
+        </Button>
       ))}
     </nav>
   );
@@ -66,7 +60,7 @@ export function EmbedLayout(): JSX.Element {
       <Workspace name="embed" side={side}>
         <ClusterFrame>
           <div className="cluster-bar">
-            <CommandButton id="request" className="button" aria-pressed={hasClient}>
+            <CommandButton id="request" variant="outline" aria-pressed={hasClient}>
               {messages.panels.client}
             </CommandButton>
             <FaultToolbar />

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState, type JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { layoutOf } from '#web/store/navigation/layout.ts';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -35,15 +36,14 @@ function ToolsMenu(): JSX.Element {
   }, []);
   return (
     <div ref={menu} className="guided-menu">
-      <button
-        type="button"
-        className="text-button"
+      <Button
+        variant="text"
         aria-label={navigation.menu}
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       >
         …
-      </button>
+      </Button>
       {isOpen && (
         <div className="guided-menu-items">
           <SiteTools />

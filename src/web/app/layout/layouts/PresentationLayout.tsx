@@ -19,11 +19,7 @@ import { Workspace } from '#web/app/layout/parts/Workspace.tsx';
 export function LeavePresentation(): JSX.Element {
   const messages = useMessages();
   return (
-    <CommandButton
-      id="room"
-      className="text-button presentation-leave"
-      aria-label={messages.header.leaveRoom}
-    >
+    <CommandButton id="room" className="presentation-leave" aria-label={messages.header.leaveRoom}>
       ×
     </CommandButton>
   );

@@ -1,6 +1,9 @@
 /** The cluster view's card: the headline, the fault toolbar, the drawing and its caption. */
 
 import type { JSX, ReactNode } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -17,19 +20,14 @@ export function ViewSwitch(): JSX.Element {
   const { prefer } = useActions();
   const shown = useAppState(({ preferences }) => (preferences.table ? 'table' : preferences.stage));
   return (
-    <div className="segmented" role="group" aria-label={views.title}>
-      {VIEWS.map((view) => (
-        <button
-          key={view}
-          type="button"
-          className="button"
-          aria-pressed={view === shown}
-          onClick={() => prefer(view === 'table' ? { table: true } : { table: false, stage: view })}
-        >
-          {views[view]}
-        </button>
-      ))}
-    </div>
+    <Segmented
+      aria-label={views.title}
+      value={shown}
+      options={VIEWS.map((view) => [view, views[view]])}
+      onChange={(view) =>
+        prefer(view === 'table' ? { table: true } : { table: false, stage: view })
+      }
+    />
   );
 }
 
@@ -42,7 +40,9 @@ function RunButton(): JSX.Element | undefined {
   return (
     <CommandButton
       id="newCluster"
-      className="button button-menu run-summary"
+      variant="outline"
+      hasArrow
+      className="run-summary"
       aria-haspopup="dialog"
       title={`${header.newCluster} (${seed})`}
     >
@@ -59,9 +59,9 @@ function RunButton(): JSX.Element | undefined {
 function ClusterMenuButton(): JSX.Element {
   const { openMenu } = useActions();
   return (
-    <button
-      type="button"
-      className="icon-button cluster-menu-button"
+    <Button
+      variant="icon"
+      className="cluster-menu-button"
       aria-label={useMessages().navigation.clusterMenu}
       aria-haspopup="menu"
       onClick={({ currentTarget }) => {
@@ -70,16 +70,16 @@ function ClusterMenuButton(): JSX.Element {
       }}
     >
       …
-    </button>
+    </Button>
   );
 }
 
 /** The card without any content, for layouts that arrange it differently. */
 export function ClusterFrame({ children }: { readonly children: ReactNode }): JSX.Element {
   return (
-    <section className="card cluster-view-card" aria-label={useMessages().stage.title}>
+    <Card as="section" className="cluster-view-card" aria-label={useMessages().stage.title}>
       <ErrorBoundary className="failed-cluster-view">{children}</ErrorBoundary>
-    </section>
+    </Card>
   );
 }
 

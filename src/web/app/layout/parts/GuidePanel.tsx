@@ -1,4 +1,5 @@
 import { lazy, type JSX } from 'react';
+import { Card } from '#web/shared/components/Card.tsx';
 import { frontPanelOf } from '#web/store/navigation/layout.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
@@ -20,7 +21,7 @@ export function GuidePanel(): JSX.Element | undefined {
   const isTakenOver = useAppState((state) => state.takeover !== undefined);
   if (lesson === undefined && !isTakenOver) return undefined;
   return (
-    <LazyPart className="card" resetKey={lesson?.name} fallback={<div className="card" />}>
+    <LazyPart className="card" resetKey={lesson?.name} fallback={<Card />}>
       {lesson === undefined ? <TakeoverPanel /> : <LessonPanel lesson={lesson} />}
     </LazyPart>
   );

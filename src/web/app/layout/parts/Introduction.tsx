@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
@@ -23,14 +24,9 @@ export function Introduction(): JSX.Element | undefined {
           {messages.startCourse}
         </OpenLessonLink>
       </p>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={messages.dismissIntroduction}
-        onClick={declineCourse}
-      >
+      <Button variant="icon" aria-label={messages.dismissIntroduction} onClick={declineCourse}>
         ×
-      </button>
+      </Button>
     </div>
   );
 }

@@ -10,7 +10,7 @@ import { LogCard } from '#web/features/log/LogCard.tsx';
 
 export function ShowLogButton(): JSX.Element {
   return (
-    <CommandButton id="log" className="button show-log">
+    <CommandButton id="log" variant="outline" className="show-log">
       {useMessages().navigation.showLog}
     </CommandButton>
   );

@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useMemo, useState, type JSX } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import type { BadParameter, NoticeState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -15,9 +16,7 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
   const [copied, setCopied] = useState(false);
   const isSensitive = useMemo(() => sensitiveInRunFile(report).length > 0, [report]);
   return (
-    <button
-      type="button"
-      className="button"
+    <Button
       onClick={() => {
         void copy(report).then(setCopied);
       }}
@@ -27,7 +26,7 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
         : isSensitive
           ? messages.notices.copySensitiveReport
           : messages.notices.copyReport}
-    </button>
+    </Button>
   );
 }
 
@@ -56,20 +55,16 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
     >
       <p>{messages.notices.text(notice)}</p>
       {notice.type === 'stored-run-broken' && (
-        <button
-          type="button"
-          className="button"
+        <Button
           onClick={() => {
             startOver(id);
           }}
         >
           {messages.notices.startOver}
-        </button>
+        </Button>
       )}
       {(notice.type === 'branched' || notice.type === 'undone') && (
-        <button
-          type="button"
-          className="button"
+        <Button
           onClick={() => {
             dismissNotice(id);
             // Return to where the user left the branch, not to its end.
@@ -77,42 +72,35 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
           }}
         >
           {messages.notices.goBackTo(notice.left)}
-        </button>
+        </Button>
       )}
       {notice.type === 'replaced' && (
-        <button
-          type="button"
-          className="button"
+        <Button
           onClick={() => {
             dismissNotice(id);
             bringBack(notice.left);
           }}
         >
           {messages.notices.bringBack(notice.back)}
-        </button>
+        </Button>
       )}
       {notice.type === 'engine-failed' && <CopyReport report={notice.report} />}
       {notice.type !== 'stored-run-broken' && (
-        <button
-          type="button"
-          className="text-button"
+        <Button
+          variant="text"
           onClick={() => {
             dismissNotice(id);
           }}
         >
           {messages.notices.dismiss}
-        </button>
+        </Button>
       )}
     </div>
   );
 }
 
 function ReloadButton(): JSX.Element {
-  return (
-    <button type="button" className="button" onClick={() => window.location.reload()}>
-      {useMessages().notices.reload}
-    </button>
-  );
+  return <Button onClick={() => window.location.reload()}>{useMessages().notices.reload}</Button>;
 }
 
 function UpdateBar(): JSX.Element {
@@ -122,9 +110,9 @@ function UpdateBar(): JSX.Element {
     <div className="told notice" role="status">
       <p>{messages.notices.update}</p>
       <ReloadButton />
-      <button type="button" className="text-button" onClick={() => setUpdateReady(false)}>
+      <Button variant="text" onClick={() => setUpdateReady(false)}>
         {messages.notices.dismiss}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -136,9 +124,9 @@ function LoadFailureBar(): JSX.Element {
     <div className="told notice notice-grave" role="alert">
       <p>{messages.failedPart.notLoaded}</p>
       <ReloadButton />
-      <button type="button" className="text-button" onClick={() => setLoadFailed(false)}>
+      <Button variant="text" onClick={() => setLoadFailed(false)}>
         {messages.notices.dismiss}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -159,20 +147,18 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
         )}
       </p>
       {problem !== 'port' && problem !== 'page' && (
-        <button
-          type="button"
-          className="button"
+        <Button
           onClick={() => {
             setBadParameter(undefined);
             navigate({ page: list });
           }}
         >
           {messages.notices.browse[list]}
-        </button>
+        </Button>
       )}
-      <button type="button" className="text-button" onClick={() => setBadParameter(undefined)}>
+      <Button variant="text" onClick={() => setBadParameter(undefined)}>
         {messages.notices.dismiss}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -196,9 +182,7 @@ function SlowStart(): JSX.Element {
   return (
     <div className="told notice" role="status">
       <p>{messages.slowStart}</p>
-      <button type="button" className="button" onClick={() => window.location.reload()}>
-        {messages.tryAgain}
-      </button>
+      <Button onClick={() => window.location.reload()}>{messages.tryAgain}</Button>
     </div>
   );
 }
@@ -209,9 +193,9 @@ function PausedBar(): JSX.Element {
   return (
     <div className="told notice" role="status">
       <p>{transport.needsTime}</p>
-      <button type="button" className="button button-strong" onClick={play}>
+      <Button variant="primary" onClick={play}>
         {transport.run}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -249,9 +233,9 @@ export function useNotice(): JSX.Element | undefined {
     return (
       <div className="told notice notice-grave" role="alert">
         <p>{messages.files.notOpened(unopened.name, unopened.reason)}</p>
-        <button type="button" className="text-button" onClick={dismissUnopened}>
+        <Button variant="text" onClick={dismissUnopened}>
           {messages.notices.dismiss}
-        </button>
+        </Button>
       </div>
     );
   if (slow) return <SlowStart />;

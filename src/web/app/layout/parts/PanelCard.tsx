@@ -2,6 +2,8 @@
 
 import { useId, useRef, type JSX, type KeyboardEvent } from 'react';
 import { elementAt } from '#base/assert.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { frontPanelOf, isPanelOpen } from '#web/store/navigation/layout.ts';
 import type { PanelTab, SidePanel } from '#web/store/navigation/panel.ts';
 import { SIDE_PANEL_TABS } from '#web/store/saved/preferences.ts';
@@ -40,18 +42,18 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
     select(next);
   };
   return (
-    <div
+    <Card
       ref={card}
-      className="card side-panel"
+      className="side-panel"
       data-panel={panels.join(' ')}
       data-selected={tab}
       {...(panels[0] === 'details' ? { role: 'region', 'aria-label': label } : {})}
     >
       <div className="tabs" role="tablist" aria-label={label} onKeyDown={onKeyDown}>
         {tabs.map((each) => (
-          <button
+          <Button
             key={each}
-            type="button"
+            variant="tab"
             role="tab"
             id={`${id}-${each}`}
             data-tab={each}
@@ -61,13 +63,13 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
             onClick={() => select(each)}
           >
             {messages.panels[each]}
-          </button>
+          </Button>
         ))}
       </div>
       <div className="side-panel-body" role="tabpanel" id={id} aria-labelledby={`${id}-${tab}`}>
         <PanelBody tab={tab} />
       </div>
-    </div>
+    </Card>
   );
 }
 

@@ -1,4 +1,5 @@
 import type { JSX } from 'react';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { isPanelShown } from '#web/store/navigation/layout.ts';
 import type { Panel } from '#web/store/navigation/panel.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
@@ -10,7 +11,7 @@ function PanelToggle({ panel }: { readonly panel: Panel }): JSX.Element {
   return (
     <CommandButton
       id={panel === 'client' ? 'request' : panel}
-      className="button"
+      variant="outline"
       aria-pressed={isShown}
     >
       {messages.panels[panel]}
@@ -21,11 +22,16 @@ function PanelToggle({ panel }: { readonly panel: Panel }): JSX.Element {
 /** Buttons that open the panels that a lesson hides. */
 export function PanelToggles(): JSX.Element {
   return (
-    <div className="panel-buttons" role="group" aria-label={useMessages().navigation.panels}>
+    <Row
+      gap={6}
+      className="panel-buttons"
+      role="group"
+      aria-label={useMessages().navigation.panels}
+    >
       <PanelToggle panel="log" />
       <PanelToggle panel="client" />
       <PanelToggle panel="terminal" />
       <PanelToggle panel="details" />
-    </div>
+    </Row>
   );
 }

@@ -2,6 +2,7 @@
 
 import { useState, type JSX } from 'react';
 import { isCourseLesson } from '#protocol/course/outline.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { PAGES, type PageId } from '#web/store/navigation/route.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
@@ -40,7 +41,7 @@ export function SiteTools(): JSX.Element {
       {showsRun && (
         <>
           <CommandButton id="share">{header.share}</CommandButton>
-          <CommandButton id="room" className="text-button present-button">
+          <CommandButton id="room" className="present-button">
             {header.present}
           </CommandButton>
         </>
@@ -70,14 +71,15 @@ export function SiteHeader(): JSX.Element {
   return (
     <header className="site-header">
       <span className="brand">{messages.name}</span>
-      <button
-        type="button"
-        className="text-button button-menu site-menu-button"
+      <Button
+        variant="text"
+        hasArrow
+        className="site-menu-button"
         aria-expanded={isOpen}
         onClick={() => setOpenedAt(isOpen ? undefined : route)}
       >
         {messages.navigation.menu}
-      </button>
+      </Button>
       <div className={isOpen ? 'site-menu site-menu-open' : 'site-menu'}>
         <ErrorBoundary className="failed-head">
           <Navigation />

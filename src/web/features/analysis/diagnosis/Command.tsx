@@ -2,6 +2,7 @@
 
 import { useState, type JSX } from 'react';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -16,15 +17,14 @@ export function Command({ line }: { readonly line: string }): JSX.Element {
         <code>
           <CommandLine line={line} />
         </code>
-        <button
-          type="button"
-          className="icon-button"
+        <Button
+          variant="icon"
           aria-label={messages.copy(line)}
           onClick={() => void copy(line).then((isDone) => setOutcome(isDone ? 'copied' : 'denied'))}
           onBlur={() => setOutcome(outcome === 'copied' ? undefined : outcome)}
         >
           <CopyIcon done={outcome === 'copied'} />
-        </button>
+        </Button>
       </p>
       <p className={outcome === 'denied' ? 'quiet' : 'visually-hidden'} aria-live="polite">
         {outcome && messages[outcome]}

@@ -3,6 +3,8 @@
 import type { JSX } from 'react';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { OpenClusterButton } from '#web/features/analysis/page/OpenClusterButton.tsx';
 
@@ -11,7 +13,7 @@ export function ConfiguredCluster({ diagnosis }: { readonly diagnosis: Diagnosis
   const { playFirst } = useActions();
   const { members, configuredCluster } = diagnosis;
   return (
-    <section className="card tool-card">
+    <Card as="section" padding="normal" className="tool-card">
       <h2>{messages.title(members.length)}</h2>
       <ul className="diagnosis-members">
         {members.map(({ name, peerUrls, clientUrls, flags }, at) => (
@@ -38,7 +40,7 @@ export function ConfiguredCluster({ diagnosis }: { readonly diagnosis: Diagnosis
         ))}
       </ul>
       {configuredCluster !== undefined && (
-        <div className="tool-actions">
+        <Row gap={12} lineGap={8} wrap className="tool-actions">
           <OpenClusterButton
             label={messages.open}
             busyText={replace.opening}
@@ -50,8 +52,8 @@ export function ConfiguredCluster({ diagnosis }: { readonly diagnosis: Diagnosis
             }}
           />
           <p className="quiet">{messages.summary}</p>
-        </div>
+        </Row>
       )}
-    </section>
+    </Card>
   );
 }

@@ -6,6 +6,8 @@ import { markdownReport } from '#analysis/findings/markdown-report.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 import { englishReport } from '#i18n/en/diagnosis-report.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function CopyReport({ diagnosis }: { readonly diagnosis: Diagnosis }): JSX.Element {
@@ -18,16 +20,14 @@ export function CopyReport({ diagnosis }: { readonly diagnosis: Diagnosis }): JS
   const text = (): string => markdownReport(diagnosis, advice, { mask, labels });
   return (
     <>
-      <div className="tool-actions">
-        <button
-          type="button"
-          className="button"
+      <Row gap={12} lineGap={8} wrap className="tool-actions">
+        <Button
           onClick={() =>
             void copy(text()).then((isDone) => setOutcome(isDone ? 'copied' : 'denied'))
           }
         >
           {report.copy}
-        </button>
+        </Button>
         <label className="check">
           <input
             type="checkbox"
@@ -40,7 +40,7 @@ export function CopyReport({ diagnosis }: { readonly diagnosis: Diagnosis }): JS
           />
           {report.mask}
         </label>
-      </div>
+      </Row>
       <span className="tool-said" role="status">
         {outcome === 'copied' && report.copied}
         {outcome === 'denied' && command.denied}

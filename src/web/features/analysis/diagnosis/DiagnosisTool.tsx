@@ -3,6 +3,8 @@
 import { lazy, useEffect, useRef, type JSX, type RefObject } from 'react';
 import { englishAnalyze } from '#i18n/en/analyze.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import type { DiagnosisState, RefusedFile } from '#web/store/state.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -50,13 +52,11 @@ function Progress({ files, part, onCancel }: ProgressProps): JSX.Element {
     loadFindings().catch(() => undefined);
   }, []);
   return (
-    <div className="card tool-card diagnosis-progress">
+    <Card padding="normal" className="tool-card diagnosis-progress">
       <p>{reading(files)}</p>
       <progress value={part} aria-label={reading(files)} />
-      <button type="button" className="button" onClick={onCancel}>
-        {cancel}
-      </button>
-    </div>
+      <Button onClick={onCancel}>{cancel}</Button>
+    </Card>
   );
 }
 

@@ -3,6 +3,8 @@
 import { useRef, type JSX } from 'react';
 import type { FileSummary } from '#analysis/findings/diagnosis.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 
@@ -37,7 +39,7 @@ export function FileList(): JSX.Element {
   return (
     <div ref={place} className="diagnosis-files" tabIndex={-1}>
       {files.length > 0 && (
-        <div className="card">
+        <Card>
           <ul aria-label={messages.title}>
             {files.map((file, at) => {
               const summary = done?.result.files[done.files.indexOf(file)];
@@ -52,9 +54,8 @@ export function FileList(): JSX.Element {
                       <Summary file={summary} />
                     )}
                   </p>
-                  <button
-                    type="button"
-                    className="icon-button"
+                  <Button
+                    variant="icon"
                     aria-label={messages.remove(name)}
                     onClick={() => {
                       keepFocus();
@@ -62,24 +63,23 @@ export function FileList(): JSX.Element {
                     }}
                   >
                     ×
-                  </button>
+                  </Button>
                 </li>
               );
             })}
           </ul>
           {files.length > 1 && (
-            <button
-              type="button"
-              className="link-button"
+            <Button
+              variant="link"
               onClick={() => {
                 keepFocus();
                 clearDiagnosis();
               }}
             >
               {messages.clear}
-            </button>
+            </Button>
           )}
-        </div>
+        </Card>
       )}
     </div>
   );

@@ -8,6 +8,9 @@ import type { Sign } from '#analysis/findings/reproduce/faults.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { localizeLessonText } from '#i18n/registry/lesson-text.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CopyReport } from '#web/features/analysis/diagnosis/CopyReport.tsx';
@@ -41,7 +44,7 @@ function Actions({
   const lessonName = lessonFor(finding);
   const [lesson] = lessonsNamed(lessonName === undefined ? [] : [lessonName]);
   return (
-    <div className="tool-actions finding-actions">
+    <Row gap={12} lineGap={8} wrap className="tool-actions finding-actions">
       {reproduction !== undefined && (
         <OpenClusterButton
           label={messages.watch}
@@ -71,7 +74,7 @@ function Actions({
           {messages.lesson(localizeLessonText(lesson.title, language)[1])}
         </LessonAnchor>
       )}
-    </div>
+    </Row>
   );
 }
 
@@ -99,8 +102,10 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
   const isFirst = finding === diagnosis.findings[0];
   const label = isFirst ? messages.first : messages.cause;
   return (
-    <section
-      className={`card tool-card finding${isFirst ? ' finding-first' : ''}`}
+    <Card
+      as="section"
+      padding="normal"
+      className={`tool-card finding${isFirst ? ' finding-first' : ''}`}
       aria-label={isFirst ? label : undefined}
     >
       <p className="finding-label">
@@ -120,7 +125,7 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
       ) : (
         <Remedies finding={finding} description={description} diagnosis={diagnosis} />
       )}
-    </section>
+    </Card>
   );
 }
 
@@ -129,19 +134,14 @@ export function ConsequenceCard({ finding, diagnosis }: FindingProps): JSX.Eleme
   const description = describeFinding(finding, useMessages(englishAdvice));
   const [isOpen, setOpen] = useState(false);
   return (
-    <section className="card tool-card finding finding-consequence">
+    <Card as="section" padding="normal" className="tool-card finding finding-consequence">
       <header>
         <h2>
           <strong>{messages.consequence}</strong> <RichTextView spans={description.title} wraps />
         </h2>
-        <button
-          type="button"
-          className="link-button"
-          aria-expanded={isOpen}
-          onClick={() => setOpen(!isOpen)}
-        >
+        <Button variant="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {isOpen ? messages.hideLines : messages.showLines}
-        </button>
+        </Button>
       </header>
       {isOpen && (
         <>
@@ -149,6 +149,6 @@ export function ConsequenceCard({ finding, diagnosis }: FindingProps): JSX.Eleme
           <Remedies finding={finding} description={description} diagnosis={diagnosis} />
         </>
       )}
-    </section>
+    </Card>
   );
 }

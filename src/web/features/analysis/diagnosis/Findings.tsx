@@ -3,6 +3,8 @@
 import type { JSX } from 'react';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { Command } from '#web/features/analysis/diagnosis/Command.tsx';
 import { ConfiguredCluster } from '#web/features/analysis/diagnosis/ConfiguredCluster.tsx';
 import { CopyReport } from '#web/features/analysis/diagnosis/CopyReport.tsx';
@@ -25,17 +27,17 @@ function NoFindings({ diagnosis }: FindingsProps): JSX.Element {
   const notUnderstood = files.reduce((sum, file) => sum + file.notUnderstood, 0);
   const withoutLog = diagnosis.members.filter(({ hasLog }) => !hasLog).map(({ name }) => name);
   return (
-    <section className="card tool-card finding finding-none">
+    <Card as="section" padding="normal" className="tool-card finding finding-none">
       <h2>{healthy.title}</h2>
       <p className="finding-what">{healthy.summary(lines)}</p>
       {withoutLog.length > 0 && <p>{healthy.missingLogs(withoutLog)}</p>}
       {notUnderstood > 0 && <p>{healthy.notUnderstood(notUnderstood)}</p>}
       <p>{healthy.next}</p>
       <Command line={STATUS_COMMAND} />
-      <div className="tool-actions">
+      <Row gap={12} lineGap={8} wrap className="tool-actions">
         <CopyReport diagnosis={diagnosis} />
-      </div>
-    </section>
+      </Row>
+    </Card>
   );
 }
 

@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import { englishAnalyze } from '#i18n/en/analyze.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { Command } from '#web/features/analysis/diagnosis/Command.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -20,7 +21,7 @@ export function Introduction(): JSX.Element {
   const messages = useMessages(englishDiagnosis).empty;
   const { formats } = useMessages(englishAnalyze);
   return (
-    <section className="card tool-card">
+    <Card as="section" padding="normal" className="tool-card">
       <h2>{messages.title}</h2>
       <p>{messages.summary}</p>
       <dl className="diagnosis-sources">
@@ -40,6 +41,6 @@ export function Introduction(): JSX.Element {
         </PageLink>
       </p>
       <p className="quiet">{messages.sample}</p>
-    </section>
+    </Card>
   );
 }

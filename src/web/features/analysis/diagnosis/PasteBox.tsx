@@ -2,6 +2,8 @@
 
 import { useEffect, useRef, useState, type JSX } from 'react';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { SampleButton } from '#web/features/analysis/page/SampleButton.tsx';
@@ -72,18 +74,16 @@ export function PasteBox(): JSX.Element {
           if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) submit(draft);
         }}
       />
-      <div className="tool-actions">
+      <Row gap={12} lineGap={8} wrap className="tool-actions">
         {!isBlank(draft) && (
-          <button type="button" className="button button-strong" onClick={() => submit(draft)}>
+          <Button variant="primary" onClick={() => submit(draft)}>
             {messages.submit}
-          </button>
+          </Button>
         )}
-        <button type="button" className="button" onClick={() => picker.current?.click()}>
-          {messages.choose}
-        </button>
+        <Button onClick={() => picker.current?.click()}>{messages.choose}</Button>
         <FileInput input={picker} label={messages.choose} />
         {isEmpty && isBlank(draft) && <SampleButton tool="logs" />}
-      </div>
+      </Row>
     </div>
   );
 }

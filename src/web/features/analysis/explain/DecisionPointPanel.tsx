@@ -2,6 +2,8 @@
 
 import { useEffect, useRef, type JSX } from 'react';
 import { englishInspect } from '#i18n/en/inspect.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import type {
   QueriedOutcome,
   DecisionPointResult,
@@ -36,9 +38,7 @@ export function DecisionPointButton({
   const { queryDecisionPoint } = useActions();
   return (
     <div className="ask-decided">
-      <button type="button" className="button" onClick={() => queryDecisionPoint(asked, at)}>
-        {messages.ask}
-      </button>
+      <Button onClick={() => queryDecisionPoint(asked, at)}>{messages.ask}</Button>
       <p className="quiet">{messages.about}</p>
     </div>
   );
@@ -78,9 +78,9 @@ function Step({ step, asked }: StepProps): JSX.Element {
           {all.clauses(facts.map((item) => longEventText(item, all)))}
         </details>
       )}
-      <button type="button" className="button" onClick={() => seek(before)}>
+      <Button onClick={() => seek(before)}>
         {messages.before} <span className="quiet">{formatTime(before)} s</span>
-      </button>
+      </Button>
     </li>
   );
 }
@@ -188,15 +188,14 @@ export function DecisionPointPanel({
       <header>
         <h2>{messages.outcome(asked, (name) => property(name).name)}</h2>
         {answer !== undefined && (
-          <button
-            type="button"
-            className="icon-button"
+          <Button
+            variant="icon"
             aria-label={messages.close}
             title={messages.close}
             onClick={leaveDecided}
           >
             ×
-          </button>
+          </Button>
         )}
       </header>
       <div role="status">
@@ -206,12 +205,10 @@ export function DecisionPointPanel({
         {answer?.type === 'failed' && <p>{messages.failed(answer.detail)}</p>}
       </div>
       {answer === undefined && (
-        <div className="decided-wait">
+        <Row className="decided-wait">
           <progress value={part} aria-label={messages.working} />
-          <button type="button" className="button" onClick={leaveDecided}>
-            {messages.cancel}
-          </button>
-        </div>
+          <Button onClick={leaveDecided}>{messages.cancel}</Button>
+        </Row>
       )}
     </section>
   );

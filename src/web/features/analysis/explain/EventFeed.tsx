@@ -4,6 +4,7 @@
 
 import { useMemo, useRef, useState, type JSX, type ReactNode } from 'react';
 import type { FeedItem } from '#protocol/feed.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-paused.ts';
@@ -59,27 +60,27 @@ export function EventFeed({ children }: { readonly children: ReactNode }): JSX.E
     <div className="events">
       <div className="events-bar">
         {children}
-        <button
-          type="button"
-          className={`text-button button-menu${detailed ? ' events-filtered' : ''}`}
+        <Button
+          variant="text"
+          hasArrow
+          className={detailed ? 'events-filtered' : undefined}
           aria-expanded={isFilterOpen}
           onClick={() => setFilterOpen(!isFilterOpen)}
         >
           {messages.events.filter}
-        </button>
+        </Button>
       </div>
       {isFilterOpen && <EventFilter filter={filter} onFilter={setFilter} />}
       {newer > 0 && (
-        <button
-          type="button"
-          className="button newer"
+        <Button
+          className="newer"
           onClick={() => {
             setHeldAt(undefined);
             list.current?.scrollTo({ top: 0 });
           }}
         >
           ↑ {messages.events.newer(newer)}
-        </button>
+        </Button>
       )}
       {shown.length === 0 && (
         <p className="empty">

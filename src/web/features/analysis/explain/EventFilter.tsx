@@ -1,6 +1,7 @@
 /** Search, filters and the "show all" switch of the event feed. */
 
 import type { JSX } from 'react';
+import { Select } from '#web/shared/components/Select.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FEED_GROUPS, type FeedFilter } from '#web/features/analysis/explain/feed-filter.ts';
 import '#web/shared/styles/sections.css';
@@ -26,37 +27,24 @@ export function EventFilter({ filter, onFilter }: EventFilterProps): JSX.Element
           onFilter({ ...filter, text: event.target.value });
         }}
       />
-      <select
+      <Select
         aria-label={messages.panels.member}
-        value={filter.member ?? ''}
-        onChange={(event) => {
-          onFilter({
-            ...filter,
-            member: event.target.value === '' ? undefined : event.target.value,
-          });
-        }}
-      >
-        <option value="">{messages.events.everyone}</option>
-        {members?.split(' ').map((name) => (
-          <option key={name} value={name}>
-            {name}
-          </option>
-        ))}
-      </select>
-      <select
+        value={filter.member}
+        options={[
+          [undefined, messages.events.everyone],
+          ...(members?.split(' ') ?? []).map((name) => [name, name] as const),
+        ]}
+        onChange={(member) => onFilter({ ...filter, member })}
+      />
+      <Select
         aria-label={messages.events.about}
-        value={filter.group ?? ''}
-        onChange={(event) => {
-          onFilter({ ...filter, group: FEED_GROUPS.find((group) => group === event.target.value) });
-        }}
-      >
-        <option value="">{messages.events.groups.all}</option>
-        {FEED_GROUPS.map((group) => (
-          <option key={group} value={group}>
-            {messages.events.groups[group]}
-          </option>
-        ))}
-      </select>
+        value={filter.group}
+        options={[undefined, ...FEED_GROUPS].map((group) => [
+          group,
+          messages.events.groups[group ?? 'all'],
+        ])}
+        onChange={(group) => onFilter({ ...filter, group })}
+      />
       <label className="check" title={messages.events.quietExplained}>
         <input
           type="checkbox"

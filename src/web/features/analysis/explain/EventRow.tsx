@@ -4,6 +4,7 @@ import { memo, type JSX } from 'react';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
 import { formatTime } from '#i18n/measure.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -62,8 +63,8 @@ export const EventRow = memo(function EventRow({
       {selection === undefined ? (
         <div className="event">{body}</div>
       ) : (
-        <button
-          type="button"
+        <Button
+          variant="plain"
           className="event"
           aria-pressed={mark === 'selected'}
           onClick={() => select(mark === 'selected' ? undefined : selection)}
@@ -74,7 +75,7 @@ export const EventRow = memo(function EventRow({
           {(mark === 'cause' || mark === 'effect') && (
             <span className="visually-hidden">{events[mark]}</span>
           )}
-        </button>
+        </Button>
       )}
     </li>
   );

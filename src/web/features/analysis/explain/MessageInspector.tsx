@@ -5,6 +5,8 @@
 
 import type { JSX } from 'react';
 import { englishInspect } from '#i18n/en/inspect.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { messageFaults } from '#web/features/menus/network-menu.ts';
 
@@ -32,19 +34,13 @@ export function MessageInspector(): JSX.Element | undefined {
         ))}
       </dl>
       {faults.length > 0 && (
-        <div className="member-actions" role="group" aria-label={messages.actions}>
+        <Row gap={6} wrap role="group" aria-label={messages.actions}>
           {faults.map(({ id, text, line }) => (
-            <button
-              key={id}
-              type="button"
-              className="button"
-              title={line}
-              onClick={() => say(line)}
-            >
+            <Button key={id} title={line} onClick={() => say(line)}>
               {text}
-            </button>
+            </Button>
           ))}
-        </div>
+        </Row>
       )}
     </section>
   );

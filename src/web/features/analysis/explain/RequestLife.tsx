@@ -5,6 +5,8 @@
 
 import { useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
 import { englishInspect } from '#i18n/en/inspect.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import type {
   LifecycleStage,
   RequestLifecycle as Life,
@@ -87,8 +89,8 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
             {life.stages.map((stage, place) => (
               <tr key={place}>
                 <th scope="row">
-                  <button
-                    type="button"
+                  <Button
+                    variant="plain"
                     tabIndex={place === at ? 0 : -1}
                     aria-pressed={stage.event === selected}
                     onFocus={() => {
@@ -103,7 +105,7 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
                     }}
                   >
                     {messages.stage(stage)}
-                  </button>
+                  </Button>
                 </th>
                 <td>{messages.stageTime(stage.from, stage.to)}</td>
                 <td>
@@ -172,21 +174,19 @@ export function RequestLife(): JSX.Element {
       <summary>{messages.title}</summary>
       {requests !== undefined && requests.length === 0 && <p className="empty">{messages.empty}</p>}
       {requests !== undefined && requests.length > 0 && (
-        <select
+        <Select
           aria-label={messages.choose}
-          value={id ?? ''}
-          onChange={(event) => {
-            const chosen = requests.find((request) => String(request.id) === event.target.value);
-            if (chosen !== undefined) select({ type: 'request', id: chosen.id });
+          value={id}
+          options={[
+            [undefined, messages.newest],
+            ...requests.map(
+              (each) => [each.id, messages.option(each.label, each.at, each.outcome)] as const,
+            ),
+          ]}
+          onChange={(chosen) => {
+            if (chosen !== undefined) select({ type: 'request', id: chosen });
           }}
-        >
-          <option value="">{messages.newest}</option>
-          {requests.map((request) => (
-            <option key={request.id} value={request.id}>
-              {messages.option(request.label, request.at, request.outcome)}
-            </option>
-          ))}
-        </select>
+        />
       )}
       {life !== undefined && <Waterfall life={life} />}
     </details>

@@ -8,6 +8,7 @@ import { englishWhy } from '#i18n/en/why.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyExplanation as Answer, WhyReason } from '#protocol/explain/why.ts';
 import { formatTime } from '#i18n/measure.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { NonBreakingNames } from '#web/shared/components/NonBreakingNames.tsx';
@@ -72,8 +73,8 @@ function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
     );
   }
   return (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       className="reason-text reason-link"
       title={why.goThere(`${formatTime(at)} s`)}
       onClick={() => {
@@ -85,7 +86,7 @@ function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
       onBlur={pointing.onPointerLeave}
     >
       <Text reason={reason} />
-    </button>
+    </Button>
   );
 }
 
@@ -145,16 +146,16 @@ export function WhyAnswer(): JSX.Element {
               <NonBreakingNames text={why.question(answer.question)} />
             </h2>
             {selected?.type === 'event' && (
-              <button
-                type="button"
-                className="link-button mono"
+              <Button
+                variant="link"
+                className="mono"
                 title={why.goThere(`${formatTime(selected.at)} s`)}
                 onClick={() => {
                   seek(selected.at);
                 }}
               >
                 {formatTime(selected.at)}
-              </button>
+              </Button>
             )}
           </header>
           <Reasons answer={answer} />

@@ -2,6 +2,7 @@
 
 import { lazy, useEffect, useRef, useState, type JSX } from 'react';
 import { flushSync } from 'react-dom';
+import { Button } from '#web/shared/components/Button.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { EventFeed } from '#web/features/analysis/explain/EventFeed.tsx';
@@ -53,10 +54,10 @@ export function WhyTab(): JSX.Element {
           }}
         >
           <div className="events-bar why-back">
-            <button ref={back} type="button" className="link-button" onClick={close}>
+            <Button ref={back} variant="link" onClick={close}>
               <span aria-hidden>← </span>
               {events.back}
-            </button>
+            </Button>
           </div>
           <LazyPart>
             <Explanation />
@@ -64,16 +65,15 @@ export function WhyTab(): JSX.Element {
         </div>
       )}
       <EventFeed>
-        <button
-          type="button"
-          className="link-button"
+        <Button
+          variant="link"
           onClick={() => {
             select(undefined);
             setAsksLeader(true);
           }}
         >
           {events.whyLeader(leader)}
-        </button>
+        </Button>
       </EventFeed>
     </div>
   );

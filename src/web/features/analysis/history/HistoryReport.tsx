@@ -3,6 +3,8 @@
 import { useMemo, type JSX } from 'react';
 import { HISTORY_MODELS, type HistoryCheckResult } from '#protocol/explain/client-history.ts';
 import type { ClientOperation } from '#protocol/explain/operations.ts';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
@@ -53,7 +55,7 @@ function Operations({ judged }: { readonly judged: CheckedHistory }): JSX.Elemen
   }, [operations, size.width]);
   const clientOf = useClientName();
   return (
-    <div ref={ref} className="history">
+    <div ref={ref}>
       {verdict !== 'not linearizable' && operations.length < count && (
         <p className="quiet">{messages.shown(operations.length, count)}</p>
       )}
@@ -88,7 +90,7 @@ export function HistoryReport({ history }: { readonly history: HistoryState }): 
   const { name, options, answer } = history;
   const { model, initial = '' } = options;
   return (
-    <section className="card tool-card">
+    <Card as="section" padding="normal" className="tool-card">
       <h2>{messages.title(name)}</h2>
       <p role="status" className="tool-verdict">
         {answer === undefined && messages.working}
@@ -99,24 +101,19 @@ export function HistoryReport({ history }: { readonly history: HistoryState }): 
       <div className="tool-options">
         <label>
           {messages.model}{' '}
-          <select
-            value={model ?? ''}
-            onChange={({ target }) =>
-              recheckHistory({ model: HISTORY_MODELS.find((each) => each === target.value) })
-            }
-          >
-            <option value="">
-              {messages.guessed}
-              {model === undefined &&
-                answer?.type === 'judged' &&
-                `: ${messages.models[answer.model]}`}
-            </option>
-            {HISTORY_MODELS.map((each) => (
-              <option key={each} value={each}>
-                {messages.models[each]}
-              </option>
-            ))}
-          </select>
+          <Select
+            value={model}
+            options={[
+              [
+                undefined,
+                model === undefined && answer?.type === 'judged'
+                  ? `${messages.guessed}: ${messages.models[answer.model]}`
+                  : messages.guessed,
+              ],
+              ...HISTORY_MODELS.map((each) => [each, messages.models[each]] as const),
+            ]}
+            onChange={(chosen) => recheckHistory({ model: chosen })}
+          />
         </label>
         <label>
           {messages.initial}{' '}
@@ -130,6 +127,6 @@ export function HistoryReport({ history }: { readonly history: HistoryState }): 
           />
         </label>
       </div>
-    </section>
+    </Card>
   );
 }

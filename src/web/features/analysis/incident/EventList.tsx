@@ -5,6 +5,7 @@ import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
 import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
 import type { englishIncident } from '#i18n/en/incident.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
 
 interface EventListProps {
@@ -60,7 +61,7 @@ function Entry({ event, incident, quotes, messages, isOpen, onToggle }: EntryPro
 
 export function EventList({ chosen, onChoose, ...all }: EventListProps): JSX.Element {
   return (
-    <section className="card tool-card incident-events">
+    <Card as="section" padding="normal" className="tool-card incident-events">
       <h2>{all.messages.page.events}</h2>
       <ol aria-label={all.messages.page.events}>
         {all.incident.events.map((event, at) => (
@@ -73,6 +74,6 @@ export function EventList({ chosen, onChoose, ...all }: EventListProps): JSX.Ele
           />
         ))}
       </ol>
-    </section>
+    </Card>
   );
 }

@@ -7,6 +7,7 @@ import { formatLogTime } from '#analysis/logs/time.ts';
 import { formatUncertainties, formatElection } from '#i18n/incident-uncertainties.ts';
 import type { englishIncident } from '#i18n/en/incident.ts';
 import type { LineRef } from '#analysis/logs/log-file.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { splitCode } from '#base/text/text-span.ts';
@@ -62,7 +63,7 @@ export function Explanation({ incident, quotes, messages }: ExplanationProps): J
     })),
   ].toSorted((a, b) => a.at - b.at);
   return (
-    <section className="card tool-card incident-why">
+    <Card as="section" padding="normal" className="tool-card incident-why">
       <h2>{messages.page.why}</h2>
       <ol>
         {told.map(({ at, head, why, advice, lines }) => (
@@ -95,6 +96,6 @@ export function Explanation({ incident, quotes, messages }: ExplanationProps): J
           ))}
         </ul>
       )}
-    </section>
+    </Card>
   );
 }

@@ -7,6 +7,9 @@ import { partStartTimes, partOf, reproduciblePart } from '#analysis/incident/par
 import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
 import { englishIncident } from '#i18n/en/incident.ts';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import {
   IncidentDrawing,
   IncidentLegend,
@@ -103,18 +106,21 @@ function Play({ incident, messages }: PartProps): JSX.Element {
 function PartChoice({
   incident,
   messages,
+  part,
   onChoose,
-}: PartProps & { readonly onChoose: (part: number) => void }): JSX.Element | undefined {
+}: PartProps & { readonly part: number; readonly onChoose: (part: number) => void }):
+  | JSX.Element
+  | undefined {
   const begins = useMemo(() => partStartTimes(incident), [incident]);
   if (begins.length < 2) return undefined;
   return (
     <label className="field-row">
       {messages.page.parts(incident.events.length)}{' '}
-      <select onChange={({ target }) => onChoose(target.selectedIndex)}>
-        {begins.map((at) => (
-          <option key={at}>{formatLogTime(at).slice(0, 19).replace('T', ' ')}</option>
-        ))}
-      </select>
+      <Select
+        value={part}
+        options={begins.map((at, i) => [i, formatLogTime(at).slice(0, 19).replace('T', ' ')])}
+        onChange={onChoose}
+      />
     </label>
   );
 }
@@ -134,7 +140,7 @@ export function IncidentReport({
   const isDoubted = incident.events.some(({ isSuggested }) => isSuggested);
   return (
     <>
-      <section className="card tool-card">
+      <Card as="section" padding="normal" className="tool-card">
         <header>
           <h2>{messages.page.title}</h2>
           <p className="quiet">
@@ -144,6 +150,7 @@ export function IncidentReport({
         <PartChoice
           incident={whole}
           messages={messages}
+          part={part}
           onChoose={(next) => {
             setPart(next);
             setChosen(undefined);
@@ -151,10 +158,10 @@ export function IncidentReport({
         />
         <Lanes incident={incident} messages={messages} chosen={chosen} onChoose={setChosen} />
         {isDoubted && <p className="quiet">{messages.page.suggestedMeans}</p>}
-        <div className="tool-actions">
+        <Row gap={12} lineGap={8} wrap className="tool-actions">
           <Play key={part} incident={played} messages={messages} />
-        </div>
-      </section>
+        </Row>
+      </Card>
       <Explanation incident={incident} quotes={quotes} messages={messages} />
       <EventList
         incident={incident}

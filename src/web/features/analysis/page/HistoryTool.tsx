@@ -2,6 +2,8 @@
 
 import { useRef, type JSX } from 'react';
 import { englishAnalyze } from '#i18n/en/analyze.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -18,9 +20,7 @@ function DropZone(): JSX.Element {
     <>
       <div className="tool-drop">
         <strong>{drop}</strong>
-        <button type="button" className="button" onClick={() => input.current?.click()}>
-          {choose}
-        </button>
+        <Button onClick={() => input.current?.click()}>{choose}</Button>
         <FileInput input={input} label={choose} />
         <p className="quiet">{messages.files.private}</p>
       </div>
@@ -44,23 +44,21 @@ export function HistoryTool(): JSX.Element {
     <>
       <DropZone />
       {history !== undefined && (
-        <div className="card tool-files">
+        <Card className="tool-files">
           <code>{history.name}</code>
-          <button type="button" className="button" onClick={clearHistory}>
-            {messages.files.clear}
-          </button>
-        </div>
+          <Button onClick={clearHistory}>{messages.files.clear}</Button>
+        </Card>
       )}
     </>
   );
   return (
     <ToolLayout tool="history" input={input}>
       {history === undefined ? (
-        <section className="card tool-card tool-empty">
+        <Card as="section" padding="normal" className="tool-card tool-empty">
           <h2>{messages.files.noFile}</h2>
           <p>{messages.history.sample}</p>
           <SampleButton tool="history" />
-        </section>
+        </Card>
       ) : (
         <HistoryReport history={history} />
       )}

@@ -1,40 +1,22 @@
 /** A button that replaces the playground's cluster, after asking if anything would be lost. */
 
-import { useEffect, useRef, useState, type JSX } from 'react';
+import { useState, type JSX } from 'react';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { ConfirmDialog } from '#web/shared/components/ConfirmDialog.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function Confirmation({ onAnswer }: { readonly onAnswer: (agreed: boolean) => void }): JSX.Element {
   const { replace, cancel } = useMessages(englishDiagnosis);
-  const ref = useRef<HTMLDialogElement>(null);
-  useEffect(() => {
-    ref.current?.showModal();
-  }, []);
-  // Closing the dialog before it is removed returns the focus to the button.
   return (
-    <dialog
-      ref={ref}
-      className="dialog tool-confirm"
-      aria-label={replace.title}
-      onClose={({ currentTarget }) => onAnswer(currentTarget.returnValue === 'replace')}
+    <ConfirmDialog
+      title={replace.title}
+      cancelText={cancel}
+      confirmText={replace.confirm}
+      onAnswer={onAnswer}
     >
-      <div className="dialog-body">
-        <h2>{replace.title}</h2>
-        <p>{replace.summary}</p>
-        <div className="tool-actions">
-          <button type="button" className="button" onClick={() => ref.current?.close()}>
-            {cancel}
-          </button>
-          <button
-            type="button"
-            className="button button-strong"
-            onClick={() => ref.current?.close('replace')}
-          >
-            {replace.confirm}
-          </button>
-        </div>
-      </div>
-    </dialog>
+      <p>{replace.summary}</p>
+    </ConfirmDialog>
   );
 }
 
@@ -73,16 +55,15 @@ export function OpenClusterButton({
   };
   return (
     <>
-      <button
-        type="button"
-        className={isPrimary ? 'button button-strong' : 'button'}
+      <Button
+        variant={isPrimary ? 'primary' : 'outline'}
         aria-disabled={phase === 'opening'}
         onClick={() => {
           if (phase === 'idle') void run(true);
         }}
       >
         {label}
-      </button>
+      </Button>
       <span className="tool-said" role="status">
         {phase === 'opening' ? busyText : failure}
       </span>

@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import { EXAMPLES } from '#analysis/reachability/examples.ts';
 import { englishAnalyze } from '#i18n/en/analyze.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import type { AnalyzeTool } from '#web/store/navigation/analyze-route.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import {
@@ -24,9 +25,5 @@ export function SampleButton({ tool }: { readonly tool: SampleTool }): JSX.Eleme
       actions.checkSketchReachability();
     },
   };
-  return (
-    <button type="button" className="button" onClick={open[tool]}>
-      {useMessages(englishAnalyze).tools[tool].sample}
-    </button>
-  );
+  return <Button onClick={open[tool]}>{useMessages(englishAnalyze).tools[tool].sample}</Button>;
 }

@@ -2,6 +2,7 @@
 
 import type { JSX, ReactNode } from 'react';
 import { englishAnalyze } from '#i18n/en/analyze.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ANALYZE_TOOLS, toolRoute, type AnalyzeTool } from '#web/store/navigation/analyze-route.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
@@ -26,7 +27,7 @@ export function ToolLayout({ tool, input, children }: ToolLayoutProps): JSX.Elem
       <div className="tool-result">
         <LazyPart>{children}</LazyPart>
       </div>
-      <nav className="card tool-card tool-others" aria-label={otherTools}>
+      <Card as="nav" padding="normal" className="tool-card tool-others" aria-label={otherTools}>
         <h2>{otherTools}</h2>
         {ANALYZE_TOOLS.filter((other) => other !== tool).map((other) => (
           <PageLink key={other} to={toolRoute(other)}>
@@ -34,7 +35,7 @@ export function ToolLayout({ tool, input, children }: ToolLayoutProps): JSX.Elem
           </PageLink>
         ))}
         <LessonAnchor name="decided-early">{decisionPoint}</LessonAnchor>
-      </nav>
+      </Card>
     </div>
   );
 }

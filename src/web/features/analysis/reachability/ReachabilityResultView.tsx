@@ -7,6 +7,9 @@ import { useEffect, useRef, useState, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { englishReachability } from '#i18n/en/reachability.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { Entries } from '#web/features/analysis/reachability/StateGrid.tsx';
 import { StepReplay } from '#web/features/analysis/reachability/StepReplay.tsx';
@@ -47,19 +50,14 @@ function ReachableResult({
       {replay.steps.length > 0 && (
         <StepReplay steps={replay.steps} names={names} messages={messages} />
       )}
-      <div className="share-row">
-        <button
-          type="button"
-          className="button button-strong"
-          disabled={said === messages.playing}
-          onClick={() => void play()}
-        >
+      <Row wrap>
+        <Button variant="primary" disabled={said === messages.playing} onClick={() => void play()}>
           {messages.play}
-        </button>
+        </Button>
         <span role="status" className="quiet state-renumbered">
           {said === '' ? messages.renumbered(elementAt(names, 0), answer.bootstrap) : said}
         </span>
-      </div>
+      </Row>
     </>
   );
 }
@@ -120,10 +118,10 @@ export function ReachabilityResultView({
     ref.current?.querySelector('[role=status]')?.scrollIntoView({ block: 'nearest' });
   }, [answer]);
   return (
-    <section ref={ref} className="card tool-card state-answer">
+    <Card ref={ref} as="section" padding="normal" className="tool-card state-answer">
       {answer.type === 'possible' && <ReachableResult answer={answer} messages={messages} />}
       {answer.type === 'impossible' && <UnreachableResult answer={answer} messages={messages} />}
       {answer.type === 'not-found' && <p role="status">{messages.notFound(answer.steps)}</p>}
-    </section>
+    </Card>
   );
 }

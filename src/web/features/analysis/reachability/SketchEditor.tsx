@@ -5,6 +5,10 @@
 
 import { useState, type JSX } from 'react';
 import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import {
   exampleOf,
   sketchFromText,
@@ -44,19 +48,14 @@ function EntryTools({ drawing, chosen, messages }: ToolsProps): JSX.Element {
     next: StateSketch,
     isPressed?: boolean,
   ): JSX.Element => (
-    <button
-      type="button"
-      className="button"
-      aria-label={label}
-      aria-pressed={isPressed}
-      onClick={() => draw(next)}
-    >
+    <Button aria-label={label} aria-pressed={isPressed} onClick={() => draw(next)}>
       {text}
-    </button>
+    </Button>
   );
   return (
-    <div
-      className="share-row state-tools"
+    <Row
+      wrap
+      className="state-tools"
       role="group"
       aria-label={messages.chosen(member.name, chosen.entry + 1)}
     >
@@ -71,7 +70,7 @@ function EntryTools({ drawing, chosen, messages }: ToolsProps): JSX.Element {
       )}
       {tool(messages.hole, messages.hole, withTerm(drawing, chosen, HOLE), term === HOLE)}
       {tool(messages.remove, messages.remove, withoutEntry(drawing, chosen))}
-    </div>
+    </Row>
   );
 }
 
@@ -96,31 +95,25 @@ export function SketchEditor(): JSX.Element {
         : messages.fromCluster(about.leftOut, about.lower);
   return (
     <>
-      <section className="card tool-card" aria-label={messages.title}>
+      <Card as="section" padding="normal" className="tool-card" aria-label={messages.title}>
         <header>
           <h2>{messages.title}</h2>
           <p className="quiet">{messages.about}</p>
         </header>
-        <div className="share-row state-from">
-          <button type="button" className="button" onClick={drawPresent}>
-            {messages.present}
-          </button>
-          <select
+        <Row wrap className="state-from">
+          <Button onClick={drawPresent}>{messages.present}</Button>
+          <Select
             aria-label={messages.example}
-            value={example ?? ''}
-            onChange={({ target }) => {
-              const name = EXAMPLE_NAMES.find((one) => one === target.value);
+            value={example}
+            options={[
+              [undefined, messages.example],
+              ...EXAMPLE_NAMES.map((name) => [name, messages.examples[name]] as const),
+            ]}
+            onChange={(name) => {
               if (name !== undefined) draw(sketchFromText(EXAMPLES[name]));
             }}
-          >
-            <option value="">{messages.example}</option>
-            {EXAMPLE_NAMES.map((name) => (
-              <option key={name} value={name}>
-                {messages.examples[name]}
-              </option>
-            ))}
-          </select>
-        </div>
+          />
+        </Row>
         {example !== undefined && <p>{messages.questions[example]}</p>}
         {taken !== '' && <p className="quiet">{taken}</p>}
         <StateGrid
@@ -134,25 +127,18 @@ export function SketchEditor(): JSX.Element {
         <EntryLegend messages={messages} />
         <EntryTools drawing={drawing} chosen={chosen} messages={messages} />
         {chosen !== undefined && <p className="quiet state-keys">{messages.keys}</p>}
-        <div className="share-row">
-          <button
-            type="button"
-            className="button button-strong"
-            disabled={answer === 'asked'}
-            onClick={checkSketchReachability}
-          >
+        <Row wrap>
+          <Button variant="primary" disabled={answer === 'asked'} onClick={checkSketchReachability}>
             {messages.ask}
-          </button>
+          </Button>
           {answer === 'asked' && (
             <>
               <span role="status">{messages.working}</span>
-              <button type="button" className="button" onClick={() => draw(drawing, about)}>
-                {messages.cancel}
-              </button>
+              <Button onClick={() => draw(drawing, about)}>{messages.cancel}</Button>
             </>
           )}
-        </div>
-      </section>{' '}
+        </Row>
+      </Card>{' '}
       {typeof answer === 'object' && <ReachabilityResultView answer={answer} messages={messages} />}
     </>
   );

@@ -1,6 +1,8 @@
 /** Shows a state sketch as rows of entries, editable by keyboard, mouse and touch. */
 
 import type { JSX, KeyboardEvent } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import {
   ENTRIES_MAX,
   HOLE,
@@ -77,24 +79,20 @@ function Role({
       : withRole(drawing, at, Number(value));
   };
   return (
-    <select
+    <Select
       aria-label={messages.role(member.name)}
-      value={leads ?? (term === undefined ? (log === undefined ? 'unknown' : 'any') : `in ${term}`)}
-      onChange={({ target }) => onChange(choose(target.value))}
-    >
-      <option value="any">{messages.anyRole}</option>
-      {Array.from({ length: most }, (_, i) => (
-        <option key={i} value={i + 1}>
-          {messages.leads(i + 1)}
-        </option>
-      ))}
-      {Array.from({ length: most + 1 }, (_, i) => (
-        <option key={i} value={`in ${i}`}>
-          {messages.inTerm(i)}
-        </option>
-      ))}
-      <option value="unknown">{messages.anyLog}</option>
-    </select>
+      value={
+        leads?.toString() ??
+        (term === undefined ? (log === undefined ? 'unknown' : 'any') : `in ${term}`)
+      }
+      options={[
+        ['any', messages.anyRole],
+        ...Array.from({ length: most }, (_, i) => [`${i + 1}`, messages.leads(i + 1)] as const),
+        ...Array.from({ length: most + 1 }, (_, i) => [`in ${i}`, messages.inTerm(i)] as const),
+        ['unknown', messages.anyLog],
+      ]}
+      onChange={(value) => onChange(choose(value))}
+    />
   );
 }
 
@@ -127,9 +125,9 @@ export function Entries({
             {text}
           </span>
         ) : (
-          <button
+          <Button
             key={entry}
-            type="button"
+            variant="plain"
             className={className}
             aria-label={label}
             aria-pressed={chosen?.member === at && chosen.entry === entry}
@@ -138,7 +136,7 @@ export function Entries({
             onFocus={() => onChoose({ member: at, entry })}
           >
             {text}
-          </button>
+          </Button>
         );
       })}
       {log === undefined && <span className="quiet">{messages.anyLog}</span>}
@@ -205,8 +203,8 @@ export function StateGrid({
               onChoose={onChoose}
             />
             {member.log !== undefined && member.log.length < ENTRIES_MAX && (
-              <button
-                type="button"
+              <Button
+                variant="plain"
                 className="state-cell state-add"
                 aria-label={messages.addEntry(member.name)}
                 onClick={() => {
@@ -215,28 +213,27 @@ export function StateGrid({
                 }}
               >
                 +
-              </button>
+              </Button>
             )}
           </span>
-          <button
-            type="button"
-            className="icon-button state-remove"
+          <Button
+            variant="icon"
+            className="state-remove"
             aria-label={messages.removeMember(member.name)}
             disabled={drawing.length === 1}
             onClick={() => onChange(withoutMember(drawing, at))}
           >
             ×
-          </button>
+          </Button>
         </div>
       ))}
-      <button
-        type="button"
-        className="text-button"
+      <Button
+        variant="text"
         disabled={withMember(drawing) === drawing}
         onClick={() => onChange(withMember(drawing))}
       >
         + {messages.addMember}
-      </button>
+      </Button>
     </div>
   );
 }

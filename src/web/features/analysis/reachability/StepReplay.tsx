@@ -4,6 +4,8 @@ import { useState, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import type { ReplayedStep } from '#analysis/reachability/steps.ts';
 import type { englishReachability } from '#i18n/en/reachability.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { describeStep, keptEntries } from '#web/features/analysis/reachability/describe-step.ts';
 import { EntryLegend } from '#web/features/analysis/reachability/EntryLegend.tsx';
@@ -92,23 +94,18 @@ export function StepReplay({ steps, names, messages }: ReplayProps): JSX.Element
   const texts = steps.map((step) => messages.sentences(describeStep(step, names, messages)));
   // `aria-disabled` keeps the focus on a button that reaches the end of the list.
   const stepButton = (text: string, to: number): JSX.Element => (
-    <button
-      type="button"
-      className="button"
-      aria-disabled={!(to in steps)}
-      onClick={() => setAt(to in steps ? to : at)}
-    >
+    <Button aria-disabled={!(to in steps)} onClick={() => setAt(to in steps ? to : at)}>
       {text}
-    </button>
+    </Button>
   );
   return (
     <div className="replay">
       <div className="replay-view">
-        <div className="replay-controls">
+        <Row gap={6} className="replay-controls">
           <h3>{messages.afterStep(at + 1, steps.length)}</h3>
           {stepButton(messages.previous, at - 1)}
           {stepButton(messages.next, at + 1)}
-        </div>
+        </Row>
         <p className="visually-hidden" aria-live="polite">
           {texts[at]}
         </p>
@@ -118,13 +115,13 @@ export function StepReplay({ steps, names, messages }: ReplayProps): JSX.Element
       <ol className="replay-steps" aria-label={messages.steps}>
         {texts.map((text, step) => (
           <li key={step}>
-            <button
-              type="button"
+            <Button
+              variant="plain"
               aria-current={step === at ? 'step' : undefined}
               onClick={() => setAt(step)}
             >
               <b>{step + 1}</b> <span>{text}</span>
-            </button>
+            </Button>
           </li>
         ))}
       </ol>

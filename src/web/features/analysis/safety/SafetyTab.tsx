@@ -7,6 +7,7 @@ import { useMemo, type JSX } from 'react';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { SAFETY_GROUPS, type SafetyGroup, type SafetyView } from '#protocol/safety.ts';
 import { OPERATIONS_MAX } from '#protocol/explain/operations.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -66,15 +67,13 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
                 </ol>
               </details>
             )}
-            <button
-              type="button"
-              className="button"
+            <Button
               onClick={() => {
                 seek(violation.at);
               }}
             >
               {messages.goTo(violation.at)}
-            </button>
+            </Button>
             <DecisionPointButton
               asked={{ type: 'guarantee', property: view.property }}
               at={violation.at}
@@ -192,15 +191,15 @@ export function SafetyTab(): JSX.Element {
       {broken.length === 0 && (
         <p className="quiet">
           {messages.breakHint}{' '}
-          <button
-            type="button"
-            className="link-button mono"
+          <Button
+            variant="link"
+            className="mono"
             onClick={() => {
               say(messages.breakLine);
             }}
           >
             {messages.breakLine}
-          </button>
+          </Button>
         </p>
       )}
     </div>

@@ -16,6 +16,8 @@ import {
 import { flushSync } from 'react-dom';
 import { elementAt } from '#base/assert.ts';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import {
   CodeView,
   type CodeProblem,
@@ -109,13 +111,13 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
   );
   const problemLine = shownProblem?.line;
   return (
-    <div className="card raft-editor">
+    <Card className="raft-editor">
       <div className="raft-editor-header">
         <div className="tabs" role="tablist" aria-label={editor.tabs} onKeyDown={onKeyDown}>
           {TABS.map((each) => (
-            <button
+            <Button
               key={each}
-              type="button"
+              variant="tab"
               role="tab"
               id={`${id}-${each}`}
               aria-selected={each === tab}
@@ -124,7 +126,7 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
               onClick={() => setTab(each)}
             >
               {each === 'code' ? 'raft.ts' : editor[each]}
-            </button>
+            </Button>
           ))}
         </div>
         {menu}
@@ -150,14 +152,14 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
       <div className="raft-editor-status quiet">
         <span role="status">
           {shownProblem !== undefined && problemLine !== undefined && (
-            <button type="button" onClick={() => goToLine(problemLine)}>
+            <Button variant="plain" onClick={() => goToLine(problemLine)}>
               {editor.problem(problemLine, shownProblem.message)}
-            </button>
+            </Button>
           )}
         </span>
         <span className="raft-editor-keys">{editor.leave}</span>
         <span>{isSaved ? editor.saved : editor.notSaved}</span>
       </div>
-    </div>
+    </Card>
   );
 }

@@ -6,6 +6,10 @@ import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { LiveCommand } from '#protocol/build-raft/live.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import type { LiveRunState, LiveState } from '#web/features/build-raft/live/live-state.ts';
 import { FailureNotice, RunNotice } from '#web/features/build-raft/live/LiveNotices.tsx';
 import { LiveToolbar } from '#web/features/build-raft/live/LiveToolbar.tsx';
@@ -43,23 +47,16 @@ function StartOver({ size, onStartOver }: Pick<AttemptProps, 'size' | 'onStartOv
   const { actions } = useMessages();
   const { live } = useMessages(englishRunViewer);
   return (
-    <div className="live-row">
-      <select
-        className="small-select"
+    <Row gap={6} wrap>
+      <Select
+        isCompact
         aria-label={live.size}
         value={size}
-        onChange={({ target }) => onStartOver(Number(target.value))}
-      >
-        {SIZES.map((each) => (
-          <option key={each} value={each}>
-            {actions.size(each)}
-          </option>
-        ))}
-      </select>
-      <button type="button" className="button" onClick={() => onStartOver(size)}>
-        {live.startOver}
-      </button>
-    </div>
+        options={SIZES.map((each) => [each, actions.size(each)])}
+        onChange={onStartOver}
+      />
+      <Button onClick={() => onStartOver(size)}>{live.startOver}</Button>
+    </Row>
   );
 }
 
@@ -141,7 +138,7 @@ function Attempt(props: AttemptProps): JSX.Element {
   if (run !== undefined) return <Running {...props} run={run} failure={failure} send={send} />;
   return (
     <div className="run-viewer">
-      <section className="card live-waiting">
+      <Card as="section" padding="normal" className="live-waiting">
         {failure === undefined ? (
           <p className="quiet" role="status">
             {live.starting}
@@ -150,7 +147,7 @@ function Attempt(props: AttemptProps): JSX.Element {
           <FailureNotice failure={failure} onLine={props.onLine} />
         )}
         {failure?.type === 'worker-failed' && <StartOver {...props} />}
-      </section>
+      </Card>
     </div>
   );
 }

@@ -6,6 +6,7 @@ import type { LoadFailure, WorkerFailure } from '#protocol/build-raft/job.ts';
 import type { LiveUpdate } from '#protocol/build-raft/live.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import { RULE_STEPS } from '#protocol/build-raft/verdict.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import type { MemberRecord } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { LongText } from '#web/features/build-raft/replay/events/LongValues.tsx';
 import { useExplainViolation, useProblemText } from '#web/features/build-raft/use-problem-text.ts';
@@ -51,9 +52,9 @@ export function RunNotice({
       <p>
         {text}
         {goTo !== undefined && (
-          <button type="button" className="link-button" onClick={() => onSelectEvent(goTo.event)}>
+          <Button variant="link" onClick={() => onSelectEvent(goTo.event)}>
             {goTo.label}
-          </button>
+          </Button>
         )}
       </p>
       {firstStep > step && <p>{live.laterRule(firstStep)}</p>}
@@ -77,9 +78,9 @@ export function FailureNotice({ failure, onLine }: FailureNoticeProps): JSX.Elem
       <p>
         <LongText text={isLoadError ? translate(failure.error.detail) : failure.detail} />
         {line !== undefined && (
-          <button type="button" className="link-button" onClick={() => onLine(line)}>
+          <Button variant="link" onClick={() => onLine(line)}>
             {text.line(line)}
-          </button>
+          </Button>
         )}
       </p>
     </div>

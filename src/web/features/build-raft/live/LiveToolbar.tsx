@@ -3,6 +3,8 @@
 import { useState, type JSX, type ReactNode } from 'react';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { LiveCommand, LiveUpdate } from '#protocol/build-raft/live.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface ControlProps {
@@ -33,28 +35,25 @@ function SideChoice({
     onClose();
   };
   return (
-    <div className="live-row live-sides" role="group" aria-label={live.chooseSide}>
+    <Row gap={6} wrap className="live-sides" role="group" aria-label={live.chooseSide}>
       <span className="quiet">{live.chooseSide}</span>
       {latest.members.map((member) => (
-        <button
+        <Button
           key={member}
-          type="button"
-          className="button"
           aria-pressed={side.includes(member)}
           onClick={() => setSide(toggled(member))}
         >
           {member}
-        </button>
+        </Button>
       ))}
-      <button
-        type="button"
-        className="button button-danger"
+      <Button
+        variant="danger"
         disabled={side.length === 0 || side.length === latest.members.length}
         onClick={split}
       >
         {live.split}
-      </button>
-    </div>
+      </Button>
+    </Row>
   );
 }
 
@@ -69,8 +68,10 @@ function RequestForm({
   const isReady = latest.canRequest && key !== '';
   const title = latest.canRequest ? undefined : live.clientsBusy;
   return (
-    <form
-      className="live-row"
+    <Row
+      as="form"
+      gap={6}
+      wrap
       onSubmit={(event) => {
         event.preventDefault();
         onCommand({ type: 'request', operation: { type: 'put', key, value } });
@@ -95,21 +96,19 @@ function RequestForm({
         value={value}
         onChange={({ target }) => setValue(target.value)}
       />
-      <button type="submit" className="button" disabled={!isReady} title={title}>
+      <Button type="submit" disabled={!isReady} title={title}>
         {live.put}
-      </button>
+      </Button>
       {hasReads && (
-        <button
-          type="button"
-          className="button"
+        <Button
           disabled={!isReady}
           title={title}
           onClick={() => onCommand({ type: 'request', operation: { type: 'get', key } })}
         >
           {live.get}
-        </button>
+        </Button>
       )}
-    </form>
+    </Row>
   );
 }
 
@@ -127,33 +126,30 @@ export function LiveToolbar({
     opener?.focus();
   };
   return (
-    <div className="live-row live-toolbar" role="group" aria-label={live.controls}>
+    <Row gap={6} wrap className="live-toolbar" role="group" aria-label={live.controls}>
       {children}
       {!hasEnded && (
         <>
           <RequestForm {...control} hasReads={hasReads} />
-          <div className="live-row">
-            <button
-              type="button"
-              className="button"
+          <Row gap={6} wrap>
+            <Button
               aria-disabled={control.latest.partition.length === 0}
               onClick={() => control.onCommand({ type: 'heal' })}
             >
               {live.heal}
-            </button>
-            <button
+            </Button>
+            <Button
               ref={setOpener}
-              type="button"
-              className="button button-menu"
+              hasArrow
               aria-expanded={isChoosing}
               onClick={() => setChoosing(!isChoosing)}
             >
               {live.partition}
-            </button>
-          </div>
+            </Button>
+          </Row>
           {isChoosing && <SideChoice {...control} onClose={close} />}
         </>
       )}
-    </div>
+    </Row>
   );
 }

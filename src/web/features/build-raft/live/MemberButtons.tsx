@@ -2,6 +2,8 @@
 
 import type { JSX } from 'react';
 import type { LiveCommand } from '#protocol/build-raft/live.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import type { MemberRecord } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -16,7 +18,7 @@ interface MemberButtonsProps {
 export function MemberButtons({ scene, members, onCommand }: MemberButtonsProps): JSX.Element {
   const { actions } = useMessages();
   return (
-    <div className="live-row live-members">
+    <Row gap={6} wrap className="live-members">
       {members.map(({ name, isUp }, at) => {
         const type = isUp ? 'kill' : 'restart';
         const label = `${actions[type]} ${name}`;
@@ -24,24 +26,24 @@ export function MemberButtons({ scene, members, onCommand }: MemberButtonsProps)
         const box = scene.members[at]?.label.button;
         if (box === undefined)
           return (
-            <button key={name} type="button" className="button" onClick={onClick}>
+            <Button key={name} onClick={onClick}>
               {label}
-            </button>
+            </Button>
           );
         const { left, top, right, bottom } = box;
         return (
-          <button
+          <Button
             key={name}
-            type="button"
+            variant="plain"
             className="kill-button"
             style={{ left, top, width: right - left, height: bottom - top }}
             aria-label={label}
             onClick={onClick}
           >
             <span>{actions[type]}</span>
-          </button>
+          </Button>
         );
       })}
-    </div>
+    </Row>
   );
 }

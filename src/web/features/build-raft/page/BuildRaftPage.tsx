@@ -2,6 +2,7 @@
 
 import { useEffect, useState, useSyncExternalStore, type JSX } from 'react';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { CODE_FRAGMENT } from '#web/store/navigation/route.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
@@ -37,12 +38,8 @@ function SharedCopy({ session }: { readonly session: Session }): JSX.Element {
         <p>
           <strong>{shared.title}</strong> {shared.explained}
         </p>
-        <button type="button" className="button" onClick={() => setAsking(true)}>
-          {shared.keep}
-        </button>
-        <button type="button" className="button" onClick={leave}>
-          {shared.back}
-        </button>
+        <Button onClick={() => setAsking(true)}>{shared.keep}</Button>
+        <Button onClick={leave}>{shared.back}</Button>
         {isAsking && (
           <ReplaceDialog
             session={ownSession}

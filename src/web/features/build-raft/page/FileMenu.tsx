@@ -4,6 +4,7 @@ import { useEffect, useEffectEvent, useRef, useState, type JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
@@ -82,32 +83,31 @@ export function FileMenu({ session, onNotice }: FileMenuProps): JSX.Element {
     if (isFocusReturned) button.current?.focus();
   };
   const item = (text: string, run: () => void): JSX.Element => (
-    <button
+    <Button
       key={text}
-      type="button"
       role="menuitem"
-      className="menu-entry"
+      variant="menuItem"
       onClick={() => {
         close(true);
         run();
       }}
     >
       {text}
-    </button>
+    </Button>
   );
   const { step } = work;
   return (
     <div className="raft-file" ref={menu}>
-      <button
+      <Button
         ref={button}
-        type="button"
-        className="text-button button-menu"
+        variant="text"
+        hasArrow
         aria-haspopup="menu"
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       >
         {file.menu}
-      </button>
+      </Button>
       {isOpen && (
         <MenuList label={file.menu} className="context-menu" menu={menu} onClose={close}>
           {item(file.download, () => downloadCode(session))}

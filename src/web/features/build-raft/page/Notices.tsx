@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
@@ -30,9 +31,7 @@ export function UnsavedNotice({ session }: { readonly session: Session }): JSX.E
   return (
     <div className="raft-notice raft-notice-grave">
       <p role="alert">{notices.unsaved}</p>
-      <button type="button" className="button" onClick={() => downloadCode(session)}>
-        {file.download}
-      </button>
+      <Button onClick={() => downloadCode(session)}>{file.download}</Button>
     </div>
   );
 }
@@ -54,9 +53,7 @@ function NoticeBody({ notice, session, onDismiss }: NoticeProps): JSX.Element {
       return (
         <>
           <p>{replace.done}</p>
-          <button type="button" className="button" onClick={undo}>
-            {replace.undo}
-          </button>
+          <Button onClick={undo}>{replace.undo}</Button>
         </>
       );
     }
@@ -90,9 +87,9 @@ export function FileNoticeBar(props: NoticeProps): JSX.Element {
   return (
     <div className={isError ? 'raft-notice raft-notice-grave' : 'raft-notice'}>
       <NoticeBody {...props} />
-      <button type="button" className="icon-button" aria-label={dismiss} onClick={props.onDismiss}>
+      <Button variant="icon" aria-label={dismiss} onClick={props.onDismiss}>
         ×
-      </button>
+      </Button>
     </div>
   );
 }

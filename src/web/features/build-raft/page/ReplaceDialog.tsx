@@ -1,8 +1,9 @@
 /** Asks before the student's code is replaced. */
 
-import { useEffect, useRef, type JSX } from 'react';
+import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
+import { ConfirmDialog } from '#web/shared/components/ConfirmDialog.tsx';
 import { BACKUPS_MAX } from '#web/features/build-raft/saved/backups.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -22,38 +23,21 @@ export function ReplaceDialog(props: ReplaceDialogProps): JSX.Element {
   const { session, code, text, onReplace, onClose } = props;
   const { replace, cancel } = useMessages(englishWorkbench);
   const effect = useStore(session.work.store, () => session.effectOfReplacing(code));
-  const dialog = useRef<HTMLDialogElement>(null);
-  useEffect(() => dialog.current?.showModal(), []);
   return (
-    <dialog
-      ref={dialog}
-      className="dialog raft-dialog"
-      aria-label={replace.title}
-      onClose={onClose}
+    <ConfirmDialog
+      title={replace.title}
+      cancelText={cancel}
+      confirmText={replace.confirm}
+      onAnswer={(agreed) => {
+        if (agreed) onReplace();
+        onClose();
+      }}
     >
-      <div className="dialog-body">
-        <h2>{replace.title}</h2>
-        <p>{text}</p>
-        <p className="quiet">{effect === 'unedited' ? replace.unedited : replace.undoable}</p>
-        {effect === 'full' && (
-          <p className="raft-notice raft-notice-grave">{replace.full(BACKUPS_MAX)}</p>
-        )}
-        <div className="raft-actions">
-          <button type="button" className="button" onClick={() => dialog.current?.close()}>
-            {cancel}
-          </button>
-          <button
-            type="button"
-            className="button button-strong"
-            onClick={() => {
-              dialog.current?.close();
-              onReplace();
-            }}
-          >
-            {replace.confirm}
-          </button>
-        </div>
-      </div>
-    </dialog>
+      <p>{text}</p>
+      <p className="quiet">{effect === 'unedited' ? replace.unedited : replace.undoable}</p>
+      {effect === 'full' && (
+        <p className="raft-notice raft-notice-grave">{replace.full(BACKUPS_MAX)}</p>
+      )}
+    </ConfirmDialog>
   );
 }

@@ -3,6 +3,7 @@
 import { memo, type JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { LiveCluster } from '#web/features/build-raft/live/LiveCluster.tsx';
 import { Replay } from '#web/features/build-raft/replay/Replay.tsx';
@@ -26,10 +27,10 @@ function SideContent({ session, onLine }: SidePanelProps): JSX.Element {
   switch (side.type) {
     case 'brief':
       return (
-        <section key={step} className="card raft-brief" aria-label={steps.brief} tabIndex={0}>
+        <Card key={step} as="section" className="raft-brief" aria-label={steps.brief} tabIndex={0}>
           <h2>{steps.heading(step, steps.names[step])}</h2>
           <StepBrief step={step} />
-        </section>
+        </Card>
       );
     case 'live':
       return (

@@ -3,6 +3,9 @@
 import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { downloadCode } from '#web/features/build-raft/page/Notices.tsx';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { STEPS } from '#web/features/build-raft/saved/saved-work.ts';
@@ -20,46 +23,34 @@ export function Toolbar({ session, onBrief, onRunLive, onRunTests }: ToolbarProp
   const current = useStore(session.work.store, (work) => work.step);
   const passed = useStore(session.work.store, (work) => work.passed);
   return (
-    <div className="raft-toolbar">
-      <div className="segmented raft-steps" role="group" aria-label={steps.title}>
-        {STEPS.map((step) => (
-          <button
-            key={step}
-            type="button"
-            className="button"
-            aria-pressed={step === current}
-            aria-label={`${step} ${steps.names[step]}${step <= passed ? ` (${steps.passed})` : ''}`}
-            onClick={() => session.selectStep(step)}
-          >
+    <Row wrap className="raft-toolbar">
+      <Segmented
+        className="raft-steps"
+        aria-label={steps.title}
+        value={current}
+        options={STEPS.map((step) => [
+          step,
+          <>
             {step <= passed && '✓ '}
             {step} <span>{steps.names[step]}</span>
-          </button>
-        ))}
-      </div>
-      <button type="button" className="link-button" onClick={onBrief}>
+          </>,
+          `${step} ${steps.names[step]}${step <= passed ? ` (${steps.passed})` : ''}`,
+        ])}
+        onChange={(step) => session.selectStep(step)}
+      />
+      <Button variant="link" onClick={onBrief}>
         {steps.brief}
-      </button>
-      <div className="raft-actions">
-        <button
-          type="button"
-          className="button raft-download"
-          onClick={() => downloadCode(session)}
-        >
+      </Button>
+      <Row wrap className="raft-actions">
+        <Button className="raft-download" onClick={() => downloadCode(session)}>
           {file.download}
-        </button>
-        <button type="button" className="button" onClick={onRunLive}>
-          {runLive}
-        </button>
-        <button
-          type="button"
-          className="button button-strong"
-          aria-keyshortcuts="Control+Enter Meta+Enter"
-          onClick={onRunTests}
-        >
+        </Button>
+        <Button onClick={onRunLive}>{runLive}</Button>
+        <Button variant="primary" aria-keyshortcuts="Control+Enter Meta+Enter" onClick={onRunTests}>
           {runTests}
           <kbd aria-hidden="true">Ctrl+Enter</kbd>
-        </button>
-      </div>
-    </div>
+        </Button>
+      </Row>
+    </Row>
   );
 }

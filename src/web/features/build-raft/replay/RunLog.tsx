@@ -3,6 +3,7 @@
 import { memo, useLayoutEffect, useState, type JSX } from 'react';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { MemberView } from '#protocol/frame.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { newestLeader } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import { LOG, logRange, logScene, logWindow, logX } from '#web/features/log/drawing/log-scene.ts';
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
@@ -34,7 +35,7 @@ export const RunLog = memo(function RunLog({ members, involved }: RunLogProps): 
     ref.current?.scrollTo({ left: focusX });
   }, [ref, focusX]);
   return (
-    <section className="card run-log" aria-label={messages.log.title}>
+    <Card as="section" className="run-log" aria-label={messages.log.title}>
       <div className="run-log-names" aria-hidden>
         <h2 style={{ height: LOG.header }}>{messages.log.title}</h2>
         {members.map(({ name, life }) => (
@@ -76,6 +77,6 @@ export const RunLog = memo(function RunLog({ members, involved }: RunLogProps): 
             ))}
         </div>
       </div>
-    </section>
+    </Card>
   );
 });

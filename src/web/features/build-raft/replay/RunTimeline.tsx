@@ -5,6 +5,10 @@ import { scaleLinear } from 'd3';
 import { elementAt } from '#base/assert.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
 import { toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import { positionAt, type RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { timelineItems } from '#web/features/build-raft/replay/drawing/timeline-items.ts';
@@ -110,54 +114,47 @@ export function RunTimeline(props: RunTimelineProps): JSX.Element {
   const [ref, { width }] = useSize<HTMLDivElement>();
   const playLabel = isPlaying ? transport.pause : text.play;
   return (
-    <section className="card run-timeline" aria-label={transport.title}>
-      <div className="run-transport">
-        <button
-          type="button"
-          className="button"
+    <Card as="section" className="run-timeline" aria-label={transport.title}>
+      <Row gap={6}>
+        <Button
+          size="square"
           aria-label={transport.stepBack}
           title={transport.stepBack}
           onClick={() => goTo(position - 1)}
         >
           <TransportIcon name="back" />
-        </button>
-        <button
-          type="button"
-          className="button button-strong"
+        </Button>
+        <Button
+          size="square"
+          variant="primary"
           aria-label={playLabel}
           title={playLabel}
           onClick={toggle}
         >
           <TransportIcon name={isPlaying ? 'pause' : 'play'} />
-        </button>
-        <button
-          type="button"
-          className="button"
+        </Button>
+        <Button
+          size="square"
           aria-label={transport.step}
           title={transport.step}
           onClick={() => goTo(position + 1)}
         >
           <TransportIcon name="step" />
-        </button>
-      </div>
-      <select
-        className="small-select"
+        </Button>
+      </Row>
+      <Select
+        isCompact
         aria-label={transport.pace}
         value={speed}
-        onChange={({ target }) => setSpeed(SPEED_NAMES[target.selectedIndex] ?? speed)}
-      >
-        {SPEED_NAMES.map((name) => (
-          <option key={name} value={name}>
-            {text.speeds[name]}
-          </option>
-        ))}
-      </select>
+        options={SPEED_NAMES.map((name) => [name, text.speeds[name]])}
+        onChange={setSpeed}
+      />
       <output className="run-clock" aria-live="off">
         {transport.now(toMicros(now))}
       </output>
       <div ref={ref} className="run-slider">
         {width > 0 && <Slider {...props} width={width} />}
       </div>
-    </section>
+    </Card>
   );
 }

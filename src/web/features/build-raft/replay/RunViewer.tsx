@@ -14,6 +14,8 @@ import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { memberViews } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import type { ClusterRecord, RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { mainLine } from '#web/features/build-raft/replay/events/describe-event.ts';
@@ -99,13 +101,13 @@ export function RunViewer(props: RunViewerProps): JSX.Element {
   return (
     <>
       <div ref={view} className="run-viewer">
-        <section className="card run-cluster" aria-label={messages.stage.title}>
+        <Card as="section" className="run-cluster" aria-label={messages.stage.title}>
           <div className="run-header">
             <RunHeadline members={members} violation={broken} />
             {position < last && (
-              <button type="button" className="link-button" onClick={() => onPosition(last)}>
+              <Button variant="link" onClick={() => onPosition(last)}>
                 {violation === undefined ? messages.transport.present : text.goToViolation}
-              </button>
+              </Button>
             )}
           </div>
           {props.isOutdated === true && <p className="run-outdated">{text.outdated}</p>}
@@ -118,9 +120,9 @@ export function RunViewer(props: RunViewerProps): JSX.Element {
             involved={broken?.members ?? NONE}
             renderControls={live?.renderControls}
           />
-        </section>
+        </Card>
         {index.hasEntries && <RunLog members={members} involved={violation?.indexes ?? NONE} />}
-        <section className="card run-details" aria-label={text.eventList}>
+        <Card as="section" className="run-details" aria-label={text.eventList}>
           <EventList index={index} playback={playback} cited={cited} />
           <EventInspector
             key={event.id}
@@ -130,7 +132,7 @@ export function RunViewer(props: RunViewerProps): JSX.Element {
             onPosition={onPosition}
             onLine={onLine}
           />
-        </section>
+        </Card>
       </div>
       <RunTimeline
         index={index}

@@ -5,6 +5,8 @@ import { testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
 import { englishExplanations } from '#i18n/en/explanations.ts';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { describeRunLength } from '#web/features/build-raft/results/run-length.ts';
 import type { SideView } from '#web/features/build-raft/saved/session.ts';
@@ -47,9 +49,9 @@ export function FailureCard(props: FailureCardProps): JSX.Element {
             {event === undefined ? (
               text
             ) : (
-              <button type="button" title={tests.showEvent} onClick={() => replay(event)}>
+              <Button variant="plain" title={tests.showEvent} onClick={() => replay(event)}>
                 {text}
-              </button>
+              </Button>
             )}
           </li>
         ))}
@@ -58,38 +60,23 @@ export function FailureCard(props: FailureCardProps): JSX.Element {
         <p className="raft-warning">{tests.variables(changedVariables.join(', '))}</p>
       )}
       {isUnrepeatable === true && <p className="raft-warning">{tests.unrepeatable}</p>}
-      <div className="raft-failure-actions">
-        <button
-          type="button"
-          className="button button-strong"
-          onClick={() => replay(run.events[0]?.id, performance.now())}
-        >
+      <Row wrap className="raft-failure-actions">
+        <Button variant="primary" onClick={() => replay(run.events[0]?.id, performance.now())}>
           {tests.replay}
-        </button>
-        {goTo !== undefined && (
-          <button type="button" className="button" onClick={() => replay(goTo.event)}>
-            {goTo.label}
-          </button>
-        )}
+        </Button>
+        {goTo !== undefined && <Button onClick={() => replay(goTo.event)}>{goTo.label}</Button>}
         {line !== undefined && (
-          <button type="button" className="button" onClick={() => onGoToLine(line)}>
-            {tests.goToLine(line)}
-          </button>
+          <Button onClick={() => onGoToLine(line)}>{tests.goToLine(line)}</Button>
         )}
-        <button
-          type="button"
-          className="button"
-          aria-expanded={isHintShown}
-          onClick={() => setHintShown(!isHintShown)}
-        >
+        <Button aria-expanded={isHintShown} onClick={() => setHintShown(!isHintShown)}>
           {tests.hint}
-        </button>
+        </Button>
         {lessonsNamed(lesson === undefined ? [] : [lesson]).map((each) => (
           <OpenLessonLink key={each.name} name={each.name}>
             {tests.lesson(localize(each.title)[1])}
           </OpenLessonLink>
         ))}
-      </div>
+      </Row>
       {isHintShown && <p>{question}</p>}
       <p className="quiet">
         {[...describeRunLength(failure, tests), foundBy].join(catalog.sentenceGap)}

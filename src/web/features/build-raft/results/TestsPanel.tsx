@@ -6,6 +6,9 @@ import { testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
 import { englishExplanations } from '#i18n/en/explanations.ts';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { TestTally } from '#protocol/build-raft/verdict.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { FailureCard, type ResultActions } from '#web/features/build-raft/results/FailureCard.tsx';
 import { stepOf } from '#web/features/build-raft/saved/saved-work.ts';
 import type { Check, FinishedCheck, Session } from '#web/features/build-raft/saved/session.ts';
@@ -47,16 +50,14 @@ function Progress({ check, onCancel }: ProgressProps): JSX.Element {
   const planned = talliesOf(check).reduce((sum, tally) => sum + tally.planned, 0);
   const phase = check.progress?.phase ?? 'starting';
   return (
-    <div className="raft-progress">
+    <Row gap={12} lineGap={4} wrap className="raft-progress">
       <span>{phase === 'testing' ? tests.testing(done, planned) : tests[phase]}</span>
       <progress
         aria-label={tests.progress}
         {...(phase === 'testing' ? { value: done, max: planned } : {})}
       />
-      <button type="button" className="button" onClick={onCancel}>
-        {cancel}
-      </button>
-    </div>
+      <Button onClick={onCancel}>{cancel}</Button>
+    </Row>
   );
 }
 
@@ -84,9 +85,7 @@ function Outcome({
         <h3>{tests.loadErrors[kind]}</h3>
         <pre>{translate(detail)}</pre>
         {line !== undefined && (
-          <button type="button" className="button" onClick={() => actions.onGoToLine(line)}>
-            {tests.goToLine(line)}
-          </button>
+          <Button onClick={() => actions.onGoToLine(line)}>{tests.goToLine(line)}</Button>
         )}
       </div>
     );
@@ -106,16 +105,15 @@ function Outcome({
     <div className="raft-verdict raft-passed">
       <h3>{next === undefined ? tests.allPassed : tests.stepPassed(step)}</h3>
       {next !== undefined && current < next && (
-        <button
-          type="button"
-          className="button button-strong"
+        <Button
+          variant="primary"
           onClick={() => {
             session.selectStep(next);
             actions.onShow({ type: 'brief' });
           }}
         >
           {tests.nextStep(next, steps.names[next])}
-        </button>
+        </Button>
       )}
     </div>
   );
@@ -130,7 +128,7 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
   const code = useStore(session.work.store, session.codeOf);
   const passed = passedTests(check);
   return (
-    <section className="card raft-tests" aria-label={tests.title}>
+    <Card as="section" className="raft-tests" aria-label={tests.title}>
       <header className="card-header">
         <h2>{tests.title}</h2>
         <p className="quiet" role="status">
@@ -157,6 +155,6 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
           </ul>
         )}
       </div>
-    </section>
+    </Card>
   );
 }

@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { createStore, useStore } from 'zustand';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { MarkedText } from '#web/features/build-raft/steps/MarkedText.tsx';
 import { HINT_CODE } from '#web/features/build-raft/steps/step-resources.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -27,13 +28,9 @@ export function Hints({ step }: { readonly step: Step }): JSX.Element {
           </li>
         ))}
       </ol>
-      <button
-        type="button"
-        className="button"
-        onClick={() => shownHints.setState({ [step]: hasMore ? shown + 1 : 0 })}
-      >
+      <Button onClick={() => shownHints.setState({ [step]: hasMore ? shown + 1 : 0 })}>
         {hasMore ? messages.showHint(shown + 1, hints.length) : messages.hideHints}
-      </button>
+      </Button>
     </section>
   );
 }

@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 
@@ -21,8 +22,8 @@ export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Elemen
         return (
           <li key={i} data-ruled-out={isTrue === false && !isChosen}>
             {/* A button with the `disabled` attribute would lose the focus. */}
-            <button
-              type="button"
+            <Button
+              variant="plain"
               data-state={state}
               aria-pressed={isChosen}
               aria-disabled={!isAsking}
@@ -42,7 +43,7 @@ export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Elemen
                 {isChosen && <small className="lesson-yours">· {messages.yourAnswer}</small>}
               </span>
               {isAsking && <kbd aria-hidden>{i + 1}</kbd>}
-            </button>
+            </Button>
           </li>
         );
       })}

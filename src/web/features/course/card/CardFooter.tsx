@@ -3,6 +3,7 @@
 import { useEffect, useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { DOUBLE_PRESS_MILLIS } from '#web/shared/commands/double-press.ts';
 import {
   useActions,
@@ -57,9 +58,9 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
   const label = hasChoices ? messages.moreChoices(below.choices) : plain;
   const isStrong = hasChoices || !forward.isSkip;
   return (
-    <button
-      type="button"
-      className={isStrong ? 'button button-strong lesson-next' : 'button lesson-next'}
+    <Button
+      variant={isStrong ? 'primary' : 'outline'}
+      className="lesson-next"
       data-move={move}
       aria-disabled={isBlocked}
       data-busy={isBusy || undefined}
@@ -71,7 +72,7 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
     >
       {isOpening ? opening : label}
       {hasMore && <span aria-hidden>↓</span>}
-    </button>
+    </Button>
   );
 }
 
@@ -82,20 +83,12 @@ export function CardFooter({ lesson, below }: Props): JSX.Element {
   const isRetry = useMedia(NARROW) && phase === 'mistake';
   return (
     <footer>
-      <button
-        type="button"
-        className="button"
-        onClick={() => (beat === 0 ? navigate(listRouteOf(name)) : goToStep(beat - 1))}
-      >
+      <Button onClick={() => (beat === 0 ? navigate(listRouteOf(name)) : goToStep(beat - 1))}>
         {messages.back}
-      </button>
-      <button
-        type="button"
-        className={isRetry ? 'button button-strong' : 'button'}
-        onClick={() => goToStep(beat)}
-      >
+      </Button>
+      <Button variant={isRetry ? 'primary' : 'outline'} onClick={() => goToStep(beat)}>
         {isRetry ? messages.tryAgain : messages.replay}
-      </button>
+      </Button>
       <ForwardButton lesson={lesson} below={below} />
     </footer>
   );

@@ -6,6 +6,8 @@
 import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -18,9 +20,7 @@ export function DrillLoss({ lesson }: { readonly lesson: LessonView }): JSX.Elem
   return (
     <div className="lesson-loss" role="alert">
       <p>{messages.lost(names(lost))}</p>
-      <button type="button" className="button" onClick={() => goToStep(beat)}>
-        {messages.tryAgain}
-      </button>
+      <Button onClick={() => goToStep(beat)}>{messages.tryAgain}</Button>
     </div>
   );
 }
@@ -53,12 +53,12 @@ export function DrillSolutions({ ways }: Pick<LessonView, 'ways'>): JSX.Element 
   if (ways === undefined) return undefined;
   const { own, known } = ways;
   return (
-    <div className="lesson-ways">
+    <Stack className="lesson-ways">
       <Solution title={messages.ownWay(own.length)} lines={own} />
       <Solution
         title={messages.knownWay(Math.min(own.length, known.length))}
         lines={own.length < known.length ? own : known}
       />
-    </div>
+    </Stack>
   );
 }

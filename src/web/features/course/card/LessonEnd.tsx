@@ -1,5 +1,7 @@
 import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
+import { Button, buttonClass } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
@@ -23,14 +25,12 @@ export function LessonEnd({ name }: { readonly name: string }): JSX.Element {
           </OpenLessonLink>
         </p>
       )}
-      <div className="lesson-buttons">
-        <PageLink className="button" to={list}>
+      <Row gap={6} wrap className="lesson-buttons">
+        <PageLink className={buttonClass()} to={list}>
           {list.page === 'course' ? messages.allLessons : messages.allExamples}
         </PageLink>
-        <button type="button" className="button" onClick={continueInPlayground}>
-          {messages.continueInPlayground}
-        </button>
-      </div>
+        <Button onClick={continueInPlayground}>{messages.continueInPlayground}</Button>
+      </Row>
     </div>
   );
 }

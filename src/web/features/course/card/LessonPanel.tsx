@@ -3,6 +3,7 @@
 import { lazy, useRef, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
@@ -110,9 +111,10 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
   useStepFocus(lesson, card, body);
   const below = useBelowFold(body);
   return (
-    <section
+    <Card
       ref={card}
-      className="card lesson step-card sheet"
+      as="section"
+      className="lesson step-card sheet"
       aria-label={messages.region}
       data-phase={phase}
       tabIndex={-1}
@@ -131,6 +133,6 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
       <MoreBelow below={below} />
       <PhoneTranscript lesson={lesson} isPinned />
       <CardFooter lesson={lesson} below={below} />
-    </section>
+    </Card>
   );
 }

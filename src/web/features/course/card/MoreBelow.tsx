@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import type { BelowFold } from '#web/features/course/card/use-below-fold.ts';
@@ -13,9 +14,9 @@ export function MoreBelow({ below }: { readonly below: BelowFold }): JSX.Element
   return (
     <div className="lesson-more" data-has-more={hasAnything} aria-hidden>
       {hasAnything && !isNarrow && (
-        <button type="button" tabIndex={-1} onClick={scrollDown}>
+        <Button variant="plain" tabIndex={-1} onClick={scrollDown}>
           {choices > 0 ? messages.moreChoices(choices) : messages.more} ↓
-        </button>
+        </Button>
       )}
     </div>
   );

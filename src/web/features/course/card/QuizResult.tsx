@@ -7,6 +7,7 @@ import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { currentLessonName } from '#protocol/course/outline.ts';
 import type { LessonView, QuizQuestion } from '#protocol/lesson.ts';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useLessonSummaries } from '#web/features/course/use-lesson-summaries.ts';
@@ -26,7 +27,7 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
     { title: messages.known, questions: of(true) },
   ];
   return (
-    <div className="quiz-result">
+    <Stack gap={12} className="quiz-result">
       {answered > 0 && <p className="quiz-score">{messages.score(of(true).length, answered)}</p>}
       {groups
         .filter(({ questions }) => questions.length > 0)
@@ -50,6 +51,6 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
             </ul>
           </section>
         ))}
-    </div>
+    </Stack>
   );
 }

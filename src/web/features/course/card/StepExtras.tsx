@@ -4,6 +4,7 @@ import { useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { useActions, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Prose } from '#web/features/course/card/Prose.tsx';
@@ -23,13 +24,9 @@ export function Snippet({
     <figure className="lesson-snippet">
       <figcaption>
         <span>{title && <Sentence text={title} />}</span>
-        <button
-          type="button"
-          className="link-button"
-          onClick={() => void copy(text).then(setIsCopied)}
-        >
+        <Button variant="link" onClick={() => void copy(text).then(setIsCopied)}>
           <CopyIcon done={isCopied} /> {isCopied ? messages.copied : messages.copy}
-        </button>
+        </Button>
       </figcaption>
       <pre>{text}</pre>
     </figure>

@@ -6,6 +6,7 @@ import type { LessonView } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { DEFAULT_LOCALE } from '#i18n/registry/language.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import {
   useActions,
   useAppState,
@@ -100,9 +101,9 @@ function Explanation({ lesson }: Props): JSX.Element {
       {(moment !== undefined || source !== undefined) && (
         <p className="lesson-source">
           {moment !== undefined && (
-            <button type="button" className="link-button" onClick={() => seek(moment)}>
+            <Button variant="link" onClick={() => seek(moment)}>
               {messages.moment(formatTime(moment))}
-            </button>
+            </Button>
           )}
           {source !== undefined && (
             <span>
@@ -111,11 +112,7 @@ function Explanation({ lesson }: Props): JSX.Element {
           )}
         </p>
       )}
-      {draw !== undefined && (
-        <button type="button" className="button" onClick={() => drawText(draw)}>
-          {possible}
-        </button>
-      )}
+      {draw !== undefined && <Button onClick={() => drawText(draw)}>{possible}</Button>}
       {decided !== undefined && <LessonDecisionPoint about={decided} />}
     </>
   );

@@ -3,6 +3,8 @@
 import { useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { distinctCommands } from '#web/features/course/action-command.ts';
@@ -25,8 +27,8 @@ export function TaskActions({ lesson }: Props): JSX.Element | undefined {
         const isAvailable = lesson.phase === 'doing' && !isUsed;
         return (
           <li key={i}>
-            <button
-              type="button"
+            <Button
+              variant="plain"
               data-state={verdict && String(verdict === 'right')}
               aria-disabled={!isAvailable}
               onClick={() => isAvailable && attemptTask(lines)}
@@ -52,7 +54,7 @@ export function TaskActions({ lesson }: Props): JSX.Element | undefined {
                 <small className="lesson-turns">{messages.turns(turns)}</small>
               )}
               {isAvailable && <kbd aria-hidden>{i + 1}</kbd>}
-            </button>
+            </Button>
           </li>
         );
       })}
@@ -73,13 +75,9 @@ export function TaskFeedback({ lesson }: Props): JSX.Element | undefined {
         ) : (
           <Prose text={text} />
         )}
-        <button
-          type="button"
-          className="button button-strong"
-          onClick={() => goToStep(lesson.beat)}
-        >
+        <Button variant="primary" onClick={() => goToStep(lesson.beat)}>
           {messages.tryAgain}
-        </button>
+        </Button>
       </div>
     );
   }
@@ -98,7 +96,11 @@ function CommandField({ isReady }: { readonly isReady: boolean }): JSX.Element {
   const [line, setLine] = useState('');
   const canRun = isReady && line.trim() !== '';
   return (
-    <form
+    <Row
+      as="form"
+      gap={6}
+      align="stretch"
+      wrap
       className="lesson-typed"
       onSubmit={(event) => {
         event.preventDefault();
@@ -121,10 +123,10 @@ function CommandField({ isReady }: { readonly isReady: boolean }): JSX.Element {
         autoCorrect="off"
         onChange={({ target }) => setLine(target.value)}
       />
-      <button type="submit" className="button" aria-disabled={!canRun}>
+      <Button type="submit" aria-disabled={!canRun}>
         {messages.run}
-      </button>
-    </form>
+      </Button>
+    </Row>
   );
 }
 
@@ -140,36 +142,21 @@ export function TaskHelp({ lesson }: Props): JSX.Element | undefined {
   if (phase === 'standing' || phase === 'mistake') return undefined;
   return (
     <div className="lesson-help">
-      <div className="lesson-buttons">
+      <Row gap={6} wrap className="lesson-buttons">
         {hint !== undefined && (
-          <button
-            type="button"
-            className="button"
-            aria-expanded={hasHint}
-            onClick={() => setHasHint(!hasHint)}
-          >
+          <Button aria-expanded={hasHint} onClick={() => setHasHint(!hasHint)}>
             {messages.hint}
-          </button>
+          </Button>
         )}
-        <button
-          type="button"
-          className="button"
-          aria-disabled={!isReady}
-          onClick={() => isReady && showWay()}
-        >
+        <Button aria-disabled={!isReady} onClick={() => isReady && showWay()}>
           {messages.showSolution}
-        </button>
+        </Button>
         {guided !== undefined && !isTaken && (
-          <button
-            type="button"
-            className="button"
-            aria-expanded={hasField}
-            onClick={() => setHasField(!hasField)}
-          >
+          <Button aria-expanded={hasField} onClick={() => setHasField(!hasField)}>
             {messages.typeCommand}
-          </button>
+          </Button>
         )}
-      </div>
+      </Row>
       <div className="lesson-revealed" aria-live="polite">
         {hasHint && hint !== undefined && <Prose text={hint} />}
       </div>

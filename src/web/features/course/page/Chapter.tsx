@@ -3,6 +3,7 @@
 import { useId, type JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
 import type { CourseLesson, LessonGroup } from '#protocol/course/catalog.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { savedStepOf } from '#web/features/course/page/next-lesson.ts';
@@ -68,8 +69,9 @@ export function Chapter({ chapter, path, next }: ChapterProps): JSX.Element {
   const onPath = lessons.filter((name) => path.includes(name));
   const isSingle = lessons.length === 1;
   return (
-    <section
-      className="card course-chapter"
+    <Card
+      as="section"
+      className="course-chapter"
       aria-labelledby={heading}
       data-single={isSingle}
       data-on-path={onPath.length > 0}
@@ -105,6 +107,6 @@ export function Chapter({ chapter, path, next }: ChapterProps): JSX.Element {
           />
         ))}
       </ol>
-    </section>
+    </Card>
   );
 }

@@ -3,6 +3,8 @@
 import { useState, type JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
+import { Button, buttonClass } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Chapter } from '#web/features/course/page/Chapter.tsx';
 import { CHAPTERS, lessonsNamed, pathOf } from '#web/shared/course/course-catalog.ts';
@@ -18,13 +20,21 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 function MoreLinks(): JSX.Element {
   const messages = useMessages(englishCourse);
   return (
-    <nav className="course-links" aria-label={messages.more}>
+    <Row
+      as="nav"
+      gap={24}
+      lineGap={0}
+      align="stretch"
+      wrap
+      className="course-links"
+      aria-label={messages.more}
+    >
       <OpenLessonLink name="be-a-member">{messages.practice}</OpenLessonLink>
       <OpenLessonLink name="final-quiz">{messages.finalQuiz}</OpenLessonLink>
       <PageLink to={{ page: 'build-raft' }}>{messages.buildRaft}</PageLink>
       <PageLink to={{ page: 'course', path: 'glossary' }}>{messages.glossary.title}</PageLink>
       <PageLink to={{ page: 'course', path: 'teachers' }}>{messages.teachers.title}</PageLink>
-    </nav>
+    </Row>
   );
 }
 
@@ -45,7 +55,7 @@ export function CourseOverview(): JSX.Element {
           <OpenLessonLink
             name={next.lesson.name}
             beat={savedStepOf(next.lesson, progress)}
-            className="button button-strong course-next"
+            className={`${buttonClass('primary')} course-next`}
           >
             {messages[next.action](localize(next.lesson.title)[1])} <span aria-hidden>→</span>
           </OpenLessonLink>
@@ -59,13 +69,9 @@ export function CourseOverview(): JSX.Element {
         ))}
       </div>
       {lessons.length < COURSE_LESSONS.length && (
-        <button
-          type="button"
-          className="button course-show-all"
-          onClick={() => setShowsAll(!showsAll)}
-        >
+        <Button className="course-show-all" onClick={() => setShowsAll(!showsAll)}>
           {showsAll ? messages.showPath : messages.showAll(COURSE_LESSONS.length)}
-        </button>
+        </Button>
       )}
       <MoreLinks />
       <ProgressFile />

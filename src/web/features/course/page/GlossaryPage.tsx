@@ -2,6 +2,7 @@
 
 import { useState, type JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
+import { Row } from '#web/shared/components/Flex.tsx';
 import type { TaughtTerm } from '#web/features/course/glossary/course-terms.ts';
 import { useCourseTerms } from '#web/features/course/glossary/use-course-terms.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
@@ -41,7 +42,7 @@ export function GlossaryPage(): JSX.Element {
   return (
     <>
       <PageHeading title={messages.title} summary={messages.about} />
-      <div className="course-search">
+      <Row gap={12} className="course-search">
         <input
           type="search"
           aria-label={messages.search}
@@ -50,7 +51,7 @@ export function GlossaryPage(): JSX.Element {
           onChange={(event) => setQuery(event.target.value)}
         />
         <small role="status">{messages.count(terms.length)}</small>
-      </div>
+      </Row>
       <dl className="course-terms">
         {terms.map((term) => (
           <Definition key={term.id} term={term} />

@@ -1,5 +1,6 @@
 import { useId, type JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { minutesOf, PATHS } from '#web/shared/course/course-catalog.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -13,7 +14,7 @@ export function PathPicker(): JSX.Element {
   return (
     <div className="course-paths" role="radiogroup" aria-label={messages.paths}>
       {PATHS.map(({ id, title, summary, lessons }) => (
-        <label key={id} className="card course-path">
+        <Card key={id} as="label" className="course-path">
           <input
             type="radio"
             name={group}
@@ -29,7 +30,7 @@ export function PathPicker(): JSX.Element {
           <span className="course-path-summary">
             <Sentence text={summary} />
           </span>
-        </label>
+        </Card>
       ))}
     </div>
   );

@@ -1,5 +1,7 @@
 import { useRef, type JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
@@ -11,19 +13,13 @@ export function ProgressFile(): JSX.Element {
   const progress = useAppState((state) => state.course);
   const input = useRef<HTMLInputElement>(null);
   return (
-    <div className="course-progress">
-      <button
-        type="button"
-        className="button"
-        onClick={() => saveFile('course.json', progressToFile(progress), 'application/json')}
-      >
+    <Row wrap className="course-progress">
+      <Button onClick={() => saveFile('course.json', progressToFile(progress), 'application/json')}>
         {messages.saveProgress}
-      </button>
-      <button type="button" className="button" onClick={() => input.current?.click()}>
-        {messages.loadProgress}
-      </button>
+      </Button>
+      <Button onClick={() => input.current?.click()}>{messages.loadProgress}</Button>
       <FileInput input={input} label={messages.loadProgress} />
       <p>{messages.progress}</p>
-    </div>
+    </Row>
   );
 }

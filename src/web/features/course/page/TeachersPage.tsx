@@ -3,6 +3,9 @@
 import type { JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
 import type { LessonGroup } from '#protocol/course/catalog.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { CHAPTERS, PATHS } from '#web/shared/course/course-catalog.ts';
 import { ProgressFile } from '#web/features/course/page/ProgressFile.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
@@ -18,13 +21,13 @@ interface PlanButtonsProps {
 function PlanButtons({ label, groups }: PlanButtonsProps): JSX.Element {
   const { showSheets } = useActions();
   return (
-    <div className="course-plans" role="group" aria-label={label}>
+    <Row align="stretch" wrap className="course-plans" role="group" aria-label={label}>
       {groups.map(({ title, lessons }, at) => (
-        <button key={at} type="button" className="button" onClick={() => showSheets(lessons)}>
+        <Button key={at} onClick={() => showSheets(lessons)}>
           <Sentence text={title} />
-        </button>
+        </Button>
       ))}
-    </div>
+    </Row>
   );
 }
 
@@ -34,27 +37,27 @@ export function TeachersPage(): JSX.Element {
     <>
       <PageHeading title={title} summary={about} />
       <div className="course-teachers">
-        <section className="card">
+        <Card as="section" padding="normal">
           <h2>{present.title}</h2>
           <p>{present.about}</p>
           <PageLink to={{ page: 'docs', path: 'guide/teach-a-class' }}>{present.guide}</PageLink>
-        </section>
-        <section className="card">
+        </Card>
+        <Card as="section" padding="normal">
           <h2>{plans.title}</h2>
           <p>{plans.about}</p>
           <PlanButtons label={plans.ofPath} groups={PATHS} />
           <PlanButtons label={plans.ofChapter} groups={CHAPTERS} />
-        </section>
-        <section className="card">
+        </Card>
+        <Card as="section" padding="normal">
           <h2>{write.title}</h2>
           <p>{write.about}</p>
           <PageLink to={{ page: 'docs', path: 'guide/write-a-lesson' }}>{write.guide}</PageLink>
-        </section>
-        <section className="card">
+        </Card>
+        <Card as="section" padding="normal">
           <h2>{progress.title}</h2>
           <p>{progress.about}</p>
           <ProgressFile />
-        </section>
+        </Card>
       </div>
     </>
   );

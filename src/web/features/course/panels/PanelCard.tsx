@@ -1,5 +1,6 @@
 import type { JSX, ReactNode } from 'react';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import '#web/features/course/panels/panels.css';
 
@@ -14,8 +15,9 @@ interface PanelCardProps {
 /** The frame and heading that all panels share. */
 export function PanelCard({ guided, title, note, children }: PanelCardProps): JSX.Element {
   return (
-    <section
-      className="card picture-panel"
+    <Card
+      as="section"
+      className="picture-panel"
       data-panel={guided.picture.panel}
       aria-label={title}
       {...highlightProps(guided.highlights, ({ kind }) => kind === 'panel')}
@@ -25,6 +27,6 @@ export function PanelCard({ guided, title, note, children }: PanelCardProps): JS
         <p>{note}</p>
       </header>
       {children}
-    </section>
+    </Card>
   );
 }

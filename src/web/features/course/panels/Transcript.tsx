@@ -2,6 +2,8 @@
 
 import { useLayoutEffect, useRef, useState, type JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import {
   shownClientName,
   type GuidedView,
@@ -110,20 +112,20 @@ export function Transcript({ guided }: { readonly guided: GuidedView }): JSX.Ele
   const isPointedAt = guided.highlights.some(({ kind }) => kind === 'output');
   if (shown.length === 0 && !isExpected && !isPointedAt) return undefined;
   return (
-    <section
-      className="card transcript"
+    <Card
+      as="section"
+      className="transcript"
       {...highlightProps(guided.highlights, ({ kind }) => kind === 'output')}
     >
       <div ref={scroller} role="region" aria-label={messages.title} tabIndex={0}>
         {earlier > 0 && (
-          <button
-            type="button"
-            className="link-button"
+          <Button
+            variant="link"
             aria-expanded={isExpanded}
             onClick={() => setExpandedStep(isExpanded ? undefined : step)}
           >
             {isExpanded ? messages.hideEarlier : messages.showEarlier(earlier)}
-          </button>
+          </Button>
         )}
         <ol>
           {shown.map((entry) => (
@@ -135,6 +137,6 @@ export function Transcript({ guided }: { readonly guided: GuidedView }): JSX.Ele
           ))}
         </ol>
       </div>
-    </section>
+    </Card>
   );
 }

@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
@@ -31,10 +32,10 @@ export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Eleme
   return (
     <section className="lesson-picture" aria-label={words.picture.title}>
       {hasCluster && !(isNarrow && isTakeover) ? (
-        <div className="card picture-cluster">
+        <Card className="picture-cluster">
           {caption}
           <ClusterPicture lesson={lesson} guided={guided} />
-        </div>
+        </Card>
       ) : (
         caption
       )}

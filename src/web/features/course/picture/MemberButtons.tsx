@@ -3,6 +3,7 @@
 import { useRef, useState, type JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { TaskActionView } from '#protocol/lesson-picture.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { discBox } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
@@ -48,10 +49,10 @@ function ActionButton({ shape, layout, actions }: ActionButtonProps): JSX.Elemen
   };
   return (
     <>
-      <button
+      <Button
         ref={button}
-        type="button"
-        className="picture-button button-menu"
+        variant="plain"
+        className="picture-button"
         style={styleOf(shape)}
         aria-label={label}
         aria-haspopup="menu"
@@ -62,18 +63,17 @@ function ActionButton({ shape, layout, actions }: ActionButtonProps): JSX.Elemen
         <div ref={menu} className="context-menu picture-menu" style={position}>
           <MenuList label={label} menu={menu} onClose={close}>
             {actions.map(({ label: text, lines }) => (
-              <button
+              <Button
                 key={lines.join('\n')}
-                type="button"
                 role="menuitem"
-                className="menu-entry"
+                variant="menuItem"
                 onClick={() => {
                   close(true);
                   attemptTask(lines);
                 }}
               >
                 <Sentence text={text} />
-              </button>
+              </Button>
             ))}
           </MenuList>
         </div>
@@ -118,9 +118,9 @@ export function MemberButtons({
       return <Verdict key={name} shape={shape} lesson={lesson} />;
     if (lesson.click === 'member')
       return (
-        <button
+        <Button
           key={name}
-          type="button"
+          variant="plain"
           className="picture-button picture-choice"
           style={styleOf(shape)}
           aria-label={describeMember(shape.text)}

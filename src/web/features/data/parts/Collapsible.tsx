@@ -1,6 +1,8 @@
 /** A collapsible section, typically open when there is nothing else to show. */
 
 import { useState, type JSX, type ReactNode } from 'react';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 
 interface CollapsibleProps {
   readonly title: string;
@@ -20,9 +22,9 @@ export function Collapsible({
   const [chosen, setChosen] = useState<boolean>();
   const isOpen = chosen ?? open;
   return (
-    <section className="fold">
-      <button
-        type="button"
+    <Stack as="section" gap={6}>
+      <Button
+        variant="plain"
         className="fold-head"
         aria-expanded={isOpen}
         onClick={() => {
@@ -30,8 +32,8 @@ export function Collapsible({
         }}
       >
         <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> {title}
-      </button>
+      </Button>
       {kept ? <div hidden={!isOpen}>{children}</div> : isOpen && children}
-    </section>
+    </Stack>
   );
 }

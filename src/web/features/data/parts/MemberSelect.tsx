@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
+import { Select } from '#web/shared/components/Select.tsx';
 import { useDataMember } from '#web/features/data/parts/use-data.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -14,23 +15,14 @@ export function MemberSelect(): JSX.Element {
   return (
     <label className="field" title={messages.askExplained}>
       <span>{messages.ask}</span>
-      <select
+      <Select
         value={chosen?.name ?? ''}
-        onChange={(event) => {
-          askMember(event.target.value);
-        }}
-      >
-        {members.map((member) => (
-          <option key={member.name} value={member.name}>
-            {member.name} ·{' '}
-            {member.life === 'up'
-              ? member.learner
-                ? messages.members.learner
-                : roles[member.role]
-              : lives[member.life]}
-          </option>
-        ))}
-      </select>
+        options={members.map(({ name, life, learner, role }) => {
+          const status = learner ? messages.members.learner : roles[role];
+          return [name, `${name} · ${life === 'up' ? status : lives[life]}`];
+        })}
+        onChange={askMember}
+      />
     </label>
   );
 }

@@ -2,6 +2,7 @@
 
 import { useState, type JSX, type ReactNode } from 'react';
 import { englishData } from '#i18n/en/data.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export interface Cursors<T> {
@@ -45,16 +46,14 @@ export function Pager<T>({
   if (trail.length === 0 && next === undefined) return null;
   const button = (text: string, to: readonly T[] | undefined): JSX.Element => (
     // Not `disabled`, which would drop the keyboard focus while a page loads.
-    <button
-      type="button"
-      className="button"
+    <Button
       aria-disabled={to === undefined}
       onClick={() => {
         if (to !== undefined) setTrail(to);
       }}
     >
       {text}
-    </button>
+    </Button>
   );
   return (
     <div className="pager" role="group" aria-label={pages.label}>

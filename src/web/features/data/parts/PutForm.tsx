@@ -8,6 +8,7 @@ import { englishData } from '#i18n/en/data.ts';
 import { putLine } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,
@@ -102,9 +103,9 @@ export function PutForm({
             small
           />
         )}
-        <button type="submit" className="button button-strong">
+        <Button type="submit" variant="primary">
           {messages.keys.put}
-        </button>
+        </Button>
       </div>
       <code className="line-preview">
         <CommandLine line={line} />

@@ -2,6 +2,8 @@
 
 import type { JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import type { RunState } from '#web/store/data-state.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -25,7 +27,7 @@ export function RunLine({
   const text = quiet && state === 'ok' ? '' : outputText(run.output).slice(0, SHOWN_MAX);
   return (
     <section className={`run run-${state}`} aria-label={messages.lastLine}>
-      <div className="run-line">
+      <Row lineGap={4} wrap className="run-line">
         <code>
           <CommandLine line={run.line} />
         </code>
@@ -33,17 +35,16 @@ export function RunLine({
           {state === 'failed' ? messages.run.failed(code) : messages.run[state]}
         </span>
         {busy && (
-          <button
-            type="button"
-            className="link-button"
+          <Button
+            variant="link"
             onClick={() => {
               stopRun(run.id);
             }}
           >
             {messages.stop}
-          </button>
+          </Button>
         )}
-      </div>
+      </Row>
       {text !== '' && <pre>{text}</pre>}
     </section>
   );

@@ -4,6 +4,8 @@ import { useMemo, useState, type JSX } from 'react';
 import { equalBytes, toHex } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { shellWord, showBytes } from '#protocol/data/byte-text.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { lastShownRun } from '#web/store/data-state.ts';
 import type { KeyRange, StoredKey } from '#protocol/data/data.ts';
 import { includesBytes, isOpenEnd } from '#protocol/data/key-range.ts';
@@ -81,26 +83,16 @@ function LayoutSwitch({
 }): JSX.Element {
   const messages = useMessages(englishData);
   return (
-    <div
-      className="segment"
-      role="group"
+    <Segmented
       aria-label={messages.keys.names}
       title={messages.keys.treeExplained}
-    >
-      {[true, false].map((tree) => (
-        <button
-          key={String(tree)}
-          type="button"
-          className="button"
-          aria-pressed={isTree === tree}
-          onClick={() => {
-            onChange(tree);
-          }}
-        >
-          {tree ? messages.keys.tree : messages.keys.list}
-        </button>
-      ))}
-    </div>
+      value={isTree}
+      options={[
+        [true, messages.keys.tree],
+        [false, messages.keys.list],
+      ]}
+      onChange={onChange}
+    />
   );
 }
 
@@ -200,14 +192,9 @@ export function KeysView(): JSX.Element {
               </span>
             )}
           </p>
-          <button
-            type="button"
-            className="button"
-            disabled={quorumRun?.output.busy === true}
-            onClick={askQuorum}
-          >
+          <Button disabled={quorumRun?.output.busy === true} onClick={askQuorum}>
             {messages.keys.readAgain}
-          </button>
+          </Button>
         </div>
       )}
       {(!internals || isPartial || typedPrefix !== '') && (
@@ -219,16 +206,14 @@ export function KeysView(): JSX.Element {
         <TextField label={messages.keys.search} value={typedSearch} onChange={setSearch} />
         <LayoutSwitch isTree={isTree} onChange={setTree} />
         {writes && (
-          <button
-            type="button"
-            className="button"
+          <Button
             aria-expanded={isNew}
             onClick={() => {
               setNew(!isNew);
             }}
           >
             {messages.keys.newKey}
-          </button>
+          </Button>
         )}
       </div>
       {isNew && (
@@ -274,15 +259,15 @@ export function KeysView(): JSX.Element {
         )
       )}
       {writes && isStoreEmpty && !isNew && !isQuorum && (
-        <button
-          type="button"
-          className="button button-strong data-start"
+        <Button
+          variant="primary"
+          className="data-start"
           onClick={() => {
             setNew(true);
           }}
         >
           {messages.keys.newKey}
-        </button>
+        </Button>
       )}
       {chosen !== undefined && (
         <KeyDetail

@@ -7,6 +7,8 @@ import { useState, type JSX, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import type { LeaseRow } from '#protocol/data/data.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
@@ -66,9 +68,7 @@ function Lease({
     line: string,
     what: (line: string) => unknown = run,
   ): JSX.Element => (
-    <button
-      type="button"
-      className="button"
+    <Button
       aria-label={messages.leases.label(text, lease.id)}
       title={line}
       onClick={() => {
@@ -76,18 +76,18 @@ function Lease({
       }}
     >
       {text}
-    </button>
+    </Button>
   );
   return (
     <li className="lease">
-      <div className="watcher-head">
+      <Row lineGap={4} wrap className="watcher-head">
         <strong className="mono">{lease.id}</strong>
         <span className="quiet">
           {lease.keyCount === undefined
             ? messages.leases.keysUnknown
             : messages.leases.keys(lease.keyCount)}
         </span>
-      </div>
+      </Row>
       {lease.expiresAt === undefined ? (
         <p className="quiet">{messages.leases.granted(lease.ttl)}</p>
       ) : (
@@ -100,21 +100,19 @@ function Lease({
         <p className="quiet">{messages.leases.someKeys(lease.keys.length)}</p>
       )}
       {writes && (
-        <div className="choice">
+        <Row gap={6} wrap className="choice">
           {button(messages.leases.once, etcdctl('lease', 'keep-alive', '--once', lease.id))}
           {shell &&
             button(messages.leases.alive, etcdctl('lease', 'keep-alive', lease.id), openInTerminal)}
           {button(messages.leases.ask, etcdctl('lease', 'timetolive', lease.id, '--keys'))}
           {button(messages.leases.revoke, etcdctl('lease', 'revoke', lease.id))}
-          <button
-            type="button"
-            className="button"
+          <Button
             aria-label={messages.leases.label(messages.leases.putKey, lease.id)}
             onClick={onPut}
           >
             {messages.leases.putKey}
-          </button>
-        </div>
+          </Button>
+        </Row>
       )}
     </li>
   );
@@ -166,19 +164,18 @@ export function LeasesView(): JSX.Element {
       {answer?.isCached === true && (
         <p className="quiet">
           {messages.leases.cached}{' '}
-          <button
-            type="button"
-            className="link-button"
+          <Button
+            variant="link"
             onClick={() => {
               setAsked(Date.now());
             }}
           >
             {messages.keys.readAgain}
-          </button>
+          </Button>
         </p>
       )}
       <Pager cursors={cursors} next={answer?.next} />
-      <ul className="watchers" aria-label={messages.views.leases}>
+      <Stack as="ul" aria-label={messages.views.leases}>
         {answer?.leases.map((lease) => (
           <Lease
             key={lease.id}
@@ -188,7 +185,7 @@ export function LeasesView(): JSX.Element {
             }}
           />
         ))}
-      </ul>
+      </Stack>
       {putting !== undefined && (
         <PutForm
           key={putting}
@@ -211,9 +208,9 @@ export function LeasesView(): JSX.Element {
                 required
                 small
               />
-              <button type="submit" className="button button-strong">
+              <Button type="submit" variant="primary">
                 {messages.leases.grant}
-              </button>
+              </Button>
             </div>
             <code className="line-preview">
               <CommandLine line={line} />

@@ -2,6 +2,8 @@
 
 import type { JSX, SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { LoadCharts, LoadTotals } from '#web/features/data/LoadFigures.tsx';
 import {
@@ -30,20 +32,18 @@ export function LoadView(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.load.explained}</p>
-      <div className="choice">
-        <button type="submit" form="load-form" className="button button-strong">
+      <Row gap={6} wrap className="choice">
+        <Button type="submit" form="load-form" variant="primary">
           {traffic?.state === 'running' ? messages.load.restart : messages.load.start}
-        </button>
-        <button
-          type="button"
-          className="button"
+        </Button>
+        <Button
           disabled={traffic?.state !== 'running'}
           onClick={() => {
             run('play traffic stop');
           }}
         >
           {messages.load.stop}
-        </button>
+        </Button>
         <span role="status" className="quiet">
           {traffic?.state === 'running'
             ? messages.load.running
@@ -51,7 +51,7 @@ export function LoadView(): JSX.Element {
               ? messages.load.stopped
               : ''}
         </span>
-      </div>
+      </Row>
       {last !== undefined && last.output.code !== 0 && <RunLine run={last} />}
       {traffic === undefined || traffic.state === 'none' ? (
         <p className="empty">{messages.load.none}</p>

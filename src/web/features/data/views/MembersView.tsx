@@ -6,6 +6,8 @@
 import { useState, type JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import type { ClusterQueryResult, ClusterRow } from '#protocol/data/data.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { AddMember } from '#web/features/data/AddMember.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
@@ -85,10 +87,10 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
   const isDead = internals && row.isMember && status === undefined && row.name !== '';
   return (
     <li className="member-row" aria-label={name}>
-      <div className="watcher-head">
+      <Row lineGap={4} wrap className="watcher-head">
         <strong>{name}</strong>
         <Badge row={row} leader={cluster.leader} />
-      </div>
+      </Row>
       {status !== undefined && (
         <p className="quiet mono member-figures">
           {messages.members.term} {status.term} · {messages.members.index} {status.lastIndex} ·{' '}
@@ -101,25 +103,21 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
         {row.clientUrls.length > 0 && ` · ${row.clientUrls.join(',')}`}
       </p>
       {writes && row.isMember && (
-        <div className="choice">
+        <Row gap={6} wrap className="choice">
           {!row.isLearner &&
             name !== cluster.leader &&
             status !== undefined &&
             leaderUrl !== undefined && (
-              <button
-                type="button"
-                className="button"
+              <Button
                 aria-label={messages.members.leadLabel(name)}
                 onClick={() => {
                   run(etcdctlLine(leaderUrl, ['move-leader', row.id]));
                 }}
               >
                 {messages.members.lead}
-              </button>
+              </Button>
             )}
-          <button
-            type="button"
-            className="button"
+          <Button
             aria-label={
               isDead ? messages.members.replaceLabel(name) : messages.members.removeLabel(name)
             }
@@ -129,8 +127,8 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
             }}
           >
             {isDead ? messages.members.replace : messages.members.remove}
-          </button>
-        </div>
+          </Button>
+        </Row>
       )}
       {sure && (
         <div className="data-note">
@@ -138,16 +136,15 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
             {isDead && `${messages.members.replaceExplained} `}
             {messages.members.removeSure(name)} {messages.members.removeExplained(quorumWithout)}
           </p>
-          <button
-            type="button"
-            className="button button-danger"
+          <Button
+            variant="danger"
             onClick={() => {
               setSure(false);
               run(etcdctl('member', 'remove', row.id));
             }}
           >
             {messages.members.removeLabel(name)}
-          </button>
+          </Button>
         </div>
       )}
     </li>
@@ -176,15 +173,14 @@ export function AddMemberWizard({
       <div className="wizard">
         <p className="quiet">{messages.members.startExplained}</p>
         {faults && (
-          <button
-            type="button"
-            className="button button-strong"
+          <Button
+            variant="primary"
             onClick={() => {
               run(`play start ${name}`);
             }}
           >
             {messages.members.start(name)}
-          </button>
+          </Button>
         )}
       </div>
     );
@@ -208,15 +204,14 @@ export function AddMemberWizard({
           </>
         )}
         <p className="quiet">{messages.members.promoteExplained}</p>
-        <button
-          type="button"
-          className="button button-strong"
+        <Button
+          variant="primary"
           onClick={() => {
             run(etcdctl('member', 'promote', learner.id));
           }}
         >
           {messages.members.promote(nameOf(learner))}
-        </button>
+        </Button>
       </div>
     );
   }
@@ -224,27 +219,24 @@ export function AddMemberWizard({
   return (
     <div className="wizard">
       <p className="quiet">{messages.members.addExplained}</p>
-      <button
-        type="button"
-        className="button button-strong"
+      <Button
+        variant="primary"
         onClick={() => {
           add(['--learner']);
         }}
       >
         {messages.members.add(next)}
-      </button>
+      </Button>
       <p className="quiet">
         {messages.members.addVoterExplained(Math.floor((cluster.voters + 1) / 2) + 1)}
       </p>
-      <button
-        type="button"
-        className="button"
+      <Button
         onClick={() => {
           add([]);
         }}
       >
         {messages.members.addVoter(next)}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -277,11 +269,11 @@ export function MembersView(): JSX.Element {
               <AddMemberWizard cluster={cluster} />
             </>
           )}
-          <ul className="watchers" aria-label={messages.views.members}>
+          <Stack as="ul" aria-label={messages.views.members}>
             {cluster.rows.map((row) => (
               <MemberRow key={`${row.name} ${row.id}`} row={row} cluster={cluster} />
             ))}
-          </ul>
+          </Stack>
         </>
       )}
     </div>

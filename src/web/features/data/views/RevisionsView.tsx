@@ -4,6 +4,8 @@ import { useRef, useState, type JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { byteId, showBytes } from '#protocol/data/byte-text.ts';
 import type { StoredChange } from '#protocol/data/data.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { revisionTrack, type RevisionMark } from '#web/features/data/drawing/revision-track.ts';
 import { RevisionTrackDrawing } from '#web/features/data/drawing/RevisionTrackDrawing.tsx';
 import { ValuePreview } from '#web/features/data/KeyList.tsx';
@@ -84,7 +86,7 @@ function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }):
   const messages = useMessages(englishData);
   return (
     <>
-      <ul className="changes">
+      <Stack as="ul" className="changes">
         {changes.slice(0, CHANGES_MAX).map((change, i) => (
           <li key={i}>
             <span className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}>
@@ -94,7 +96,7 @@ function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }):
             <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
           </li>
         ))}
-      </ul>
+      </Stack>
       {changes.length > CHANGES_MAX && (
         <p className="quiet">{messages.revisions.someChanges(CHANGES_MAX)}</p>
       )}
@@ -171,7 +173,7 @@ export function RevisionsView(): JSX.Element {
           />
         </form>
       </div>
-      <div className="revision-slider" ref={box}>
+      <Stack gap={4} className="revision-slider" ref={box}>
         <RevisionTrackDrawing track={track} label={messages.revisions.marks} />
         <input
           type="range"
@@ -185,9 +187,7 @@ export function RevisionsView(): JSX.Element {
           }}
         />
         <div className="revision-legend">
-          <button
-            type="button"
-            className="button"
+          <Button
             aria-label={messages.revisions.older}
             disabled={revision <= 1}
             onClick={() => {
@@ -195,11 +195,9 @@ export function RevisionsView(): JSX.Element {
             }}
           >
             ‹
-          </button>
+          </Button>
           <output className="mono revision-now">{messages.revisions.of(revision, newest)}</output>
-          <button
-            type="button"
-            className="button"
+          <Button
             aria-label={messages.revisions.newer}
             disabled={revision >= newest}
             onClick={() => {
@@ -207,24 +205,23 @@ export function RevisionsView(): JSX.Element {
             }}
           >
             ›
-          </button>
-          <button
-            type="button"
-            className="link-button"
+          </Button>
+          <Button
+            variant="link"
             disabled={wanted === undefined}
             onClick={() => {
               setWanted(undefined);
             }}
           >
             {messages.revisions.now}
-          </button>
+          </Button>
           {compact > 1 && (
             <span className="quiet compacted-note">
               {messages.revisions.compactedPart(compact)}
             </span>
           )}
         </div>
-      </div>
+      </Stack>
       {store?.error !== undefined && (
         <div className="data-note" role="alert">
           <p className="data-error">{store.error}</p>
@@ -237,15 +234,13 @@ export function RevisionsView(): JSX.Element {
           {isCostly && (
             <div className="data-note">
               <p>{messages.revisions.costly}</p>
-              <button
-                type="button"
-                className="button"
+              <Button
                 onClick={() => {
                   setRequested(revision);
                 }}
               >
                 {messages.revisions.readChanges}
-              </button>
+              </Button>
             </div>
           )}
           {changed?.error !== undefined && <p className="data-error">{changed.error}</p>}
@@ -289,16 +284,14 @@ export function RevisionsView(): JSX.Element {
           <KeyPager pages={pages} />
           {writes && (
             <div>
-              <button
-                type="button"
-                className="button"
+              <Button
                 disabled={revision <= compact || newest <= 1}
                 onClick={() => {
                   run(etcdctl('compact', String(revision)));
                 }}
               >
                 {messages.revisions.compact}
-              </button>
+              </Button>
             </div>
           )}
         </>

@@ -6,6 +6,8 @@
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import type { ClusterRow } from '#protocol/data/data.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
@@ -50,7 +52,7 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
   const percent = (bytes: number): string => `${Math.min(100, (100 * bytes) / scale)}%`;
   return (
     <li className="member-row" aria-label={row.name}>
-      <div className="watcher-head">
+      <Row lineGap={4} wrap className="watcher-head">
         <strong>{row.name}</strong>
         {row.alarms.map((alarm) => (
           <span key={alarm} className="badge badge-alarm">
@@ -58,18 +60,16 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
           </span>
         ))}
         {writes && (
-          <button
-            type="button"
-            className="button"
+          <Button
             aria-label={messages.storage.defrag(row.name)}
             onClick={() => {
               run(etcdctlLine(url, ['defrag']));
             }}
           >
             {messages.storage.defragShort}
-          </button>
+          </Button>
         )}
-      </div>
+      </Row>
       <div className="db-bar" aria-hidden="true">
         <span className="db-used" style={{ width: percent(status.dbSizeInUse) }} />
         <span
@@ -133,25 +133,23 @@ export function StorageView(): JSX.Element {
               : messages.storage.noSpace}
           </p>
           {writes && (
-            <button
-              type="button"
-              className="button"
+            <Button
               onClick={() => {
                 run(etcdctl('alarm', 'disarm'));
               }}
             >
               {messages.storage.disarm}
-            </button>
+            </Button>
           )}
         </div>
       )}
-      <ul className="watchers" aria-label={messages.views.storage}>
+      <Stack as="ul" aria-label={messages.views.storage}>
         {cluster?.rows
           .filter(({ isMember }) => isMember)
           .map((row) => (
             <Database key={row.id} row={row} />
           ))}
-      </ul>
+      </Stack>
       <p className="quiet legend-line">
         <span className="db-used db-key" aria-hidden="true" /> {messages.storage.inUse}{' '}
         <span className="db-free db-key" aria-hidden="true" /> {messages.storage.free}
@@ -173,9 +171,9 @@ export function StorageView(): JSX.Element {
               checked={physical}
               onChange={setPhysical}
             />
-            <button type="submit" className="button button-strong">
+            <Button type="submit" variant="primary">
               {messages.storage.compact}
-            </button>
+            </Button>
           </div>
           <code className="line-preview">
             <CommandLine line={line} />
@@ -184,15 +182,13 @@ export function StorageView(): JSX.Element {
       )}
       {shell && (
         <div>
-          <button
-            type="button"
-            className="button"
+          <Button
             onClick={() => {
               run(etcdctl('snapshot', 'save', 'snapshot.db'));
             }}
           >
             {messages.storage.snapshot}
-          </button>
+          </Button>
         </div>
       )}
       <RunLine run={last} />

@@ -4,6 +4,8 @@ import type { JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { gatewayLine, needsGateway, parseGatewayTxn } from '#protocol/data/txn-json.ts';
 import { parseTxnResult, txnInput, txnLine, type Txn } from '#protocol/data/txn-text.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { TxnLists } from '#web/features/data/TxnLists.tsx';
@@ -53,24 +55,22 @@ export function TxnView(): JSX.Element {
         <MemberSelect />
         <div className="field">
           <span>{messages.txn.presets}</span>
-          <div className="choice">
+          <Row gap={6} wrap className="choice">
             {(['create', 'cas', 'guard'] as const).map((preset) => (
-              <button
+              <Button
                 key={preset}
-                type="button"
-                className="button"
                 onClick={() => {
                   setTxn(PRESETS[preset]);
                 }}
               >
                 {messages.txn.presetNames[preset]}
-              </button>
+              </Button>
             ))}
-          </div>
+          </Row>
         </div>
       </div>
-      <form
-        className="txn"
+      <Stack
+        as="form"
         aria-label={messages.views.txn}
         onSubmit={(event) => {
           event.preventDefault();
@@ -79,9 +79,9 @@ export function TxnView(): JSX.Element {
       >
         <TxnLists txn={txn} result={result} depth={1} onChange={setTxn} />
         <div className="fields">
-          <button type="submit" className="button button-strong">
+          <Button type="submit" variant="primary">
             {messages.txn.run}
-          </button>
+          </Button>
           <p role="status" className="txn-said">
             {last?.output.busy === true && messages.txn.waiting}
             {result !== undefined &&
@@ -93,7 +93,7 @@ export function TxnView(): JSX.Element {
             )}
           </p>
         </div>
-      </form>
+      </Stack>
       <h3>{throughGateway ? messages.txn.gateway : messages.txn.input}</h3>
       {throughGateway && <p className="quiet">{messages.txn.gatewayExplained}</p>}
       <pre

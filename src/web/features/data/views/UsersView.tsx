@@ -5,6 +5,8 @@ import { englishData } from '#i18n/en/data.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import type { AuthQueryResult, AuthQuery, RoleView } from '#protocol/data/data.ts';
 import { utf8 } from '#base/bytes.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
@@ -53,25 +55,24 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
   };
   return (
     <li className="member-row" aria-label={role.name}>
-      <div className="watcher-head">
+      <Row lineGap={4} wrap className="watcher-head">
         <strong>{role.name}</strong>
         {writes && (
-          <button
-            type="button"
-            className="link-button"
+          <Button
+            variant="link"
             aria-label={messages.users.removeRole(role.name)}
             onClick={() => {
               run('role', 'delete', ...operands(role.name));
             }}
           >
             {messages.keys.remove}
-          </button>
+          </Button>
         )}
-      </div>
+      </Row>
       {role.permissions.length === 0 ? (
         <p className="quiet">{messages.users.mayNothing}</p>
       ) : (
-        <ul className="changes">
+        <Stack as="ul" className="changes">
           {role.permissions.map((permission, i) => (
             <li key={i}>
               {messages.users.may(
@@ -80,7 +81,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
               )}
             </li>
           ))}
-        </ul>
+        </Stack>
       )}
       {writes && (
         <form
@@ -99,9 +100,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
           />
           <TextField label={messages.users.key} value={key} onChange={setKey} required />
           <CheckField label={messages.users.prefix} checked={prefix} onChange={setPrefix} />
-          <button type="submit" className="button">
-            {messages.users.grant}
-          </button>
+          <Button type="submit">{messages.users.grant}</Button>
         </form>
       )}
     </li>
@@ -119,27 +118,29 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
     <>
       <h3>{messages.users.users}</h3>
       {auth.users.length === 0 && <p className="empty">{messages.users.noUsers}</p>}
-      <ul className="watchers" aria-label={messages.users.users}>
+      <Stack as="ul" aria-label={messages.users.users}>
         {auth.users.map((user) => (
           <li key={user.name} className="member-row" aria-label={user.name}>
-            <div className="watcher-head">
+            <Row lineGap={4} wrap className="watcher-head">
               <strong>{user.name}</strong>{' '}
               <span className="quiet">{messages.users.rolesOf(user.roles)}</span>
               {writes && (
-                <button
-                  type="button"
-                  className="link-button"
+                <Button
+                  variant="link"
                   aria-label={messages.users.removeUser(user.name)}
                   onClick={() => {
                     run('user', 'delete', ...operands(user.name));
                   }}
                 >
                   {messages.keys.remove}
-                </button>
+                </Button>
               )}
-            </div>
+            </Row>
             {writes && (
-              <div
+              <Row
+                gap={6}
+
+                wrap
                 className="choice"
                 role="group"
                 aria-label={`${messages.users.giveRole} ${user.name}`}
@@ -153,22 +154,20 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
                   )
                   .filter((each) => !user.roles.includes(each))
                   .map((each) => (
-                    <button
+                    <Button
                       key={each}
-                      type="button"
-                      className="button"
                       onClick={() => {
                         run('user', 'grant-role', ...operands(user.name, each));
                       }}
                     >
                       + {each}
-                    </button>
+                    </Button>
                   ))}
-              </div>
+              </Row>
             )}
           </li>
         ))}
-      </ul>
+      </Stack>
       {writes && (
         <form
           className="fields fields-wrap"
@@ -187,18 +186,16 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
             onChange={setPassword}
             required
           />
-          <button type="submit" className="button">
-            {messages.users.addUser}
-          </button>
+          <Button type="submit">{messages.users.addUser}</Button>
         </form>
       )}
       <h3>{messages.users.roles}</h3>
       {auth.roles.length === 0 && <p className="empty">{messages.users.noRoles}</p>}
-      <ul className="watchers" aria-label={messages.users.roles}>
+      <Stack as="ul" aria-label={messages.users.roles}>
         {auth.roles.map((each) => (
           <Role key={each.name} role={each} as={as} />
         ))}
-      </ul>
+      </Stack>
       {writes && (
         <form
           className="fields fields-wrap"
@@ -210,9 +207,7 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
           }}
         >
           <TextField label={messages.users.role} value={role} onChange={setRole} required />
-          <button type="submit" className="button">
-            {messages.users.addRole}
-          </button>
+          <Button type="submit">{messages.users.addRole}</Button>
         </form>
       )}
     </>
@@ -270,28 +265,26 @@ export function UsersView(): JSX.Element {
       {query.again !== undefined && (
         <div className="data-note">
           <p>{messages.users.logged}</p>
-          <button type="button" className="button" onClick={query.again}>
+          <Button onClick={query.again}>
             {auth === undefined ? messages.users.askNow : messages.users.askAgain}
-          </button>
+          </Button>
         </div>
       )}
       {auth?.error !== undefined && <p className="data-error">{auth.error}</p>}
       {auth !== undefined && auth.error === undefined && (
         <>
-          <div className="data-note watcher-head">
+          <Row lineGap={4} wrap className="data-note watcher-head">
             <strong role="status">{auth.enabled ? messages.users.on : messages.users.off}</strong>
             {writes && (
-              <button
-                type="button"
-                className="button"
+              <Button
                 onClick={() => {
                   run('auth', auth.enabled ? 'disable' : 'enable');
                 }}
               >
                 {auth.enabled ? messages.users.disable : messages.users.enable}
-              </button>
+              </Button>
             )}
-          </div>
+          </Row>
           <RunLine run={last} />
           <Pager cursors={cursors} next={auth.next} />
           <Users auth={auth} as={as} />

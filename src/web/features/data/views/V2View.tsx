@@ -5,6 +5,8 @@ import { englishData } from '#i18n/en/data.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { utf8 } from '#base/bytes.ts';
 import { encodeUriBytes } from '#base/text/byte-escapes.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
@@ -48,16 +50,15 @@ export function V2View(): JSX.Element {
         <p className="empty">{messages.v2.off}</p>
         {faults && (
           <div>
-            <button
-              type="button"
-              className="button button-strong"
+            <Button
+              variant="primary"
               title="play new --nodes 3 --enable-v2"
               onClick={() => {
                 run('play new --nodes 3 --enable-v2');
               }}
             >
               {messages.v2.newRun}
-            </button>
+            </Button>
           </div>
         )}
       </div>
@@ -71,9 +72,9 @@ export function V2View(): JSX.Element {
           <MemberSelect />
           <TextField label={messages.v2.key} value={path} onChange={setPath} required />
           <TextField label={messages.v2.value} value={value} onChange={setValue} />
-          <button type="submit" className="button button-strong">
+          <Button type="submit" variant="primary">
             {messages.v2.put}
-          </button>
+          </Button>
         </div>
         <code className="line-preview">
           <CommandLine line={line} />
@@ -87,10 +88,12 @@ export function V2View(): JSX.Element {
           </p>
           {answer.nodes.length === 0 && <p className="empty">{messages.v2.none}</p>}
           {answer.more && <p className="quiet">{messages.v2.truncated(answer.nodes.length)}</p>}
-          <ul className="watchers" aria-label={messages.views.v2}>
+          <Stack as="ul" aria-label={messages.views.v2}>
             {answer.nodes.map((node) => (
-              <li
+              <Row
                 key={node.key}
+                as="li"
+                align="baseline"
                 className="v2-row"
                 style={{ paddingInlineStart: (node.key.split('/').length - 2) * INDENT_PX }}
               >
@@ -101,9 +104,8 @@ export function V2View(): JSX.Element {
                 <span className="mono key-value">{node.value}</span>
                 {node.ttl > 0 && <span className="badge">{messages.v2.ttl(node.ttl)}</span>}
                 <span className="quiet mono">{node.modifiedIndex}</span>
-                <button
-                  type="button"
-                  className="link-button"
+                <Button
+                  variant="link"
                   aria-label={messages.v2.removeLabel(node.key)}
                   onClick={() => {
                     run(
@@ -112,10 +114,10 @@ export function V2View(): JSX.Element {
                   }}
                 >
                   {messages.v2.remove}
-                </button>
-              </li>
+                </Button>
+              </Row>
             ))}
-          </ul>
+          </Stack>
         </>
       )}
       <RunLine run={last} />

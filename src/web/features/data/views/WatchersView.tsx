@@ -9,6 +9,8 @@ import { byteId, showBytes } from '#protocol/data/byte-text.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { WatcherView } from '#protocol/data/data.ts';
 import { watchLine } from '#protocol/data/key-commands.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
@@ -37,7 +39,7 @@ function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Elem
   const told = (answer?.changes ?? []).filter(({ modRevision }) => modRevision >= since);
   if (told.length === 0) return <p className="empty">{messages.watchers.noEvents}</p>;
   return (
-    <ol className="changes" aria-label={messages.watchers.events}>
+    <Stack as="ol" className="changes" aria-label={messages.watchers.events}>
       {told.map((change) => (
         <li key={`${change.modRevision} ${byteId(change.key)}`}>
           <span className="mono quiet">{change.modRevision}</span>
@@ -48,7 +50,7 @@ function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Elem
           <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
         </li>
       ))}
-    </ol>
+    </Stack>
   );
 }
 
@@ -61,7 +63,7 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
   const done = Math.max(0, Math.min(watcher.revision, watcher.nextRevision - 1));
   return (
     <li className="watcher">
-      <div className="watcher-head">
+      <Row lineGap={4} wrap className="watcher-head">
         <strong className="mono">{range}</strong>
         <span
           className={`badge badge-${watcher.state}`}
@@ -71,18 +73,17 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
           {messages.watchers.states[watcher.state]}
         </span>
         {watcher.terminal !== '' && (
-          <button
-            type="button"
-            className="link-button"
+          <Button
+            variant="link"
             aria-label={messages.watchers.stopLabel(client, range)}
             onClick={() => {
               interrupt(watcher.terminal);
             }}
           >
             {messages.watchers.stop}
-          </button>
+          </Button>
         )}
-      </div>
+      </Row>
       <p className="quiet">
         {client} · {messages.watchers.at(watcher.member)} · {messages.watchers.since(watcher.since)}{' '}
         · {messages.watchers.position(watcher.nextRevision, watcher.revision)}
@@ -113,13 +114,13 @@ function Ended(): JSX.Element | null {
   return (
     <>
       <h3>{messages.watchers.ended}</h3>
-      <ul className="changes">
+      <Stack as="ul" className="changes">
         {ended.map(({ seq, fact }) =>
           fact.type === 'watch-cancelled' ? (
             <li key={seq}>{messages.watchers.endedWhy(fact.client, fact.reason)}</li>
           ) : null,
         )}
-      </ul>
+      </Stack>
     </>
   );
 }
@@ -158,9 +159,9 @@ function WatchForm(): JSX.Element {
       <div className="fields fields-wrap">
         <CheckField label={messages.watchers.prefix} checked={prefix} onChange={setPrefix} />
         <CheckField label={messages.watchers.prevKv} checked={prevKv} onChange={setPrevKv} />
-        <button type="submit" className="button button-strong">
+        <Button type="submit" variant="primary">
           {messages.watchers.start}
-        </button>
+        </Button>
       </div>
       <code className="line-preview">
         <CommandLine line={line} />
@@ -178,14 +179,14 @@ export function WatchersView(): JSX.Element {
       {answer !== undefined && answer.watchers.length === 0 && (
         <p className="empty">{messages.watchers.none}</p>
       )}
-      <ul className="watchers" aria-label={messages.views.watchers}>
+      <Stack as="ul" aria-label={messages.views.watchers}>
         {answer?.watchers.map((watcher) => (
           <Watcher
             key={`${watcher.member} ${watcher.client} ${watcher.call} ${watcher.watch}`}
             watcher={watcher}
           />
         ))}
-      </ul>
+      </Stack>
       <Collapsible title={messages.watchers.add} open={answer?.watchers.length === 0}>
         <WatchForm />
       </Collapsible>

@@ -5,6 +5,7 @@ import { elementAt } from '#base/assert.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Effect, HandlerProblem, JsonObject } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import type { Flight } from '#web/features/build-raft/replay/drawing/flights.ts';
 import { driftAt, type RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import {
@@ -52,9 +53,9 @@ function LineButton({
   const text = useMessages(englishRunViewer);
   if (line === undefined) return undefined;
   return (
-    <button type="button" className="link-button" onClick={() => onLine(line)}>
+    <Button variant="link" onClick={() => onLine(line)}>
       {text.line(line)}
-    </button>
+    </Button>
   );
 }
 
@@ -66,9 +67,9 @@ function Delivery({
   const { received, arrivesAt, content } = flight;
   if (received !== undefined)
     return (
-      <button type="button" className="link-button" onClick={() => onPosition(received)}>
+      <Button variant="link" onClick={() => onPosition(received)}>
         {delivery.received}
-      </button>
+      </Button>
     );
   if (arrivesAt !== undefined) return <span className="quiet">{delivery.inFlight}</span>;
   return <span className="run-lost">{content === 'reply' ? delivery.unused : delivery.lost}</span>;
@@ -204,9 +205,9 @@ export const EventInspector = memo(function EventInspector(
       <p>
         {event.type === 'handler' && <code>{handlerCall(event.event)} </code>}
         {cause !== undefined && (
-          <button type="button" className="link-button" onClick={() => onPosition(cause)}>
+          <Button variant="link" onClick={() => onPosition(cause)}>
             {inspector.cause}
-          </button>
+          </Button>
         )}
       </p>
       {problem !== undefined && (

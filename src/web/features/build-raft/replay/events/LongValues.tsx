@@ -2,6 +2,7 @@
 
 import { Fragment, useState, type JSX, type ReactNode } from 'react';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { clip, type Field } from '#web/features/build-raft/replay/drawing/value-text.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -11,9 +12,9 @@ const PATH_MAX = 60;
 
 function ShowMore({ onClick }: { readonly onClick: () => void }): JSX.Element {
   return (
-    <button type="button" className="link-button" onClick={onClick}>
+    <Button variant="link" onClick={onClick}>
       {useMessages(englishRunViewer).showMore}
-    </button>
+    </Button>
   );
 }
 

@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -28,8 +29,8 @@ export function ColumnMarks({ index, line, highlights }: ColumnMarksProps): JSX.
       )}
     >
       {question?.phase === 'asking' && (
-        <button
-          type="button"
+        <Button
+          variant="plain"
           aria-label={messages.choose(index)}
           onClick={() => answerLesson(`${index}`)}
         />

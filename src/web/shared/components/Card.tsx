@@ -1,0 +1,30 @@
+/** A bordered surface. The styles are in containers.css. */
+
+import { createElement, type JSX } from 'react';
+import { classNames } from '#web/shared/components/class-names.ts';
+import type { ElementProps, Gap } from '#web/shared/components/Flex.tsx';
+
+interface CardProps {
+  /** Use `compact` inside a panel. Without padding, the content reaches the border. */
+  readonly padding?: 'normal' | 'compact';
+  /** Stacks the children with this gap. */
+  readonly gap?: Gap;
+}
+
+export function Card({
+  as,
+  padding,
+  gap,
+  className,
+  ...rest
+}: CardProps & ElementProps): JSX.Element {
+  return createElement(as ?? 'div', {
+    className: classNames(
+      'card',
+      padding && `card-${padding}`,
+      gap !== undefined && `stack gap-${gap}`,
+      className,
+    ),
+    ...rest,
+  });
+}
