@@ -1,7 +1,7 @@
 /** A request to the harness, which runs members in workers without the UI. */
 
-import type { LoadBench, LoadBenchOptions } from '#runtime/workers/bench-load.ts';
-import type { ContractReport } from '#runtime/workers/contract.ts';
+import type { LoadBench, LoadBenchOptions } from '#runtime/testing/bench-load.ts';
+import type { ContractReport } from '#runtime/testing/async-host-contract.ts';
 
 export type HarnessRequest =
   /** Runs a scenario file as fast as possible. */

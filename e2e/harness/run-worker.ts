@@ -1,6 +1,6 @@
 /** Runs the simulator with one worker per member, as the playground does, but without the UI. */
-import { benchLoad, type LoadBench } from '#runtime/workers/bench-load.ts';
-import { playContract, type ContractReport } from '#runtime/workers/contract.ts';
+import { benchLoad, type LoadBench } from '#runtime/testing/bench-load.ts';
+import { playContract, type ContractReport } from '#runtime/testing/async-host-contract.ts';
 import { inWorkers } from '#runtime/testing/in-workers.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';

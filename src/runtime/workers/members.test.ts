@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { playContract } from '#runtime/workers/contract.ts';
+import { playContract } from '#runtime/testing/async-host-contract.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { inWorkers } from '#runtime/testing/in-workers.ts';
 import { ThreadWorker } from '#runtime/testing/test-tab.ts';

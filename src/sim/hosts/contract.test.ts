@@ -3,7 +3,7 @@ import { describe, it } from 'vitest';
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
-import { nodeHostContract } from '#sim/hosts/contract.ts';
+import { nodeHostContract } from '#sim/testing/host-contract.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { runHostContractCase } from '#sim/testing/play-contract.ts';
 import { TOY_KIND } from '#sim/testing/toy-member.ts';

@@ -2,7 +2,7 @@
  * The interface between the simulator and the host that runs the members: in-process for tests,
  * chaos and headless runs, or workers in the browser. The simulator never calls a host. It hands
  * out one step's work and takes the results, so hosts can be synchronous or asynchronous. Both
- * kinds must pass the same contract suite (hosts/contract.ts).
+ * kinds must pass the same contract suite (testing/host-contract.ts).
  */
 
 import type { InspectResult } from '#etcd/server/contract/inspection.ts';

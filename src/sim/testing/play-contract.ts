@@ -1,6 +1,6 @@
 /** Runs a host contract case against a synchronous host. */
 
-import type { HostResponse, HostCall } from '#sim/hosts/contract.ts';
+import type { HostResponse, HostCall } from '#sim/testing/host-contract.ts';
 import { performWork, type SyncNodeHost } from '#sim/state/member-host.ts';
 
 /** @throws AssertionError if the host violates the contract. */

@@ -1,4 +1,4 @@
-/** Runs the host contract tests (sim/hosts/contract.ts) against an asynchronous host. */
+/** Runs the host contract tests (sim/testing/host-contract.ts) against an asynchronous host. */
 
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import {
@@ -6,7 +6,7 @@ import {
   type ContractCase,
   type HostResponse,
   type HostCall,
-} from '#sim/hosts/contract.ts';
+} from '#sim/testing/host-contract.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
