@@ -3,14 +3,19 @@
  * ports. Each sequence gets a fresh server, which is ready in 0.2 s.
  */
 
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { basename, join, resolve as absolute } from 'node:path';
+import { spawnSync } from 'node:child_process';
 import { HttpTarget } from '#node/differential/http-target.ts';
 import type { RequestOperation } from '#node/differential/operation.ts';
 import type { DifferentialTarget } from '#node/differential/target.ts';
+import { freeClientPort } from '#node/server/ports/free-ports.ts';
+import { spawnEtcd, type EtcdProcess } from '#node/server/testing/etcd-process.ts';
+
+/** The recordings contain these URLs, and IDs that are derived from them. */
+const RECORDED_IDENTITY = [
+  '--advertise-client-urls=http://localhost:2379',
+  '--initial-advertise-peer-urls=http://localhost:2380',
+  '--initial-cluster=default=http://localhost:2380',
+];
 
 const READY_MILLIS = 20_000;
 const POLL_MILLIS = 15;
@@ -28,19 +33,6 @@ export function versionOfEtcd(program: string): string | undefined {
   });
   if (error !== undefined) return undefined;
   return /^etcd Version: (\S+)$/m.exec(stdout)?.[1];
-}
-
-/** Finds a currently unused port. */
-function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.on('error', reject);
-    server.listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      const port = typeof address === 'object' && address !== null ? address.port : 0;
-      server.close(() => resolve(port));
-    });
-  });
 }
 
 /** Options for starting a real server. */
@@ -61,24 +53,12 @@ const get = (path: string): RequestOperation => ({
   body: undefined,
 });
 
-/** An etcd process and its data directory. */
 class RealEtcd extends HttpTarget {
-  readonly #child: ChildProcess;
-  readonly #ended: Promise<void>;
-  readonly #directory: string;
-  readonly #cleanUp = (): void => {
-    this.#child.kill('SIGKILL');
-    rmSync(this.#directory, { recursive: true, force: true, maxRetries: 5 });
-  };
+  readonly #process: EtcdProcess;
 
-  constructor(port: number, child: ChildProcess, directory: string) {
+  constructor(port: number, etcd: EtcdProcess) {
     super('127.0.0.1', port);
-    this.#child = child;
-    this.#directory = directory;
-    this.#ended = new Promise<void>((done) =>
-      child.once('exit', () => done()).once('error', () => done()),
-    );
-    process.once('exit', this.#cleanUp);
+    this.#process = etcd;
   }
 
   /**
@@ -87,7 +67,7 @@ class RealEtcd extends HttpTarget {
    */
   async ready(): Promise<void> {
     const end = performance.now() + READY_MILLIS;
-    while (performance.now() < end && this.#child.exitCode === null) {
+    while (performance.now() < end && this.#process.exitCode() === null) {
       const { body } = await this.attempt(get('/version'));
       if (/"etcdcluster":"\d+\.[1-9]/.test(body)) {
         await this.attempt(get('/health'));
@@ -96,9 +76,9 @@ class RealEtcd extends HttpTarget {
       await this.pass(POLL_MILLIS);
     }
     throw new Error(
-      this.#child.exitCode === null
+      this.#process.exitCode() === null
         ? 'etcd is not ready'
-        : `etcd exited with code ${this.#child.exitCode}`,
+        : `etcd exited with code ${this.#process.exitCode()}`,
     );
   }
 
@@ -123,10 +103,7 @@ class RealEtcd extends HttpTarget {
 
   override async dispose(): Promise<void> {
     await super.dispose();
-    this.#child.kill('SIGKILL');
-    await this.#ended;
-    process.off('exit', this.#cleanUp);
-    this.#cleanUp();
+    await this.#process.stop();
   }
 }
 
@@ -159,30 +136,10 @@ export async function startRealEtcd(options: RealEtcdOptions): Promise<Different
 }
 
 async function startOnce({ program, args, port }: RealEtcdOptions): Promise<RealEtcd> {
-  const clientPort = port === 0 ? await freePort() : port;
-  const peerPort = port === 0 ? await freePort() : port + 1;
-  const directory = mkdtempSync(join(tmpdir(), 'etcd-differential-'));
-  const child = spawn(
-    // The process starts in a different working directory.
-    basename(program) === program ? program : absolute(program),
-    [
-      '--data-dir',
-      join(directory, 'data'),
-      '--listen-client-urls',
-      `http://127.0.0.1:${clientPort}`,
-      '--advertise-client-urls',
-      'http://localhost:2379',
-      '--listen-peer-urls',
-      `http://127.0.0.1:${peerPort}`,
-      '--initial-advertise-peer-urls',
-      'http://localhost:2380',
-      '--initial-cluster',
-      'default=http://localhost:2380',
-      ...args,
-    ],
-    { stdio: 'ignore', cwd: directory, env: { PATH: process.env['PATH'] ?? '' } },
-  );
-  const target = new RealEtcd(clientPort, child, directory);
+  const clientPort = port === 0 ? await freeClientPort(1) : port;
+  const peerPort = port === 0 ? await freeClientPort(1) : port + 1;
+  const flags = [...RECORDED_IDENTITY, ...args];
+  const target = new RealEtcd(clientPort, spawnEtcd({ program, clientPort, peerPort, flags }));
   try {
     await target.ready();
   } catch (error) {

@@ -1,11 +1,7 @@
 /** A real etcd cluster on free loopback ports. */
 
-import { spawn, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
+import { loopbackUrl, spawnEtcd } from '#node/server/testing/etcd-process.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 
 const DEFAULT_PROGRAM = ETCD_RELEASES[0]?.program ?? '';
@@ -22,13 +18,6 @@ export interface RealEtcd {
   readonly stop: () => Promise<void>;
 }
 
-const killProcess = (child: ChildProcess): Promise<void> =>
-  new Promise((resolve) => {
-    if (child.exitCode !== null || child.signalCode !== null) resolve();
-    else child.once('exit', () => resolve());
-    child.kill('SIGKILL');
-  });
-
 /**
  * Starts a cluster.
  * @param flags additional flags for every member
@@ -38,39 +27,38 @@ export async function startEtcd(
   flags: readonly string[] = [],
   program = DEFAULT_PROGRAM,
 ): Promise<RealEtcd> {
-  const folder = mkdtempSync(join(tmpdir(), 'real-etcd-'));
   const first = await freeClientPort(2 * count);
   const scheme = flags.some((flag) => flag.startsWith('--cert-file')) ? 'https' : 'http';
-  const client = (at: number): string => `${scheme}://127.0.0.1:${first + 100 * at}`;
-  const peer = (at: number): string => `http://127.0.0.1:${first + 100 * (count + at)}`;
-  const places = Array.from({ length: count }, (_, at) => at);
-  const children = places.map((at) =>
-    spawn(
+  const members = Array.from({ length: count }, (_, at) => ({
+    name: `real-${at + 1}`,
+    clientPort: first + 100 * at,
+    peerPort: first + 100 * (count + at),
+  }));
+  const peers = members.map(({ name, peerPort }) => `${name}=${loopbackUrl(peerPort)}`);
+  const processes = members.map(({ name, clientPort, peerPort }) =>
+    spawnEtcd({
       program,
-      [
-        `--name=real-${at + 1}`,
-        `--data-dir=${join(folder, String(at))}`,
-        `--listen-client-urls=${client(at)}`,
-        `--advertise-client-urls=${client(at)}`,
-        `--listen-peer-urls=${peer(at)}`,
-        `--initial-advertise-peer-urls=${peer(at)}`,
-        `--initial-cluster=${places.map((each) => `real-${each + 1}=${peer(each)}`).join(',')}`,
+      clientPort,
+      peerPort,
+      scheme,
+      flags: [
+        `--name=${name}`,
+        `--advertise-client-urls=${loopbackUrl(clientPort, scheme)}`,
+        `--initial-advertise-peer-urls=${loopbackUrl(peerPort)}`,
+        `--initial-cluster=${peers.join(',')}`,
         ...(count === 1 ? QUICK_ELECTION : []),
         ...flags,
       ],
-      { stdio: 'ignore' },
-    ),
+    }),
   );
   return {
-    endpoints: places.map(client),
-    pids: children.flatMap(({ pid }) => pid ?? []),
+    endpoints: members.map(({ clientPort }) => loopbackUrl(clientPort, scheme)),
+    pids: processes.flatMap(({ pid }) => pid ?? []),
     kill: async (at) => {
-      const child = children[at];
-      if (child !== undefined) await killProcess(child);
+      await processes[at]?.stop();
     },
     stop: async () => {
-      await Promise.all(children.map(killProcess));
-      rmSync(folder, { recursive: true });
+      await Promise.all(processes.map((one) => one.stop()));
     },
   };
 }
