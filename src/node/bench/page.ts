@@ -1,167 +1,124 @@
 /**
- * Measures UI performance in Chromium, using the built site (dist, built if missing):
- * - First visit: first and largest contentful paint, and click latency.
- * - Seven members at 1× speed on the first screen, both idle and at 1,000 puts per second.
- * - The latency of seeking on the timeline.
+ * Measures the built site (dist, built if missing) in Chromium. The name by which the benchmark is
+ * run selects its rows: `page`, `browser` or `first-screen`.
  */
 import { existsSync } from 'node:fs';
-import { chromium, type Browser, type Page } from '@playwright/test';
-import * as v from 'valibot';
-import { build, preview } from 'vite';
-import { CHROMIUM } from '#node/bench/measure/bench-harness.ts';
-import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
-import type { FrameTimes } from '#node/bench/measure/frame-times.ts';
+import { join, resolve } from 'node:path';
+import { chromium } from '@playwright/test';
+import { build } from 'vite';
+import { addressOf, CHROMIUM, openHarness, serve } from '#node/bench/measure/bench-harness.ts';
 import {
-  newPage,
-  openSevenMembers,
-  startLoad,
-  traceFrames,
-  waitForLeader,
-} from '#node/bench/measure/page-driver.ts';
+  ratioRow,
+  repeat,
+  summarize,
+  type Row,
+  type Sample,
+} from '#node/bench/measure/bench-row.ts';
+import type { Site } from '#node/bench/page/driver.ts';
+import { cpuPerFrame, framesAndScrubs, framesWhileTyping } from '#node/bench/page/frames.ts';
+import {
+  compareLink,
+  firstLeader,
+  lessonLinks,
+  liveMembers,
+  PAINT_VISITS,
+  paintsAndClicks,
+} from '#node/bench/page/loading.ts';
 
-const WINDOWS = 5;
-const WINDOW_MILLIS = 3000;
-const SCRUBS = 20;
-/** The tabs that are hidden at first, and then those that are shown at first. */
-const TABS = ['Terminal', 'Member', 'Data', 'Safety', 'Client', 'Events'] as const;
+const REPETITIONS = 5;
+const WRITERS = { clients: 100, valueBytes: 256, wallMillis: 2000 };
+const ROUNDS = 3;
+/** Each visit has a random seed, so the first leader needs more samples than the frames. */
+const VISITS_PER_ROUND = 3;
 
-async function windows(browser: Browser, page: Page): Promise<readonly FrameTimes[]> {
-  const found: FrameTimes[] = [];
-  for (let i = 0; i < WINDOWS; i++) found.push(await traceFrames(browser, page, WINDOW_MILLIS));
-  return found;
+/** Measures puts per second with each member in its own worker. */
+async function workerThroughput(): Promise<Sample[]> {
+  const harness = await openHarness();
+  const name = `${WRITERS.clients} writers of ${WRITERS.valueBytes} bytes, 3 members`;
+  const note = 'full trace hash, page not drawing';
+  try {
+    return await repeat(REPETITIONS, async () => [
+      { name, unit: 'puts/s', value: await harness.load(true, WRITERS), note },
+    ]);
+  } finally {
+    await harness.close();
+  }
 }
 
-const note = `p95 of each of ${WINDOWS} windows of ${WINDOW_MILLIS / 1000} s, first screen`;
+const browserRows = async (site: Site): Promise<Row[]> => [
+  ...summarize('workers', await workerThroughput()),
+  ...summarize('page', await repeat(REPETITIONS, () => liveMembers(site))),
+  ...summarize('page', await framesWhileTyping(site)),
+];
 
-function frameRows(what: string, found: readonly FrameTimes[]): readonly Row[] {
+const pageRows = async (site: Site): Promise<Row[]> => [
+  ...summarize('page', await repeat(PAINT_VISITS, () => paintsAndClicks(site))),
+  ...summarize('page', await framesAndScrubs(site)),
+];
+
+/** Returns a baseline's row for the same measurement and the ratio to it, if it has one. */
+function compare(row: Row, label: string, baseline: readonly Sample[]): readonly Row[] {
+  const other = summarize('first screen', baseline).find(({ name }) => name === row.name);
+  if (other === undefined) return [];
   return [
-    rowOf(
-      `page: main-thread work per frame, ${what}`,
-      'ms',
-      found.map(({ work }) => work),
-      note,
-    ),
-    rowOf(
-      `page: gap between frames, ${what}`,
-      'ms',
-      found.map(({ gap }) => gap),
-      note,
-    ),
-    rowOf(
-      `page: frames, ${what}`,
-      'frames/s',
-      found.map(({ perSecond }) => perSecond),
-      `mean of each of ${WINDOWS} windows of ${WINDOW_MILLIS / 1000} s`,
-    ),
+    { ...other, name: `${row.name}: ${label}` },
+    ratioRow(`${row.name}: ratio to ${label}`, row, other),
   ];
 }
 
-/** Records the delay from a keydown on the timeline until it shows the new time. */
-const WATCH = `(() => {
-  const slider = document.querySelector('.timeline-slider');
-  window.scrubs = [];
-  let since = 0;
-  slider.addEventListener('keydown', () => { since = performance.now(); }, true);
-  new MutationObserver(() => { if (since > 0) { window.scrubs.push(performance.now() - since); since = 0; } })
-    .observe(slider, { attributes: true, attributeFilter: ['aria-valuenow'] });
-})()`;
-
-async function scrubs(page: Page): Promise<Row> {
-  await page
-    .getByRole('region', { name: 'Time' })
-    .getByRole('button', { name: 'Pause', exact: true })
-    .click();
-  await page.evaluate(WATCH);
-  await page.getByRole('slider', { name: 'Timeline position' }).focus();
-  for (let i = 0; i < SCRUBS; i++) {
-    await page.keyboard.press('PageDown');
-    await page.waitForTimeout(400);
-  }
-  const samples = v.parse(
-    v.pipe(v.array(v.number()), v.minLength(1)),
-    await page.evaluate('window.scrubs'),
-  );
-  return rowOf(
-    'page: from a key press on the timeline to the next frame, 7 members',
-    'ms',
-    samples,
-    'one second back per key press, idle cluster',
-  );
-}
-
-/** Collects the browser's own paint timings and input-to-frame latencies. */
-const OBSERVE = `(() => {
-  window.measured = { first: 0, largest: 0, events: [] };
-  new PerformanceObserver((list) => { for (const e of list.getEntries()) if (e.name === 'first-contentful-paint') window.measured.first = e.startTime; })
-    .observe({ type: 'paint', buffered: true });
-  new PerformanceObserver((list) => { for (const e of list.getEntries()) window.measured.largest = e.startTime; })
-    .observe({ type: 'largest-contentful-paint', buffered: true });
-  new PerformanceObserver((list) => { for (const e of list.getEntries()) if (e.interactionId > 0 && e.name === 'pointerup') window.measured.events.push(e.duration); })
-    .observe({ type: 'event', durationThreshold: 16 });
-})()`;
-const MEASURED = v.object({ first: v.number(), largest: v.number(), events: v.array(v.number()) });
-const VISITS = 7;
-
-/** Measures paint times and first-click latency on visits with an empty cache. */
-async function visits(browser: Browser, address: string): Promise<readonly Row[]> {
-  const found: v.InferOutput<typeof MEASURED>[] = [];
-  for (let i = 0; i < VISITS; i++) {
-    const page = await newPage(browser);
-    await page.addInitScript(OBSERVE);
-    await page.goto(address);
-    await waitForLeader(page);
-    for (const name of TABS) {
-      await page.getByRole('tab', { name }).click();
-      await page.waitForTimeout(300);
+/**
+ * `BASELINE=DIR` also measures the built site in DIR and reports ratios. The builds take turns, so
+ * that a busy machine affects both alike. `ROUNDS=N` sets the number of turns.
+ */
+async function firstScreenRows(
+  site: Site,
+  openSite: (folder: string) => Promise<Site>,
+): Promise<Row[]> {
+  const { BASELINE: folder, ROUNDS: wanted } = process.env;
+  const rounds = Number(wanted ?? ROUNDS);
+  if (!Number.isInteger(rounds) || rounds < 1)
+    throw new Error(`ROUNDS=${wanted} must be a positive whole number`);
+  if (folder !== undefined && !existsSync(join(folder, 'sw.js')))
+    throw new Error(`BASELINE=${folder} is not a built site; name the dist folder of a build`);
+  const baseline = folder === undefined ? undefined : await openSite(folder);
+  const ours: Sample[] = [];
+  const theirs: Sample[] = [];
+  const theirsWithPanels: Sample[] = [];
+  for (let round = 0; round < rounds; round++) {
+    for (let visit = 0; visit < VISITS_PER_ROUND; visit++) {
+      ours.push(...(await firstLeader(site)), ...(await lessonLinks(site)));
+      if (baseline !== undefined) theirs.push(...(await firstLeader(baseline)));
     }
-    found.push(v.parse(MEASURED, await page.evaluate('window.measured')));
-    await page.context().close();
+    ours.push(...(await cpuPerFrame(site)));
+    if (baseline === undefined) continue;
+    theirs.push(...(await cpuPerFrame(baseline)));
+    theirsWithPanels.push(...(await cpuPerFrame(baseline, { allPanels: true })));
   }
-  const visit = `${VISITS} visits with an empty cache, from the start of the navigation`;
-  return [
-    rowOf(
-      'page: first contentful paint',
-      'ms',
-      found.map(({ first }) => first),
-      visit,
-    ),
-    rowOf(
-      'page: largest contentful paint',
-      'ms',
-      found.map(({ largest }) => largest),
-      visit,
-    ),
-    rowOf(
-      'page: from a click to the frame that shows it, worst of a visit',
-      'ms',
-      found.map(({ events }) => Math.max(0, ...events)),
-      'opens each tab, including code loading; browsers round to 8 ms',
-    ),
-  ];
+  return summarize('first screen', ours).flatMap((row, _, all) => [
+    row,
+    ...compareLink(row, all),
+    ...compare(row, 'baseline', theirs),
+    ...compare(row, 'baseline with panels', theirsWithPanels),
+  ]);
 }
 
 /** Rows for `npm run bench`. */
-export async function rows(): Promise<readonly Row[]> {
+export async function rows(name: string): Promise<readonly Row[]> {
   if (!existsSync('dist/index.html'))
     await build({ configFile: 'vite.config.ts', logLevel: 'warn' });
-  const server = await preview({
-    configFile: 'vite.config.ts',
-    preview: { port: 4310, strictPort: false },
-  });
   const browser = await chromium.launch(CHROMIUM);
+  const resources: { close(): Promise<void> }[] = [browser];
+  const openSite = async (folder: string): Promise<Site> => {
+    const server = await serve({ configFile: false, build: { outDir: resolve(folder) } });
+    resources.push(server);
+    return { browser, folder, address: addressOf(server) };
+  };
   try {
-    const address = server.resolvedUrls?.local[0] ?? '';
-    const first = await visits(browser, address);
-    const calm = await openSevenMembers(browser, address);
-    const idle = frameRows('7 members at 1×', await windows(browser, calm));
-    const scrub = await scrubs(calm);
-    await calm.context().close();
-    const busy = await openSevenMembers(browser, address);
-    await startLoad(busy);
-    const loaded = frameRows('7 members at 1× under 1,000 puts/s', await windows(browser, busy));
-    return [...first, ...idle, scrub, ...loaded];
+    const site = await openSite('dist');
+    if (name === 'browser') return await browserRows(site);
+    if (name === 'first-screen') return await firstScreenRows(site, openSite);
+    return await pageRows(site);
   } finally {
-    await browser.close();
-    await server.close();
+    for (const resource of resources) await resource.close();
   }
 }

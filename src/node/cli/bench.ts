@@ -9,11 +9,15 @@ import type { BenchModule, Row } from '#node/bench/measure/bench-row.ts';
 
 const FOLDER = new URL('../bench/', import.meta.url);
 
+/** Further names of a benchmark, each of which selects different rows. */
+const ALIASES: Readonly<Record<string, string>> = { browser: 'page', 'first-screen': 'page' };
+
 /** Returns the sorted names of all benchmarks. */
 function benchNames(): string[] {
   return readdirSync(FOLDER)
     .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
     .map((file) => file.slice(0, -'.ts'.length))
+    .concat(Object.keys(ALIASES))
     .sort();
 }
 
@@ -31,9 +35,10 @@ function isBenchModule(module: unknown): module is BenchModule {
  * @throws Error if the file does not export `rows` or the benchmark fails
  */
 async function runBench(name: string): Promise<readonly Row[]> {
-  const module: unknown = await import(new URL(`${name}.ts`, FOLDER).href);
-  if (!isBenchModule(module)) throw new Error(`src/node/bench/${name}.ts exports no rows()`);
-  return module.rows();
+  const file = `${ALIASES[name] ?? name}.ts`;
+  const module: unknown = await import(new URL(file, FOLDER).href);
+  if (!isBenchModule(module)) throw new Error(`src/node/bench/${file} exports no rows()`);
+  return module.rows(name);
 }
 
 function figure(value: number): string {

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import * as v from 'valibot';
-import { build, preview, type PreviewServer } from 'vite';
+import { build, preview, type InlineConfig, type PreviewServer } from 'vite';
 import { CHROMIUM_FLAGS } from '#node/bench/measure/chromium-flags.ts';
 
 const executable = [
@@ -22,10 +22,12 @@ export const CHROMIUM = {
   ...(executable === undefined ? {} : { executablePath: executable }),
 };
 
-/** Serves a site, building it first if needed. */
-export async function serve(config: string, built: string): Promise<PreviewServer> {
-  if (!existsSync(built)) await build({ configFile: config, logLevel: 'warn' });
-  const server = await preview({ configFile: config, preview: { port: 4300, strictPort: false } });
+/** Serves a built site. */
+export async function serve(config: InlineConfig): Promise<PreviewServer> {
+  const server = await preview({
+    ...config,
+    preview: { host: '127.0.0.1', port: 4300, strictPort: false },
+  });
   // A failed benchmark never closes the server, and the process must still exit.
   server.httpServer.unref();
   return server;
@@ -62,7 +64,7 @@ interface Harness {
 export async function openHarness(): Promise<Harness> {
   const config = 'e2e/harness/vite.config.ts';
   await build({ configFile: config, logLevel: 'warn' });
-  const server = await serve(config, 'node_modules/.cache/harness/index.html');
+  const server = await serve({ configFile: config });
   const profile = mkdtempSync(join(tmpdir(), 'bench-'));
   const context = await chromium.launchPersistentContext(profile, CHROMIUM);
   const page = await context.newPage();

@@ -15,7 +15,8 @@ export interface Row {
 
 /** Exports of a benchmark module in src/node/bench. */
 export interface BenchModule {
-  readonly rows: () => Promise<readonly Row[]> | readonly Row[];
+  /** @param name the name or alias by which it is run */
+  readonly rows: (name: string) => Promise<readonly Row[]> | readonly Row[];
 }
 
 /**
@@ -38,6 +39,30 @@ export function rowOf(name: string, unit: string, samples: readonly number[], no
     high,
     ...(note === undefined ? {} : { note }),
   };
+}
+
+/** One measurement. Those with the same name make up a row. */
+export interface Sample extends Pick<Row, 'name' | 'unit' | 'note'> {
+  readonly value: number;
+}
+
+/** Measures several times, one after another. */
+export async function repeat(
+  times: number,
+  measure: (index: number) => Promise<readonly Sample[]>,
+): Promise<Sample[]> {
+  const samples: Sample[] = [];
+  for (let index = 0; index < times; index++) samples.push(...(await measure(index)));
+  return samples;
+}
+
+/** Returns one row for each name among the samples, in the order of their first appearance. */
+export function summarize(prefix: string, samples: readonly Sample[]): Row[] {
+  const byName = new Map(samples.map((sample) => [sample.name, sample]));
+  return [...byName.values()].map(({ name, unit, note }) => {
+    const values = samples.filter((sample) => sample.name === name).map(({ value }) => value);
+    return rowOf(`${prefix}: ${name}`, unit, values, note);
+  });
 }
 
 /**

@@ -6,6 +6,13 @@ import type { Browser, Page } from '@playwright/test';
 import * as v from 'valibot';
 import { frameTimes, type FrameTimes } from '#node/bench/measure/frame-times.ts';
 
+/** A built site that is being served, and the browser that visits it. */
+export interface Site {
+  readonly browser: Browser;
+  readonly address: string;
+  readonly folder: string;
+}
+
 /** Wall time in ms for the log, the feed and the JIT compiler to reach a steady state. */
 const SETTLE_MILLIS = 2000;
 
@@ -57,12 +64,20 @@ export async function timeToElement(
 
 const toggle = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-/** Runs a command in the terminal, and then hides the terminal again. */
-async function run(page: Page, line: string): Promise<void> {
+export async function showTerminal(page: Page): Promise<void> {
   const tab = page.getByRole('tab', { name: 'Terminal', exact: true });
   await tab.or(toggle(page, 'Terminal')).click();
+}
+
+export async function typeCommand(page: Page, line: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Command line' }).fill(line);
   await page.keyboard.press('Enter');
+}
+
+/** Runs a command in the terminal, and then hides the terminal again. */
+async function run(page: Page, line: string): Promise<void> {
+  await showTerminal(page);
+  await typeCommand(page, line);
   const client = page.getByRole('tab', { name: 'Client', exact: true });
   await client.or(toggle(page, 'Terminal')).click();
 }
@@ -73,12 +88,12 @@ export async function openHiddenPanels(page: Page): Promise<void> {
     if (await toggle(page, name).isVisible()) await toggle(page, name).click();
 }
 
-/** Opens the first screen with an idle seven-member cluster at 1× speed. */
-export async function openSevenMembers(browser: Browser, address: string): Promise<Page> {
+/** Opens the first screen with an idle cluster at 1× speed. */
+export async function openCluster({ browser, address }: Site, members: number): Promise<Page> {
   const page = await newPage(browser);
   await page.goto(address);
-  await run(page, 'play new --nodes 7 --seed 7');
-  await page.getByText('7 members').first().waitFor();
+  await run(page, `play new --nodes ${members} --seed 7`);
+  await page.getByText(`${members} members`).first().waitFor();
   await page.getByRole('combobox', { name: /^(Speed|Pace)/ }).selectOption({ label: '1×' });
   await page.getByRole('status', { name: /(is leader in|leads) term/ }).waitFor();
   await page.waitForTimeout(SETTLE_MILLIS);
