@@ -8,10 +8,7 @@ const under = (folder: string, name: RegExp): readonly string[] =>
     .filter((path) => name.test(path))
     .map((path) => `${folder}/${path}`);
 
-const CATALOGS = [
-  ...under('src/i18n/zh-CN', /\.ts$/),
-  ...under('src/analysis/findings/advice/zh-CN', /\.ts$/),
-];
+const CATALOGS = [...under('src/i18n/zh-CN', /\.ts$/)];
 const LESSONS = under('content', /\.(?:play|txt)$/);
 const LINES = [...CATALOGS, ...LESSONS, 'content/course.json', 'docs/README.zh-CN.md'].flatMap(
   (path) =>

@@ -3,11 +3,13 @@
 import { describe, expect, it } from 'vitest';
 
 import { RULES } from '#analysis/diagnose/rules/table.ts';
-import type { Advice } from '#analysis/findings/advice.ts';
-import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
-import { CHINESE_ADVICE } from '#analysis/findings/advice/zh-CN/catalog.ts';
-import { PROCEDURES_BY_RULE } from '#analysis/findings/procedures/by-rule.ts';
+import type { RuleText } from '#analysis/findings/advice.ts';
+import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
+import { SHARED_STEPS } from '#analysis/findings/advice/steps.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { placeholdersIn } from '#base/text/template.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+import { messages as chineseAdvice } from '#i18n/zh-CN/advice.ts';
 
 /** The commands that may appear outside a procedure. Add only those that cannot lose data. */
 const HARMLESS = [
@@ -24,96 +26,83 @@ const HARMLESS = [
 const isHarmless = (command: string) =>
   command.split(/ && |; | \| /).every((part) => HARMLESS.some((pattern) => pattern.test(part)));
 
-const placeholders = (text = '') =>
-  [
-    ...new Set([...text.matchAll(/\{([a-z][A-Za-z]*)[|}]/g)].map(([, name = '']) => name)),
-  ].toSorted();
-
-const stepsOf = ({ check, fix }: Advice) => [...check, ...fix];
-
-const textsOf = (advice: Advice) =>
-  [
-    ...advice.title,
-    ...advice.what,
-    advice.doubt,
-    ...stepsOf(advice).flatMap(({ text, warning }) => [text, warning]),
-  ].filter((text) => text !== undefined);
-
 const sentencesIn = (value: object | string): string[] =>
   typeof value === 'string' ? [value] : Object.values(value).flatMap(sentencesIn);
 
-/** Everything about a rule's advice that must not depend on the language. */
-const shapeOf = (advice: Advice) => ({
-  title: advice.title.map(placeholders),
-  what: advice.what.map(placeholders),
-  doubt: advice.doubt === undefined ? undefined : placeholders(advice.doubt),
-  steps: [advice.check, advice.fix].map((steps) =>
-    steps.map(({ text, command, warning }) => ({
-      text: placeholders(text),
-      command,
-      warning: warning === undefined ? undefined : placeholders(warning),
-    })),
-  ),
-});
+/** Replaces each sentence with the names of its values, which must not depend on the language. */
+const shapeOf = (value: object | string): object =>
+  typeof value === 'string'
+    ? new Set(placeholdersIn(value))
+    : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, shapeOf(part)]));
 
-describe.each([
-  ['English', ENGLISH_ADVICE.rules],
-  ['Chinese', CHINESE_ADVICE.rules],
-])('the %s advice', (_, catalog) => {
-  const entries = nonEmpty(Object.entries(catalog), 'advice');
-  const rulesWhere = (isWrong: (advice: Advice) => boolean) =>
-    entries.filter(([, advice]) => isWrong(advice)).map(([rule]) => rule);
+describe('the steps', () => {
+  const lists = [...STEPS_BY_RULE].map(([rule, { check, fix }]) => ({
+    rule,
+    steps: [...check, ...fix],
+  }));
+  const all = lists.flatMap(({ steps }) => steps);
 
-  it('has exactly one entry per rule', () => {
-    expect(Object.keys(catalog).toSorted()).toEqual(RULES.map(({ id }) => id).toSorted());
+  it('say what to do for each rule, and for no other', () => {
+    expect([...STEPS_BY_RULE.keys()].toSorted()).toEqual(RULES.map(({ id }) => id).toSorted());
+    expect(lists.filter(({ steps }) => steps.length === 0)).toEqual([]);
   });
 
-  it('has a last title that needs no value', () => {
-    expect(rulesWhere(({ title }) => placeholders(title.at(-1) ?? '{none}').length > 0)).toEqual(
-      [],
-    );
+  it('have distinct IDs within a rule', () => {
+    for (const { rule, steps } of lists) {
+      const ids = steps.map((step) => (typeof step === 'string' ? step : step.id));
+      expect(ids, rule).toEqual([...new Set(ids)]);
+    }
   });
 
-  it('says what happened and what to do', () => {
-    expect(rulesWhere((one) => one.what.length === 0 || stepsOf(one).length === 0)).toEqual([]);
+  it('include every shared step', () => {
+    expect(Object.keys(SHARED_STEPS).filter((id) => !all.includes(id))).toEqual([]);
   });
 
-  it('closes every code span', () => {
-    const isOpen = (text: string) => text.split('`').length % 2 === 0;
-    expect(rulesWhere((advice) => textsOf(advice).some(isOpen))).toEqual([]);
-  });
-
-  it('leaves every command that can lose data to a procedure', () => {
-    const commands = entries.flatMap(([, advice]) =>
-      stepsOf(advice).flatMap(({ command }) => command ?? []),
+  it('leave every command that can lose data to a procedure', () => {
+    const commands = [...all, ...Object.values<{ command?: string }>(SHARED_STEPS)].flatMap(
+      (step) => (typeof step === 'string' ? [] : (step.command ?? [])),
     );
     expect(nonEmpty(commands, 'commands').filter((command) => !isHarmless(command))).toEqual([]);
   });
 });
 
-it('has the same placeholders, commands and warnings in both languages', () => {
-  const [english, chinese] = [ENGLISH_ADVICE.rules, CHINESE_ADVICE.rules].map((catalog) =>
-    Object.fromEntries(Object.entries(catalog).map(([rule, advice]) => [rule, shapeOf(advice)])),
-  );
-  expect(chinese).toEqual(english);
+describe.each([
+  ['English', englishAdvice],
+  ['Chinese', chineseAdvice],
+])('the %s advice', (_, catalog) => {
+  const entries = nonEmpty(Object.entries<RuleText>(catalog.rules), 'advice');
+  const rulesWhere = (isWrong: (advice: RuleText) => boolean) =>
+    entries.filter(([, advice]) => isWrong(advice)).map(([rule]) => rule);
+
+  it('has exactly one entry per rule', () => {
+    expect(Object.keys(catalog.rules).toSorted()).toEqual(RULES.map(({ id }) => id).toSorted());
+  });
+
+  it('has a last title that needs no value', () => {
+    expect(rulesWhere(({ title }) => placeholdersIn(title.at(-1) ?? '{none}').length > 0)).toEqual(
+      [],
+    );
+  });
+
+  it('says what happened', () => {
+    expect(rulesWhere(({ what }) => what.length === 0)).toEqual([]);
+  });
+
+  it('closes every code span', () => {
+    expect(sentencesIn(catalog).filter((text) => text.split('`').length % 2 === 0)).toEqual([]);
+  });
+});
+
+it('has the same sentences and placeholders in both languages', () => {
+  expect(shapeOf(chineseAdvice)).toEqual(shapeOf(englishAdvice));
 });
 
 it('has no untranslated text', () => {
-  const texts = [
-    ...Object.values(CHINESE_ADVICE.rules).flatMap(textsOf),
-    ...sentencesIn(CHINESE_ADVICE.procedures),
-  ];
-  expect(texts.filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
-});
-
-it('offers procedures only for rules that exist', () => {
-  expect(
-    [...PROCEDURES_BY_RULE.keys()].filter((id) => !RULES.some((rule) => rule.id === id)),
-  ).toEqual([]);
+  expect(sentencesIn(chineseAdvice).filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
 });
 
 it('has the same code in the sentences of the procedures in both languages', () => {
-  const [english, chinese] = [ENGLISH_ADVICE, CHINESE_ADVICE].map(({ procedures }) =>
+  const [english, chinese] = [englishAdvice, chineseAdvice].map(({ procedures }) =>
     sentencesIn(procedures).map((text) =>
       text
         .match(/`[^`]*`|\{\w+\}/g)

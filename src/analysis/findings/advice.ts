@@ -1,37 +1,54 @@
 /**
- * The text of a rule's findings in one language.
- *
- * Text may contain `code` and placeholders for the finding's values: `{member}`, or
- * `{count|time|times}` for a number followed by its singular or plural noun.
+ * The sentences that a language supplies for findings. They may contain `code`, and placeholders
+ * for the finding's values (`base/text/template.ts`).
  */
 
+import type { Areas } from '#analysis/findings/advice/by-rule.ts';
+import type { RuleSteps, SharedStepId, Step } from '#analysis/findings/advice/steps.ts';
 import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import type { StepId, StepWith } from '#analysis/findings/procedures/steps.ts';
 import type { Platform } from '#analysis/findings/setup.ts';
 
-/** A step that cannot lose data. All others belong in a procedure. */
-export interface Step {
-  /** The step is left out if this text needs an unknown value. */
+interface TextWithWarning {
   readonly text: string;
-  /** A shell command. An unknown value, such as `{dataDir}`, is shown as `<data-dir>`. */
-  readonly command?: string;
   /** What can be lost by taking the step. It is shown before the step. */
-  readonly warning?: string;
+  readonly warning: string;
 }
 
-export interface Advice {
+export type StepText = string | TextWithWarning;
+
+export interface RuleText {
   /** Alternatives. The first whose values are all known is used, so the last must need none. */
   readonly title: readonly string[];
   /** Sentences that say what happened. One that needs an unknown value is left out. */
   readonly what: readonly string[];
   /** For uncertain findings: what else could explain them, and which log would settle it. */
   readonly doubt?: string;
-  readonly check: readonly Step[];
-  readonly fix: readonly Step[];
+  /** The rule's own steps, by ID. One that needs an unknown value is left out. */
+  readonly steps?: Readonly<Record<string, StepText>>;
 }
 
-/** Advice by rule ID. */
-export type RuleAdvice = Readonly<Record<string, Advice>>;
+/** Follows each title with a variant that says "etcd", for input that does not name the member. */
+export const titles = (...templates: readonly string[]): string[] =>
+  templates.flatMap((template) => [template, template.replace('{member}', 'etcd')]);
+
+type OwnSteps<Rule> = Rule extends RuleSteps
+  ? Exclude<Rule['check' | 'fix'][number], SharedStepId>
+  : never;
+
+type StepTexts<Steps extends Step | string> = {
+  readonly [One in Steps as One extends Step ? One['id'] : One]: One extends { hasWarning: true }
+    ? TextWithWarning
+    : string;
+};
+
+/** The text of an area's rules, with a sentence for each of their own steps and for no other. */
+export type AreaText<Area extends keyof Areas, Rules = Areas[Area]> = {
+  readonly [Id in keyof Rules]: Omit<RuleText, 'steps'> &
+    ([OwnSteps<Rules[Id]>] extends [never]
+      ? unknown
+      : { readonly steps: StepTexts<OwnSteps<Rules[Id]>> });
+};
 
 /** The sentences of the procedures. Their steps and commands are the same in every language. */
 export interface ProcedureText {
@@ -43,13 +60,19 @@ export interface ProcedureText {
     Record<'member' | 'everyMember' | 'placeholders' | 'allEndpoints', string>
   >;
   readonly steps: {
-    readonly [Id in StepId]: Id extends StepWith<'destroys'>
-      ? { readonly text: string; readonly warning: string }
-      : string;
+    readonly [Id in StepId]: Id extends StepWith<'destroys'> ? TextWithWarning : string;
   };
 }
 
 export interface AdviceCatalog {
-  readonly rules: RuleAdvice;
+  readonly rules: AreaText<'storage'> &
+    AreaText<'startup'> &
+    AreaText<'peers'> &
+    AreaText<'performance'> &
+    AreaText<'requests'> &
+    AreaText<'auth'> &
+    AreaText<'status'> &
+    AreaText<'config'>;
+  readonly sharedSteps: Readonly<Record<SharedStepId, string>>;
   readonly procedures: ProcedureText;
 }

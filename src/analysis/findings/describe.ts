@@ -1,12 +1,20 @@
 /** Puts a finding into words. The command line, the page and the report all use this text. */
 
-import type { AdviceCatalog, ProcedureText, Step } from '#analysis/findings/advice.ts';
+import type {
+  AdviceCatalog,
+  ProcedureText,
+  RuleText,
+  StepText,
+} from '#analysis/findings/advice.ts';
+import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
+import { SHARED_STEPS, type Step } from '#analysis/findings/advice/steps.ts';
 import { fillCommand, unknown } from '#analysis/findings/commands.ts';
 import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
 import { planProcedures, type Plan } from '#analysis/findings/procedures/plan.ts';
 import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import type { StepId } from '#analysis/findings/procedures/steps.ts';
 import { assertDefined } from '#base/assert.ts';
+import { ownValue } from '#base/text/own-value.ts';
 import { canFill, fillTemplate, placeholdersIn } from '#base/text/template.ts';
 import { splitCode, type RichText } from '#base/text/text-span.ts';
 
@@ -41,6 +49,19 @@ const fill = (template: string, values: Values): RichText =>
     text: fillTemplate(text, values, { missing: unknown }),
   }));
 
+const sentenceOf = (words: StepText): string => (typeof words === 'string' ? words : words.text);
+
+const describeStep = (
+  words: StepText,
+  command: string | undefined,
+  values: Values,
+  finding: Finding,
+): DescribedStep => ({
+  text: fill(sentenceOf(words), values),
+  command: command === undefined ? undefined : fillCommand(command, values, finding),
+  warning: typeof words === 'string' ? undefined : fill(words.warning, values),
+});
+
 function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): DescribedProcedure {
   const { id, targets } = plan;
   const { platform } = finding.setup;
@@ -62,39 +83,33 @@ function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): D
     id,
     title: fill(title, targets),
     intro: intro.filter((one) => canFill(one, targets)).map((one) => fill(one, targets)),
-    steps: plan.steps.map(({ id: step, command }) => {
-      const words = text.steps[step];
-      return {
-        id: step,
-        text: fill(typeof words === 'string' ? words : words.text, targets),
-        command: command === undefined ? undefined : fillCommand(command, targets, finding),
-        warning: typeof words === 'string' ? undefined : fill(words.warning, targets),
-      };
-    }),
+    steps: plan.steps.map((step) => ({
+      id: step.id,
+      ...describeStep(text.steps[step.id], step.command, targets, finding),
+    })),
   };
 }
 
 export function describeFinding(finding: Finding, catalog: AdviceCatalog): Description {
-  const advice = assertDefined(catalog.rules[finding.rule], `advice for rule ${finding.rule}`);
+  const { rule } = finding;
+  const { check, fix, procedures = [] } = assertDefined(STEPS_BY_RULE.get(rule), `rule ${rule}`);
+  const advice = assertDefined(ownValue<RuleText>(catalog.rules, rule), `advice for rule ${rule}`);
   const values: Values = { member: finding.member, ...finding.values };
   const usable = (template: string): boolean => canFill(template, values);
-  const optional = (template: string | undefined): RichText | undefined =>
-    template === undefined ? undefined : fill(template, values);
-  const steps = (all: readonly Step[]): DescribedStep[] =>
-    all
-      .filter(({ text }) => usable(text))
-      .map(({ text, command, warning }) => ({
-        text: fill(text, values),
-        command: command === undefined ? undefined : fillCommand(command, values, finding),
-        warning: optional(warning),
-      }));
+  const steps = (all: readonly (Step | string)[]): DescribedStep[] =>
+    all.flatMap((step) => {
+      const { id, command }: Step =
+        typeof step === 'string' ? { id: step, ...ownValue(SHARED_STEPS, step) } : step;
+      const words = assertDefined(advice.steps?.[id] ?? ownValue(catalog.sharedSteps, id), id);
+      return usable(sentenceOf(words)) ? [describeStep(words, command, values, finding)] : [];
+    });
   return {
-    title: fill(assertDefined(advice.title.find(usable), `title of ${finding.rule}`), values),
+    title: fill(assertDefined(advice.title.find(usable), `title of ${rule}`), values),
     what: advice.what.filter(usable).map((sentence) => fill(sentence, values)),
-    doubt: finding.isCertain ? undefined : optional(advice.doubt),
-    check: steps(advice.check),
-    fix: steps(advice.fix),
-    procedures: planProcedures(finding).map((plan) =>
+    doubt: finding.isCertain || advice.doubt === undefined ? undefined : fill(advice.doubt, values),
+    check: steps(check),
+    fix: steps(fix),
+    procedures: planProcedures(procedures, finding).map((plan) =>
       describeProcedure(plan, finding, catalog.procedures),
     ),
   };

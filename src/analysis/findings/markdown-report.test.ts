@@ -2,19 +2,26 @@ import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
-import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
 import type { Diagnosis, Values } from '#analysis/findings/diagnosis.ts';
 import { markdownReport } from '#analysis/findings/markdown-report.ts';
 import { bareFinding } from '#analysis/findings/testing/bare-diagnosis.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+
+/** Its steps have a warning, and a command with the value `otherPeerUrl`. */
+const RULE = 'start-no-cluster-to-join';
 
 const ADVICE: AdviceCatalog = {
-  procedures: ENGLISH_ADVICE.procedures,
+  ...englishAdvice,
   rules: {
-    sample: {
-      title: ['{member} cannot reach {target}.', '{member} has a problem.'],
-      what: ['The error is `{target}`.', 'The key is {key}.'],
-      check: [{ text: 'Test it.', command: 'curl {target}' }],
-      fix: [{ text: 'Remove it.', warning: 'Data is lost.' }],
+    ...englishAdvice.rules,
+    [RULE]: {
+      title: ['{member} cannot reach {otherPeerUrl}.', '{member} has a problem.'],
+      what: ['The error is `{otherPeerUrl}`.', 'The key is {key}.'],
+      steps: {
+        requestMemberList: 'Test it.',
+        joinCluster: 'Join it.',
+        createCluster: { text: 'Remove it.', warning: 'Data is lost.' },
+      },
     },
   },
 };
@@ -24,7 +31,7 @@ function diagnosisOf(lines: readonly string[], values: Values = {}): Diagnosis {
   const counts = { lines: 40, notUnderstood: 3, otherPrograms: 0 };
   const urls = { peerUrls: ['https://10.8.0.2:2380'], clientUrls: [] };
   const flags = { 'initial-cluster-token': 'plum-7' };
-  const finding = bareFinding('network', { rule: 'sample' });
+  const finding = bareFinding('network', { rule: RULE });
   const evidence = lines.map((text, at) => ({ file: 0, line: at + 1, time: 0, text, count: 2 }));
   return {
     files: [{ name: '/home/kim/oak-2.log', ...file, ...counts }],
@@ -57,7 +64,7 @@ it.each([
   '\r````\r<img src=x>\u001B[2J',
 ])('keeps %j as text', (text) => {
   const tags = (value: string) => {
-    const html = marked.parse(report(false, [value], { target: value }), { async: false });
+    const html = marked.parse(report(false, [value], { otherPeerUrl: value }), { async: false });
     return html.match(/<(?!code)\w+/g);
   };
   expect(tags(text)).toEqual(tags('plain'));
@@ -105,7 +112,10 @@ describe('masking', () => {
   });
 
   it('uses the same placeholders in titles, commands and file names', () => {
-    const text = report(true, ['10.8.0.2'], { target: 'https://10.8.0.2:2380', key: 'orders' });
+    const text = report(true, ['10.8.0.2'], {
+      otherPeerUrl: 'https://10.8.0.2:2380',
+      key: 'orders',
+    });
     expect(text).toContain('member-1 cannot reach `https://ip-1:2380`.');
     expect(text).toContain('curl https://ip-1:2380');
     expect(text).toContain('file-1-member-1.log:1 00:00:00 ip-1');
@@ -133,7 +143,7 @@ describe.each([false, true])('with mask=%s', (mask) => {
     'https://discovery.etcd.io/hunter2',
     'the cluster plum-7 differs',
   ])('removes the secret from %s', (line) => {
-    const text = report(mask, [line], { target: line });
+    const text = report(mask, [line], { otherPeerUrl: line });
     expect(text).not.toMatch(/hunter2|plum-7/);
     expect(text).toContain('REDACTED');
   });

@@ -1,6 +1,29 @@
-/** The text of each finding of a diagnosis. */
+/** The sentences of a diagnosis. Their steps and commands are in `analysis/findings`. */
 
-import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
+import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import { auth } from '#i18n/en/advice/auth.ts';
+import { config } from '#i18n/en/advice/config.ts';
+import { peers } from '#i18n/en/advice/peers.ts';
+import { performance } from '#i18n/en/advice/performance.ts';
+import { procedures } from '#i18n/en/advice/procedures.ts';
+import { requests } from '#i18n/en/advice/requests.ts';
+import { sharedSteps } from '#i18n/en/advice/shared.ts';
+import { startup } from '#i18n/en/advice/startup.ts';
+import { status } from '#i18n/en/advice/status.ts';
+import { storage } from '#i18n/en/advice/storage.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
-export const englishAdvice = defineNamespace('advice', ENGLISH_ADVICE);
+export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
+  rules: {
+    ...storage,
+    ...startup,
+    ...peers,
+    ...performance,
+    ...requests,
+    ...auth,
+    ...status,
+    ...config,
+  },
+  sharedSteps,
+  procedures,
+});

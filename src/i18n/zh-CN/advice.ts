@@ -1,4 +1,28 @@
-import { CHINESE_ADVICE } from '#analysis/findings/advice/zh-CN/catalog.ts';
-import type { englishAdvice } from '#i18n/en/advice.ts';
+/** The sentences of a diagnosis. Their steps and commands are in `analysis/findings`. */
 
-export const messages: typeof englishAdvice = CHINESE_ADVICE;
+import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import { auth } from '#i18n/zh-CN/advice/auth.ts';
+import { config } from '#i18n/zh-CN/advice/config.ts';
+import { peers } from '#i18n/zh-CN/advice/peers.ts';
+import { performance } from '#i18n/zh-CN/advice/performance.ts';
+import { procedures } from '#i18n/zh-CN/advice/procedures.ts';
+import { requests } from '#i18n/zh-CN/advice/requests.ts';
+import { sharedSteps } from '#i18n/zh-CN/advice/shared.ts';
+import { startup } from '#i18n/zh-CN/advice/startup.ts';
+import { status } from '#i18n/zh-CN/advice/status.ts';
+import { storage } from '#i18n/zh-CN/advice/storage.ts';
+
+export const messages: AdviceCatalog = {
+  rules: {
+    ...storage,
+    ...startup,
+    ...peers,
+    ...performance,
+    ...requests,
+    ...auth,
+    ...status,
+    ...config,
+  },
+  sharedSteps,
+  procedures,
+};

@@ -5,12 +5,12 @@ import { describe, expect, it } from 'vitest';
 
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { capnslog, journal, zap } from '#analysis/diagnose/testing/timed-lines.ts';
-import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
 import { describeFinding } from '#analysis/findings/describe.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
 import { markdownReport } from '#analysis/findings/markdown-report.ts';
 import { elementAt } from '#base/assert.ts';
 import { toPlainText } from '#base/text/text-span.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
 
 const FOLDER = 'testdata/diagnose/advice';
 
@@ -23,7 +23,7 @@ const logsIn = (folder: string) =>
 const findingsOf = (input: Parameters<typeof diagnoseText>[0]) => diagnoseText(input).findings;
 const firstOf = (input: Parameters<typeof diagnoseText>[0]) => elementAt(findingsOf(input), 0);
 const lines = (...all: readonly (string | readonly string[])[]) => all.flat().join('\n');
-const describeIt = (finding: Finding) => describeFinding(finding, ENGLISH_ADVICE);
+const describeIt = (finding: Finding) => describeFinding(finding, englishAdvice);
 const explanationOf = (finding: Finding) => describeIt(finding).what.map(toPlainText).join(' ');
 
 function commandsOf(finding: Finding) {
@@ -372,7 +372,7 @@ it('says that etcd 3.6 may have cleared an alarm without logging it', () => {
 });
 
 it('keeps the value of a v2 write out of a report', () => {
-  const report = markdownReport(diagnoseText(read('v2-value-in-report.log')), ENGLISH_ADVICE, {
+  const report = markdownReport(diagnoseText(read('v2-value-in-report.log')), englishAdvice, {
     mask: false,
   });
   expect(report).toContain('took too long (3.1s)');
@@ -385,13 +385,13 @@ it('keeps a password with a quote out of a report', () => {
     1,
     `etcdserver: failed to apply request ${request} with response "" took (1ms) to execute, err is etcdserver: no space`,
   );
-  const report = markdownReport(diagnoseText(log), ENGLISH_ADVICE, { mask: false });
+  const report = markdownReport(diagnoseText(log), englishAdvice, { mask: false });
   expect(report).toContain('password:"REDACTED" >');
   expect(report).not.toContain('hidden');
 });
 
 it('gives each procedure a heading in a report, and masks its commands', () => {
-  const report = markdownReport(diagnoseText(cluster()), ENGLISH_ADVICE, { mask: true });
+  const report = markdownReport(diagnoseText(cluster()), englishAdvice, { mask: true });
   expect(report.match(/^#### Alternative \d of 3/gm)).toHaveLength(3);
   expect(report).toContain('member add member-1 --peer-urls=http://ip-1:2380');
   expect(report).not.toContain('10.0.0.');

@@ -30,7 +30,7 @@ export interface Detection {
 }
 
 export interface Rule {
-  /** Unique. Selects the text in `findings/advice`. */
+  /** Unique. Selects the steps in `findings/advice`. */
   readonly id: string;
   readonly cause: Cause;
   /** The messages that `detect` asks for. Only these are collected from the logs. */

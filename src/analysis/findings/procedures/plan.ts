@@ -1,7 +1,6 @@
 /** Chooses a finding's procedures and their steps, independently of the language. */
 
 import type { Finding } from '#analysis/findings/diagnosis.ts';
-import { PROCEDURES_BY_RULE } from '#analysis/findings/procedures/by-rule.ts';
 import { managedProcedure, type Task } from '#analysis/findings/procedures/managed.ts';
 import type { Procedure, ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import { selfManagedProcedure } from '#analysis/findings/procedures/self-managed.ts';
@@ -80,8 +79,8 @@ function planOf(id: ProcedureId, { setup, targets: all }: Finding): Plan[] {
   return plan({ ...referral, prepare }, true);
 }
 
-export function planProcedures(finding: Finding): Plan[] {
+export function planProcedures(offered: readonly ProcedureId[], finding: Finding): Plan[] {
   // A cluster that has regained its quorum must not be rolled back.
   if (finding.values['recovered'] !== undefined) return [];
-  return (PROCEDURES_BY_RULE.get(finding.rule) ?? []).flatMap((id) => planOf(id, finding));
+  return offered.flatMap((id) => planOf(id, finding));
 }

@@ -9,9 +9,10 @@ import { BARE_SETUP } from '#analysis/findings/testing/bare-diagnosis.ts';
 import { everyProcedure } from '#analysis/findings/testing/every-procedure.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { placeholdersIn } from '#base/text/template.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
 
 const PLATFORMS = [...SELF_MANAGED, ...MANAGED];
-const ALL = nonEmpty(everyProcedure(PLATFORMS), 'procedures');
+const ALL = nonEmpty(everyProcedure(englishAdvice, PLATFORMS), 'procedures');
 
 const LOSES_DATA =
   /\b(?:rm|truncate|dd|del|compact|revoke|disarm|reset|restore|member (?:remove|update))\b|force-new|\.old-/;
@@ -45,7 +46,7 @@ it('never takes a value from a rule', () => {
     procedure.steps.flatMap(({ id }) => placeholdersIn(templateOf(id))),
   );
   const values = Object.fromEntries([...names, ...PROVABLE_TARGETS].map((name) => [name, 'guess']));
-  expect(everyProcedure(PLATFORMS, { member: 'guess', values })).toEqual(ALL);
+  expect(everyProcedure(englishAdvice, PLATFORMS, { member: 'guess', values })).toEqual(ALL);
 });
 
 it('shows how to find each placeholder before it is needed', () => {
@@ -70,7 +71,7 @@ it('leaves placeholders unquoted and in the first command, where the shell fails
 });
 
 it('prints no command that changes members or files where a platform manages them', () => {
-  const referrals = everyProcedure(MANAGED).filter(
+  const referrals = everyProcedure(englishAdvice, MANAGED).filter(
     ({ procedure }) => procedure.id !== 'reclaim-space',
   );
   const commands = nonEmpty(commandsOf(referrals), 'commands');
@@ -78,7 +79,7 @@ it('prints no command that changes members or files where a platform manages the
 });
 
 it('adds learners since 3.4, and selects the v3 API before', () => {
-  for (const one of everyProcedure(SELF_MANAGED))
+  for (const one of everyProcedure(englishAdvice, SELF_MANAGED))
     for (const command of commandsOf([one]).filter((line) => line.includes('etcdctl'))) {
       const isOld = one.setup.version === '3.3.27';
       expect(command.startsWith('ETCDCTL_API=3 '), command).toBe(isOld);

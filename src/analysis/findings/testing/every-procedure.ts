@@ -1,7 +1,7 @@
-import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
+import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
 import { describeFinding, type DescribedProcedure } from '#analysis/findings/describe.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
-import { PROCEDURES_BY_RULE } from '#analysis/findings/procedures/by-rule.ts';
 import type { Platform, Setup } from '#analysis/findings/setup.ts';
 import { BARE_SETUP, bareFinding } from '#analysis/findings/testing/bare-diagnosis.ts';
 
@@ -14,19 +14,21 @@ const VARIANTS: readonly Partial<Setup>[] = [
 
 /** Returns each procedure in each form that it can take on the platforms, with nothing proven. */
 export function everyProcedure(
+  advice: AdviceCatalog,
   platforms: readonly Platform[],
   parts: Partial<Finding> = {},
 ): { setup: Setup; procedure: DescribedProcedure }[] {
-  const rules = new Map([...PROCEDURES_BY_RULE].map(([rule, offered]) => [offered, rule])).values();
+  const rules = new Map(
+    [...STEPS_BY_RULE].map(([rule, { procedures }]) => [procedures?.join(), rule]),
+  ).values();
   const setups = platforms.flatMap((platform) =>
     VARIANTS.map((variant) => ({ ...BARE_SETUP, ...variant, platform })),
   );
   return [...rules].flatMap((rule) =>
     setups.flatMap((setup) =>
-      describeFinding(
-        bareFinding('db-damaged', { ...parts, rule, setup }),
-        ENGLISH_ADVICE,
-      ).procedures.map((procedure) => ({ setup, procedure })),
+      describeFinding(bareFinding('db-damaged', { ...parts, rule, setup }), advice).procedures.map(
+        (procedure) => ({ setup, procedure }),
+      ),
     ),
   );
 }

@@ -12,7 +12,6 @@ import {
 import { join } from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
 
-import { ENGLISH_ADVICE } from '#analysis/findings/advice/en/catalog.ts';
 import { describeFinding, type DescribedProcedure } from '#analysis/findings/describe.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
 import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
@@ -20,6 +19,7 @@ import { everyProcedure } from '#analysis/findings/testing/every-procedure.ts';
 import { SELF_MANAGED } from '#analysis/findings/setup.ts';
 import { assertDefined } from '#base/assert.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
 import { eventually, type Machine } from '#node/cli/diagnose/procedures/testing/machine.ts';
 import { Operator, type Choices } from '#node/cli/diagnose/procedures/testing/operator.ts';
 import { Site, type SiteOptions } from '#node/cli/diagnose/procedures/testing/site.ts';
@@ -52,7 +52,7 @@ async function startSite(
 
 const procedureOf = (finding: Finding, id: ProcedureId) =>
   assertDefined(
-    describeFinding(finding, ENGLISH_ADVICE).procedures.find((one) => one.id === id),
+    describeFinding(finding, englishAdvice).procedures.find((one) => one.id === id),
     id,
   );
 
@@ -263,7 +263,7 @@ describe.concurrent('a printed procedure', () => {
 
 it('has run every procedure, and each of its steps on every platform that has it', (context) => {
   skipIfMissing(context, LINUX, OLD, NEW, OPENSSL);
-  const printed = everyProcedure(SELF_MANAGED).flatMap(({ procedure }) => [
+  const printed = everyProcedure(englishAdvice, SELF_MANAGED).flatMap(({ procedure }) => [
     procedure.id,
     ...procedure.steps.map(({ id }) => id),
   ]);

@@ -6,10 +6,11 @@ import { join } from 'node:path';
 
 import { resultOf } from '#analysis/diagnose/testing/diagnose-text.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
-import { planProcedures } from '#analysis/findings/procedures/plan.ts';
+import { describeFinding } from '#analysis/findings/describe.ts';
 import type { SelfManagedPlatform } from '#analysis/findings/setup.ts';
 import { elementAt } from '#base/assert.ts';
 import { hostPortsFrom } from '#base/text/host-ports.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
 import { eventually, Machine } from '#node/cli/diagnose/procedures/testing/machine.ts';
 import { reservePorts, type ReservedPorts } from '#node/server/ports/reserved-ports.ts';
 import { makeCertificates } from '#node/server/testing/certificates.ts';
@@ -183,7 +184,10 @@ export class Site {
           ),
         );
         found = result.type === 'ok' ? result.diagnosis.findings : [];
-        return found.find((one) => one.rule.startsWith(rule) && planProcedures(one).length > 0);
+        return found.find(
+          (one) =>
+            one.rule.startsWith(rule) && describeFinding(one, englishAdvice).procedures.length > 0,
+        );
       },
       1000,
     );

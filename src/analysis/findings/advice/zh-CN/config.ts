@@ -1,5 +1,0 @@
-import type { RuleAdvice } from '#analysis/findings/advice.ts';
-import { cluster } from '#analysis/findings/advice/zh-CN/config/cluster.ts';
-import { startup } from '#analysis/findings/advice/zh-CN/config/startup.ts';
-
-export const config: RuleAdvice = { ...startup, ...cluster };

@@ -1,0 +1,154 @@
+/** Advice for slow or rejected requests. */
+
+import type { AreaText } from '#analysis/findings/advice.ts';
+
+const HOW_MANY =
+  '{count|request|requests} took longer than etcd expects, which is 100 ms by default.';
+
+const LONGEST = 'The slowest took {worst}.';
+
+const TIMEOUTS = 'The error `request timed out` occurs {timeouts|time|times}.';
+
+const SLOW_DOUBT =
+  'A slow disk, a lack of CPU and a slow network all look like this. The logs of all members ' +
+  'from the same minutes and the output of `/metrics` would settle it.';
+
+export const requests: AreaText<'requests'> = {
+  'quota-exceeded': {
+    title: [
+      'The database of {member} has exceeded its space quota.',
+      'The database has exceeded its space quota.',
+    ],
+    what: [
+      'The quota is {quota}, regardless of the free disk space.',
+      'The NOSPACE alarm was raised at {raisedAt}.',
+      'Until the alarm is disarmed, the whole cluster rejects new data, even after a restart.',
+      'It was disarmed at {clearedAt}, but it will return if the database keeps growing.',
+      'etcd {silentVersion} does not log when an alarm is disarmed, so it may no longer be active.',
+    ],
+    steps: {
+      listAlarms: 'See whether the alarm is still active.',
+      compareSizes: 'Read the current `revision`, and compare `dbSize` with `dbSizeInUse`.',
+    },
+  },
+  'requests-slow-disk': {
+    title: [
+      '{allDuring|request was|requests were} slow, and only during the slow writes.',
+      '{count} requests were slow, {someDuring} of them during the slow writes.',
+      'Requests were slow during the slow writes.',
+    ],
+    what: [LONGEST, TIMEOUTS, 'Writes wait for the WAL, and linearizable reads queue behind them.'],
+    steps: {
+      fixDiskFirst: 'Fix the slow disk first, and then check whether any requests are still slow.',
+    },
+  },
+  'requests-slow-pause': {
+    title: [
+      '{allDuring|request was|requests were} slow, and only during the pause.',
+      '{count} requests were slow, {someDuring} of them during the pause.',
+      'Requests were slow during the pause.',
+    ],
+    what: [
+      LONGEST,
+      'Requests that need a paused member wait until it resumes or a new leader is elected.',
+    ],
+    steps: {
+      removePause: 'Remove the cause of the pause, and give clients the endpoints of all members.',
+    },
+  },
+  'requests-slow-defragmentation': {
+    title: [
+      '{allDuring|request was|requests were} slow, and only during a defragmentation.',
+      '{count} requests were slow, {someDuring} of them during a defragmentation.',
+      'Requests were slow during a defragmentation.',
+    ],
+    what: [
+      LONGEST,
+      'Defragmentation blocks all reads and writes on the member.',
+      'It took up to {blockedFor}.',
+    ],
+    steps: {
+      compareSizes:
+        'Compare `dbSize` with `dbSizeInUse`. Defragmentation only frees the difference.',
+      defragmentLess:
+        'Defragment only when it frees much space, at a quiet time, and one member at a time.',
+    },
+  },
+  'requests-slow-compaction': {
+    title: [
+      '{allDuring|request was|requests were} slow, and only during a compaction.',
+      '{count} requests were slow, {someDuring} of them during a compaction.',
+      'Requests were slow during a compaction.',
+    ],
+    what: [
+      LONGEST,
+      'The compaction took up to {blockedFor}, and each of its batches blocks writes.',
+    ],
+    doubt:
+      'A slow disk would delay both the compaction and the requests. The output of `/metrics` ' +
+      'would settle it.',
+    steps: {
+      compactMoreOften:
+        'Compact more often, so that each run has less to delete, or lower ' +
+        '`--experimental-compaction-batch-limit` (`--compaction-batch-limit` since etcd 3.6).',
+    },
+  },
+  'requests-slow-large-range': {
+    title: ['Large range reads are slow on {member}.', 'Large range reads are slow.'],
+    what: [
+      HOW_MANY,
+      LONGEST,
+      'One read returned {keys|key|keys}.',
+      'The response size was {megabytes} MB.',
+    ],
+    doubt: SLOW_DOUBT,
+    steps: {
+      findClient:
+        'Find the client that reads this range. Since etcd 3.5, the `request stats` lines show ' +
+        'its address.',
+      readInPages:
+        'Make the client read in pages with a limit, or watch the range instead of reading it ' +
+        'repeatedly.',
+    },
+  },
+  'requests-slow-read-index': {
+    title: [
+      'Reads on {member} wait too long for the leader.',
+      'Reads wait too long for the leader.',
+    ],
+    what: [
+      'Before a linearizable read, the leader must confirm its leadership with a quorum ' +
+        '(ReadIndex). That took more than 500 ms.',
+      'The slowest request took {worst}.',
+    ],
+    doubt:
+      'The leader may be missing, far away or waiting for its disk. The log of the leader from ' +
+      'the same minutes would settle it.',
+    steps: {
+      readRoundTripMetric: 'Check the round-trip time between the members.',
+      restoreMember: 'If a member is down or unreachable, restore it first.',
+    },
+  },
+  'requests-slow': {
+    title: ['Requests on {member} are slow.', 'Requests are slow.'],
+    what: [HOW_MANY, LONGEST, TIMEOUTS],
+    doubt: SLOW_DOUBT,
+  },
+  'requests-backlog': {
+    title: [
+      '{member} rejects writes because it cannot apply them fast enough.',
+      'etcd rejects writes because it cannot apply them fast enough.',
+    ],
+    what: [
+      'The error `too many requests` appears {count|time|times}.',
+      'A member returns it when more than 5,000 committed entries are waiting to be applied.',
+    ],
+    doubt:
+      'The cause may be a burst of writes, expiring leases, a defragmentation or a slow disk. ' +
+      'The log of this member from the preceding minutes would settle it.',
+    steps: {
+      watchBacklog: 'See whether the gap between committed and applied proposals is shrinking.',
+      reduceWrites: 'Make clients write less and back off after this error.',
+    },
+  },
+};

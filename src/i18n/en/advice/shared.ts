@@ -1,0 +1,165 @@
+/** Sentences that the advice of several rules shares. */
+
+import type { AdviceCatalog } from '#analysis/findings/advice.ts';
+
+/** At most one of these has its value. */
+export const RECOVERED = [
+  'A later start succeeded at {recoveredAt} UTC, so this may already be fixed.',
+  'A later start succeeded (line {recoveredLine}), so this may already be fixed.',
+  'It later started without its data (line {emptyLine}), which does not repair anything.',
+];
+
+export const sharedSteps: AdviceCatalog['sharedSteps'] = {
+  // The whole cluster
+  checkStatus: 'Compare the leader, Raft index and database size of all members.',
+  checkHealth: 'Check which members can commit a request.',
+  checkOthersHealth:
+    'Check whether the other members are healthy and have a quorum. Without the right TLS flags, ' +
+    'healthy members appear to be down.',
+  listMembers:
+    'List the members and peer URLs that the cluster has on record. Since etcd 3.5, this needs a ' +
+    'quorum.',
+
+  // Storage
+  listDataFiles: 'Check the sizes and dates of the data files.',
+  findDiskErrors: 'Look for disk and file system errors in the kernel log.',
+  checkMount:
+    'Check that `--data-dir` is the same as before, and that its volume is mounted and survives ' +
+    'restarts.',
+  useLatestData:
+    'If the latest data directory still exists, stop etcd and start it on that directory. Do not ' +
+    'use an older copy.',
+  checkDatabase:
+    'With etcd stopped, check the file with the `bbolt` tool, which is installed separately.',
+  checkFileOwner: 'Check the owner and mode of the file and of each directory above it.',
+  checkSelinux: 'If the permissions look right, check whether SELinux denied the access.',
+  checkDirectoryOwner:
+    'Check the owner and mode of the data directory and of each directory above it.',
+  changeOwner: 'Give the data directory to the user that runs etcd.',
+  changeContainerOwner:
+    'In a container, use the numeric user ID of the image on the host directory, or set ' +
+    '`fsGroup` in Kubernetes.',
+  compareHashes: 'Compare the hashes of all members at the same revision.',
+  upgradeAfterRepair:
+    'After the repair, install the latest patch release, one member at a time. etcd 3.5.0 to ' +
+    '3.5.2 can become inconsistent after a crash.',
+
+  // Startup
+  useSamePeerUrl:
+    'Use the same scheme, host and port in `--initial-advertise-peer-urls` and in the entry of ' +
+    'this member in `--initial-cluster`.',
+  matchMemberList:
+    'Set `--initial-cluster` to exactly the members and peer URLs on the list, including this ' +
+    'member.',
+  showSettings:
+    'Find where the setting comes from: the unit, an environment file, a manifest or ' +
+    '`--config-file`. With a configuration file, etcd ignores flags and variables.',
+  listFlags: 'List the flags of this release.',
+  listenLocally:
+    'Use a local IP address or `0.0.0.0` in `--listen-peer-urls` and `--listen-client-urls`. ' +
+    'Host names and public addresses belong in the advertise URLs.',
+  correctValue:
+    'Correct the value. URLs need a scheme and a port, and sizes are plain numbers of bytes.',
+  listAddresses: 'List the addresses of this host.',
+  findLockHolder: 'Find the process that has the database open.',
+  stopLockHolder:
+    'Stop the other process, or give each member its own `--data-dir`. Do not delete the locked ' +
+    'files.',
+  stopRemovedMember:
+    'If the removal was intended, stop and disable etcd on that machine. Otherwise, add it again.',
+  checkOwnVersion: 'Check the version of the binary or image that is started.',
+  checkOtherVersions: 'Check the versions of the other members.',
+  upgradeInSteps: 'Upgrade one minor release at a time, and finish each step on all members.',
+
+  // Peers
+  compareClusterIds: 'Compare the `cluster_id` that each member reports.',
+  compareRevisions: 'Compare the `revision` of all members. A new cluster starts at 1.',
+  compareBootstrapFlags:
+    'Compare `--initial-cluster` and `--initial-cluster-token` on all members. They take effect ' +
+    'only on the first start, with an empty data directory.',
+  testPeerPort:
+    'Test the peer port from another member’s machine, and then in the opposite direction.',
+  checkListener:
+    'On the unreachable machine, check that etcd runs and listens on its advertised peer address.',
+  openPeerPort:
+    'Allow TCP traffic to the peer port (2380 by default) between all members, in firewalls, ' +
+    'security groups and network policies.',
+  lookUpHost: 'Look up the name on the machine, or in the container, that logs the error.',
+  fixDns:
+    'Correct the name or its DNS record. In Kubernetes, the headless Service needs ' +
+    '`publishNotReadyAddresses: true`, so that members resolve before they are ready.',
+  checkRoundTrip:
+    'Check `etcd_network_peer_round_trip_time_seconds`, and look for packet loss between the ' +
+    'members.',
+  reloadTls:
+    'If you changed a flag or the CA file, restart the members one at a time. etcd reads a ' +
+    'replaced certificate and key for each new connection.',
+  verifyChain: 'Check the certificate against the CA file that the other side trusts.',
+  showCertificate: 'Show the subject, names and key usages of the certificate.',
+
+  // Performance
+  checkWalMetric:
+    'Check that the 99th percentile of `etcd_disk_wal_fsync_duration_seconds` is below 10 ms.',
+  checkDiskLoad:
+    'See whether other programs keep the disk busy, or the volume has reached its IOPS limit.',
+  checkCpu:
+    'Look for CPU steal time (`st`), swapping (`si`, `so`) and CPU throttling of the container.',
+  readKernelLog: 'Read the kernel log from that time.',
+  raiseIoPriority:
+    'Move other heavy I/O off the disk, or raise the I/O priority of etcd. Priorities work only ' +
+    'with some I/O schedulers, such as BFQ.',
+  useOwnDisk:
+    'Give etcd its own SSD, one member at a time. A longer election timeout only hides the ' +
+    'problem.',
+  findPauseSource:
+    'Look for a VM snapshot, backup, live migration or paused container at that time.',
+  avoidPauses:
+    'Back up etcd with `etcdctl snapshot save` instead of VM snapshots. Before a planned pause, ' +
+    'transfer leadership to another member with `etcdctl move-leader`.',
+  reserveResources:
+    'Reserve CPU and memory for etcd, remove its CPU limit, and keep it out of swap.',
+  checkClock:
+    'Check on every machine whether its clock is synchronized. etcd only measures the ' +
+    'difference, so either clock may be wrong.',
+  syncClock:
+    'Enable time synchronization, with the same NTP servers on all machines. etcd needs no ' +
+    'restart.',
+
+  // Requests
+  checkDiskMetrics:
+    'Check the 99th percentiles of the disk metrics: a WAL sync should take less than 10 ms, and ' +
+    'a backend commit less than 25 ms.',
+  addResources:
+    'If the disk is slow, give etcd its own SSD. If CPU or memory is short, reserve more for ' +
+    'etcd or reduce the load.',
+
+  // Authentication
+  showUser: 'Check that the user exists, and which roles it has.',
+  logInAgain:
+    'Make the client log in again after this error. Upgrade its etcd library, or restart it to ' +
+    'get a new token.',
+
+  // Status output
+  raiseQuota:
+    'If the machines have memory and disk space to spare, raise `--quota-backend-bytes` on every ' +
+    'member and restart them one at a time. etcd suggests at most 8 GiB. An active alarm must ' +
+    'still be disarmed.',
+  checkSizeInUse: 'Compare `dbSize` with `dbSizeInUse`. Defragmentation frees the difference.',
+  autoCompact:
+    'Unless a client such as Kubernetes compacts the history, set `--auto-compaction-retention`.',
+  compareMemberLists:
+    'List the members at each endpoint separately. One cluster gives the same list everywhere.',
+  testPeerUrl:
+    "From another member's machine, test this member's peer URL, and then the reverse. With TLS, " +
+    'add the peer certificates.',
+  findDiskUsers: 'See whether the disk is saturated, and which processes use it.',
+  useFasterDisk: 'Give etcd its own SSD, or move other workloads off its disk.',
+
+  // Configuration files
+  readStartupLog: 'Start the member and read the last lines of its log.',
+  compareConfigFiles:
+    'Compare `--initial-cluster` and `--initial-cluster-token` in the files of all members.',
+  compareRunningClusterIds: 'Compare the `cluster_id` that the running members report.',
+  requestPeerUrl: 'From another member, request this member’s peer URL.',
+  listSockets: 'List the addresses on which etcd listens.',
+};

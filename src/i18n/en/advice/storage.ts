@@ -1,0 +1,343 @@
+/** Advice for lost, damaged or inaccessible data. */
+
+import { titles, type AreaText } from '#analysis/findings/advice.ts';
+import { RECOVERED } from '#i18n/en/advice/shared.ts';
+
+const USUAL_REASONS =
+  'The usual reasons are a power failure on storage that ignores fsync, a failing disk, or a ' +
+  'copy made while etcd ran.';
+
+const WHICH_MEMBER =
+  'The log shows that members differ, but does not prove which one is damaged. The hashes of all ' +
+  'members would settle it.';
+
+const KEEP_THE_WAL =
+  'Do not delete or edit WAL files to get the member started: it would forget its votes and the ' +
+  'entries that it acknowledged.';
+
+const TEMPORARY_COPY = {
+  title: titles('{member} crashed on a temporary copy of its data.'),
+  what: [
+    'At startup, k3s and RKE2 copy the data directory and run a temporary etcd on the copy. A ' +
+      'copy that is made while etcd is running can be damaged although the original is intact.',
+    ...RECOVERED,
+  ],
+  doubt:
+    'The original is damaged only if the crash repeats while no other etcd is running on this ' +
+    'machine.',
+  steps: {
+    restartService:
+      'Restart the k3s or RKE2 service first. If it crashes again, reboot the machine, which ' +
+      'also stops a leftover etcd pod. If it starts, no repair is needed.',
+  },
+};
+
+export const storage: AreaText<'storage'> = {
+  // Lost data
+  'data-dir-empty': {
+    title: titles('{member} came back with an empty data directory.'),
+    what: [
+      'The leader expects it to have the log up to index {commit}, but its log is new.',
+      'A member cannot rejoin under its old ID without its data, so it panics.',
+      ...RECOVERED,
+    ],
+  },
+  'data-dir-older': {
+    title: titles('{member} has lost log entries that it had acknowledged.'),
+    what: [
+      'The leader expects it to have the log up to index {commit}, but its log ends at ' +
+        '{lastIndex}.',
+      'This happens when a data directory or virtual machine is rolled back to an older copy, ' +
+        'or when a disk loses synced writes in a power failure.',
+      ...RECOVERED,
+    ],
+  },
+  'already-bootstrapped': {
+    title: titles('{member} has no data, but the cluster already knows it as a member.'),
+    what: [
+      'It found no WAL and tried to bootstrap, although a member with its peer URL has started ' +
+        'before.',
+      'Changing only `--initial-cluster-state` to `existing` is not safe, because the member ' +
+        'would reuse its ID without its log.',
+      ...RECOVERED,
+    ],
+  },
+  'files-deleted': {
+    title: titles('The data directory of {member} disappeared while it was running.'),
+    what: [
+      'etcd could no longer find its own WAL or snapshot directory. They were deleted or ' +
+        'moved, or their volume was unmounted.',
+      ...RECOVERED,
+    ],
+    steps: {
+      findCleanupJobs: 'Look for cleanup jobs that cover the directory, especially under `/tmp`.',
+    },
+  },
+
+  // The database file
+  'db-header': {
+    title: titles('The database file of {member} is damaged.'),
+    what: [
+      '`member/snap/db` is too short or has no valid meta page, so etcd cannot open it.',
+      USUAL_REASONS,
+      ...RECOVERED,
+    ],
+  },
+  'db-pages': {
+    title: titles('The database file of {member} is damaged.'),
+    what: [
+      'bbolt, the storage engine, found invalid pages in `member/snap/db`. Restarting does not ' +
+        'repair them.',
+      USUAL_REASONS,
+      ...RECOVERED,
+    ],
+  },
+  'db-behind-snapshot': {
+    title: titles('The database of {member} is missing or older than its last snapshot.'),
+    what: [
+      '`member/snap/db` lacks changes that the member had already applied, and etcd cannot ' +
+        'rebuild them from the WAL.',
+      'Its last snapshot is at index {index}.',
+      'The usual reasons are a power failure, or a file that was deleted or copied while etcd ran.',
+      ...RECOVERED,
+    ],
+  },
+  'db-fault': {
+    title: titles('The database file of {member} is truncated or damaged.'),
+    what: [
+      'etcd crashed on a page of `member/snap/db` that lies outside the file or cannot be read.',
+      USUAL_REASONS,
+      ...RECOVERED,
+    ],
+  },
+  'db-crash': {
+    title: titles('The database file of {member} is probably damaged.'),
+    what: [
+      'etcd crashed in a way that is typical of invalid pages in `member/snap/db`.',
+      ...RECOVERED,
+    ],
+    doubt:
+      'A bug or faulty memory can cause the same crash. If the log of the next start shows the ' +
+      'same stack trace, the file is damaged.',
+    steps: {
+      restartMember:
+        'Restart the member. If it runs and `bbolt check` found no errors, no repair is needed.',
+    },
+  },
+  'db-contents': {
+    title: titles('The database file of {member} is probably damaged.'),
+    what: ['etcd found a missing or invalid record in its database.', ...RECOVERED],
+    doubt:
+      'Bugs in older releases cause some of these errors too. If the log of the next start shows ' +
+      'the same error, the file is damaged.',
+    steps: { installPatch: 'Install the latest patch release, and restart the member.' },
+  },
+  'db-not-opened': {
+    title: titles('{member} cannot open its database file.'),
+    what: [
+      'This panic does not include the reason. A damaged `member/snap/db` is the most common one.',
+      ...RECOVERED,
+    ],
+    doubt:
+      'Wrong permissions or too little memory cause the same panic. Add the log line before it, ' +
+      'whose `error` field gives the reason.',
+    steps: {
+      addReason:
+        'Add the log line with the reason to this diagnosis before you replace or restore ' +
+        'anything.',
+    },
+  },
+  'db-temporary-copy': TEMPORARY_COPY,
+  'wal-temporary-copy': TEMPORARY_COPY,
+
+  // The WAL and Raft snapshots
+  'wal-checksum': {
+    title: titles('The write-ahead log of {member} is damaged.'),
+    what: [
+      'A record in the WAL does not match its checksum. etcd can only repair an incomplete ' +
+        'last record, so it refuses to start.',
+      KEEP_THE_WAL,
+      ...RECOVERED,
+    ],
+  },
+  'wal-record': {
+    title: titles('The write-ahead log of {member} is damaged.'),
+    what: [
+      'A record in the WAL is cut off or cannot be decoded. This usually follows a power ' +
+        'failure or a full disk.',
+      KEEP_THE_WAL,
+      ...RECOVERED,
+    ],
+    steps: {
+      installPatch:
+        'If the error is "max entry size limit exceeded", copy the data directory and try the ' +
+        'latest patch release, which can repair an incomplete last record.',
+    },
+  },
+  'snap-file': {
+    title: titles('A Raft snapshot file of {member} is damaged.'),
+    what: [
+      'etcd cannot use `{path}`.',
+      'It falls back to an older snapshot, which works only if the WAL still reaches back that ' +
+        'far.',
+      ...RECOVERED,
+    ],
+    steps: {
+      tryStarting:
+        'If the member starts, its data needs no repair. Replace it only if it does not.',
+    },
+  },
+  'wal-incomplete': {
+    title: titles('Part of the write-ahead log of {member} is missing.'),
+    what: [
+      'The WAL is empty, has a gap, or does not match the snapshot files, so etcd cannot ' +
+        'rebuild its Raft log.',
+      'Files in `member/wal` or `member/snap` were probably deleted, cut short or mixed with ' +
+        'another copy.',
+      ...RECOVERED,
+    ],
+    steps: {
+      checkWalDirectory: 'Check that `--wal-dir`, if you use it, has not changed and is mounted.',
+      putFilesBack: 'If files were only moved, stop etcd and put them back.',
+    },
+  },
+  'wal-unreadable': {
+    title: titles('The write-ahead log of {member} is damaged.'),
+    what: [
+      'etcd could neither read nor repair the WAL, so it refuses to start.',
+      KEEP_THE_WAL,
+      ...RECOVERED,
+    ],
+  },
+  'wal-truncated': {
+    title: titles('The write-ahead log of {member} was cut short.'),
+    what: [
+      'etcd removed an incomplete record from the end of the WAL, but entries that it had ' +
+        'acknowledged are gone too.',
+      'The leader expects the log up to index {commit}, but it ends at {lastIndex}.',
+      ...RECOVERED,
+    ],
+    steps: { checkFsync: 'Check that the disk, its controller and the hypervisor honor fsync.' },
+  },
+
+  // The file system
+  'disk-full': {
+    title: titles('The disk of {member} is full.'),
+    what: [
+      'The file system refused a write, and etcd stops when it cannot write its WAL or database.',
+      'This is not the backend quota, so raising `--quota-backend-bytes` does not help.',
+      ...RECOVERED,
+    ],
+    steps: {
+      checkFreeSpace: 'Check the free space and inodes.',
+      checkUsedSpace: 'See how much of the space etcd uses.',
+      freeSpace: {
+        text:
+          'Enlarge the volume or move other files off it, then start etcd. Each new WAL file ' +
+          'needs 64 MB.',
+        warning:
+          'Do not delete anything under `member/`. The member cannot start without those files.',
+      },
+      useOwnVolume: 'Give etcd its own volume, so that logs and images cannot fill it.',
+    },
+  },
+  'disk-io-error': {
+    title: titles('The storage of {member} returns I/O errors.'),
+    what: [
+      'The operating system could not read or write a file. The disk, the file system or the ' +
+        'connection to network storage has failed.',
+      ...RECOVERED,
+    ],
+    steps: {
+      repairStorage:
+        'Repair or reattach the storage, then start etcd. Replace the member only if its files ' +
+        'turn out to be damaged.',
+    },
+  },
+  'read-only-file-system': {
+    title: titles('{member} cannot write, because its file system is read-only.'),
+    what: [
+      'Either the volume is mounted read-only, or the kernel made it read-only after a disk error.',
+      ...RECOVERED,
+    ],
+    steps: {
+      checkMountOptions: 'Check the mount options.',
+      useWritableVolume:
+        'Put the data directory on a writable volume. In a container, remove `readOnly` or `:ro` ' +
+        'from its mount. With systemd, add it to `ReadWritePaths`.',
+      repairFileSystem: {
+        text: 'After a disk error, unmount and repair the file system.',
+        warning: 'A repair can discard damaged files. Copy the data directory first.',
+      },
+    },
+  },
+  'key-file-unreadable': {
+    title: titles('{member} is not allowed to read a key or certificate.'),
+    what: ['The user that runs etcd cannot open `{path}`.', ...RECOVERED],
+    steps: {
+      changeFileOwner:
+        'Give the file to the user that runs etcd. Do not make a private key readable by everyone.',
+    },
+  },
+  'config-file-unreadable': {
+    title: titles('{member} is not allowed to open a file that its settings name.'),
+    what: ['The user that runs etcd cannot open `{path}`.', ...RECOVERED],
+    steps: {
+      grantAccess:
+        'Let that user read the configuration file, and write to the files in `--log-outputs`.',
+    },
+  },
+  'data-dir-mode': {
+    title: titles('{member} refuses a data directory whose mode is not 0700.'),
+    what: [
+      'A few 3.3 and 3.4 releases require this mode. Later releases only log a warning.',
+      ...RECOVERED,
+    ],
+    steps: { changeMode: 'Change the mode, or install the latest patch release.' },
+  },
+  'data-dir-denied': {
+    title: titles('{member} is not allowed to access its data directory.'),
+    what: [
+      'The operating system denied access to `{path}`.',
+      'This often happens with a new volume, or after root has run etcd or restored a snapshot.',
+      ...RECOVERED,
+    ],
+  },
+  'data-dir-not-listed': {
+    title: titles('{member} cannot read its data directory.'),
+    what: [
+      'etcd could not list `{dataDir}`. Usually, the directory belongs to a different user.',
+      ...RECOVERED,
+    ],
+    doubt:
+      'The path may also be a file instead of a directory. With `--logger=zap`, the log of etcd ' +
+      '3.4 includes the reason.',
+  },
+
+  // Members whose data differs
+  'inconsistent-at-start': {
+    title: titles('The data of {member} differs from that of a peer.'),
+    what: [
+      'At startup, its keys had a different hash than those of a peer at the same revision, so ' +
+        'it refused to serve clients.',
+      'One damaged peer is enough to stop a healthy member in this way.',
+      ...RECOVERED,
+    ],
+    doubt: WHICH_MEMBER,
+  },
+  'hash-mismatch': {
+    title: [
+      'The data of the leader, {leader}, differs from that of most members.',
+      'The data of {member} differs from that of the leader.',
+      'The members do not all have the same data.',
+    ],
+    what: [
+      'A corruption check found different contents at the same revision.',
+      'While the CORRUPT alarm is active, the cluster rejects writes, but reads can still ' +
+        'return wrong data.',
+      'The leader compares the others with itself, so a damaged leader reports healthy members.',
+    ],
+    doubt: WHICH_MEMBER,
+    steps: { listAlarms: 'See whether the alarm is active. It does not always name a member.' },
+  },
+};
