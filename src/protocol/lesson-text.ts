@@ -49,10 +49,14 @@ export function translationsIn(
 /** Returns a lesson with each translation inserted below its text. */
 export function withTranslations(lesson: string, files: readonly string[]): string {
   const translationsOf = translationsIn(files);
+  // A lesson may use only the languages of its title, even if a file leaves the title out.
+  const languages = files.flatMap(readTranslation).map(({ language }) => language);
   return linesOf(lesson)
     .flatMap((line) => {
-      const value = DIRECTIVE.exec(line.trimEnd())?.[2];
-      const found = value === undefined ? [] : [...translationsOf(value)];
+      const [, keyword, value] = DIRECTIVE.exec(line.trimEnd()) ?? [];
+      if (value === undefined) return [line];
+      const defaults = keyword === 'lesson' ? languages.map((tag) => [tag, value] as const) : [];
+      const found = [...new Map([...defaults, ...translationsOf(value)])];
       return [line, ...found.map(([language, text]) => `  ${language}: ${text}`)];
     })
     .join('\n');

@@ -18,6 +18,7 @@ import {
   playExample,
   summarizeExample,
 } from './catalogs.ts';
+import { translationFiles } from './course-catalog.ts';
 import { captureExample } from './example-picture.ts';
 
 const examples = JSON.parse(readFileSync(EXAMPLE_CATALOG, 'utf8')) as Record<string, unknown>;
@@ -35,7 +36,7 @@ describe('the generated lists (to update them, run npm run docs)', () => {
   });
 
   it.each(EXAMPLE_IDS)('describe %s, which opens just before its key event', (id) => {
-    const lesson = parseExample(exampleText(id));
+    const lesson = parseExample(exampleText(id), translationFiles(id));
     const step = playExample(lesson);
     expect(examples[id]).toEqual(summarizeExample(lesson, step));
     expect(['see', 'do']).toContain(lesson.beats[0]?.type);

@@ -17,7 +17,7 @@ import type { Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
-import { updateCourseCatalog } from './course-catalog.ts';
+import { translationFiles, updateCourseCatalog } from './course-catalog.ts';
 import { captureExample } from './example-picture.ts';
 import { updateGeneratedFile } from './generated-file.ts';
 
@@ -41,8 +41,8 @@ export function exampleText(id: ExampleId): string {
   );
 }
 
-export function parseExample(text: string): Lesson {
-  const read = readLesson(text);
+export function parseExample(text: string, translations: readonly string[] = []): Lesson {
+  const read = readLesson(text, translations);
   if (read.type === 'error') throw new Error(`Line ${read.line}: ${read.message}`);
   return read.lesson;
 }
@@ -98,7 +98,7 @@ export function summarizeExample(lesson: Lesson, step: PlayedStep): ExampleSumma
 
 export async function updateCatalogs(): Promise<void> {
   const examples = EXAMPLE_IDS.map((id) => {
-    const lesson = parseExample(exampleText(id));
+    const lesson = parseExample(exampleText(id), translationFiles(id));
     return [id, summarizeExample(lesson, playExample(lesson))] as const;
   });
   await updateGeneratedFile(EXAMPLE_CATALOG, JSON.stringify(Object.fromEntries(examples)));

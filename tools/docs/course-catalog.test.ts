@@ -1,8 +1,10 @@
 /** Checks content/course.json against the lesson files and the generated lists. */
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
+import { readTranslation } from '#protocol/lesson-text.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
 import {
@@ -12,6 +14,7 @@ import {
   estimateMinutes,
   lessonFileNames,
   OUTLINE,
+  readOutline,
   readCourseLesson,
   summarizeCourse,
 } from './course-catalog.ts';
@@ -48,7 +51,7 @@ describe('the course outline', () => {
   it('has all its text in English and Chinese', () => {
     const texts = GROUPS.flatMap(({ title, summary }) => [title, summary]);
     for (const text of [...texts, ...paths.map(({ end }) => end.summary)])
-      expect(Object.keys(text)).toEqual(['en', 'zh-CN']);
+      expect(Object.keys(text).slice(0, 2)).toEqual(['en', 'zh-CN']);
   });
 
   it('maps the 46 published IDs to lessons of the course', () => {
@@ -85,4 +88,37 @@ it('estimates reading time without the explanations of wrong answers', () => {
     ].join('\n'),
   );
   expect(read.type === 'ok' ? estimateMinutes(read.lesson) : read).toBe(3);
+});
+
+describe('translation files', () => {
+  const files = readdirSync('content', { recursive: true, encoding: 'utf8' });
+
+  /** Returns the originals in a translation file that its source no longer contains. */
+  function staleTexts(name: string, translation: string): readonly string[] {
+    const isCourse = name === 'course';
+    const path = files.find((file) => basename(file) === `${name}.${isCourse ? 'json' : 'play'}`);
+    const source = path === undefined ? '' : readFileSync(`content/${path}`, 'utf8');
+    return readTranslation(translation)
+      .map(({ original }) => original)
+      .filter((text) => !source.includes(isCourse ? JSON.stringify(text) : `: ${text}\n`));
+  }
+
+  it('can translate the chapters and paths', () => {
+    const [first] = readOutline(['en: Introduction\nqaa: a\nzh-CN: b']).chapters;
+    expect(first?.title).toEqual({ en: 'Introduction', 'zh-CN': '简介', qaa: 'a' });
+  });
+
+  it('are stale if their text or lesson no longer exists', () => {
+    const file = 'en: Introduction\nqaa: a\nen: Stale read\nqaa: b';
+    expect(staleTexts('course', file)).toEqual(['Stale read']);
+    expect(staleTexts('stale-read', file)).toEqual(['Introduction']);
+    expect(staleTexts('removed', file)).toHaveLength(2);
+  });
+
+  it('have no stale entries in any language', () => {
+    for (const file of files.filter((path) => /^lessons.+\.txt$/.test(path))) {
+      const translation = readFileSync(`content/${file}`, 'utf8');
+      expect(staleTexts(basename(file, '.txt'), translation), file).toEqual([]);
+    }
+  });
 });

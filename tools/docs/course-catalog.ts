@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 import type { CourseCatalog, CourseLesson, CourseOutline } from '#protocol/course/catalog.ts';
-import { withTranslations, type LessonText } from '#protocol/lesson-text.ts';
+import { translationsIn, withTranslations, type LessonText } from '#protocol/lesson-text.ts';
 import { isQuiz, type Lesson, type LessonStep } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
@@ -14,10 +14,27 @@ export const COURSE_IDS = 'src/protocol/course/ids.json';
 
 const LESSONS = new URL('../../content/lessons/', import.meta.url);
 
-// The assertion is checked by course-catalog.test.ts.
-export const OUTLINE = JSON.parse(
-  readFileSync(new URL('../course.json', LESSONS), 'utf8'),
-) as CourseOutline;
+/** Returns the translation files of a lesson, an example or `course`, in every language. */
+export const translationFiles = (name: string): readonly string[] =>
+  readdirSync(LESSONS, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map((folder) => new URL(`${folder.name}/${name}.txt`, LESSONS))
+    .filter((path) => existsSync(path))
+    .map((path) => readFileSync(path, 'utf8'));
+
+/** Reads content/course.json. Its inline translations take precedence over those in the files. */
+export function readOutline(translations: readonly string[]): CourseOutline {
+  const translationsOf = translationsIn(translations);
+  const translate = (_key: string, value: unknown): unknown =>
+    value instanceof Object && 'en' in value && typeof value.en === 'string'
+      ? { ...value, ...Object.fromEntries(translationsOf(value.en)), ...value }
+      : value;
+  const json = readFileSync(new URL('../course.json', LESSONS), 'utf8');
+  // The assertion is checked by course-catalog.test.ts.
+  return JSON.parse(json, translate) as CourseOutline;
+}
+
+export const OUTLINE = readOutline(translationFiles('course'));
 
 const WORDS_PER_MINUTE = 200;
 /** Time to watch a step, and to decide or act if it asks for that. */
@@ -45,12 +62,7 @@ export function estimateMinutes({ beats }: Lesson): number {
 export function readCourseLesson(name: string): Lesson | undefined {
   const file = new URL(`${name}.play`, LESSONS);
   if (!existsSync(file)) return undefined;
-  const translations = readdirSync(LESSONS, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map((folder) => new URL(`${folder.name}/${name}.txt`, LESSONS))
-    .filter((path) => existsSync(path))
-    .map((path) => readFileSync(path, 'utf8'));
-  const read = readLesson(withTranslations(readFileSync(file, 'utf8'), translations));
+  const read = readLesson(withTranslations(readFileSync(file, 'utf8'), translationFiles(name)));
   if (read.type === 'error') throw new Error(`${name}.play:${read.line}: ${read.message}`);
   return read.lesson;
 }

@@ -161,3 +161,9 @@ it.each([
   );
   expect(views).toMatchObject([{ marksOnlyBold }]);
 });
+
+it('merges a translation file that leaves out the title', () => {
+  expect(readLesson(withTranslations(`${START}see: Look`, ['en: Look\nfr: Voici']))).toMatchObject({
+    lesson: { title: { fr: 'Test' }, beats: [{ text: { en: 'Look', fr: 'Voici' } }] },
+  });
+});
