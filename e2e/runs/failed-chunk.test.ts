@@ -1,6 +1,6 @@
 import { Playground } from '../support/playground.ts';
 import { FRESH_BROWSER, test } from '../support/shared-tab.ts';
-import { expect } from '@playwright/test';
+import { expect, type Route } from '@playwright/test';
 
 test(
   'the page keeps working when a dialog and a panel fail to load, and a reload recovers',
@@ -104,5 +104,24 @@ test(
     await page.evaluate(() => (document.body.dataset['fixed'] = 'yes'));
     await page.getByRole('button', { name: 'Try again' }).click();
     await expect(page.getByText('It works again.')).toBeVisible();
+  },
+);
+
+test(
+  'a translation is awaited, and English replaces one that fails to load',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    await page.goto('./');
+    await page.getByRole('button', { name: 'Language: 中文' }).click();
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    const held: Route[] = [];
+    await page.route('**/assets/docs-*.js', (route) => void held.push(route));
+    await page.getByRole('banner').getByRole('link', { name: '文档' }).click();
+    await expect.poll(() => held.length).toBe(1);
+    const contents = page.getByRole('navigation', { name: 'Contents' });
+    await expect(contents).toBeHidden();
+    await held[0]?.fulfill({ status: 404 });
+    await expect(contents).toBeVisible();
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   },
 );

@@ -5,6 +5,7 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { RunQueries } from '#protocol/controller.ts';
 import type { DataSource } from '#protocol/data/data.ts';
 import { createActions, type Actions } from '#web/store/actions/actions.ts';
 import type {
@@ -29,6 +30,7 @@ export interface Playground {
   readonly store: StoreApi<PlaygroundState>;
   readonly clock: VirtualClock;
   readonly actions: Actions;
+  readonly queries: RunQueries;
   /** Data source for the data views. */
   readonly source: DataSource;
   /** Shows what another tab has stored. */
@@ -93,6 +95,7 @@ export function createPlayground(env: PageEnvironment): Playground {
     store,
     clock,
     actions: createActions(tools),
+    queries: tools.env.controller,
     source: simulatedSource(tools.env.controller),
     readStorage,
   };

@@ -5,7 +5,12 @@ import { COPIED_KEYS_MAX, type KeyCopies, type KeyCopy } from '#protocol/data/ke
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  useQueries,
+} from '#web/shared/hooks/playground-context.ts';
 import { keyCopiesQuery, keyCopiesVersion } from '#web/features/client/key-table-query.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
@@ -60,7 +65,8 @@ function Cell(props: CellProps): JSX.Element {
 
 export function KeyTable(): JSX.Element | undefined {
   const { client } = useMessages();
-  const { keyCopies, showData } = useActions();
+  const { showData } = useActions();
+  const { keyCopies } = useQueries();
   const table = useThrottledQuery(
     useMemo(
       () => ({

@@ -7,7 +7,7 @@ import { useEffect, useState } from 'react';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { LogRange } from '#web/features/log/drawing/log-scene.ts';
 import { latestQueryRunner } from '#web/shared/hooks/latest-query.ts';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useQueries } from '#web/shared/hooks/playground-context.ts';
 
 /** Minimum wall-clock interval between queries. */
 const QUERY_MILLIS = 120;
@@ -45,7 +45,7 @@ interface CellsQuery {
 }
 
 export function useOlderCells(members: readonly MemberView[], seen: LogRange): CellsByMember {
-  const { logWindow } = useActions();
+  const { log: logWindow } = useQueries();
   const looking = useAppState((state) => (state.frame?.looking === true ? state.frame.now : -1));
   const generation = useAppState((state) => state.frame?.run.generation);
   const [known, setKnown] = useState<{

@@ -7,9 +7,10 @@ import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import {
   useActions,
-  usePage,
   useAppState,
   useMessages,
+  usePage,
+  useQueries,
 } from '#web/shared/hooks/playground-context.ts';
 import { AddressField } from '#web/features/share/AddressField.tsx';
 import { QrButton } from '#web/features/share/QrButton.tsx';
@@ -116,7 +117,7 @@ function ToolsPart({
   readonly act: (work: () => Promise<void>) => void;
 }): JSX.Element {
   const messages = useMessages();
-  const { history } = useActions();
+  const { history } = useQueries();
   const { playground } = usePage();
   const nameOf = (lane: string): string => clientName(lane, messages);
   const selected = useAppState((state) => state.selected);

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { Frame } from '#protocol/frame.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { latestQueryRunner } from '#web/shared/hooks/latest-query.ts';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useQueries } from '#web/shared/hooks/playground-context.ts';
 
 /** How far back to fetch, in virtual µs. */
 const REACH = 120_000_000;
@@ -21,7 +21,7 @@ interface LoadedHistory {
  * @param heartbeats whether to include heartbeats
  */
 export function useHistory(heartbeats: boolean): LoadedHistory | undefined {
-  const { history } = useActions();
+  const { history } = useQueries();
   const frame = useAppState((state) => state.frame);
   const [known, setKnown] = useState<LoadedHistory>();
   const [setQuestion] = useState(() =>

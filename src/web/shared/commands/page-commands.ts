@@ -7,7 +7,12 @@
 import { shownMessages } from '#web/store/shown-language.ts';
 import { toolRoute } from '#web/store/navigation/analyze-route.ts';
 import type { Playground } from '#web/store/playground.ts';
-import type { SidePanelTab } from '#web/store/saved/preferences.ts';
+import {
+  isSidePanelTab,
+  SIDE_PANEL_TABS,
+  sidePanel,
+  type SidePanelTab,
+} from '#web/store/side-panels.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import { selectedMember } from '#protocol/selection.ts';
@@ -22,11 +27,13 @@ import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { keyboardMenuPosition } from '#web/shared/hooks/pointer-position.ts';
 import { LANGUAGE_NAMES, nextLocale } from '#i18n/registry/language.ts';
 
-export type PageCommand = keyof LocaleMessages['controls']['commands'] | 'language';
+export type PageCommand = keyof LocaleMessages['controls']['commands'] | SidePanelTab | 'language';
 
 /** Returns a command's label. That of the language switch is the same in every language. */
-export const commandLabel = (id: PageCommand, messages: LocaleMessages): string =>
-  id === 'language' ? LANGUAGE_NAMES : messages.controls.commands[id];
+export function commandLabel(id: PageCommand, messages: LocaleMessages): string {
+  if (isSidePanelTab(id)) return sidePanel(id).labels().command;
+  return id === 'language' ? LANGUAGE_NAMES : messages.controls.commands[id];
+}
 
 interface CommandDefinition {
   /** Shortcut as displayed. */
@@ -98,6 +105,12 @@ function selectedMemberCommand(verb: MemberVerb, instead?: MemberVerb): CommandD
   };
 }
 
+// There is an entry for every tab.
+const TAB_COMMANDS = Object.fromEntries(SIDE_PANEL_TABS.map((id) => [id, tab(id)])) as Record<
+  SidePanelTab,
+  CommandDefinition
+>;
+
 /** All commands, in display order. */
 export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   play: { key: 'Space', run: ({ actions }) => actions.playOrPause() },
@@ -151,10 +164,7 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   log: panel('log', 'l'),
   details: panel('details', 'e'),
   terminal: panel('terminal', 't'),
-  why: tab('why'),
-  member: tab('member'),
-  data: tab('data'),
-  safety: tab('safety'),
+  ...TAB_COMMANDS,
   newCluster: dialog('new'),
   branches: dialog('branches'),
   share: dialog('share'),

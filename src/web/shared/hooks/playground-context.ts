@@ -43,6 +43,11 @@ export function useActions(): Actions {
   return usePage().playground.actions;
 }
 
+/** Returns the simulation worker's read-only queries. Each keeps its identity between renders. */
+export function useQueries(): Playground['queries'] {
+  return usePage().playground.queries;
+}
+
 /**
  * Returns a namespace's messages in the current language, and suspends while they download.
  * @param namespace its English messages, by default those of the page

@@ -36,7 +36,6 @@ export function dataActions(tools: ActionContext) {
       change((data) => ({ ...data, view }));
       showTab('data');
     },
-    persistentStates: () => env.controller.persistentStates(),
     /** Sets the member that the data views query. */
     askMember: (member: string) => {
       change((data) => ({ ...data, member }));

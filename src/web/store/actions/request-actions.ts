@@ -2,10 +2,8 @@
 
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
-import type { KeyCopiesQuery } from '#protocol/data/key-copies.ts';
 import type { RequestProgressQuery } from '#protocol/explain/request-progress.ts';
 import type { Frame } from '#protocol/frame.ts';
-import type { HistoryQuery } from '#protocol/space-time.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { requestLine, type RequestInput } from '#web/store/command-lines.ts';
 import { outputSoFar, recorded, shownOutput } from '#web/store/terminal/recorded-output.ts';
@@ -122,14 +120,11 @@ export function requestActions({ env, store, send }: ActionContext) {
       else remove(id);
     },
     requestProgress,
-    keyCopies: (query: KeyCopiesQuery) => env.controller.keyCopies(query),
-    memberStates: (key: string | undefined) => env.controller.memberStates(key),
     editRequest: (changes: Partial<RequestDraft>) => {
       store.setState(({ requestDraft }) => ({ requestDraft: { ...requestDraft, ...changes } }));
     },
     setEndpoint: (endpoint: string | undefined) => {
       store.setState({ endpoint });
     },
-    history: (query: HistoryQuery) => env.controller.history(query),
   };
 }

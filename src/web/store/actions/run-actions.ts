@@ -1,7 +1,7 @@
 /** Actions for the run: opening, undo, branches, bookmarks, breakpoints and queries. */
 
 import { hostPortOf } from '#base/text/host-ports.ts';
-import type { BootOptions, SimController, LogQuery, Update } from '#protocol/controller.ts';
+import type { BootOptions, SimController, Update } from '#protocol/controller.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { readView, type SharedViewState } from '#web/store/navigation/shared-view.ts';
 import { withUpdate } from '#web/store/updates.ts';
@@ -98,7 +98,6 @@ export function runActions(tools: ActionContext) {
     removeBreakpoint: (id: number) => send(env.controller.removeBreakpoint(id)),
     enableBreakpoint: (id: number, enabled: boolean) =>
       send(env.controller.enableBreakpoint(id, enabled)),
-    logWindow: (query: LogQuery) => env.controller.log(query),
     /** Read-only queries for explanations and run details. */
     explainer: env.controller,
     /** Navigates to a remote cluster's page. Undefined if there is no server to proxy requests. */

@@ -1,6 +1,6 @@
-import type { SidePanelTab } from '#web/store/saved/preferences.ts';
+import type { SidePanelTab } from '#web/store/side-panels.ts';
 
-/** A panel beside the cluster view. `details` holds the Events, Member, Data and Safety tabs. */
+/** A panel beside the cluster view. `details` holds the tabs in side-panels.ts. */
 export type SidePanel = 'client' | 'terminal' | 'details';
 export type Panel = SidePanel | 'log';
 export type PanelTab = 'client' | 'terminal' | SidePanelTab;

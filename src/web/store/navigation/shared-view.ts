@@ -1,6 +1,7 @@
 /** View state carried in a shared link. It is validated on read. */
 
-import { SIDE_PANEL_TABS, type Preferences } from '#web/store/saved/preferences.ts';
+import type { Preferences } from '#web/store/saved/preferences.ts';
+import { SIDE_PANEL_TABS } from '#web/store/side-panels.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
 import { isPanelOpen, layoutOptionsOf } from '#web/store/navigation/layout.ts';

@@ -3,10 +3,9 @@
 import { fieldsOf } from '#base/serializable.ts';
 import { supportedLanguages } from '#i18n/registry/language.ts';
 import type { Language } from '#i18n/locales.ts';
+import { SIDE_PANEL_TABS, type SidePanelTab } from '#web/store/side-panels.ts';
 
 export type Theme = 'light' | 'dark';
-export type SidePanelTab = 'why' | 'member' | 'data' | 'safety';
-export const SIDE_PANEL_TABS: readonly SidePanelTab[] = ['why', 'member', 'data', 'safety'];
 export type ClusterViewChoice = 'ring' | 'time';
 export type StepChoice = (typeof STEP_CHOICES)[number];
 export const STEP_CHOICES = ['event', 'message', 'state', 'term'] as const;

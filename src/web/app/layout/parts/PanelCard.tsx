@@ -6,7 +6,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { frontPanelOf, isPanelOpen } from '#web/store/navigation/layout.ts';
 import type { PanelTab, SidePanel } from '#web/store/navigation/panel.ts';
-import { SIDE_PANEL_TABS } from '#web/store/saved/preferences.ts';
+import { isSidePanelTab, SIDE_PANEL_TABS, sidePanel } from '#web/store/side-panels.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { PanelBody } from '#web/app/layout/parts/PanelBody.tsx';
@@ -47,6 +47,7 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
       className="side-panel"
       data-panel={panels.join(' ')}
       data-selected={tab}
+      data-tall={(isSidePanelTab(tab) && sidePanel(tab).isTall) || undefined}
       {...(panels[0] === 'details' ? { role: 'region', 'aria-label': label } : {})}
     >
       <div className="tabs" role="tablist" aria-label={label} onKeyDown={onKeyDown}>
@@ -62,7 +63,7 @@ export function PanelCard({ panels }: { readonly panels: readonly SidePanel[] })
             tabIndex={tab === each ? 0 : -1}
             onClick={() => select(each)}
           >
-            {messages.panels[each]}
+            {isSidePanelTab(each) ? sidePanel(each).labels().tab : messages.panels[each]}
           </Button>
         ))}
       </div>

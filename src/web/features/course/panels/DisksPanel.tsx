@@ -8,7 +8,7 @@ import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
 import { useMembers } from '#web/features/course/panels/members.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { usePanelData } from '#web/features/course/panels/use-panel-data.ts';
-import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useMessages, useQueries } from '#web/shared/hooks/playground-context.ts';
 
 const FIELDS = ['term', 'vote', 'lastIndex'] as const;
 const PLACES = ['memory', 'disk'] as const;
@@ -37,7 +37,7 @@ function StateCell({ state, saved, emptyText }: StateCellProps): JSX.Element {
 
 export function DisksPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
   const { disks: messages, member: memberHeading } = useMessages(englishLessonPanels);
-  const { persistentStates } = useActions();
+  const { persistentStates } = useQueries();
   const members = useMembers();
   const states = usePanelData('disks', persistentStates);
   return (

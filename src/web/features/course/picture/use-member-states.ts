@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { MemberStates } from '#protocol/data/member-states.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
-import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useQueries } from '#web/shared/hooks/playground-context.ts';
 import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
 
 const versionOf = ({ frame, lesson, branches }: PlaygroundState): string =>
@@ -15,7 +15,7 @@ const versionOf = ({ frame, lesson, branches }: PlaygroundState): string =>
 
 /** Returns the voters and each member's value for a key, or undefined until they are known. */
 export function useMemberStates(key: string | undefined): MemberStates | undefined {
-  const { memberStates } = useActions();
+  const { memberStates } = useQueries();
   const result = useThrottledQuery(
     useMemo(
       () => ({ versionOf, ask: async () => ({ key, states: await memberStates(key) }) }),
