@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { englishNewCluster } from '#i18n/en/new-cluster.ts';
 import { english } from '#i18n/en/page.ts';
+import { englishShareDialog } from '#i18n/en/share-dialog.ts';
 
 /** Returns all keys in a catalog, including group keys. */
 const namesOf = (messages: object): readonly string[] =>
@@ -18,6 +20,8 @@ it('every message key is referenced in the source', () => {
     files.flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[\w-]+/g) ?? []),
   );
   expect(
-    namesOf(english).filter((name) => name.split(' ').some((part) => !written.has(part))),
+    [english, englishNewCluster, englishShareDialog]
+      .flatMap(namesOf)
+      .filter((name) => name.split(' ').some((part) => !written.has(part))),
   ).toEqual([]);
 });

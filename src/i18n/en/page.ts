@@ -10,7 +10,6 @@ import type { ProcessStatus, MemberRole, MessageView, PeerProgress } from '#prot
 import { englishFact, englishList } from '#i18n/en/cluster/facts.ts';
 import { englishFaultToolbar, englishNavigation } from '#i18n/en/page/navigation.ts';
 import { englishLesson } from '#i18n/en/page/lesson.ts';
-import { englishNewCluster } from '#i18n/en/page/new-cluster.ts';
 import { englishClient } from '#i18n/en/page/client.ts';
 import { englishFiles } from '#i18n/en/page/files.ts';
 import { englishShare } from '#i18n/en/page/share.ts';
@@ -274,7 +273,6 @@ export const english = defineNamespace('page', {
   },
   files: englishFiles,
   share: englishShare,
-  newCluster: englishNewCluster,
   lesson: englishLesson,
   branches: {
     title: 'Branches',

@@ -9,7 +9,6 @@ import { chineseViews } from '#i18n/zh-CN/page/views.ts';
 import { chineseControls } from '#i18n/zh-CN/page/controls.ts';
 import { chineseHeadline } from '#i18n/zh-CN/page/headline.ts';
 import { chineseLesson } from '#i18n/zh-CN/page/lesson.ts';
-import { chineseNewCluster } from '#i18n/zh-CN/page/new-cluster.ts';
 import { chineseClient } from '#i18n/zh-CN/page/client.ts';
 import { chineseFiles } from '#i18n/zh-CN/page/files.ts';
 import { chineseShare } from '#i18n/zh-CN/page/share.ts';
@@ -220,7 +219,6 @@ export const messages: LocaleMessages = {
   },
   files: chineseFiles,
   share: chineseShare,
-  newCluster: chineseNewCluster,
   lesson: chineseLesson,
   branches: {
     title: '分支',

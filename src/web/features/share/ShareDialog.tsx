@@ -1,6 +1,7 @@
 /** Share dialog: links, files, exports for other tools and embed code. */
 
 import { useEffect, useState, type JSX } from 'react';
+import { englishShareDialog } from '#i18n/en/share-dialog.ts';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
@@ -49,13 +50,14 @@ interface LinkPartProps {
 
 function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Element {
   const messages = useMessages();
+  const labels = useMessages(englishShareDialog);
   const [qr, setQr] = useState(false);
   return (
     <section>
-      <h3>{messages.share.link}</h3>
-      <p>{messages.share.linkExplained}</p>
+      <h3>{labels.link}</h3>
+      <p>{labels.linkExplained}</p>
       <Row as="fieldset" wrap>
-        <legend className="visually-hidden">{messages.share.opens}</legend>
+        <legend className="visually-hidden">{labels.opens}</legend>
         {([false, true] as const).map((runs) => (
           <label key={String(runs)} className="check">
             <input
@@ -64,22 +66,22 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
               checked={playing === runs}
               onChange={() => onPlaying(runs)}
             />
-            <span>{runs ? messages.share.running : messages.share.paused}</span>
+            <span>{runs ? labels.running : labels.paused}</span>
           </label>
         ))}
       </Row>
       <Row wrap>
-        <AddressField value={address} label={messages.share.link} />
+        <AddressField value={address} label={labels.link} />
         <Button variant="primary" onClick={() => copy(address)}>
           {messages.share.copyLink}
         </Button>
         <QrButton name={messages.share.showQr} shown={qr} onShown={setQr} />
       </Row>
       {qr && address.length <= QR_TEXT_MAX && (
-        <QrCode text={address} label={messages.share.qrLabel} onClose={() => setQr(false)} />
+        <QrCode text={address} label={labels.qrLabel} onClose={() => setQr(false)} />
       )}
       {qr && address.length > QR_TEXT_MAX && (
-        <p className="share-note">{messages.share.qrTooLong(address.length)}</p>
+        <p className="share-note">{labels.qrTooLong(address.length)}</p>
       )}
     </section>
   );
@@ -92,18 +94,18 @@ function FilesPart({
   readonly shared: ExportedRun;
   readonly onSaveTrace: () => void;
 }): JSX.Element {
-  const messages = useMessages();
+  const labels = useMessages(englishShareDialog);
   return (
     <section>
-      <h3>{messages.share.files}</h3>
+      <h3>{labels.files}</h3>
       <Row wrap>
         <Button onClick={() => saveFile('run.json', shared.file, 'application/json')}>
-          {messages.share.saveRun}
+          {labels.saveRun}
         </Button>
-        <Button onClick={onSaveTrace}>{messages.share.saveTrace}</Button>
+        <Button onClick={onSaveTrace}>{labels.saveTrace}</Button>
         <OpenFileButton />
       </Row>
-      <p>{messages.share.dropExplained}</p>
+      <p>{labels.dropExplained}</p>
     </section>
   );
 }
@@ -117,6 +119,7 @@ function ToolsPart({
   readonly act: (work: () => Promise<void>) => void;
 }): JSX.Element {
   const messages = useMessages();
+  const labels = useMessages(englishShareDialog);
   const { history } = useQueries();
   const { playground } = usePage();
   const nameOf = (lane: string): string => clientName(lane, messages);
@@ -130,7 +133,7 @@ function ToolsPart({
       to: now,
       heartbeats: false,
     });
-    if (found.members.length === 0) throw new Error(messages.share.noHistory);
+    if (found.members.length === 0) throw new Error(labels.noHistory);
     return { found, now };
   };
   const svg = async (): Promise<string> => {
@@ -139,16 +142,16 @@ function ToolsPart({
     return diagramSvg({ history: found, now, busy: BUSY, messages, nameOf });
   };
   const exports: readonly (readonly [string, () => Promise<void>])[] = [
-    [messages.share.svg, async () => saveFile('space-time.svg', await svg(), 'image/svg+xml')],
+    [labels.svg, async () => saveFile('space-time.svg', await svg(), 'image/svg+xml')],
     [
-      messages.share.png,
+      labels.png,
       async () => {
         const { svgToPng } = await import('#web/features/share/diagram-picture.tsx');
         saveFile('space-time.png', await svgToPng(await svg()));
       },
     ],
     [
-      only === undefined ? messages.share.mermaid : messages.share.mermaidOfSelection,
+      only === undefined ? labels.mermaid : labels.mermaidOfSelection,
       async () => {
         const { found, now } = await known();
         copy(
@@ -163,14 +166,14 @@ function ToolsPart({
       },
     ],
     [
-      messages.share.shiviz,
+      labels.shiviz,
       async () => saveFile('shiviz.log', formatShiviz((await known()).found, messages)),
     ],
   ];
   return (
     <section>
-      <h3>{messages.share.tools}</h3>
-      <p>{messages.share.stretch}</p>
+      <h3>{labels.tools}</h3>
+      <p>{labels.stretch}</p>
       <Row wrap>
         {exports.map(([name, work]) => (
           <Button key={name} onClick={() => act(work)}>
@@ -189,15 +192,15 @@ function EmbedPart({
   readonly address: string;
   readonly copy: (text: string) => void;
 }): JSX.Element {
-  const messages = useMessages();
+  const labels = useMessages(englishShareDialog);
   const html = `<iframe src="${address.replace('#', '?embed#')}" title="etcd playground" width="800" height="520"></iframe>`;
   return (
     <section>
-      <h3>{messages.share.embed}</h3>
-      <p>{messages.share.embedExplained}</p>
+      <h3>{labels.embed}</h3>
+      <p>{labels.embedExplained}</p>
       <Row wrap>
-        <AddressField value={html} label={messages.share.embed} />
-        <Button onClick={() => copy(html)}>{messages.share.copyEmbed}</Button>
+        <AddressField value={html} label={labels.embed} />
+        <Button onClick={() => copy(html)}>{labels.copyEmbed}</Button>
       </Row>
     </section>
   );
@@ -205,6 +208,7 @@ function EmbedPart({
 
 export function ShareDialog(): JSX.Element {
   const messages = useMessages();
+  const labels = useMessages(englishShareDialog);
   const { copy: copyText, sharedRun, traceJson, setLoadFailed } = useActions();
   const generation = useAppState((state) => state.frame?.run.generation);
   const [shared, setShared] = useState<ExportedRun>();
@@ -252,7 +256,7 @@ export function ShareDialog(): JSX.Element {
     };
   }, [sharedRun, generation, playing]);
   return (
-    <Dialog title={messages.share.title}>
+    <Dialog title={labels.title}>
       <div className="share">
         {shared !== undefined && <SensitiveWarning file={shared.file} />}
         <LessonLink copy={copy} />
@@ -260,7 +264,7 @@ export function ShareDialog(): JSX.Element {
           <LinkPart address={shared.address} playing={playing} onPlaying={setPlaying} copy={copy} />
         )}
         {shared !== undefined && shared.address === undefined && (
-          <p className="share-note">{messages.share.linkTooLong(shared.length)}</p>
+          <p className="share-note">{labels.linkTooLong(shared.length)}</p>
         )}
         {shared !== undefined && (
           <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />
@@ -277,8 +281,8 @@ export function ShareDialog(): JSX.Element {
           role="status"
         >
           {said.type === 'copied' && messages.share.copied}
-          {said.type === 'working' && messages.share.working}
-          {said.type === 'failed' && messages.share.failed(said.reason)}
+          {said.type === 'working' && labels.working}
+          {said.type === 'failed' && labels.failed(said.reason)}
         </p>
       </div>
     </Dialog>

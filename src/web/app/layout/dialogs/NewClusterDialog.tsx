@@ -4,6 +4,7 @@
  */
 
 import { useState, type SubmitEvent, type JSX } from 'react';
+import { englishNewCluster } from '#i18n/en/new-cluster.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
@@ -61,7 +62,7 @@ interface MoreProps {
 }
 
 function VersionField({ more, change }: MoreProps): JSX.Element {
-  const messages = useMessages().newCluster;
+  const messages = useMessages(englishNewCluster);
   return (
     <label className="field field-small">
       <span>{messages.profile}</span>
@@ -81,7 +82,7 @@ function VersionField({ more, change }: MoreProps): JSX.Element {
 }
 
 function MoreSettings({ more, change }: MoreProps): JSX.Element {
-  const messages = useMessages().newCluster;
+  const messages = useMessages(englishNewCluster);
   const checks: readonly (readonly ['preVote' | 'checkQuorum' | 'enableV2' | 'async', string])[] = [
     ['preVote', messages.preVote],
     ['checkQuorum', messages.checkQuorum],

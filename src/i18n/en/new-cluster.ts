@@ -1,6 +1,8 @@
 /** English messages for the new cluster settings. */
 
-export const englishNewCluster = {
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishNewCluster = defineNamespace('new-cluster', {
   more: 'More settings',
   profile: 'etcd version',
   snapshotCount: 'Entries between snapshots',
@@ -10,4 +12,4 @@ export const englishNewCluster = {
   checkQuorum: 'CheckQuorum: a leader steps down if it loses contact with a quorum',
   enableV2: 'v2 API (--enable-v2)',
   async: 'Asynchronous storage: a slow disk does not block the Raft loop',
-};
+});

@@ -1,8 +1,8 @@
 /** 新集群的选项。 */
 
-import type { englishNewCluster } from '#i18n/en/page/new-cluster.ts';
+import type { englishNewCluster } from '#i18n/en/new-cluster.ts';
 
-export const chineseNewCluster: typeof englishNewCluster = {
+export const messages: typeof englishNewCluster = {
   more: '更多设置',
   profile: 'etcd 版本',
   snapshotCount: '快照间隔（条目数）',

@@ -1,0 +1,36 @@
+/** English messages for the share dialog. */
+
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishShareDialog = defineNamespace('share-dialog', {
+  title: 'Share this run',
+  link: 'Link',
+  linkExplained:
+    'The link contains the seed, the options and every command so far. It opens at the current time, and nothing is sent to a server.',
+  opens: 'Initial state',
+  paused: 'paused at this moment',
+  running: 'running',
+  qrLabel: 'QR code for this run',
+  linkTooLong: (length: number): string =>
+    `The link to this run would be ${length} characters long, more than browsers and chat programs accept. Save it as a file instead.`,
+  qrTooLong: (length: number): string =>
+    `The link is ${length} characters long, too long for a QR code that a camera can read. Save the run as a file instead.`,
+  files: 'Files',
+  saveRun: 'Save run',
+  saveTrace: 'Save trace (JSON)',
+  dropExplained:
+    'You can also drop a file anywhere on this page: a saved run, trace, scenario, lesson, client history, etcd log or etcd snapshot.',
+  tools: 'Export',
+  svg: 'Space-time diagram (SVG)',
+  png: 'Space-time diagram (PNG)',
+  mermaid: 'Copy as Mermaid',
+  mermaidOfSelection: 'Copy selection as Mermaid',
+  shiviz: 'Save for ShiViz',
+  stretch: 'The most recent part of the run',
+  embed: 'Embed',
+  embedExplained: 'Embed the cluster view in a web page or slide.',
+  copyEmbed: 'Copy HTML',
+  failed: (reason: string): string => `The operation failed: ${reason}`,
+  working: 'Working…',
+  noHistory: 'There is nothing to export yet.',
+});
