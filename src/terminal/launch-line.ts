@@ -1,10 +1,31 @@
 /** Converts {@link LaunchFlags} back to an `etcd` command line. */
 
-import type { LaunchFlags, LaunchServerSettings, LaunchSettings } from '#terminal/launch.ts';
+import type { LaunchFlags } from '#terminal/launch.ts';
+import type { AutoCompaction, SettingValue } from '#etcd/api/settings/definition.ts';
+import {
+  flattenSettings,
+  SETTINGS,
+  type Setting,
+  type SettingField,
+} from '#etcd/api/settings/values.ts';
 
 const duration = (micros: number): string =>
   micros % 1_000_000 === 0 ? `${micros / 1_000_000}s` : `${micros / 1000}ms`;
-const milliseconds = (micros: number): string => `${micros / 1000}`;
+
+/** Scenarios may expect the output of `ps`, which lists these just before `--auth-token-ttl`. */
+const MOVED: readonly SettingField[] = [
+  'stopGrpcOnDefrag',
+  'metricsUrls',
+  'extensiveMetrics',
+  'sharedTxnBuffer',
+  'memberLocalAddr',
+  'skipV2Check',
+];
+const PRINTED_SETTINGS = SETTINGS.filter(({ field }) => !MOVED.includes(field)).flatMap((setting) =>
+  setting.field === 'authTokenTtlSeconds'
+    ? [...MOVED.flatMap((moved) => SETTINGS.filter(({ field }) => field === moved)), setting]
+    : [setting],
+);
 
 /** Returns the command line for the given flags, starting with `etcd`. */
 export function launchArgv(flags: LaunchFlags): readonly string[] {
@@ -27,83 +48,32 @@ export function launchArgv(flags: LaunchFlags): readonly string[] {
   add('initial-cluster-token', flags.initialClusterToken);
   add('initial-cluster-state', flags.initialClusterState);
   if (flags.forceNewCluster === true) words.push('--force-new-cluster');
-  words.push(...settingArgs(flags));
-  return words;
+  const values = flattenSettings(flags);
+  return [...words, ...PRINTED_SETTINGS.flatMap((s) => settingArgs(s, values[s.field]))];
 }
 
-/** Returns the arguments for the flags that tune a member's behavior. */
-export function settingArgs(settings: LaunchSettings): readonly string[] {
-  const given: readonly (readonly [string, string | number | boolean | undefined])[] = [
-    [
-      'heartbeat-interval',
-      settings.heartbeatMicros === undefined ? undefined : milliseconds(settings.heartbeatMicros),
-    ],
-    [
-      'election-timeout',
-      settings.electionMicros === undefined ? undefined : milliseconds(settings.electionMicros),
-    ],
-    ['pre-vote', settings.preVote],
-    ['snapshot-count', settings.snapshotCount],
-    ['experimental-snapshot-catchup-entries', settings.snapshotCatchUpEntries],
-    ['max-request-bytes', settings.maxRequestBytes],
-    ['max-txn-ops', settings.maxTxnOps],
-    ['quota-backend-bytes', settings.quotaBackendBytes],
-    ['strict-reconfig-check', settings.strictReconfigCheck],
-    ['experimental-max-learners', settings.learnersMax],
-    ...serverFlags(settings.settings ?? {}),
-  ];
-  return given.flatMap(([name, value]) => (value === undefined ? [] : [`--${name}=${value}`]));
+function settingArgs(setting: Setting, value: SettingValue | undefined): readonly string[] {
+  if (value === undefined) return [];
+  if (typeof value === 'object')
+    return [
+      `--auto-compaction-mode=${value.mode === 'off' ? 'periodic' : value.mode}`,
+      `--auto-compaction-retention=${retentionText(value)}`,
+    ];
+  switch (setting.type) {
+    case 'choice':
+      return value === true ? [`--${setting.flag}=${setting.choice}`] : [];
+    case 'gate':
+      return [`--feature-gates=${setting.gate}=${value}`];
+    case 'millis':
+      return [`--${setting.flag}=${Number(value) / 1000}`];
+    case 'duration':
+      return [`--${setting.flag}=${duration(Number(value))}`];
+    default:
+      return [`--${setting.flag}=${value}`];
+  }
 }
 
-function serverFlags(
-  s: LaunchServerSettings,
-): readonly (readonly [string, string | number | boolean | undefined])[] {
-  const time = (micros: number | undefined): string | undefined =>
-    micros === undefined ? undefined : duration(micros);
-  const { autoCompaction } = s;
-  return [
-    ['auto-compaction-mode', autoCompaction?.mode === 'off' ? 'periodic' : autoCompaction?.mode],
-    [
-      'auto-compaction-retention',
-      autoCompaction === undefined ? undefined : retentionText(autoCompaction),
-    ],
-    ['experimental-enable-lease-checkpoint', s.leaseCheckpoint],
-    ['experimental-enable-lease-checkpoint-persist', s.leaseCheckpointPersist],
-    ['experimental-initial-corrupt-check', s.initialCorruptCheck],
-    ['experimental-corrupt-check-time', time(s.corruptCheckMicros)],
-    ['experimental-compact-hash-check-enabled', s.compactHashCheck],
-    ['experimental-compact-hash-check-time', time(s.compactHashCheckMicros)],
-    ['experimental-watch-progress-notify-interval', time(s.watchProgressNotifyMicros)],
-    ['experimental-compaction-batch-limit', s.compactionBatchLimit],
-    ['experimental-compaction-sleep-interval', time(s.compactionSleepMicros)],
-    ['experimental-warning-apply-duration', time(s.warningApplyMicros)],
-    ['experimental-stop-grpc-service-on-defrag', s.stopGrpcOnDefrag],
-    ['listen-metrics-urls', s.metricsUrls],
-    ['metrics', s.extensiveMetrics === true ? 'extensive' : undefined],
-    ['experimental-txn-mode-write-with-shared-buffer', s.sharedTxnBuffer],
-    [
-      'feature-gates',
-      s.memberLocalAddr === undefined ? undefined : `SetMemberLocalAddr=${s.memberLocalAddr}`,
-    ],
-    ['v2-deprecation', s.skipV2Check === true ? 'write-only-skip-check' : undefined],
-    ['auth-token-ttl', s.authTokenTtlSeconds],
-    ['enable-v2', s.enableV2],
-    ['backend-batch-interval', time(s.backendBatchMicros)],
-    ['backend-batch-limit', s.backendBatchLimit],
-    ['cert-file', s.certFile],
-    ['key-file', s.keyFile],
-    ['trusted-ca-file', s.trustedCaFile],
-    ['client-cert-auth', s.clientCertAuth],
-    ['auto-tls', s.autoTls],
-    ['peer-cert-file', s.peerCertFile],
-    ['peer-key-file', s.peerKeyFile],
-    ['peer-trusted-ca-file', s.peerTrustedCaFile],
-    ['peer-client-cert-auth', s.peerClientCertAuth],
-    ['peer-auto-tls', s.peerAutoTls],
-  ];
-}
-
-function retentionText(auto: NonNullable<LaunchServerSettings['autoCompaction']>): string {
+function retentionText(auto: AutoCompaction): string {
   if (auto.mode === 'off') return '0';
   return auto.mode === 'periodic' ? duration(auto.retentionMicros) : `${auto.retentionRevisions}`;
 }

@@ -4,90 +4,60 @@
  */
 
 import { parseMicros } from '#terminal/text/duration.ts';
-import type { LaunchFlags, LaunchMember, LaunchServerSettings } from '#terminal/launch.ts';
+import type { LaunchFlags, LaunchMember } from '#terminal/launch.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
+import type { SettingType, SettingValue } from '#etcd/api/settings/definition.ts';
+import { SETTINGS, type SettingField } from '#etcd/api/settings/values.ts';
 
 /** The syntax of a flag value. */
 type Kind = 'text' | 'list' | 'cluster' | 'switch' | 'number' | 'time' | 'compaction';
-type Value =
-  | string
-  | readonly string[]
-  | readonly LaunchMember[]
-  | boolean
-  | number
-  | LaunchServerSettings['autoCompaction'];
+type Value = SettingValue | readonly string[] | readonly LaunchMember[] | undefined;
 
-/** Top-level `LaunchFlags` fields, by flag name. */
-const TOP_LEVEL_FLAGS: Readonly<
-  Record<string, readonly [keyof Omit<LaunchFlags, 'settings' | 'name'>, Kind]>
-> = {
-  'data-dir': ['dataDir', 'text'],
-  'initial-advertise-peer-urls': ['peerUrls', 'list'],
-  'listen-peer-urls': ['listenPeerUrls', 'list'],
-  'advertise-client-urls': ['clientUrls', 'list'],
-  'listen-client-urls': ['listenClientUrls', 'list'],
-  'initial-cluster': ['initialCluster', 'cluster'],
-  'initial-cluster-token': ['initialClusterToken', 'text'],
-  'initial-cluster-state': ['initialClusterState', 'text'],
-  'force-new-cluster': ['forceNewCluster', 'switch'],
-  'heartbeat-interval': ['heartbeatMicros', 'time'],
-  'election-timeout': ['electionMicros', 'time'],
-  'pre-vote': ['preVote', 'switch'],
-  'snapshot-count': ['snapshotCount', 'number'],
-  'experimental-snapshot-catchup-entries': ['snapshotCatchUpEntries', 'number'],
-  'max-request-bytes': ['maxRequestBytes', 'number'],
-  'max-txn-ops': ['maxTxnOps', 'number'],
-  'quota-backend-bytes': ['quotaBackendBytes', 'number'],
-  'strict-reconfig-check': ['strictReconfigCheck', 'switch'],
-  'experimental-max-learners': ['learnersMax', 'number'],
+const KINDS: Readonly<Record<SettingType, Kind>> = {
+  bool: 'switch',
+  choice: 'switch',
+  gate: 'switch',
+  uint: 'number',
+  int: 'number',
+  millis: 'time',
+  duration: 'time',
+  file: 'text',
+  urls: 'text',
+  compaction: 'compaction',
 };
 
-/** `settings` fields, by flag name. */
-const SETTINGS: Readonly<Record<string, readonly [keyof LaunchServerSettings, Kind]>> = {
-  'auto-compaction': ['autoCompaction', 'compaction'],
-  'experimental-enable-lease-checkpoint': ['leaseCheckpoint', 'switch'],
-  'experimental-enable-lease-checkpoint-persist': ['leaseCheckpointPersist', 'switch'],
-  'experimental-initial-corrupt-check': ['initialCorruptCheck', 'switch'],
-  'experimental-corrupt-check-time': ['corruptCheckMicros', 'time'],
-  'listen-metrics-urls': ['metricsUrls', 'text'],
-  'extensive-metrics': ['extensiveMetrics', 'switch'],
-  'experimental-stop-grpc-service-on-defrag': ['stopGrpcOnDefrag', 'switch'],
-  'experimental-txn-mode-write-with-shared-buffer': ['sharedTxnBuffer', 'switch'],
-  'set-member-local-addr': ['memberLocalAddr', 'switch'],
-  'skip-v2-check': ['skipV2Check', 'switch'],
-  'experimental-compact-hash-check-enabled': ['compactHashCheck', 'switch'],
-  'experimental-compact-hash-check-time': ['compactHashCheckMicros', 'time'],
-  'experimental-watch-progress-notify-interval': ['watchProgressNotifyMicros', 'time'],
-  'experimental-compaction-batch-limit': ['compactionBatchLimit', 'number'],
-  'experimental-compaction-sleep-interval': ['compactionSleepMicros', 'time'],
-  'experimental-warning-apply-duration': ['warningApplyMicros', 'time'],
-  'auth-token-ttl': ['authTokenTtlSeconds', 'number'],
-  'enable-v2': ['enableV2', 'switch'],
-  'backend-batch-interval': ['backendBatchMicros', 'time'],
-  'backend-batch-limit': ['backendBatchLimit', 'number'],
-  'cert-file': ['certFile', 'text'],
-  'key-file': ['keyFile', 'text'],
-  'trusted-ca-file': ['trustedCaFile', 'text'],
-  'client-cert-auth': ['clientCertAuth', 'switch'],
-  'auto-tls': ['autoTls', 'switch'],
-  'peer-cert-file': ['peerCertFile', 'text'],
-  'peer-key-file': ['peerKeyFile', 'text'],
-  'peer-trusted-ca-file': ['peerTrustedCaFile', 'text'],
-  'peer-client-cert-auth': ['peerClientCertAuth', 'switch'],
-  'peer-auto-tls': ['peerAutoTls', 'switch'],
-};
+interface RecordedFlag {
+  readonly flag: string;
+  readonly field: keyof LaunchFlags | SettingField;
+  readonly kind: Kind;
+  /** Whether the field is under `settings`. */
+  readonly isNested?: boolean;
+}
 
-const FIELDS: ReadonlyMap<string, readonly [flag: string, kind: Kind]> = new Map(
-  [...Object.entries(TOP_LEVEL_FLAGS), ...Object.entries(SETTINGS)].map(([flag, [key, kind]]) => [
-    key,
-    [flag, kind],
-  ]),
-);
+const FLAGS: readonly RecordedFlag[] = [
+  { flag: 'data-dir', field: 'dataDir', kind: 'text' },
+  { flag: 'initial-advertise-peer-urls', field: 'peerUrls', kind: 'list' },
+  { flag: 'listen-peer-urls', field: 'listenPeerUrls', kind: 'list' },
+  { flag: 'advertise-client-urls', field: 'clientUrls', kind: 'list' },
+  { flag: 'listen-client-urls', field: 'listenClientUrls', kind: 'list' },
+  { flag: 'initial-cluster', field: 'initialCluster', kind: 'cluster' },
+  { flag: 'initial-cluster-token', field: 'initialClusterToken', kind: 'text' },
+  { flag: 'initial-cluster-state', field: 'initialClusterState', kind: 'text' },
+  { flag: 'force-new-cluster', field: 'forceNewCluster', kind: 'switch' },
+  ...SETTINGS.map(({ flag, launchFlag, field, type, isCore }) => ({
+    flag: launchFlag ?? flag,
+    field,
+    kind: KINDS[type],
+    isNested: !isCore,
+  })),
+];
+
+const FIELDS: ReadonlyMap<string, RecordedFlag> = new Map(FLAGS.map((row) => [row.field, row]));
 
 /** Returns the name of the flag that sets a field of `LaunchFlags` or of its `settings`. */
-export const launchFlagOf = (field: string): string | undefined => FIELDS.get(field)?.[0];
+export const launchFlagOf = (field: string): string | undefined => FIELDS.get(field)?.flag;
 
 /** Returns the arguments that follow `play launch --`. */
 export function recordedLaunchWords(flags: LaunchFlags): readonly string[] {
@@ -97,8 +67,8 @@ export function recordedLaunchWords(flags: LaunchFlags): readonly string[] {
 
 const words = (fields: object): readonly string[] =>
   Object.entries(fields).flatMap(([key, value]) => {
-    const [flag, kind] = FIELDS.get(key) ?? [key, 'text'];
-    // Every field is listed in the tables above.
+    const { flag, kind } = FIELDS.get(key) ?? { flag: key, kind: 'text' };
+    // Every field is listed in the table above.
     return value === undefined ? [] : [`--${flag}=${formatFlagValue(kind, value as Value)}`];
   });
 
@@ -135,21 +105,16 @@ export function readRecordedLaunch(words: readonly Word[], column: number): Reco
   const settings: Record<string, Value> = {};
   for (const word of rest) {
     const [, flag = '', text = ''] = /^--([^=]+)=([\s\S]*)$/.exec(word.text) ?? [];
-    const isOwn = Object.hasOwn(TOP_LEVEL_FLAGS, flag);
-    const field = isOwn
-      ? TOP_LEVEL_FLAGS[flag]
-      : Object.hasOwn(SETTINGS, flag)
-        ? SETTINGS[flag]
-        : undefined;
-    if (field === undefined)
+    const row = FLAGS.find((each) => each.flag === flag);
+    if (row === undefined)
       return problem(
         `play launch takes --FLAG=VALUE with etcd's flags, not ${JSON.stringify(word.text)}`,
         word.column,
       );
-    const value = readValue(field[1], text);
+    const value = readValue(row.kind, text);
     if (value === undefined)
       return problem(`--${flag}: bad value ${JSON.stringify(text)}`, word.column);
-    (isOwn ? own : settings)[field[0]] = value;
+    (row.isNested === true ? settings : own)[row.field] = value;
   }
   const all = {
     name: name.text,

@@ -5,7 +5,8 @@
 
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';
-import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
+import type { LaunchFlags } from '#terminal/launch.ts';
+import type { CoreSettings, ExtraSettings, GivenSettings } from '#etcd/api/settings/values.ts';
 
 /**
  * A member name, number or role (`etcd-1`, `1`, `leader`, `followers`, `all`), resolved when the
@@ -45,7 +46,7 @@ export type SystemCommand =
   | {
       readonly type: 'start-member';
       readonly node: NodeRef;
-      readonly changes: LaunchSettings & { readonly forceNewCluster?: boolean };
+      readonly changes: GivenSettings & { readonly forceNewCluster?: boolean };
     }
   /**
    * Starts a program as a client process. `process` must be unique within the run. The client is
@@ -124,15 +125,20 @@ export type BreakAction =
   | { readonly type: 'list' | 'delete-all' }
   | { readonly type: 'delete' | 'enable' | 'disable'; readonly id: number };
 
+/** Matches the settings that have a flag in `play new`. */
+export interface InPlayNew {
+  readonly playFlag: string;
+  readonly onlyIn?: 'new';
+}
+
 /** Flags of `play new`. Omitted ones use the profile's defaults. */
-export interface RunOptionsInput {
+export interface RunOptionsInput extends Partial<
+  CoreSettings<InPlayNew> & ExtraSettings<InPlayNew>
+> {
   readonly nodes?: number;
   readonly seed?: number;
   readonly profile?: string;
-  readonly preVote?: boolean;
   readonly checkQuorum?: boolean;
-  readonly electionMicros?: number;
-  readonly heartbeatMicros?: number;
   readonly latency?: LatencyRange;
   readonly diskLatency?: LatencyRange;
   readonly clientLatency?: LatencyRange;
@@ -140,14 +146,8 @@ export interface RunOptionsInput {
   readonly snapshotLatency?: LatencyRange;
   /** Unix time in milliseconds at virtual time 0. */
   readonly epochMillis?: number;
-  readonly maxRequestBytes?: number;
-  readonly maxTxnOps?: number;
-  readonly quotaBackendBytes?: number;
   readonly walSegmentBytes?: number;
-  readonly snapshotCount?: number;
-  readonly catchUpEntries?: number;
   readonly storage?: 'sync' | 'async';
-  readonly enableV2?: boolean;
   readonly timeGrid?: boolean;
   readonly clientPort?: number;
   /** Rules to break deliberately (`--break`). */

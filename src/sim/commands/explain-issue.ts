@@ -10,7 +10,7 @@ import type { Field, Fields } from '#sim/faults/definition.ts';
 import { FAULTS } from '#sim/faults/registry.ts';
 import { NEW_FLAGS } from '#sim/run/format-play-new.ts';
 import { runOptionsSchema, type RunOptions } from '#sim/run/options.ts';
-import { START_FIELDS } from '#terminal/play/play-start.ts';
+import { START_SETTINGS } from '#terminal/play/play-settings.ts';
 import { launchFlagOf } from '#terminal/recorded-launch.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
 
@@ -47,7 +47,7 @@ function nameOf(type: SimCommand['type'], keys: readonly string[]): string {
     type === 'launch'
       ? launchFlagOf(key)
       : type === 'start-member'
-        ? (ownValue(START_FIELDS, key)?.[0] ?? launchFlagOf(key))
+        ? (START_SETTINGS.find(({ field }) => field === key)?.playFlag ?? launchFlagOf(key))
         : faultFlagOf(FAULTS.find((fault) => fault.type === type)?.fields ?? {}, keys);
   return flag === undefined ? (ownValue(NAMES, key) ?? key) : `--${flag}`;
 }
@@ -101,6 +101,6 @@ export function explainIssue(type: SimCommand['type'], issue: Issue): string {
 export function explainOptions(options: RunOptions): string | undefined {
   const issue = v.safeParse(runOptionsSchema, options).issues?.[0];
   if (issue === undefined) return undefined;
-  const flag = ownValue(NEW_FLAGS, keysOf(issue)[0] ?? '');
+  const flag = NEW_FLAGS.find(({ field }) => field === keysOf(issue)[0])?.playFlag;
   return flag === undefined ? problemOf(issue) : `--${flag}: ${problemOf(issue)}`;
 }

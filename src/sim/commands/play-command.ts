@@ -26,6 +26,9 @@ import type { BreakAction, PlayCommand, RunOptionsInput } from '#terminal/sim-co
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { syntaxError } from '#sim/faults/definition.ts';
 import { faultFlags, FAULTS, parseFault } from '#sim/faults/registry.ts';
+import { inPrintedOrder, NEW_SETTINGS, readPlaySettings } from '#terminal/play/play-settings.ts';
+import { NEW_FLAGS } from '#sim/run/format-play-new.ts';
+import { CORE_DEFAULTS } from '#etcd/api/settings/values.ts';
 
 export type PlayResult =
   | { readonly type: 'ok'; readonly command: PlayCommand<SimCommand> }
@@ -69,37 +72,23 @@ const FAULT_COMMANDS = Object.fromEntries(
   ]),
 );
 
+const NEW_FLAG_KINDS = inPrintedOrder<readonly [string, FlagKind]>(
+  [
+    ['nodes', 'count'],
+    ['seed', 'count'],
+    ['profile', 'text'],
+    ['empty', 'switch'],
+    ...NEW_FLAGS.map(({ playFlag, kind }) => [playFlag, kind] as const),
+  ],
+  ([name]) => name,
+  'nodes seed profile prevote check-quorum election-timeout heartbeat latency disk-latency ' +
+    'client-latency backend-latency snapshot-latency epoch max-request-bytes max-txn-ops ' +
+    'quota-backend-bytes wal-segment-bytes snapshot-count catch-up-entries enable-v2 time-grid ' +
+    'client-port storage break',
+);
+
 const COMMANDS: Readonly<Record<string, CommandEntry>> = {
-  new: {
-    flags: {
-      nodes: 'count',
-      seed: 'count',
-      profile: 'text',
-      prevote: 'switch',
-      'check-quorum': 'switch',
-      'election-timeout': 'time',
-      heartbeat: 'time',
-      latency: 'latency',
-      'disk-latency': 'latency',
-      'client-latency': 'latency',
-      'backend-latency': 'latency',
-      'snapshot-latency': 'latency',
-      epoch: 'count',
-      'max-request-bytes': 'count',
-      'max-txn-ops': 'count',
-      'quota-backend-bytes': 'count',
-      'wal-segment-bytes': 'count',
-      'snapshot-count': 'count',
-      'catch-up-entries': 'count',
-      'enable-v2': 'switch',
-      'time-grid': 'switch',
-      'client-port': 'count',
-      storage: 'text',
-      break: 'text',
-      empty: 'switch',
-    },
-    read: readNew,
-  },
+  new: { flags: Object.fromEntries(NEW_FLAG_KINDS), read: readNew },
   start: { flags: START_FLAGS, read: readStart },
   ...FAULT_COMMANDS,
   traffic: {
@@ -176,7 +165,8 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
       `--profile: the value must be ${PROFILE_CHOICES_TEXT}, not ${goQuote(profile)}`,
       head.column,
     );
-  if (flagBoolean(flags, 'enable-v2') === true && !releaseOf(profile ?? DEFAULT_PROFILE).hasV2)
+  const settings = readPlaySettings(NEW_SETTINGS, flags);
+  if (settings.enableV2 === true && !releaseOf(profile ?? DEFAULT_PROFILE).hasV2)
     return syntaxError(
       '--enable-v2: etcd 3.6 removed the v2 API, so add --profile 3.5',
       head.column,
@@ -189,11 +179,8 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
       `--storage: the value must be sync or async, not ${goQuote(storageText)}`,
       head.column,
     );
-  const electionMicros = flagNumber(flags, 'election-timeout');
-  const heartbeatMicros = flagNumber(flags, 'heartbeat');
-  const heartbeat = heartbeatMicros ?? 100_000;
-  const election = electionMicros ?? 1_000_000;
-  if (heartbeat < 1000 || election < 5 * heartbeat)
+  const { heartbeatMicros, electionMicros } = { ...CORE_DEFAULTS, ...settings };
+  if (heartbeatMicros < 1000 || electionMicros < 5 * heartbeatMicros)
     return syntaxError(
       '--election-timeout must be at least 5 times --heartbeat, which must be at least 1ms (etcd rejects lower values)',
       head.column,
@@ -210,24 +197,16 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
     nodes: isEmpty ? 0 : nodes,
     seed: flagNumber(flags, 'seed'),
     profile,
-    preVote: flagBoolean(flags, 'prevote'),
     checkQuorum: flagBoolean(flags, 'check-quorum'),
-    electionMicros,
-    heartbeatMicros,
+    ...settings,
     latency: flagRange(flags, 'latency'),
     diskLatency: flagRange(flags, 'disk-latency'),
     clientLatency: flagRange(flags, 'client-latency'),
     backendLatency: flagRange(flags, 'backend-latency'),
     snapshotLatency: flagRange(flags, 'snapshot-latency'),
     epochMillis: flagNumber(flags, 'epoch'),
-    maxRequestBytes: flagNumber(flags, 'max-request-bytes'),
-    maxTxnOps: flagNumber(flags, 'max-txn-ops'),
-    quotaBackendBytes: flagNumber(flags, 'quota-backend-bytes'),
     walSegmentBytes: flagNumber(flags, 'wal-segment-bytes'),
-    snapshotCount: flagNumber(flags, 'snapshot-count'),
-    catchUpEntries: flagNumber(flags, 'catch-up-entries'),
     storage,
-    enableV2: flagBoolean(flags, 'enable-v2'),
     timeGrid: flagBoolean(flags, 'time-grid'),
     clientPort,
     broken,

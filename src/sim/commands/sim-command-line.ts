@@ -3,9 +3,11 @@
 import { launchArgv } from '#terminal/launch-line.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import { formatRecordedCommand } from '#terminal/recorded-command.ts';
-import { formatCommandTime as time } from '#terminal/text/format-time.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { formatFault } from '#sim/faults/registry.ts';
+import { flattenSettings } from '#etcd/api/settings/values.ts';
+import { formatFlag } from '#terminal/play/play-flags.ts';
+import { START_SETTINGS } from '#terminal/play/play-settings.ts';
 
 /**
  * Formats a script line that parses back to exactly the same command. It includes details that
@@ -78,20 +80,11 @@ function startLine({
   const flags: string[] = [];
   if (changes.forceNewCluster !== undefined)
     flags.push(`--force-new-cluster${changes.forceNewCluster ? '' : '=false'}`);
-  if (changes.snapshotCount !== undefined) flags.push(`--snapshot-count ${changes.snapshotCount}`);
-  if (changes.snapshotCatchUpEntries !== undefined)
-    flags.push(`--catch-up-entries ${changes.snapshotCatchUpEntries}`);
-  if (changes.heartbeatMicros !== undefined)
-    flags.push(`--heartbeat ${time(changes.heartbeatMicros)}`);
-  if (changes.electionMicros !== undefined)
-    flags.push(`--election-timeout ${time(changes.electionMicros)}`);
-  if (changes.preVote !== undefined) flags.push(`--prevote=${changes.preVote}`);
-  if (changes.quotaBackendBytes !== undefined)
-    flags.push(`--quota-backend-bytes ${changes.quotaBackendBytes}`);
-  if (changes.maxTxnOps !== undefined) flags.push(`--max-txn-ops ${changes.maxTxnOps}`);
-  if (changes.maxRequestBytes !== undefined)
-    flags.push(`--max-request-bytes ${changes.maxRequestBytes}`);
-  if (changes.strictReconfigCheck !== undefined)
-    flags.push(`--strict-reconfig-check=${changes.strictReconfigCheck}`);
+  const values = flattenSettings(changes);
+  for (const { field, playFlag, kind } of START_SETTINGS) {
+    const value = values[field];
+    if (typeof value === 'boolean') flags.push(`--${playFlag}=${value}`);
+    if (typeof value === 'number') flags.push(formatFlag(playFlag, kind, value));
+  }
   return [`play start ${node}`, ...flags].join(' ');
 }

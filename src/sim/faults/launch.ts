@@ -10,7 +10,7 @@
 
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { planError, type Plan } from '#sim/state/plan.ts';
-import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
+import type { LaunchFlags } from '#terminal/launch.ts';
 import type { SystemCommand } from '#terminal/sim-command.ts';
 import type { MemberConfig, RemoteMember } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
@@ -34,6 +34,14 @@ import { memberConfig, customClientUrls, defaultMemberAddresses } from '#sim/run
 import { addSimMember, findClient, isRunning, type SimState } from '#sim/state/sim-state.ts';
 import { handleStorageVersion } from '#sim/files/storage-version.ts';
 import { resolvePath } from '#terminal/file-request.ts';
+import {
+  collectSettings,
+  flattenSettings,
+  nestSettings,
+  SETTINGS,
+  type FlatSettings,
+  type GivenSettings,
+} from '#etcd/api/settings/values.ts';
 
 /** Maximum number of machines in a simulation. */
 export const MACHINES_MAX = 9;
@@ -188,24 +196,10 @@ export function findPortError(
   return undefined;
 }
 
-const SETTINGS = [
-  'heartbeatMicros',
-  'electionMicros',
-  'preVote',
-  'snapshotCount',
-  'snapshotCatchUpEntries',
-  'maxRequestBytes',
-  'maxTxnOps',
-  'quotaBackendBytes',
-  'strictReconfigCheck',
-  'learnersMax',
-] as const satisfies readonly (keyof LaunchSettings & keyof MemberConfig)[];
-
 /** Returns `config` with the given flags changed. */
-function withSettings(config: MemberConfig, changes: LaunchSettings): MemberConfig {
-  const given = Object.fromEntries(
-    SETTINGS.flatMap((name) => (changes[name] === undefined ? [] : [[name, changes[name]]])),
-  );
+function withSettings(config: MemberConfig, changes: GivenSettings): MemberConfig {
+  const values: FlatSettings = changes;
+  const given = collectSettings(SETTINGS, (s) => (s.isCore ? values[s.field] : undefined));
   const settings =
     changes.settings === undefined ? config.settings : { ...config.settings, ...changes.settings };
   return { ...config, ...given, ...(settings === undefined ? {} : { settings }) };
@@ -303,30 +297,12 @@ const referenceMember = (core: SimState): SimMember | undefined => {
     : leader;
 };
 
-const TLS_SETTINGS = [
-  'certFile',
-  'keyFile',
-  'trustedCaFile',
-  'clientCertAuth',
-  'autoTls',
-  'peerCertFile',
-  'peerKeyFile',
-  'peerTrustedCaFile',
-  'peerClientCertAuth',
-  'peerAutoTls',
-] as const satisfies readonly (keyof NonNullable<MemberConfig['settings']>)[];
-
-/** Copies an existing member's TLS settings to a joining member. */
-function withCertificates(
-  config: MemberConfig,
-  { settings = {} }: Pick<MemberConfig, 'settings'>,
-): MemberConfig {
-  const given = TLS_SETTINGS.flatMap((name) =>
-    settings[name] === undefined ? [] : [[name, settings[name]] as const],
+/** Returns the settings, such as certificates, that a joining member copies from `config`. */
+function inheritedSettings(config: MemberConfig): GivenSettings {
+  const values = flattenSettings(config);
+  return nestSettings(
+    collectSettings(SETTINGS, (s) => (s.isInherited === true ? values[s.field] : undefined)),
   );
-  return given.length === 0
-    ? config
-    : { ...config, settings: { ...config.settings, ...Object.fromEntries(given) } };
 }
 
 /**
@@ -373,7 +349,7 @@ function joiningConfig(
     (slot?.actor ?? core.slots.length + 1) - 1,
     core.options.clientPort,
   );
-  return withCertificates({ ...config, ...ports }, other.config);
+  return withSettings({ ...config, ...ports }, inheritedSettings(other.config));
 }
 
 /** Other unstarted members have no name yet, so any placeholder works. */

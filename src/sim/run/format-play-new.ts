@@ -1,72 +1,58 @@
 import { formatCommandTime } from '#terminal/text/format-time.ts';
-import { formatLatencyRange } from '#terminal/play/play-flags.ts';
-import type { LatencyRange } from '#terminal/sim-command.ts';
+import { formatLatencyRange, type FlagKind } from '#terminal/play/play-flags.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
+import { inPrintedOrder, NEW_SETTINGS } from '#terminal/play/play-settings.ts';
+import type { SettingField } from '#etcd/api/settings/values.ts';
+
+interface NewFlag {
+  readonly field: keyof RunOptions | SettingField;
+  readonly playFlag: string;
+  readonly kind: FlagKind;
+}
 
 /** The flag of `play new` for each option that has a default. */
-export const NEW_FLAGS = {
-  preVote: 'prevote',
-  checkQuorum: 'check-quorum',
-  heartbeatMicros: 'heartbeat',
-  electionMicros: 'election-timeout',
-  storage: 'storage',
-  snapshotCount: 'snapshot-count',
-  snapshotCatchUpEntries: 'catch-up-entries',
-  maxRequestBytes: 'max-request-bytes',
-  maxTxnOps: 'max-txn-ops',
-  quotaBackendBytes: 'quota-backend-bytes',
-  walSegmentBytes: 'wal-segment-bytes',
-  enableV2: 'enable-v2',
-  clientPort: 'client-port',
-  peerLatency: 'latency',
-  clientLatency: 'client-latency',
-  walLatency: 'disk-latency',
-  backendLatency: 'backend-latency',
-  snapshotLatency: 'snapshot-latency',
-  timeGrid: 'time-grid',
-  epochMillis: 'epoch',
-  broken: 'break',
-} as const satisfies Partial<Record<keyof RunOptions, string>>;
+export const NEW_FLAGS = inPrintedOrder<NewFlag>(
+  [
+    { field: 'clientPort', playFlag: 'client-port', kind: 'count' },
+    { field: 'peerLatency', playFlag: 'latency', kind: 'latency' },
+    { field: 'clientLatency', playFlag: 'client-latency', kind: 'latency' },
+    { field: 'walLatency', playFlag: 'disk-latency', kind: 'latency' },
+    { field: 'backendLatency', playFlag: 'backend-latency', kind: 'latency' },
+    { field: 'snapshotLatency', playFlag: 'snapshot-latency', kind: 'latency' },
+    { field: 'timeGrid', playFlag: 'time-grid', kind: 'switch' },
+    { field: 'epochMillis', playFlag: 'epoch', kind: 'count' },
+    { field: 'broken', playFlag: 'break', kind: 'text' },
+    { field: 'checkQuorum', playFlag: 'check-quorum', kind: 'switch' },
+    { field: 'storage', playFlag: 'storage', kind: 'text' },
+    { field: 'walSegmentBytes', playFlag: 'wal-segment-bytes', kind: 'count' },
+    ...NEW_SETTINGS,
+  ],
+  ({ playFlag }) => playFlag,
+  'prevote check-quorum heartbeat election-timeout storage snapshot-count catch-up-entries ' +
+    'max-request-bytes max-txn-ops quota-backend-bytes wal-segment-bytes enable-v2',
+);
+
+type OptionValues = Readonly<Record<string, RunOptions[keyof RunOptions]>>;
+
+function formatValue(kind: FlagKind, value: RunOptions[keyof RunOptions]): string {
+  if (typeof value !== 'object')
+    return kind === 'time' ? formatCommandTime(Number(value)) : String(value);
+  if (!('minMicros' in value)) return value.join(',');
+  return value.spiky === true
+    ? formatLatencyRange(value)
+    : `${formatCommandTime(value.minMicros)}..${formatCommandTime(value.maxMicros)}`;
+}
 
 /**
  * Formats the `play new` command for a run, with flags for options that differ from the profile's
  * defaults.
  */
 export function formatPlayNew(seed: number, options: RunOptions): string {
-  const base = defaultRunOptions(options.profile);
-  const flags: string[] = [];
-  const add = <K extends keyof typeof NEW_FLAGS>(
-    name: K,
-    text: (value: RunOptions[K]) => string,
-  ): void => {
-    if (JSON.stringify(options[name]) !== JSON.stringify(base[name]))
-      flags.push(`--${NEW_FLAGS[name]}=${text(options[name])}`);
-  };
-  const range = (r: LatencyRange): string =>
-    r.spiky === true
-      ? formatLatencyRange(r)
-      : `${formatCommandTime(r.minMicros)}..${formatCommandTime(r.maxMicros)}`;
-  add('preVote', String);
-  add('checkQuorum', String);
-  add('heartbeatMicros', formatCommandTime);
-  add('electionMicros', formatCommandTime);
-  add('storage', String);
-  add('snapshotCount', String);
-  add('snapshotCatchUpEntries', String);
-  add('maxRequestBytes', String);
-  add('maxTxnOps', String);
-  add('quotaBackendBytes', String);
-  add('walSegmentBytes', String);
-  add('enableV2', String);
-  add('clientPort', String);
-  add('peerLatency', range);
-  add('clientLatency', range);
-  add('walLatency', range);
-  add('backendLatency', range);
-  add('snapshotLatency', range);
-  add('timeGrid', String);
-  add('epochMillis', String);
-  add('broken', (rules) => rules.join(','));
+  const defaults: OptionValues = { ...defaultRunOptions(options.profile) };
+  const values: OptionValues = { ...options };
+  const flags = NEW_FLAGS.filter(
+    ({ field }) => JSON.stringify(values[field]) !== JSON.stringify(defaults[field]),
+  ).map(({ field, playFlag, kind }) => `--${playFlag}=${formatValue(kind, values[field])}`);
   return [
     'play new',
     options.nodes === 0 ? '--empty' : `--nodes ${options.nodes}`,

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
-import type { LatencyRange, RunOptionsInput } from '#terminal/sim-command.ts';
+import type { InPlayNew, LatencyRange, RunOptionsInput } from '#terminal/sim-command.ts';
 import { MICROS_PER_SECOND, millis } from '#base/brand.ts';
 import {
   DEFAULT_PROFILE,
@@ -16,28 +16,28 @@ import {
   releaseOf,
   type EtcdVersion,
 } from '#base/etcd-version.ts';
+import {
+  collectSettings,
+  CORE_DEFAULTS,
+  type CoreSettings,
+  type ExtraSettings,
+  type FlatSettings,
+} from '#etcd/api/settings/values.ts';
+import { CORE_SCHEMAS, settingSchema } from '#sim/run/launch-schema.ts';
+import { NEW_SETTINGS } from '#terminal/play/play-settings.ts';
+import { CORE_SETTINGS } from '#etcd/api/settings/table.ts';
 
-export interface RunOptions {
+/** The server settings among these options apply to every member. */
+export interface RunOptions extends CoreSettings<InPlayNew>, Partial<ExtraSettings<InPlayNew>> {
   readonly profile: EtcdVersion;
   /** Initial number of members, up to 9. With 0, members come only from later commands. */
   readonly nodes: number;
   /** Unix milliseconds at virtual time 0. */
   readonly epochMillis: number;
-  readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** In µs. Must be a whole number of milliseconds. */
-  readonly heartbeatMicros: number;
-  /** In µs. A whole number of heartbeat intervals, and at least five. */
-  readonly electionMicros: number;
   readonly storage: 'sync' | 'async';
-  readonly snapshotCount: number;
-  readonly snapshotCatchUpEntries: number;
-  readonly maxRequestBytes: number;
-  readonly maxTxnOps: number;
-  /** In bytes. 0 means etcd's default of 2 GiB. */
-  readonly quotaBackendBytes: number;
   readonly walSegmentBytes: number;
-  /** `--enable-v2` on every member. */
+  /** Unlike other extra settings, this one is stored even if it is not given. */
   readonly enableV2: boolean;
   /**
    * Uses etcd 3.6's JSON gateway on every member, like Debian's build of 3.5. Needed for recorded
@@ -76,7 +76,7 @@ const range = (minMs: number, maxMs: number): LatencyRange => ({
   maxMicros: millis(maxMs),
 });
 
-/** Returns a profile's defaults. */
+/** Returns a profile's defaults. These fields and their order are part of every trace. */
 export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOptions {
   return {
     profile,
@@ -84,14 +84,14 @@ export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOp
     epochMillis: EPOCH_MILLIS,
     preVote: releaseOf(profile).preVote,
     checkQuorum: true,
-    heartbeatMicros: millis(100),
-    electionMicros: millis(1000),
+    heartbeatMicros: CORE_DEFAULTS.heartbeatMicros,
+    electionMicros: CORE_DEFAULTS.electionMicros,
     storage: 'sync',
     snapshotCount: releaseOf(profile).snapshotCount,
-    snapshotCatchUpEntries: 5000,
-    maxRequestBytes: 1.5 * 1024 * 1024,
-    maxTxnOps: 128,
-    quotaBackendBytes: 0,
+    snapshotCatchUpEntries: CORE_DEFAULTS.snapshotCatchUpEntries,
+    maxRequestBytes: CORE_DEFAULTS.maxRequestBytes,
+    maxTxnOps: CORE_DEFAULTS.maxTxnOps,
+    quotaBackendBytes: CORE_DEFAULTS.quotaBackendBytes,
     walSegmentBytes: 64 * 1000 * 1000,
     enableV2: false,
     peerLatency: range(2, 8),
@@ -119,22 +119,26 @@ export const latencySchema = v.pipe(
   v.check((r) => r.minMicros <= r.maxMicros, 'a latency range must have min <= max'),
 );
 
+/** The settings that a run stores only if `play new` was given their flags. */
+const OPTIONAL_SETTINGS = NEW_SETTINGS.filter(({ field }) => !(field in defaultRunOptions()));
+
 /** Validates untrusted options. Missing fields must already be filled with defaults. */
 export const runOptionsSchema = v.pipe(
   v.strictObject({
     profile: v.picklist(PROFILES),
     nodes: whole(0, 9),
     epochMillis: whole(0, 4_102_444_800_000),
-    preVote: v.boolean(),
+    preVote: v.unwrap(CORE_SCHEMAS.preVote),
     checkQuorum: v.boolean(),
-    heartbeatMicros: v.pipe(whole(1000, 60 * MICROS_PER_SECOND), v.multipleOf(1000)),
+    heartbeatMicros: v.unwrap(CORE_SCHEMAS.heartbeatMicros),
+    // `play new` allows longer timeouts than etcd does.
     electionMicros: whole(5000, 300 * MICROS_PER_SECOND),
     storage: v.picklist(['sync', 'async']),
-    snapshotCount: whole(1, 1_000_000_000),
-    snapshotCatchUpEntries: whole(0, 1_000_000_000),
-    maxRequestBytes: whole(1, 64 * 1024 * 1024),
-    maxTxnOps: whole(1, 100_000),
-    quotaBackendBytes: whole(0, 2 ** 40),
+    snapshotCount: v.unwrap(CORE_SCHEMAS.snapshotCount),
+    snapshotCatchUpEntries: v.unwrap(CORE_SCHEMAS.snapshotCatchUpEntries),
+    maxRequestBytes: v.unwrap(CORE_SCHEMAS.maxRequestBytes),
+    maxTxnOps: v.unwrap(CORE_SCHEMAS.maxTxnOps),
+    quotaBackendBytes: whole(0, CORE_SETTINGS.quotaBackendBytes.range[1]),
     walSegmentBytes: whole(1024, 2 ** 30),
     enableV2: v.boolean(),
     peerLatency: latencySchema,
@@ -147,6 +151,9 @@ export const runOptionsSchema = v.pipe(
     newerGateway: v.exactOptional(v.literal(true)),
     clientPort: v.exactOptional(whole(1, CLIENT_PORT_MAX)),
     timeGrid: v.exactOptional(v.literal(false)),
+    ...Object.fromEntries(
+      OPTIONAL_SETTINGS.map((s) => [s.field, v.exactOptional(settingSchema(s))]),
+    ),
   }),
   v.check(
     (o) => o.electionMicros >= 5 * o.heartbeatMicros,
@@ -163,15 +170,14 @@ export function optionsFromInput(input: RunOptionsInput): {
   readonly options: RunOptions;
 } {
   const base = defaultRunOptions(profileOf(input.profile));
+  const given: FlatSettings = input;
   const heartbeatMicros = input.heartbeatMicros ?? base.heartbeatMicros;
   return {
     seed: input.seed ?? 1,
     options: {
       ...base,
       nodes: input.nodes ?? base.nodes,
-      preVote: input.preVote ?? base.preVote,
       checkQuorum: input.checkQuorum ?? base.checkQuorum,
-      heartbeatMicros,
       electionMicros: input.electionMicros ?? Math.max(base.electionMicros, 5 * heartbeatMicros),
       peerLatency: input.latency ?? base.peerLatency,
       walLatency: input.diskLatency ?? base.walLatency,
@@ -179,17 +185,12 @@ export function optionsFromInput(input: RunOptionsInput): {
       backendLatency: input.backendLatency ?? base.backendLatency,
       snapshotLatency: input.snapshotLatency ?? base.snapshotLatency,
       epochMillis: input.epochMillis ?? base.epochMillis,
-      maxRequestBytes: input.maxRequestBytes ?? base.maxRequestBytes,
-      maxTxnOps: input.maxTxnOps ?? base.maxTxnOps,
-      quotaBackendBytes: input.quotaBackendBytes ?? base.quotaBackendBytes,
       walSegmentBytes: input.walSegmentBytes ?? base.walSegmentBytes,
-      snapshotCount: input.snapshotCount ?? base.snapshotCount,
-      snapshotCatchUpEntries: input.catchUpEntries ?? base.snapshotCatchUpEntries,
       storage: input.storage ?? base.storage,
-      enableV2: input.enableV2 ?? base.enableV2,
       broken: input.broken ?? base.broken,
       ...(input.clientPort === undefined ? {} : { clientPort: input.clientPort }),
       ...(input.timeGrid === false ? { timeGrid: false } : {}),
+      ...collectSettings(NEW_SETTINGS, ({ field }) => given[field]),
     },
   };
 }
@@ -224,10 +225,13 @@ type MemberBootstrapConfig = MemberAddresses & {
 } & Pick<MemberConfig, 'initialCluster' | 'initialClusterToken' | 'initialClusterState'>;
 
 /** Returns the server settings from a run's options, or nothing if all are etcd's defaults. */
-function settingsOf({ enableV2, newerGateway }: RunOptions): Pick<MemberConfig, 'settings'> {
+function settingsOf(options: RunOptions): Pick<MemberConfig, 'settings'> {
+  const given: FlatSettings = options;
   const settings = {
-    ...(enableV2 ? { enableV2 } : {}),
-    ...(newerGateway === true ? { newerGateway } : {}),
+    ...collectSettings(NEW_SETTINGS, (s) =>
+      s.isCore || given[s.field] === s.default ? undefined : given[s.field],
+    ),
+    ...(options.newerGateway === true ? { newerGateway: true } : {}),
   };
   return Object.keys(settings).length === 0 ? {} : { settings };
 }
@@ -246,8 +250,8 @@ export function memberConfig(
     forceNewCluster: false,
     dataDir: `${place.name}.etcd`,
     folder: '',
-    strictReconfigCheck: true,
-    learnersMax: 1,
+    strictReconfigCheck: CORE_DEFAULTS.strictReconfigCheck,
+    learnersMax: CORE_DEFAULTS.learnersMax,
     heartbeatMicros: options.heartbeatMicros,
     electionMicros: options.electionMicros,
     preVote: options.preVote,

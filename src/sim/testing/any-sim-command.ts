@@ -8,6 +8,14 @@ import type { FlagKind } from '#terminal/play/play-flags.ts';
 import type { Fault, Field, Fields } from '#sim/faults/definition.ts';
 import { FAULTS } from '#sim/faults/registry.ts';
 import { DECISIONS, takesIndex } from '#base/manual-action.ts';
+import type { SettingValue } from '#etcd/api/settings/definition.ts';
+import {
+  nestSettings,
+  SETTINGS,
+  type FlatSettings,
+  type Setting,
+} from '#etcd/api/settings/values.ts';
+import { START_SETTINGS } from '#terminal/play/play-settings.ts';
 
 const name = fc.oneof(
   fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9._-]{0,8}$/),
@@ -23,8 +31,6 @@ const text = fc.oneof(
 );
 const process = fc.oneof(name, fc.constantFrom('main/1', 'a b', "q'"));
 const micros = fc.nat(60_000_000);
-const heartbeatMicros = fc.integer({ min: 1, max: 60_000 }).map((millis) => millis * 1000);
-const electionMicros = fc.integer({ min: 5, max: 50_000 }).map((millis) => millis * 1000);
 const latency = fc.tuple(micros, micros, fc.boolean()).map(([a, b, spiky]) => ({
   minMicros: Math.min(a, b),
   maxMicros: Math.max(a, b),
@@ -37,31 +43,60 @@ const path = fc.string({ unit: 'binary', maxLength: 10 }).map((rest) => `/${rest
 const url = fc.constantFrom('http://127.0.0.1:2380', 'http://localhost:1', 'http://10.0.0.1:2379');
 const urls = fc.array(url, { minLength: 1, maxLength: 3 });
 
-const settings = optional({
-  autoCompaction: fc.oneof(
-    fc.constant({ mode: 'off' } as const),
-    fc.record(
-      {
-        mode: fc.constant('periodic' as const),
-        retentionMicros: fc.integer({ min: 1000, max: 10 ** 10 }),
-      },
-      { noNullPrototype: true },
-    ),
-    fc.record(
-      {
-        mode: fc.constant('revision' as const),
-        retentionRevisions: fc.integer({ min: 1, max: 10 ** 9 }),
-      },
-      { noNullPrototype: true },
-    ),
+const autoCompaction = fc.oneof(
+  fc.constant({ mode: 'off' } as const),
+  fc.record(
+    {
+      mode: fc.constant('periodic' as const),
+      retentionMicros: fc.integer({ min: 1000, max: 10 ** 10 }),
+    },
+    { noNullPrototype: true },
   ),
-  leaseCheckpoint: fc.boolean(),
-  corruptCheckMicros: micros,
-  compactionBatchLimit: fc.integer({ min: 1, max: 1_000_000_000 }),
-  authTokenTtlSeconds: fc.integer({ min: 1, max: 1_000_000_000 }),
-  enableV2: fc.boolean(),
-  backendBatchMicros: fc.integer({ min: 1000, max: 60_000_000 }),
-});
+  fc.record(
+    {
+      mode: fc.constant('revision' as const),
+      retentionRevisions: fc.integer({ min: 1, max: 10 ** 9 }),
+    },
+    { noNullPrototype: true },
+  ),
+);
+
+function anySettingValue(setting: Setting, least: number): fc.Arbitrary<SettingValue> {
+  switch (setting.type) {
+    case 'bool':
+    case 'choice':
+    case 'gate':
+      return fc.boolean();
+    case 'uint':
+    case 'int':
+    case 'duration':
+      return fc.integer({ min: Math.max(least, setting.range[0]), max: setting.range[1] });
+    case 'millis':
+      return fc
+        .integer({ min: setting.range[0] / 1000, max: setting.range[1] / 1000 })
+        .map((millis) => millis * 1000);
+    case 'file':
+      return fc.constantFrom('server.pem', '/home/you/a b.pem');
+    case 'urls':
+      return urls.map((list) => list.join(','));
+    case 'compaction':
+      return autoCompaction;
+  }
+}
+
+/**
+ * Generates values for a few of the settings. With more, most members would fail to start.
+ * @param least The smallest number that the command's flags can express.
+ */
+export const anySettings = (
+  settings: readonly Setting[],
+  least = -Infinity,
+): fc.Arbitrary<FlatSettings> =>
+  fc
+    .array(
+      fc.oneof(...settings.map((s) => fc.tuple(fc.constant(s.field), anySettingValue(s, least)))),
+    )
+    .map((entries) => Object.fromEntries(entries));
 
 const launch = fc
   .tuple(
@@ -82,22 +117,13 @@ const launch = fc
       initialClusterState: fc.constantFrom('new' as const, 'existing' as const),
       forceNewCluster: fc.boolean(),
       clientUrls: urls,
-      heartbeatMicros,
-      electionMicros,
-      preVote: fc.boolean(),
-      quotaBackendBytes: fc.integer(),
-      learnersMax: fc.integer({ min: 1, max: 16 }),
     }),
-    fc.option(settings, { nil: undefined }),
+    anySettings(SETTINGS),
   )
-  .map(([own, flags, more]): SimCommand => {
-    const all = {
-      name: own,
-      ...flags,
-      ...(more === undefined || Object.keys(more).length === 0 ? {} : { settings: more }),
-    };
-    return { type: 'launch', flags: all };
-  });
+  .map(([own, flags, settings]): SimCommand => ({
+    type: 'launch',
+    flags: { name: own, ...flags, ...nestSettings(settings) },
+  }));
 
 const event = fc.integer({ min: 1, max: 10 ** 9 });
 
@@ -189,11 +215,11 @@ export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
   ...FAULTS.map(anyFault),
   launch,
   fc
-    .tuple(name, fc.boolean(), heartbeatMicros, fc.integer({ min: 1, max: 100 }))
-    .map(([node, forceNewCluster, heartbeatMicros, maxTxnOps]): SimCommand => ({
+    .tuple(name, fc.boolean(), anySettings(START_SETTINGS, 0))
+    .map(([node, forceNewCluster, settings]): SimCommand => ({
       type: 'start-member',
       node,
-      changes: { forceNewCluster, heartbeatMicros, maxTxnOps },
+      changes: { forceNewCluster, ...nestSettings(settings) },
     })),
   fc
     .record(

@@ -4,6 +4,7 @@
  */
 
 import { processRules } from '#etcd/api/releases/rules.ts';
+import { SETTINGS, type Setting } from '#etcd/api/settings/values.ts';
 
 /** A flag's value type, as parsed by Go's flag package or etcd's custom flag types. */
 export type EtcdFlagKind =
@@ -19,56 +20,42 @@ export type EtcdFlagKind =
 const kinds = (kind: EtcdFlagKind, names: string): readonly (readonly [string, EtcdFlagKind])[] =>
   names.split(' ').map((name) => [name, kind]);
 
+function settingFlags({ type, flag }: Setting): readonly (readonly [string, EtcdFlagKind])[] {
+  switch (type) {
+    case 'gate':
+      return [];
+    case 'compaction':
+      return kinds('string', 'auto-compaction-mode auto-compaction-retention');
+    case 'choice':
+    case 'file':
+      return kinds('string', flag);
+    case 'millis':
+      return kinds('uint', flag);
+    default:
+      return kinds(type, flag);
+  }
+}
+
 /** Flags that have the same effect as in etcd. */
 const SUPPORTED_FLAGS: ReadonlyMap<string, EtcdFlagKind> = new Map([
-  ...kinds(
-    'string',
-    'name data-dir initial-cluster initial-cluster-token auto-compaction-mode auto-compaction-retention config-file',
-  ),
+  ...kinds('string', 'name data-dir initial-cluster initial-cluster-token config-file'),
   ...kinds(
     'urls',
     'listen-peer-urls initial-advertise-peer-urls listen-client-urls advertise-client-urls',
   ),
   ...kinds('cluster-state', 'initial-cluster-state'),
-  ...kinds('bool', 'force-new-cluster pre-vote strict-reconfig-check enable-v2 version'),
-  ...kinds(
-    'bool',
-    'experimental-enable-lease-checkpoint experimental-enable-lease-checkpoint-persist experimental-initial-corrupt-check',
-  ),
-  ...kinds('bool', 'experimental-stop-grpc-service-on-defrag'),
-  ...kinds('bool', 'experimental-compact-hash-check-enabled'),
-  ...kinds('duration', 'experimental-compact-hash-check-time'),
-  ...kinds(
-    'uint',
-    'heartbeat-interval election-timeout snapshot-count max-request-bytes max-txn-ops auth-token-ttl',
-  ),
-  ...kinds('uint', 'experimental-snapshot-catchup-entries'),
-  ...kinds(
-    'int',
-    'quota-backend-bytes backend-batch-limit experimental-compaction-batch-limit experimental-max-learners',
-  ),
-  ...kinds(
-    'duration',
-    'backend-batch-interval experimental-corrupt-check-time experimental-watch-progress-notify-interval',
-  ),
-  ...kinds(
-    'duration',
-    'experimental-compaction-sleep-interval experimental-warning-apply-duration',
-  ),
-  ...kinds(
-    'string',
-    'cert-file key-file trusted-ca-file peer-cert-file peer-key-file peer-trusted-ca-file',
-  ),
-  ...kinds('bool', 'client-cert-auth auto-tls peer-client-cert-auth peer-auto-tls'),
+  ...kinds('bool', 'force-new-cluster version'),
+  ...SETTINGS.filter(({ isListedAsNoop }) => isListedAsNoop !== true).flatMap(settingFlags),
   ...kinds(
     'string',
     'discovery discovery-fallback discovery-srv discovery-srv-name log-level log-format log-outputs',
   ),
-  ...kinds('urls', 'listen-metrics-urls'),
-  ...kinds('string', 'metrics'),
 ]);
 
-/** Flags with no effect. Certificate revocation, proxies and log rotation are not simulated. */
+/**
+ * etcd's remaining flags, which have no effect unless a setting defines them. Certificate
+ * revocation, proxies and log rotation are not simulated.
+ */
 const NOOP_FLAGS: ReadonlyMap<string, EtcdFlagKind> = new Map([
   ...kinds('string', 'wal-dir cors host-whitelist cipher-suites auth-token discovery-proxy'),
   ...kinds('string', 'proxy logger log-package-levels log-rotation-config-json'),
@@ -221,7 +208,9 @@ export const flagKindOf = (name: string, profile: string): EtcdFlagKind | undefi
 
 /** Returns whether a flag is accepted but has no effect. */
 export const isNoopFlag = (name: string): boolean =>
-  NOOP_FLAGS.has(name) || NOOP_FLAGS_3_6.has(name) || NOOP_FLAGS.has(`experimental-${name}`);
+  [name, `experimental-${name}`].some(
+    (flag) => (NOOP_FLAGS.has(flag) || NOOP_FLAGS_3_6.has(flag)) && !SUPPORTED_FLAGS.has(flag),
+  );
 
 /** Returns all flag names of a release, supported ones first. */
 export const flagNames = (profile: string): readonly string[] => [...flagsOf(profile).keys()];

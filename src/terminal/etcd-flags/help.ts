@@ -7,6 +7,7 @@ import {
   flagKindOf,
   type EtcdFlagKind,
 } from '#terminal/etcd-flags/flag-table.ts';
+import { SETTINGS } from '#etcd/api/settings/values.ts';
 
 /** Printed to stderr when the command line cannot be parsed. */
 export const USAGE = `Usage:
@@ -35,7 +36,7 @@ const PLACEHOLDERS: Readonly<Record<EtcdFlagKind, string>> = {
   'cluster-state': 'new|existing',
 };
 
-/** Descriptions of flags that have an effect. */
+/** Descriptions of the flags that the table of settings does not describe. */
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
   name: "the member's name, default 'default'",
   'data-dir': "its data directory, default 'NAME.etcd'",
@@ -47,24 +48,12 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'initial-cluster-state': "'new', or 'existing' for one that was added with etcdctl member add",
   'initial-cluster-token': 'a word that tells one cluster from another',
   'force-new-cluster': 'start a one-member cluster from the existing data',
-  'heartbeat-interval': 'milliseconds between heartbeats, default 100',
-  'election-timeout': 'milliseconds without a leader until an election, default 1000',
-  'snapshot-count': 'changes until the log is shortened behind a snapshot, default 100000',
-  'quota-backend-bytes': 'size of the database at which the NOSPACE alarm is raised, default 2 GiB',
   'auto-compaction-mode': "'periodic' or 'revision'",
   'auto-compaction-retention':
     'how much history is kept: hours or a time, or revisions; 0 keeps all',
   'log-outputs': 'where the log goes: stderr, stdout or files, with commas between them',
-  'enable-v2': 'serve the v2 API too',
-  'pre-vote': 'ask whether an election could be won before beginning it',
-  'max-txn-ops': 'most operations in a transaction, default 128',
-  'max-request-bytes': 'longest request, default 1.5 MiB',
-  'strict-reconfig-check': 'refuse changes of members that would lose quorum, default true',
-  'experimental-stop-grpc-service-on-defrag': 'logs that it does not serve while it defragments',
   'feature-gates':
     'A=true,B=false: CompactHashCheck, InitialCorruptCheck, LeaseCheckpoint, LeaseCheckpointPersist …',
-  metrics: 'extensive adds histograms of gRPC call durations to /metrics, default basic',
-  'auth-token-ttl': 'seconds that a token of a user holds, default 300',
 };
 
 /** Formats the flag list for stdout. */
@@ -72,11 +61,9 @@ export function flagList(profile: string): string {
   const line = (name: string): string => {
     const kind = flagKindOf(name, profile) ?? 'string';
     const head = `  --${name}${PLACEHOLDERS[kind] === '' ? '' : ` ${PLACEHOLDERS[kind]}`}`;
-    const said =
-      name === 'snapshot-count'
-        ? DESCRIPTIONS[name]?.replace('100000', String(releaseOf(profile).snapshotCount))
-        : DESCRIPTIONS[name];
-    return said === undefined ? head : `${head}\n      ${said}`;
+    const help = SETTINGS.find(({ flag }) => flag === name)?.help ?? DESCRIPTIONS[name];
+    if (help === undefined) return head;
+    return `${head}\n      ${typeof help === 'string' ? help : help(releaseOf(profile))}`;
   };
   const names = flagNames(profile).filter((name) => name !== 'version' && name !== 'config-file');
   const idle = names.filter(isNoopFlag).map((name) => `--${name}`);

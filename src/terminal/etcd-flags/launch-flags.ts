@@ -3,16 +3,18 @@
 import { goQuote } from '#base/text/go-quote.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
-import type {
-  LaunchFlags,
-  LaunchMember,
-  LaunchServerSettings,
-  LaunchSettings,
-} from '#terminal/launch.ts';
+import type { LaunchFlags, LaunchMember } from '#terminal/launch.ts';
 import { findUrlError } from '#base/text/member-urls.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
-import { requireCertForHttps, tlsSettings } from '#terminal/etcd-flags/tls-flags.ts';
+import { requireCertForHttps } from '#terminal/etcd-flags/tls-flags.ts';
+import type { AutoCompaction, SettingValue } from '#etcd/api/settings/definition.ts';
+import {
+  collectSettings,
+  nestSettings,
+  SETTINGS,
+  type Setting,
+} from '#etcd/api/settings/values.ts';
 
 const PEER_URLS = ['http://localhost:2380'];
 const CLIENT_URLS = ['http://localhost:2379'];
@@ -39,10 +41,15 @@ export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
   const cluster = given(values, 'initial-cluster');
   const token = given(values, 'initial-cluster-token');
   const state = given(values, 'initial-cluster-state');
-  const tls = tlsSettings(values, (file) => directory(file, cwd));
   // Etcd validates timeouts before it sets up the cluster.
-  const settings = launchSettings(values, tls);
-  requireCertForHttps(tls, listenPeerUrls, listenClientUrls);
+  checkTimeouts(values);
+  const settings = collectSettings(SETTINGS, (setting) => {
+    const value = readSetting(setting, values, cwd);
+    return setting.zeroMeansDefault === true && (value === 0 || value === false)
+      ? undefined
+      : value;
+  });
+  requireCertForHttps(settings, listenPeerUrls, listenClientUrls);
   return {
     name,
     dataDir: directory(given(values, 'data-dir') ?? `${name}.etcd`, cwd),
@@ -54,7 +61,7 @@ export function launchFlags(values: FlagValues, cwd: string): LaunchFlags {
     ...(token === undefined ? {} : { initialClusterToken: token }),
     ...(state === 'existing' ? { initialClusterState: 'existing' } : {}),
     ...(isTrue(values.get('force-new-cluster') ?? '') ? { forceNewCluster: true } : {}),
-    ...settings,
+    ...nestSettings(settings),
   };
 }
 
@@ -102,11 +109,8 @@ function initialCluster(text: string): readonly LaunchMember[] {
   return Array.from(urls, ([name, peerUrls]) => ({ name, peerUrls }));
 }
 
-/**
- * Reads the flags that tune a member's behavior.
- * @throws ServerStartError
- */
-function launchSettings(values: FlagValues, tls: ReturnType<typeof tlsSettings>): LaunchSettings {
+/** @throws ServerStartError */
+function checkTimeouts(values: FlagValues): void {
   const heartbeat = number(values, 'heartbeat-interval');
   const election = number(values, 'election-timeout');
   if (heartbeat === 0)
@@ -123,54 +127,39 @@ function launchSettings(values: FlagValues, tls: ReturnType<typeof tlsSettings>)
       'verify',
       `--election-timeout[${election}ms] is too long, and should be set less than ${ELECTION_MILLIS_MAX}ms`,
     );
-  const settings = { ...serverSettings(values), ...omitUndefined(tls) };
-  return omitUndefined({
-    heartbeatMicros: heartbeat === undefined ? undefined : heartbeat * 1000,
-    electionMicros: election === undefined ? undefined : election * 1000,
-    preVote: bool(values, 'pre-vote'),
-    snapshotCount: number(values, 'snapshot-count') || undefined, // etcd treats 0 as the default.
-    snapshotCatchUpEntries: number(values, 'experimental-snapshot-catchup-entries'),
-    maxRequestBytes: number(values, 'max-request-bytes'),
-    maxTxnOps: number(values, 'max-txn-ops'),
-    quotaBackendBytes: number(values, 'quota-backend-bytes'),
-    strictReconfigCheck: bool(values, 'strict-reconfig-check'),
-    learnersMax: number(values, 'experimental-max-learners'),
-    settings: Object.keys(settings).length === 0 ? undefined : settings,
-  });
 }
 
-function serverSettings(values: FlagValues): LaunchServerSettings {
-  return omitUndefined({
-    autoCompaction: autoCompaction(values),
-    leaseCheckpoint: bool(values, 'experimental-enable-lease-checkpoint'),
-    leaseCheckpointPersist: bool(values, 'experimental-enable-lease-checkpoint-persist'),
-    initialCorruptCheck: bool(values, 'experimental-initial-corrupt-check'),
-    corruptCheckMicros: micros(values, 'experimental-corrupt-check-time'),
-    stopGrpcOnDefrag: bool(values, 'experimental-stop-grpc-service-on-defrag'),
-    metricsUrls: urlsOf(values, 'listen-metrics-urls')?.join(','),
-    extensiveMetrics: given(values, 'metrics') === 'extensive' || undefined,
-    sharedTxnBuffer: bool(values, 'experimental-txn-mode-write-with-shared-buffer'),
-    memberLocalAddr: bool(values, 'set-member-local-addr'),
-    skipV2Check: given(values, 'v2-deprecation') === 'write-only-skip-check' || undefined,
-    compactHashCheck: bool(values, 'experimental-compact-hash-check-enabled'),
-    compactHashCheckMicros: micros(values, 'experimental-compact-hash-check-time') || undefined,
-    watchProgressNotifyMicros:
-      micros(values, 'experimental-watch-progress-notify-interval') || undefined,
-    compactionBatchLimit: number(values, 'experimental-compaction-batch-limit') || undefined,
-    compactionSleepMicros: micros(values, 'experimental-compaction-sleep-interval') || undefined,
-    warningApplyMicros: micros(values, 'experimental-warning-apply-duration'),
-    authTokenTtlSeconds: number(values, 'auth-token-ttl') || undefined,
-    enableV2: bool(values, 'enable-v2'),
-    backendBatchMicros: micros(values, 'backend-batch-interval') || undefined,
-    backendBatchLimit: number(values, 'backend-batch-limit') || undefined,
-  });
+function readSetting(setting: Setting, values: FlagValues, cwd: string): SettingValue | undefined {
+  if (setting.type === 'compaction') return autoCompaction(values);
+  const text = given(values, setting.flag);
+  if (text === undefined) return undefined;
+  switch (setting.type) {
+    case 'bool':
+    case 'gate':
+      return isTrue(text);
+    case 'choice':
+      return text === setting.choice || undefined;
+    case 'uint':
+    case 'int':
+      return Number(text);
+    case 'millis':
+      return Number(text) * 1000;
+    case 'duration': {
+      const span = parseDuration(text);
+      return span.type === 'ok' ? Math.ceil(span.nanos / 1000) : undefined;
+    }
+    case 'file':
+      return directory(text, cwd);
+    case 'urls':
+      return urlsOf(values, setting.flag)?.join(',');
+  }
 }
 
 /**
  * Reads the auto-compaction flags. Periodic mode takes hours or a duration, and revision mode takes
  * a revision count.
  */
-function autoCompaction(values: FlagValues): LaunchServerSettings['autoCompaction'] {
+function autoCompaction(values: FlagValues): AutoCompaction | undefined {
   const mode = given(values, 'auto-compaction-mode') ?? 'periodic';
   const text = given(values, 'auto-compaction-retention');
   if (mode !== 'periodic' && mode !== 'revision')
@@ -190,26 +179,7 @@ function autoCompaction(values: FlagValues): LaunchServerSettings['autoCompactio
     : { mode: 'periodic', retentionMicros: Math.ceil(span.nanos / 1000) };
 }
 
-function bool(values: FlagValues, name: string): boolean | undefined {
-  const text = given(values, name);
-  return text === undefined ? undefined : isTrue(text);
-}
-
 function number(values: FlagValues, name: string): number | undefined {
   const text = given(values, name);
   return text === undefined ? undefined : Number(text);
-}
-
-/** Reads a duration flag, rounded up to whole microseconds. */
-function micros(values: FlagValues, name: string): number | undefined {
-  const span = parseDuration(given(values, name) ?? '');
-  return span.type === 'ok' ? Math.ceil(span.nanos / 1000) : undefined;
-}
-
-type Defined<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
-
-/** Omits undefined properties. */
-function omitUndefined<T extends object>(value: T): Defined<T> {
-  // The filter removed exactly the undefined values.
-  return Object.fromEntries(Object.entries(value).filter(([, v]) => v !== undefined)) as Defined<T>;
 }

@@ -1,11 +1,7 @@
-/**
- * Reads the TLS flags of the `etcd` command and applies the checks that etcd makes before opening
- * any file.
- */
+/** The TLS keys of the configuration file, and the checks that etcd makes before opening a file. */
 
-import type { LaunchServerSettings } from '#terminal/launch.ts';
 import { ServerStartError } from '#terminal/etcd-flags/failure.ts';
-import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
+import type { FlatSettings } from '#etcd/api/settings/values.ts';
 
 /** Configuration file sections and the flag prefix for their keys. */
 export const TLS_SECTIONS: ReadonlyMap<string, string> = new Map([
@@ -20,53 +16,12 @@ export const TLS_KEYS: readonly string[] = [
   'auto-tls',
 ];
 
-type TlsSettings = Pick<
-  LaunchServerSettings,
-  | 'certFile'
-  | 'keyFile'
-  | 'trustedCaFile'
-  | 'clientCertAuth'
-  | 'autoTls'
-  | 'peerCertFile'
-  | 'peerKeyFile'
-  | 'peerTrustedCaFile'
-  | 'peerClientCertAuth'
-  | 'peerAutoTls'
->;
-
-type Unset<T> = { readonly [K in keyof T]: T[K] | undefined };
-
-/** @param path Resolves a file name, since members are started from a different directory. */
-export function tlsSettings(
-  values: FlagValues,
-  path: (file: string) => string,
-): Unset<TlsSettings> {
-  const file = (name: string): string | undefined => {
-    const text = values.get(name) ?? '';
-    return text === '' ? undefined : path(text);
-  };
-  const isOn = (name: string): true | undefined =>
-    isTrue(values.get(name) ?? '') ? true : undefined;
-  return {
-    certFile: file('cert-file'),
-    keyFile: file('key-file'),
-    trustedCaFile: file('trusted-ca-file'),
-    clientCertAuth: isOn('client-cert-auth'),
-    autoTls: isOn('auto-tls'),
-    peerCertFile: file('peer-cert-file'),
-    peerKeyFile: file('peer-key-file'),
-    peerTrustedCaFile: file('peer-trusted-ca-file'),
-    peerClientCertAuth: isOn('peer-client-cert-auth'),
-    peerAutoTls: isOn('peer-auto-tls'),
-  };
-}
-
 /**
  * Rejects an https listener that has no certificate.
  * @throws ServerStartError
  */
 export function requireCertForHttps(
-  settings: Unset<TlsSettings>,
+  settings: FlatSettings,
   peerUrls: readonly string[],
   clientUrls: readonly string[],
 ): void {

@@ -9,29 +9,17 @@ import type { LineSyntaxError } from '#terminal/text/syntax-error.ts';
 import {
   omitUndefined,
   flagBoolean,
-  flagNumber,
   type FlagKind,
   type PlayArgs,
 } from '#terminal/play/play-flags.ts';
 import type { PlayCommand } from '#terminal/sim-command.ts';
+import { nestSettings } from '#etcd/api/settings/values.ts';
+import { readPlaySettings, START_SETTINGS } from '#terminal/play/play-settings.ts';
 
-/** The flag of each setting that the command can change. */
-export const START_FIELDS = {
-  forceNewCluster: ['force-new-cluster', 'switch'],
-  snapshotCount: ['snapshot-count', 'count'],
-  snapshotCatchUpEntries: ['catch-up-entries', 'count'],
-  heartbeatMicros: ['heartbeat', 'time'],
-  electionMicros: ['election-timeout', 'time'],
-  preVote: ['prevote', 'switch'],
-  quotaBackendBytes: ['quota-backend-bytes', 'count'],
-  maxTxnOps: ['max-txn-ops', 'count'],
-  maxRequestBytes: ['max-request-bytes', 'count'],
-  strictReconfigCheck: ['strict-reconfig-check', 'switch'],
-} as const satisfies Readonly<Record<string, readonly [string, FlagKind]>>;
-
-export const START_FLAGS: Readonly<Record<string, FlagKind>> = Object.fromEntries(
-  Object.values(START_FIELDS),
-);
+export const START_FLAGS: Readonly<Record<string, FlagKind>> = {
+  'force-new-cluster': 'switch',
+  ...Object.fromEntries(START_SETTINGS.map(({ playFlag, kind }) => [playFlag, kind])),
+};
 
 const problem = (message: string, column: number): LineSyntaxError => ({
   type: 'error',
@@ -55,16 +43,8 @@ export function readStart(
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(node.text))
     return problem(`${goQuote(node.text)} is not a valid name for a member`, node.column);
   const changes = omitUndefined({
-    forceNewCluster: flagBoolean(flags, START_FIELDS.forceNewCluster[0]),
-    snapshotCount: flagNumber(flags, START_FIELDS.snapshotCount[0]),
-    snapshotCatchUpEntries: flagNumber(flags, START_FIELDS.snapshotCatchUpEntries[0]),
-    heartbeatMicros: flagNumber(flags, START_FIELDS.heartbeatMicros[0]),
-    electionMicros: flagNumber(flags, START_FIELDS.electionMicros[0]),
-    preVote: flagBoolean(flags, START_FIELDS.preVote[0]),
-    quotaBackendBytes: flagNumber(flags, START_FIELDS.quotaBackendBytes[0]),
-    maxTxnOps: flagNumber(flags, START_FIELDS.maxTxnOps[0]),
-    maxRequestBytes: flagNumber(flags, START_FIELDS.maxRequestBytes[0]),
-    strictReconfigCheck: flagBoolean(flags, START_FIELDS.strictReconfigCheck[0]),
+    forceNewCluster: flagBoolean(flags, 'force-new-cluster'),
+    ...nestSettings(readPlaySettings(START_SETTINGS, flags)),
   });
   return {
     type: 'ok',

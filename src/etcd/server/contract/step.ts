@@ -13,6 +13,7 @@ import type { EtcdVersion } from '#base/etcd-version.ts';
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import type { ServerSettings } from '#etcd/server/contract/settings.ts';
+import type { CoreSettings } from '#etcd/api/settings/values.ts';
 
 /** One member of `--initial-cluster`. */
 export interface InitialMember {
@@ -21,7 +22,7 @@ export interface InitialMember {
 }
 
 /** A member's startup configuration. Mirrors etcd's flags, with times in virtual microseconds. */
-export interface MemberConfig {
+export interface MemberConfig extends CoreSettings {
   /** The etcd release to model. */
   readonly profile: EtcdVersion;
   readonly name: string;
@@ -42,30 +43,12 @@ export interface MemberConfig {
    * first directory.
    */
   readonly folder: string;
-  /** `--strict-reconfig-check`. */
-  readonly strictReconfigCheck: boolean;
-  /** Maximum number of learners (`--experimental-max-learners`). */
-  readonly learnersMax: number;
-  /** Tick length in µs (`--heartbeat-interval`). Defaults to 100 ms. */
-  readonly heartbeatMicros: number;
-  /** `--election-timeout` in µs, a whole number of ticks. Defaults to 1000 ms. */
-  readonly electionMicros: number;
-  readonly preVote: boolean;
   readonly checkQuorum: boolean;
   /**
    * `sync` matches etcd's loop, where a save blocks ticks and sends. `async` uses the core's
    * asynchronous storage writes.
    */
   readonly storage: 'sync' | 'async';
-  /** Applied entries between two Raft snapshots (`--snapshot-count`). */
-  readonly snapshotCount: number;
-  /** Entries kept behind a snapshot for slow followers. */
-  readonly snapshotCatchUpEntries: number;
-  /** `--max-request-bytes`. Defaults to 1.5 MiB. */
-  readonly maxRequestBytes: number;
-  readonly maxTxnOps: number;
-  /** `--quota-backend-bytes`. 0 means 2 GiB. */
-  readonly quotaBackendBytes: number;
   readonly walSegmentBytes: number;
   /** Unix milliseconds at virtual time 0. */
   readonly epochMillis: number;

@@ -1,6 +1,6 @@
 /** State of automatic compaction (backend/auto-compaction.ts). */
 
-import type { AutoCompaction } from '#etcd/server/contract/settings.ts';
+import type { AutoCompaction } from '#etcd/api/settings/definition.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { MICROS_PER_SECOND, simTime, type SimTime } from '#base/brand.ts';
 

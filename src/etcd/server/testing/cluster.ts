@@ -21,6 +21,7 @@ import type {
 import { Member } from '#etcd/server/member/member.ts';
 import { memberIdOf } from '#etcd/server/contract/ids.ts';
 import { HEALTH_MICROS } from '#etcd/server/state/peers.ts';
+import { CORE_DEFAULTS } from '#etcd/api/settings/values.ts';
 
 export const MS = 1000;
 
@@ -78,18 +79,11 @@ const DEFAULTS = {
   forceNewCluster: false,
   dataDir: 'member.etcd',
   folder: '',
-  strictReconfigCheck: true,
-  learnersMax: 1,
-  heartbeatMicros: 100 * MS,
-  electionMicros: 1000 * MS,
+  ...CORE_DEFAULTS,
   preVote: true,
   checkQuorum: true,
   storage: 'sync',
   snapshotCount: 100_000,
-  snapshotCatchUpEntries: 5000,
-  maxRequestBytes: 1_572_864,
-  maxTxnOps: 128,
-  quotaBackendBytes: 0,
   walSegmentBytes: 64 * 1024 * 1024,
   epochMillis: 1_704_067_200_000,
   seed: 7,
