@@ -55,3 +55,7 @@ test('requires a unit and whole microseconds for virtual times', () => {
 test('quotes strings like Go', () => {
   expect(goQuote('a"b\\c\n\u0001é')).toBe('"a\\"b\\\\c\\n\\x01é"');
 });
+test('parses recorded times of many years exactly', () => {
+  expect(parseMicros('3162239999999999us')).toEqual({ type: 'ok', micros: 3_162_239_999_999_999 });
+  expect(parseMicros('3162239999999ms')).toEqual({ type: 'ok', micros: 3_162_239_999_999_000 });
+});

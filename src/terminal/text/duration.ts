@@ -78,6 +78,10 @@ export function parseMicros(text: string): MicrosResult {
   }
   if (parsed.nanos < 0)
     return { type: 'error', message: `bad time ${goQuote(text)}: must not be negative` };
+  // Recorded commands use these two units, and must stay exact where nanoseconds would be rounded.
+  const [, count, unit] = /^(\d+)(us|ms)$/.exec(text) ?? [];
+  if (count !== undefined)
+    return { type: 'ok', micros: Number(count) * (unit === 'ms' ? 1000 : 1) };
   if (parsed.nanos % 1000 !== 0)
     return { type: 'error', message: `bad time ${goQuote(text)}: the smallest step is 1µs` };
   return { type: 'ok', micros: parsed.nanos / 1000 };
