@@ -11,6 +11,7 @@ import type { ProgramRegistry } from '#terminal/program.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
+import { explainOptions } from '#sim/commands/explain-issue.ts';
 
 /** `printed` is the terminal output, and `end` is the time at which the last line finished. */
 export type LoadedScenario =
@@ -62,10 +63,16 @@ export function loadScenario(
         message: `${file}:${failure.line}: ${failure.text.slice(0, 200)}\n  ${failure.message.replaceAll('\n', '\n  ')}`,
       };
     const more = bytes > PRINTED_MAX ? '… more output is not shown\n' : '';
+    // Scenario files may exceed the limits of `play new`, but stored runs and links may not.
+    const problem = explainOptions(sim.core.options);
+    const warning =
+      problem === undefined
+        ? ''
+        : `Warning: this run cannot be reopened after a reload or shared (play new ${problem}).\n`;
     return {
       type: 'ok',
       spec: sim.spec(),
-      printed: fromUtf8(concatBytes(said)) + more,
+      printed: fromUtf8(concatBytes(said)) + more + warning,
       end: sim.now,
     };
   } catch (error) {
