@@ -6,6 +6,7 @@ import { DecodeError, type Reader, type Writer } from '#base/codec.ts';
 import { readMessage, writeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { readEntry, readList, writeEntry, writeList } from '#etcd/raft/codec/state-codec.ts';
 import { IDLE, type BackendWork } from '#etcd/server/state/backend.ts';
+import { SINCE } from '#etcd/server/state/checkpoint-format.ts';
 
 const TYPES = ['idle', 'committing', 'defragmenting'] as const;
 
@@ -21,7 +22,7 @@ export function writeBackendWork(w: Writer, work: BackendWork): void {
 }
 
 /** @throws DecodeError */
-export function readBackendWork(r: Reader, withSync: boolean): BackendWork {
+export function readBackendWork(r: Reader, format: number): BackendWork {
   const type = TYPES[r.u8()];
   switch (type) {
     case 'idle':
@@ -34,7 +35,7 @@ export function readBackendWork(r: Reader, withSync: boolean): BackendWork {
         call: { client: r.varint(), call: r.varint() },
         since: simTime(r.varint()),
         doneAt: simTime(r.varint()),
-        op: withSync ? r.varint() : 0,
+        op: format >= SINCE.attempts ? r.varint() : 0,
       };
     default:
       throw new DecodeError('unknown work of the backend');

@@ -57,26 +57,7 @@ import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { raftEventSink, raftSettings } from '#etcd/server/start/start.ts';
 import { V2Calls } from '#etcd/server/state/v2-calls.ts';
 import { PeerStats } from '#etcd/server/state/v2-stats.ts';
-
-/**
- * Oldest readable and current format versions. See docs/internals/storage.md before changing a
- * field.
- */
-const FORMAT_VERSIONS = { oldest: 10, newest: 17 };
-/** First format with per-method call metrics. */
-const WITH_CALLS = 11;
-/** First format with mixed-version clusters. */
-const WITH_VERSIONS = 12;
-/** First format with request duration metrics. */
-const WITH_WORK = 13;
-/** First format with call deadlines, trailers and the recovered commit index. */
-const WITH_HEADERS = 14;
-/** First format with peer port calls, rare-event metrics and disconnected peers. */
-const WITH_RARE = 15;
-/** First format with call and compaction durations, and unanswered messages. */
-const WITH_TIMES = 16;
-/** First format with forwarding attempts, recent connections and calls blocked by the backend. */
-const WITH_ATTEMPTS = 17;
+import { FORMAT_VERSIONS, SINCE } from '#etcd/server/state/checkpoint-format.ts';
 
 /**
  * @param blocks receives most of the log and store as blocks whose identity is stable across saves;
@@ -140,7 +121,7 @@ export function restoreServerState(
 ): ServerState {
   const source = blocks === undefined ? undefined : new BlockSource(blocks);
   const r = new Reader(bytes);
-  const form = readFormatVersion(r, 'member checkpoint', FORMAT_VERSIONS);
+  const format = readFormatVersion(r, 'member checkpoint', FORMAT_VERSIONS);
   const self = nodeId(r.u64());
   const clusterId = r.u64();
   const out = new Outbox(info.actor, r.varint(), simTime(r.varint()));
@@ -169,7 +150,7 @@ export function restoreServerState(
       decodeWatches(r.copy()),
     ),
   });
-  const loop = readLoop(r, form);
+  const loop = readLoop(r, format);
   owner.loop = loop;
   const server = normalizeServerState({
     config,
@@ -186,41 +167,35 @@ export function restoreServerState(
     loop,
     proposals: Proposals.restore(r),
     reads: ReadLoop.restore(r),
-    calls: Calls.restore(r, form >= WITH_HEADERS, form >= WITH_TIMES),
+    calls: Calls.restore(r, format),
     inner: InnerCalls.restore(r),
     watches: WatchStreams.restore(r),
     snapshots: SnapshotStreams.restore(r),
     peers: Peers.restore(r),
     tokens: SimpleTokenStore.restore(r, settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
-    metrics: Metrics.restore(
-      r,
-      form >= WITH_CALLS,
-      form >= WITH_WORK,
-      form >= WITH_RARE,
-      form >= WITH_TIMES,
-    ),
+    metrics: Metrics.restore(r, format),
     compactor: AutoCompactor.restore(r),
     checks: CorruptionChecks.restore(r),
     v2: V2Calls.restore(r),
     v2Stats: PeerStats.restore(r),
     // Written by `saveServerState`.
     held: readList(r, (inner) => decodeAs<InboxItem>(inner.copy())),
-    forwarded: readList(r, (inner) => readForwarded(inner, form)),
+    forwarded: readList(r, (inner) => readForwarded(inner, format)),
     // Written by `saveServerState`.
     leaseWaits: readList(r, (inner) => decodeAs<LeaseWait>(inner.copy())),
     transfers: readList(r, readTransfer),
     halt: undefined,
   });
-  if (form >= WITH_VERSIONS) {
+  if (format >= SINCE.memberVersions) {
     loop.memberVersions = readList(r, (inner) => ({
       id: nodeId(inner.u64()),
       version: inner.text(),
     }));
     loop.isSnapshotForced = r.bool();
   }
-  if (form >= WITH_HEADERS) loop.recoveredCommit = r.varint();
-  if (form >= WITH_RARE) server.peers.apart = readList(r, (inner) => nodeId(inner.u64()));
-  if (form >= WITH_ATTEMPTS) {
+  if (format >= SINCE.deadlines) loop.recoveredCommit = r.varint();
+  if (format >= SINCE.rareEvents) server.peers.apart = readList(r, (inner) => nodeId(inner.u64()));
+  if (format >= SINCE.attempts) {
     server.peers.recent = readList(r, (inner) => nodeId(inner.u64()));
     loop.blockedCalls = readList(r, readCallRead);
   }
@@ -228,17 +203,17 @@ export function restoreServerState(
   return server;
 }
 
-function readForwarded(r: Reader, form: number): ForwardedCall {
+function readForwarded(r: Reader, format: number): ForwardedCall {
   const waiting = { call: { client: r.varint(), call: r.varint() }, deadline: simTime(r.varint()) };
   const promote = nodeId(r.u64());
   const question = decodePlain(r.copy()) as LeaseQuery | null; // Written by `saveServerState`.
-  const attempt = readAttempt(r, form);
+  const attempt = readAttempt(r, format);
   if (question !== null) return { ...waiting, question, ...attempt };
   return promote === NO_NODE ? waiting : { ...waiting, promote, ...attempt };
 }
 
-function readAttempt(r: Reader, form: number): Pick<ForwardedCall, 'sentTo' | 'retryAt'> {
-  if (form < WITH_ATTEMPTS) {
+function readAttempt(r: Reader, format: number): Pick<ForwardedCall, 'sentTo' | 'retryAt'> {
+  if (format < SINCE.attempts) {
     r.bool(); // Older formats do not name the recipient, so the request is sent again.
     return { retryAt: simTime(1) };
   }
@@ -282,7 +257,7 @@ function writeLoop(w: Writer, loop: LoopState): void {
     .text(loop.armed ?? '');
 }
 
-const readLoop = (r: Reader, form: number): LoopState =>
+const readLoop = (r: Reader, format: number): LoopState =>
   normalizeLoopState({
     nextTickAt: simTime(r.varint()),
     tickedAt: simTime(r.varint()),
@@ -304,7 +279,7 @@ const readLoop = (r: Reader, form: number): LoopState =>
     compactionAt: simTime(r.varint()),
     leaseCheckAt: simTime(r.varint()),
     stopAt: simTime(r.varint()),
-    backend: readBackendWork(r, form >= WITH_ATTEMPTS),
+    backend: readBackendWork(r, format),
     applyQueue: readList(r, readApplyJob),
     blockedReads: readList(r, readCallRead),
     compactWaits: readList(r, (inner) => ({

@@ -6,6 +6,7 @@
 import { eventIdFromNumber, simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
+import { SINCE } from '#etcd/server/state/checkpoint-format.ts';
 
 /** Response state of a call that arrived over HTTP. */
 export interface HttpResponseState {
@@ -157,12 +158,10 @@ export class Calls {
     }
   }
 
-  /**
-   * @param hasHeaders whether the format includes trailers and deadlines
-   * @param hasTimes whether it includes arrival times
-   * @throws DecodeError
-   */
-  static restore(r: Reader, hasHeaders: boolean, hasTimes = true): Calls {
+  /** @throws DecodeError */
+  static restore(r: Reader, format: number): Calls {
+    const hasHeaders = format >= SINCE.deadlines;
+    const hasTimes = format >= SINCE.callDurations;
     const calls = new Calls();
     for (let n = r.varint(); n > 0; n--) {
       const id = { client: r.varint(), call: r.varint() };

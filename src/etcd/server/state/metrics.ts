@@ -8,6 +8,7 @@ import { nodeId, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { CONNECTION_SILENCE_MICROS } from '#etcd/server/state/peers.ts';
+import { SINCE } from '#etcd/server/state/checkpoint-format.ts';
 
 /** The order determines the encoding. */
 const COUNTERS = [
@@ -290,25 +291,13 @@ export class Metrics {
     for (const [method, times] of this.handling) saveHistogram(w.text(method), times);
   }
 
-  /**
-   * @param hasCalls whether the format includes call counts and round trips
-   * @param hasWork whether it includes request durations
-   * @param hasRare whether it includes disconnects, promotions and other rare events
-   * @param hasTimes whether it includes call and compaction durations, and unanswered messages
-   * @throws DecodeError
-   */
-  static restore(
-    r: Reader,
-    hasCalls = true,
-    hasWork = true,
-    hasRare = true,
-    hasTimes = true,
-  ): Metrics {
+  /** @throws DecodeError */
+  static restore(r: Reader, format: number): Metrics {
     const metrics = new Metrics();
     for (const name of COUNTERS) metrics.add(name, r.varint());
     for (const name of HISTOGRAMS) metrics.#histograms.set(name, readHistogram(r, BUCKETS_MICROS));
     readPerPeer(r, metrics.sentTo, metrics.receivedFrom);
-    if (!hasCalls) return metrics;
+    if (format < SINCE.callMetrics) return metrics;
     for (let n = r.varint(); n > 0; n--) {
       const counts = metrics.callsOf(r.text());
       Object.assign(counts, { started: r.varint(), received: r.varint(), sent: r.varint() });
@@ -316,15 +305,15 @@ export class Metrics {
     }
     for (let n = r.varint(); n > 0; n--)
       metrics.roundTrips.set(nodeId(r.u64()), readHistogram(r, TRIP_BUCKETS_MICROS));
-    if (!hasWork) return metrics;
+    if (format < SINCE.requestDurations) return metrics;
     for (const all of [metrics.succeeded, metrics.failed])
       for (let n = r.varint(); n > 0; n--) all.set(r.text(), readHistogram(r, WORK_BUCKETS_MICROS));
-    if (!hasRare) return metrics;
+    if (format < SINCE.rareEvents) return metrics;
     readPerPeer(r, metrics.disconnects, metrics.sendFailures);
     for (const name of RARE) metrics.rare[name] = readHistogram(r, OWN_BUCKETS_MICROS[name]);
     metrics.promotions = r.varint();
     metrics.compactedAt = r.f64();
-    if (!hasTimes) return metrics;
+    if (format < SINCE.callDurations) return metrics;
     readPerPeer(r, metrics.#firstAsked, metrics.#lastAsked);
     for (const name of COMPACTION) metrics.rare[name] = readHistogram(r, OWN_BUCKETS_MICROS[name]);
     for (let n = r.varint(); n > 0; n--)
