@@ -7,6 +7,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { tsImport } from 'tsx/esm/api';
 import { build } from 'vite';
 import { ROOT } from '../setup.mjs';
 
@@ -38,9 +39,14 @@ await build({
     rolldownOptions: { output: { format: 'cjs', entryFileNames: '[name].cjs' } },
   },
 });
+
+const { PROFILES } = await tsImport('../../src/base/etcd-version.ts', import.meta.url);
+const types = readFileSync(join(ROOT, 'src/node/api/public-types.ts'), 'utf8')
+  .replace(/^\/\*\*.*?\*\/\s*/s, '')
+  .replace(/^import type \{ EtcdVersion \}[^;]*;\s*/m, '')
+  .replaceAll(/\bEtcdVersion\b/g, PROFILES.map((profile) => `'${profile}'`).join(' | '));
+if (/^import /m.test(types)) throw new Error('public-types.ts may import only EtcdVersion.');
 writeFileSync(
   join(outDir, 'start-cluster.d.cts'),
-  `${readFileSync(join(ROOT, 'src/node/api/public-types.ts'), 'utf8')}
-export declare const startCluster: StartCluster;
-`,
+  `${types}\nexport declare const startCluster: StartCluster;\n`,
 );

@@ -1,6 +1,11 @@
-/** The types of the package's API. This file is published as it is, so it has no imports. */
+/**
+ * The types of the package's API. tools/package/bundle-package.mjs publishes this file with
+ * `EtcdVersion` written out, so it must import nothing else.
+ */
 
 /// <reference lib="esnext.disposable" />
+
+import type { EtcdVersion } from '#base/etcd-version.ts';
 
 export interface ClusterOptions {
   /** The number of members, from 1 to 9. The default is 3. */
@@ -8,7 +13,7 @@ export interface ClusterOptions {
   /** The random seed. The default is 1. */
   readonly seed?: number | undefined;
   /** The etcd version. The default is `'3.5'`. */
-  readonly profile?: '3.4.23' | '3.5' | '3.6' | undefined;
+  readonly profile?: EtcdVersion | undefined;
   /** Whether to answer without simulated network and disk latency. The default is true. */
   readonly fast?: boolean | undefined;
   /**

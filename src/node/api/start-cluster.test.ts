@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import type { ClusterOptions, StartCluster } from '#node/api/public-types.ts';
+import { PROFILES } from '#base/etcd-version.ts';
 
 // The worker cannot load TypeScript, so this tests the bundle.
 const folder = mkdtempSync(join(tmpdir(), 'start cluster-'));
@@ -123,7 +124,7 @@ describe('startCluster', () => {
     [3, 'the options must be an object, got 3'],
     [{ node: 3 }, "unknown option 'node'"],
     [{ nodes: 10 }, 'nodes must be an integer between 1 and 9, got 10'],
-    [{ profile: 3.5 }, "profile must be one of '3.4.23', '3.5', '3.6', got 3.5"],
+    [{ profile: 3.5 }, `profile must be one of '${PROFILES.join("', '")}', got 3.5`],
     [{ tls: { cert: 'a.pem' } }, "unknown option 'tls.cert'"],
     [{ tls: { certFile: 'a' } }, 'TLS needs both tls.certFile and tls.keyFile, or tls.autoTls'],
     [{ tls: { certFile: 'a', keyFile: 'b' } }, 'cannot read tls.certFile a'],

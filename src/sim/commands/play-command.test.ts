@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { parsePlay, PLAY_COMMANDS } from '#sim/commands/play-command.ts';
 import { PLAY_HELP } from '#sim/commands/play-help.ts';
+import { PROFILE_CHOICES_TEXT } from '#base/etcd-version.ts';
 
 const CONTEXT = { members: ['etcd-1', 'etcd-2', 'etcd-3'], clients: ['c1'] };
 const play = (line: string): unknown => {
@@ -118,7 +119,7 @@ describe('play', () => {
     ['link 1 > 2 --loss 0.1', /percentage/],
     ['new --nodes 12', /from 1 to 9/],
     ['new --election-timeout 100ms', /at least 5 times/],
-    ['new --profile 2.0', /3.4.23, 3.5 or 3.6/],
+    ['new --profile 2.0', new RegExp(PROFILE_CHOICES_TEXT)],
     ['clock 1', /--rate/],
     ['clock 1 --rate 0', /0.01/],
     ['heal all', /does not accept the argument "all"/],

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
+import { PROFILE_CHOICES_TEXT } from '#base/etcd-version.ts';
 
 const PORTS = [2379, 2479, 2579];
 const versions = (lab: ShellFixture): readonly string[] =>
@@ -116,7 +117,7 @@ it.each([
   [
     '3.5',
     'play restart etcd-1 --etcd 4',
-    'play: --etcd: the value must be 3.4.23, 3.5 or 3.6, not "4"\n',
+    `play: --etcd: the value must be ${PROFILE_CHOICES_TEXT}, not "4"\n`,
   ],
 ] as const)('%s: rejects %s', (profile, line, said) => {
   expect(new ShellFixture({ nodes: 3, profile }).line(line).all).toBe(said);

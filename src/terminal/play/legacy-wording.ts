@@ -11,8 +11,15 @@
 import { escapeRegExp } from '#base/text/escape-regexp.ts';
 import LEGACY from '#terminal/play/legacy-wording.json' with { type: 'json' };
 import { HELP_HEAD, HELP_TAIL } from '#terminal/play/play-help.ts';
+import { PROFILE_CHOICES_TEXT, PROFILES_DEFAULT_FIRST } from '#base/etcd-version.ts';
 
 const PLAY_HELP = new RegExp(`${escapeRegExp(HELP_HEAD)}.*?${escapeRegExp(HELP_TAIL)}`, 'gs');
+
+/** The lists of profiles grow with each etcd release. */
+const LEGACY_PROFILES = {
+  [PROFILES_DEFAULT_FIRST.join('|')]: '3.5|3.6|3.4.23',
+  [PROFILE_CHOICES_TEXT]: '3.4.23, 3.5 or 3.6',
+};
 
 const restore = (text: string, rows: Readonly<Record<string, string>>): string =>
   Object.entries(rows).reduce(
@@ -23,7 +30,7 @@ const restore = (text: string, rows: Readonly<Record<string, string>>): string =
 /** Returns command output with reworded messages in their legacy wording. */
 export function withLegacyWording(output: string): string {
   return restore(output, LEGACY.other)
-    .replaceAll(PLAY_HELP, (help) => restore(help, LEGACY.help))
+    .replaceAll(PLAY_HELP, (help) => restore(help, { ...LEGACY_PROFILES, ...LEGACY.help }))
     .replace(/(?<=there are new, start, ).*(?=, traffic)/, LEGACY.faultCommands)
-    .replace(/play: .*/g, (error) => restore(error, LEGACY.errors));
+    .replace(/play: .*/g, (error) => restore(error, { ...LEGACY_PROFILES, ...LEGACY.errors }));
 }

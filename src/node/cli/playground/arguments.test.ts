@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { readArguments } from '#node/cli/playground/arguments.ts';
+import { PROFILE_CHOICES_TEXT } from '#base/etcd-version.ts';
 
 describe('readArguments', () => {
   it.each([
@@ -50,7 +51,7 @@ describe('readArguments', () => {
   it.each([
     [['--port', 'x'], '--port must be an integer between 0 and 65535, got "x"'],
     [['--headless', '--nodes', '10'], '--nodes must be an integer between 1 and 9, got "10"'],
-    [['--headless', '--profile', '3.7'], '--profile must be 3.4.23, 3.5 or 3.6, got "3.7"'],
+    [['--headless', '--profile', '3.3'], `--profile must be ${PROFILE_CHOICES_TEXT}, got "3.3"`],
     [['--seed', '7'], '--seed needs --headless'],
     [['--headless', '--port', '1'], '--port cannot be used with --headless'],
     [['a.play'], '"a.play": files and commands need --headless'],

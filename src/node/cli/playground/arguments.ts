@@ -3,7 +3,7 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
-import { PROFILE_CHOICES_TEXT, profileOf, releaseOf } from '#base/etcd-version.ts';
+import { DEFAULT_PROFILE, PROFILE_CHOICES_TEXT, profileOf, releaseOf } from '#base/etcd-version.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import {
   TLS_FLAGS,
@@ -315,7 +315,7 @@ Page:
 Headless:
   --seed N          random seed (default 1)
   --nodes N         number of members, 1 to 9 (default 3)
-  --profile V       etcd version: 3.5, 3.6 or 3.4.23
+  --profile V       etcd version: ${PROFILE_CHOICES_TEXT} (default ${DEFAULT_PROFILE})
   --enable-v2       also serve the v2 API
   --fast            answer as fast as possible, without simulated network or disk latency
   --json            when ready, print one line with the endpoints and the control address
