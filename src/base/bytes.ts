@@ -201,3 +201,10 @@ function codePointAt(bytes: Bytes, i: number): number {
     (extra === 3 && (c < 0x10000 || c > 0x10ffff));
   return isWrong ? -1 : c;
 }
+
+/** Returns the range end for a key prefix, or `\0` (unbounded) if no key sorts after it. */
+export function prefixEnd(prefix: Bytes): Bytes {
+  const last = prefix.findLastIndex((byte) => byte < 0xff);
+  if (last === -1) return Uint8Array.of(0);
+  return Uint8Array.from(prefix.subarray(0, last + 1), (byte, i) => (i === last ? byte + 1 : byte));
+}

@@ -1,8 +1,10 @@
 /** Formats numbers with units, identically in both languages. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+
 /** Formats a virtual time (µs) as seconds with three decimals and no unit: `4.811`. */
 export function formatTime(micros: number): string {
-  return (micros / 1_000_000).toFixed(3);
+  return (micros / MICROS_PER_SECOND).toFixed(3);
 }
 
 /** Formats a duration (µs) in the most readable unit: `1.31 s`, `150 ms`, `2.4 ms`, `800 µs`. */

@@ -1,8 +1,7 @@
+import { isDown } from '#base/process-status.ts';
 import type { LatencyView, MemberView } from '#protocol/frame.ts';
 import { formatShortDuration } from '#i18n/measure.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-
-export const isDown = ({ life }: MemberView): boolean => life === 'dead' || life === 'crashed';
 
 /** Returns a short status for a member, shown on its card and read by screen readers. */
 export function memberStatus(member: MemberView, messages: LocaleMessages): string {

@@ -4,10 +4,10 @@
  * IDs are hex strings, and members are identified by name.
  */
 
+import type { ProcessStatus } from '#base/process-status.ts';
 import type { SafetyView } from '#protocol/safety.ts';
 
 export type MemberRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
-export type ProcessStatus = 'up' | 'frozen' | 'dead' | 'crashed';
 export type VoteState = 'granted' | 'refused' | 'pending';
 
 /** A peer's replication progress as tracked by the leader. */

@@ -3,7 +3,8 @@
  * virtual µs and members and clients identified by name.
  */
 
-import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
+import type { ProcessStatus } from '#base/process-status.ts';
+import type { MemberRole, MessageView } from '#protocol/frame.ts';
 
 /** A message from one lane to another. */
 export interface FlightRecord {

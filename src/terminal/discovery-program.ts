@@ -6,6 +6,7 @@
  * result as JSON lines for the code that starts the member.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import {
   endOnSignal,
   endpointError,
@@ -52,7 +53,6 @@ interface Node {
 
 export const REQUEST_MICROS = 5_000_000;
 const RETRY_TIMER = 2;
-const SECOND_MICROS = 1_000_000;
 /** Maximum number of backoff doublings, which keeps the delay finite. */
 const RETRIES_MAX = 16;
 const KEY_EXISTS = 105;
@@ -92,7 +92,7 @@ function* sendRequest(
   const isWatch = target.includes('wait=true');
   const limits = {
     authorization: '',
-    headMicros: isWatch ? 0 : SECOND_MICROS,
+    headMicros: isWatch ? 0 : MICROS_PER_SECOND,
     totalMicros: isWatch ? 0 : REQUEST_MICROS,
   };
   const outcome = yield* exchange(ctx, endpoint, request, limits);
@@ -123,7 +123,7 @@ const nodeOf = (value: JsonValue): Node => ({
 });
 
 class DiscoveryError extends Error {
-  override readonly name = 'Failed';
+  override readonly name = 'DiscoveryError';
 }
 
 /**
@@ -157,7 +157,7 @@ function* getWithRetry(
       reason: what,
       backoff: `${2 ** retries}s`,
     });
-    ctx.timer(RETRY_TIMER, 2 ** retries * SECOND_MICROS);
+    ctx.timer(RETRY_TIMER, 2 ** retries * MICROS_PER_SECOND);
     for (let isOver = false; !isOver;) {
       const event = yield { type: 'next', lines: false };
       endOnSignal(event);

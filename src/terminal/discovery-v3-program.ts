@@ -16,7 +16,6 @@ import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { printDiscoveryOutput } from '#terminal/discovery-program.ts';
 import { endOnSignal } from '#terminal/etcdctl-v2/client.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
-import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import {
   enterPhase,
   call,
@@ -28,7 +27,7 @@ import {
 } from '#terminal/etcdctl/script.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
-import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { fromUtf8, utf8, prefixEnd } from '#base/bytes.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import type { Serializable } from '#base/serializable.ts';
 

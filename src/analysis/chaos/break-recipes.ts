@@ -3,6 +3,7 @@
  * how many seeds the checkers need to find a violation. A correct cluster passes the same seeds.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { chaosOptions } from '#analysis/chaos/clusters.ts';
 import { runChaos, type ChaosPlan, type ChaosResult } from '#analysis/chaos/run.ts';
@@ -210,7 +211,7 @@ export function breakPlan(
     seed,
     options: { ...chaosOptions(seed, nodes, isBroken ? [rule] : []), ...options },
     mix,
-    micros: seconds * 1_000_000,
+    micros: seconds * MICROS_PER_SECOND,
     writers: writers ?? (mix.plan === undefined ? 1 : 3),
     traffic: { ...trafficOf(seed), ...traffic },
   };

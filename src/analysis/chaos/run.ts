@@ -20,7 +20,7 @@ import type { GuidedPlan } from '#analysis/chaos/fault-plans/guided-faults.ts';
 import { checkStores, type AcknowledgedPut } from '#analysis/chaos/durability.ts';
 import { readerCommands, trafficCommands, type TrafficPlan } from '#analysis/chaos/traffic-plan.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
+import { simTime, MICROS_PER_SECOND, type NodeId, type SimTime } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
 import { extended } from '#base/serializable.ts';
@@ -291,7 +291,7 @@ class ChaosRun {
         members: this.#sim.core.slots.map((s) => s.name),
         index: 0,
         at: this.#sim.now,
-        detail: `the cluster did not converge within ${RECOVERY_MICROS / 1_000_000} s after all faults were healed`,
+        detail: `the cluster did not converge within ${RECOVERY_MICROS / MICROS_PER_SECOND} s after all faults were healed`,
       });
   }
 }

@@ -16,6 +16,7 @@ import {
   type TimedLine,
 } from '#analysis/chaos/scenario-lines.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
+import { minimize } from '#base/delta-debugging.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
@@ -107,20 +108,9 @@ class Shrinker {
 
   /** Removes chunks, from halves down to single lines, until no more can be removed. */
   #leaveOut(all: readonly TimedLine[], endAt: number): readonly TimedLine[] {
-    let lines = all;
-    for (let size = Math.max(1, Math.ceil(lines.length / 2)); ;) {
-      let isShorter = false;
-      // Start from the end, since later faults are more often irrelevant.
-      for (let end = lines.length; end > 0 && this.#plays < RUNS_MAX; end -= size) {
-        const candidate = [...lines.slice(0, Math.max(0, end - size)), ...lines.slice(end)];
-        if (candidate.length === lines.length || this.#play(candidate, endAt) === undefined)
-          continue;
-        lines = candidate;
-        isShorter = true;
-      }
-      if (this.#plays >= RUNS_MAX || (size === 1 && !isShorter)) return lines;
-      size = Math.max(1, Math.floor(size / 2));
-    }
+    return minimize(all, (rest) =>
+      this.#plays < RUNS_MAX && this.#play(rest, endAt) !== undefined ? rest : undefined,
+    );
   }
 
   /** Resets options that do not matter to the profile's defaults. */

@@ -5,9 +5,10 @@
 
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
+import { isRunning } from '#base/process-status.ts';
 import { Condition, type ConditionSetup } from '#sim/conditions/condition.ts';
 import type { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { isRunning, type SimListener } from '#sim/state/sim-state.ts';
+import type { SimListener } from '#sim/state/sim-state.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 export type TargetOutcome =

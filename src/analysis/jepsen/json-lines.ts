@@ -18,6 +18,7 @@ import type { JepsenOperation, HistoryResult, OperationStep } from '#analysis/je
 import { eventOf, type HistoryEvent } from '#analysis/jepsen/event.ts';
 import { operationsOf } from '#analysis/jepsen/pair-events.ts';
 import { valueOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
+import { errorMessage } from '#base/error-message.ts';
 
 const text = v.pipe(v.string(), v.maxLength(1_000_000));
 /** Unix nanoseconds exceed a number's precision, so they arrive as strings. */
@@ -127,7 +128,7 @@ function itemsOf(
       return {
         type: 'error',
         line: i + 1,
-        message: error instanceof Error ? error.message : String(error),
+        message: errorMessage(error),
       };
     }
   }

@@ -3,6 +3,7 @@
 import { checkPart, type HistoryRules } from '#analysis/jepsen/check.ts';
 import type { JepsenOperation, OperationStep } from '#analysis/jepsen/operation.ts';
 import { ANYTHING, type Value } from '#analysis/jepsen/value.ts';
+import { minimize } from '#base/delta-debugging.ts';
 
 /** Step limit for each search while minimizing. Removals that need more are skipped. */
 const STEPS_MAX = 200_000;
@@ -115,16 +116,11 @@ function shrink(
   isKept: (rest: readonly JepsenOperation[]) => boolean,
 ): readonly JepsenOperation[] {
   const inTime = new Set(part.filter((one) => isExplained(one, part, rules.initial, true)));
-  let left = part;
-  for (let size = Math.ceil(part.length / 2); ; size = Math.ceil(size / 2)) {
-    const before = left.length;
-    for (let at = 0; at < left.length;) {
-      const rest = explainable(left.toSpliced(at, size), rules.initial, inTime);
-      if (isKept(rest)) left = rest;
-      else at += size;
-    }
-    if (size === 1 && left.length === before) return left;
-  }
+  // The violation is at the end, so try removing the oldest operations first.
+  return minimize(part.toReversed(), (newestFirst) => {
+    const rest = explainable(newestFirst.toReversed(), rules.initial, inTime);
+    return isKept(rest) ? rest.toReversed() : undefined;
+  }).toReversed();
 }
 
 /**

@@ -8,7 +8,7 @@
  * resumes from that.
  */
 
-import { leaseId, simTime, type LeaseId, type SimTime } from '#base/brand.ts';
+import { leaseId, simTime, MICROS_PER_SECOND, type LeaseId, type SimTime } from '#base/brand.ts';
 import { compareBytes, toHex, type Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 
@@ -23,8 +23,6 @@ export const LEASE_CHECKPOINT_MICROS = 300_000_000;
 export const CHECKPOINT_BATCH = 1000;
 /** Delay before retrying the revocation of an expired lease. */
 export const REVOKE_RETRY_MICROS = 3_000_000;
-
-const MICROS_PER_SECOND = 1_000_000;
 
 /**
  * Lease checkpoint mode. Unless `persisted`, checkpoints are lost on restart and omitted from

@@ -3,10 +3,11 @@
  * error.
  */
 
+import type { ProcessStatus } from '#base/process-status.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/controller.ts';
-import type { ProcessStatus, MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
+import type { MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
 import { englishFact, englishList } from '#i18n/en/cluster/facts.ts';
 import { englishFaultToolbar, englishNavigation } from '#i18n/en/page/navigation.ts';
 import { englishLesson } from '#i18n/en/page/lesson.ts';

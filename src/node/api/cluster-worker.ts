@@ -6,6 +6,7 @@ import { parentPort } from 'node:worker_threads';
 import { expose, proxy, type ProxyMarked } from 'comlink';
 
 import { assertDefined } from '#base/assert.ts';
+import { errorMessage } from '#base/error-message.ts';
 import { readScript } from '#base/files/script.ts';
 import { endpointOf } from '#node/api/endpoint.ts';
 import type { ClusterOptions } from '#node/api/public-types.ts';
@@ -44,7 +45,7 @@ function readScenario(scenario: string | undefined): { name: string; text: strin
     file = readFileSync(scenario);
   } catch (error) {
     throw new ControlError(
-      `cannot read the scenario: ${error instanceof Error ? error.message : String(error)}. To pass a single line as text, end it with a line break.`,
+      `cannot read the scenario: ${errorMessage(error)}. To pass a single line as text, end it with a line break.`,
     );
   }
   const read = readScript(file, { lessons: false });

@@ -6,6 +6,7 @@
 import { EVERY_FAULT } from '#analysis/chaos/fault-plans/mix.ts';
 import { runChaos } from '#analysis/chaos/run.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
@@ -23,12 +24,12 @@ export function rows(): readonly Row[] {
     const rates = Array.from({ length: SEEDS }, (_, i) => {
       const began = wall();
       const { violations, endedAt } = runChaos(
-        seedPlan(i + 1, nodes, SECONDS * 1_000_000, EVERY_FAULT),
+        seedPlan(i + 1, nodes, SECONDS * MICROS_PER_SECOND, EVERY_FAULT),
         createEtcdHost(),
       );
       const took = wall() - began;
       if (violations.length > 0) throw new Error(`seed ${i + 1}: ${violations[0]?.detail ?? ''}`);
-      return endedAt / 1_000_000 / took;
+      return endedAt / MICROS_PER_SECOND / took;
     });
     return rowOf(
       `chaos: all faults and checks, ${nodes} members, about 20 requests/s`,

@@ -3,6 +3,7 @@
  * runs for up to 30 more seconds if the outcome does not occur.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { runBaseline, replaysFrom, type ReplayableRun } from '#analysis/decision-point/replay.ts';
 import { REPLAYS } from '#analysis/decision-point/decide.ts';
@@ -27,7 +28,7 @@ play kill leader
  */
 const cpuSeconds = (): number => {
   const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
+  return (user + system) / MICROS_PER_SECOND;
 };
 
 /** Rows for `npm run bench`. */

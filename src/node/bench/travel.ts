@@ -3,6 +3,7 @@
  * per second.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import {
@@ -93,7 +94,7 @@ export async function rows(): Promise<readonly Row[]> {
     const from = known === undefined ? undefined : warmUp.next(known, past);
     if (from !== undefined) warmedUp.push(from);
   }
-  const whole = (wallMicros() - began) / 1e6;
+  const whole = (wallMicros() - began) / MICROS_PER_SECOND;
   known = undefined; // In a browser tab, these members run in other threads.
   for (const from of warmedUp) {
     const gap = past.takeUnverified(from);
@@ -116,7 +117,7 @@ export async function rows(): Promise<readonly Row[]> {
       `travel: a seek in ${run}`,
       'ms',
       seeks,
-      `checkpoints ${CHECKPOINT_INTERVAL_MICROS / 1e6} s apart`,
+      `checkpoints ${CHECKPOINT_INTERVAL_MICROS / MICROS_PER_SECOND} s apart`,
     ),
     rowOf(`travel: processor time of a seek in ${run}`, 'ms', cpu, 'includes garbage collection'),
     rowOf(`travel: replay of all of ${run}`, 's', [whole], 'with its checkpoints'),

@@ -4,7 +4,7 @@
  */
 
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
-import { simTime } from '#base/brand.ts';
+import { simTime, MICROS_PER_SECOND } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo, advanceUntil } from '#sim/hosts/player.ts';
 import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
@@ -38,7 +38,7 @@ function cluster(
 function idle(seed: number): number {
   const { sim, host } = cluster(5, seed);
   const began = wall();
-  advanceTo(sim, host, simTime(sim.now + IDLE_SECONDS * 1_000_000));
+  advanceTo(sim, host, simTime(sim.now + IDLE_SECONDS * MICROS_PER_SECOND));
   return IDLE_SECONDS / (wall() - began);
 }
 
@@ -56,7 +56,7 @@ function loaded(seed: number): { readonly virtual: number; readonly puts: number
     columns: 0,
   });
   const began = wall();
-  advanceTo(sim, host, simTime(sim.now + LOAD_SECONDS * 1_000_000));
+  advanceTo(sim, host, simTime(sim.now + LOAD_SECONDS * MICROS_PER_SECOND));
   const seconds = wall() - began;
   const puts = Math.max(...sim.core.slots.map((s) => s.status?.revision ?? 0)) - before;
   return { virtual: LOAD_SECONDS / seconds, puts: puts / seconds };

@@ -5,6 +5,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { cpus, platform, release } from 'node:os';
+import { errorMessage } from '#base/error-message.ts';
 import type { BenchModule, Row } from '#node/bench/measure/bench-row.ts';
 
 const FOLDER = new URL('../bench/', import.meta.url);
@@ -101,7 +102,7 @@ async function main(args: readonly string[]): Promise<number> {
       rows.push(...(await runBench(name)));
     } catch (error) {
       failed += 1;
-      console.error(`${name}: ${error instanceof Error ? error.message : String(error)}`);
+      console.error(`${name}: ${errorMessage(error)}`);
     }
   }
   const machine = `${cpus().length} × ${cpus()[0]?.model ?? 'unknown processor'}, ${platform()} ${release()}, Node ${process.version}`;

@@ -21,6 +21,8 @@ import {
   recordsBetween,
   type ReplayableRun,
 } from '#analysis/decision-point/replay.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { errorMessage } from '#base/error-message.ts';
 import { hasMomentaryPart } from '#terminal/predicate/predicate-eval.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { formatSimCommand } from '#sim/commands/sim-command-line.ts';
@@ -85,9 +87,7 @@ function readRun(file: string, broken: readonly BrokenRule[]): ReplayableRun {
   try {
     bytes = readFileSync(file === '-' ? 0 : file);
   } catch (error) {
-    throw new InputError(
-      `cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new InputError(`cannot read ${file}: ${errorMessage(error)}`);
   }
   const read = readScript(bytes, { lessons: true });
   if (read.type !== 'ok') throw new InputError(`${file}: ${read.message}`);
@@ -125,7 +125,7 @@ function readOutcome(text: string, run: ReplayableRun): TargetOutcome | undefine
     : { type: 'guarantee', property };
 }
 
-const seconds = (micros: number): string => `${(micros / 1e6).toFixed(6)} s`;
+const seconds = (micros: number): string => `${(micros / MICROS_PER_SECOND).toFixed(6)} s`;
 const percent = (share: number): string => `${Math.round(share * 100)}%`;
 
 function curveLines({ curves }: DecisionPoint): readonly string[] {

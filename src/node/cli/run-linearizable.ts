@@ -2,6 +2,7 @@
 
 import { readFileSync, statSync } from 'node:fs';
 
+import { errorMessage } from '#base/error-message.ts';
 import { describeFileType, detectFileType } from '#base/files/file-type.ts';
 import { FILE_BYTES_MAX, formatFileReadError } from '#base/files/read-error.ts';
 import { readText } from '#base/files/text.ts';
@@ -111,7 +112,7 @@ function run({ values, positionals: files }: ParsedArguments<typeof OPTIONS>): n
       console.log(lines.join('\n'));
     } catch (error) {
       unchecked++;
-      console.error(`${file}: ${error instanceof Error ? error.message : String(error)}`);
+      console.error(`${file}: ${errorMessage(error)}`);
     }
   }
   console.log(`${files.length} histories, ${wrong} violations`);

@@ -9,6 +9,7 @@ import {
   REACHABILITY_EXIT_CODES,
   runReachabilityCommand,
 } from '#analysis/reachability/play-command/run.ts';
+import { errorMessage } from '#base/error-message.ts';
 import { defineSubcommand, readFileArgument } from '#node/cli/subcommand.ts';
 
 const HELP = `Usage: etcd-playground possible FILE
@@ -47,7 +48,7 @@ function checkFile(file: string): number {
   try {
     bytes = new Uint8Array(readFileSync(file === '-' ? 0 : file));
   } catch (error) {
-    console.error(`cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(`cannot read ${file}: ${errorMessage(error)}`);
     return REACHABILITY_EXIT_CODES.unread;
   }
   const { problem, lines, code } = runReachabilityCommand(bytes);

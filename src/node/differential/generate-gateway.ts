@@ -4,6 +4,7 @@
  * invalid UTF-8 or prefixes of others, and revisions close to those that exist.
  */
 
+import { prefixEnd } from '#base/bytes.ts';
 import { b64, type RandomSource, type Fields } from '#node/differential/random-source.ts';
 import { post, type DifferentialOperation } from '#node/differential/operation.ts';
 
@@ -30,13 +31,6 @@ const KEYS: readonly Buffer[] = [
 const UNKNOWN_LEASE = 4040;
 const FROM_ALL = 'AA==';
 
-/** Returns the range end for all keys with this prefix. */
-function prefixEnd(key: Buffer): string {
-  const end = Buffer.from(key);
-  end[end.length - 1] = (end.at(-1) ?? 0) + 1;
-  return end.toString('base64');
-}
-
 const key = (d: RandomSource): Buffer => KEYS[d.below(KEYS.length)] ?? Buffer.from('a');
 const name = (d: RandomSource): string => key(d).toString('base64');
 /** Picks a revision that is likely to exist at this step. */
@@ -49,7 +43,13 @@ function interval(d: RandomSource): Fields {
   const from = key(d);
   return d.weighted<Fields>([
     [4, () => ({ key: from.toString('base64') })],
-    [2, () => ({ key: from.toString('base64'), range_end: prefixEnd(from) })],
+    [
+      2,
+      () => ({
+        key: from.toString('base64'),
+        range_end: Buffer.from(prefixEnd(from)).toString('base64'),
+      }),
+    ],
     [1, () => ({ key: from.toString('base64'), range_end: FROM_ALL })],
     [1, () => ({ key: FROM_ALL, range_end: FROM_ALL })],
     [1.5, () => ({ key: from.toString('base64'), range_end: name(d) })],

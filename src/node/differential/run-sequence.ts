@@ -3,6 +3,7 @@
  * sequences.
  */
 
+import { stretchesToRemove } from '#base/delta-debugging.ts';
 import {
   diffResponses,
   Captures,
@@ -208,17 +209,9 @@ export async function shrink(
     best = { operations: candidate.slice(0, found.at + 1), difference: found };
     return true;
   };
-  for (
-    let size = Math.ceil(best.operations.length / 2);
-    size >= 1;
-    size = size === 1 ? 0 : Math.ceil(size / 2)
-  ) {
-    for (let end = best.operations.length - 1; end > 0; end -= size) {
-      const start = Math.max(0, end - size);
-      await attempt([...best.operations.slice(0, start), ...best.operations.slice(end)]);
-      end = Math.min(end, best.operations.length - 1 + size);
-    }
-  }
+  // The last operation shows the difference, so it stays.
+  for (const { start, end } of stretchesToRemove(() => best.operations.length - 1))
+    await attempt(best.operations.toSpliced(start, end - start));
   for (let i = best.operations.length - 1; i >= 0; i--) {
     let isSmaller = true;
     while (isSmaller) {

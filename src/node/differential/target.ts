@@ -26,7 +26,7 @@ export interface DifferentialTarget {
  * simulator should not reproduce that.
  */
 export class TargetStoppedError extends Error {
-  override readonly name = 'TargetGone';
+  override readonly name = 'TargetStoppedError';
 }
 
 /** Creates a fresh target for a sequence. */

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 
+import { errorMessage } from '#base/error-message.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 
 /**
@@ -13,6 +14,6 @@ export function writeScenario(file: string, script: string): string | undefined 
     writeFileSync(file, script);
     return undefined;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return errorMessage(error);
   }
 }

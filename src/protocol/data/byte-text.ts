@@ -1,9 +1,8 @@
 /** Formats bytes for display as text, hex or indented JSON. */
 
-import { equalBytes, fromLatin1, decodeLossless, type Bytes } from '#base/bytes.ts';
+import { equalBytes, fromLatin1, decodeLossless, prefixEnd, type Bytes } from '#base/bytes.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
-import { prefixEnd } from '#protocol/data/data.ts';
 
 function isControl(text: string): boolean {
   for (let i = 0; i < text.length; i++) {

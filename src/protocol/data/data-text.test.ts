@@ -1,7 +1,7 @@
 /** Tests the formatting of bytes, keys and transactions in the data views. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { utf8 } from '#base/bytes.ts';
+import { utf8, prefixEnd } from '#base/bytes.ts';
 import {
   byteId,
   hexDump,
@@ -12,7 +12,6 @@ import {
   showLine,
   decodePrintable,
 } from '#protocol/data/byte-text.ts';
-import { prefixEnd } from '#protocol/data/data.ts';
 import { listRows, treeRows } from '#protocol/data/key-tree.ts';
 import { gatewayLine, needsGateway, parseGatewayTxn, txnJson } from '#protocol/data/txn-json.ts';
 import { parseTxnResult, txnInput, txnLine, type Txn } from '#protocol/data/txn-text.ts';

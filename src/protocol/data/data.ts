@@ -371,12 +371,3 @@ export interface DataSource {
   readonly flags: DataFlags;
   ask<Q extends DataQuery>(query: Q): Promise<ResponseFor<Q>>;
 }
-
-/** Returns the range end for a prefix, or `\0` (unbounded) if no key sorts after it. */
-export function prefixEnd(prefix: Bytes): Bytes {
-  for (let i = prefix.length - 1; i >= 0; i--) {
-    const b = prefix[i] ?? 0;
-    if (b < 0xff) return Uint8Array.from([...prefix.subarray(0, i), b + 1]);
-  }
-  return Uint8Array.of(0);
-}

@@ -1,7 +1,7 @@
 /** Ranges of keys in etcd's notation, as bytes. */
 
-import { compareBytes, concatBytes, utf8, type Bytes } from '#base/bytes.ts';
-import { prefixEnd, type KeyRange } from '#protocol/data/data.ts';
+import { compareBytes, concatBytes, utf8, prefixEnd, type Bytes } from '#base/bytes.ts';
+import type { KeyRange } from '#protocol/data/data.ts';
 
 const ZERO = Uint8Array.of(0);
 const SLASH = 0x2f;

@@ -5,9 +5,8 @@
 
 import { isRecord } from '#base/serializable.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
-import { utf8, type Bytes } from '#base/bytes.ts';
+import { utf8, prefixEnd, type Bytes } from '#base/bytes.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
-import { prefixEnd } from '#protocol/data/data.ts';
 import type {
   Txn,
   TxnCompare,

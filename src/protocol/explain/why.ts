@@ -4,8 +4,9 @@
  * clients and keys are identified by name, and times are in virtual µs.
  */
 
+import type { ProcessStatus } from '#base/process-status.ts';
 import type { FeedItem } from '#protocol/feed.ts';
-import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
+import type { MemberRole, MessageView } from '#protocol/frame.ts';
 
 /**
  * Why a member receives nothing from another. `lost`: the last message did not arrive. `missed`: it

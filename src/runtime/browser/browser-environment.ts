@@ -1,6 +1,7 @@
 /** The controller's {@link Environment} in a browser worker. */
 
 import { assertDefined } from '#base/assert.ts';
+import { describeError } from '#base/error-message.ts';
 import type { WorkerEnvironment, OpenStorageResult } from '#runtime/workers/environment.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
@@ -70,7 +71,7 @@ async function openStorage(scope: string, ended: AbortSignal): Promise<OpenStora
   } catch (error) {
     return {
       type: 'refused',
-      detail: error instanceof Error ? `${error.name}: ${error.message}` : String(error),
+      detail: describeError(error),
     };
   }
 }

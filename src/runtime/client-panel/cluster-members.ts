@@ -1,9 +1,8 @@
 /** Selects members for queries that compare their data. */
 
+import { isRunning } from '#base/process-status.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-
-export const isRunning = ({ life }: SimMember): boolean => life === 'up' || life === 'frozen';
 
 /** Returns the members of `member`'s cluster. A run can contain several clusters. */
 export const clusterOf = (run: ReadableRun, member: SimMember): readonly SimMember[] =>

@@ -1,7 +1,9 @@
 /** Reads the membership, and one key from every member, including those that are down. */
 
 import { equalBytes, utf8, type Bytes } from '#base/bytes.ts';
-import { clusterOf, freshestOf, isRunning } from '#runtime/client-panel/cluster-members.ts';
+import { majorityOf } from '#base/majority.ts';
+import { isRunning } from '#base/process-status.ts';
+import { clusterOf, freshestOf } from '#runtime/client-panel/cluster-members.ts';
 import { VALUE_MAX, valueOf, type Value } from '#runtime/client-panel/read-key-copies.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
@@ -69,6 +71,6 @@ export async function readMemberStates(
             async (each) => [each.name, shown(await ownValue(run, each, utf8(key)))] as const,
           ),
         );
-  const quorum = Math.floor(voters.length / 2) + 1;
+  const quorum = majorityOf(voters.length);
   return { voters, learners, quorum, voterCounts, removed, values: Object.fromEntries(values) };
 }

@@ -1,6 +1,8 @@
 /** Derives the current step of a terminal's request from the trace. */
 
 import { NO_NODE } from '#base/brand.ts';
+import { majorityOf } from '#base/majority.ts';
+import { isDown } from '#base/process-status.ts';
 import { nameOf, simMemberAt, type ExplainContext } from '#runtime/explain/context.ts';
 import { outdatedRead } from '#runtime/client-panel/outdated-read.ts';
 import { traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
@@ -21,7 +23,7 @@ function replicationOf(context: ExplainContext, trace: RequestTrace, leader: num
       save?.completed !== undefined &&
       voters.includes(simMemberAt(context, actor)?.status?.id ?? NO_NODE),
   ).length;
-  return { type: 'replicating', written, quorum: Math.floor(voters.length / 2) + 1 };
+  return { type: 'replicating', written, quorum: majorityOf(voters.length) };
 }
 
 function stepOf(context: ExplainContext, trace: RequestTrace, member: SimMember): RequestStep {
@@ -37,8 +39,7 @@ function stepOf(context: ExplainContext, trace: RequestTrace, member: SimMember)
     };
   if (trace.readConfirmed !== undefined) return { type: 'confirmed' };
   if (trace.delivered === undefined) {
-    const isDown = member.life === 'dead' || member.life === 'crashed';
-    return { type: isDown || trace.failed !== undefined ? 'unreachable' : 'sent' };
+    return { type: isDown(member) || trace.failed !== undefined ? 'unreachable' : 'sent' };
   }
   if (member.status?.lead === NO_NODE) return { type: 'no-leader' };
   return { type: trace.readWaiting === undefined ? 'received' : 'confirming' };

@@ -1,5 +1,6 @@
 /** Opens runs: new, stored, replaced, or at an earlier time. */
 
+import { errorMessage } from '#base/error-message.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import { LiveRun, type LiveRunSetup } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
@@ -80,7 +81,7 @@ export async function reopenRun(
     if (takeOver !== undefined) store?.takeOver(takeOver);
     return { type: 'open', run, takeOver };
   } catch (error) {
-    return { type: 'broken', detail: error instanceof Error ? error.message : String(error) };
+    return { type: 'broken', detail: errorMessage(error) };
   }
 }
 

@@ -3,6 +3,7 @@
  * with the simulation steps. Failures are sent to the page with a report that includes the run.
  */
 
+import { describeError } from '#base/error-message.ts';
 import { Breakpoints } from '#runtime/playback/breakpoints.ts';
 import { Checkpoints } from '#runtime/time-travel/checkpoints.ts';
 import { EarlierRuns } from '#runtime/controller/earlier-runs.ts';
@@ -549,7 +550,7 @@ export class Session {
   }
 
   #fail(error: unknown, { fatal }: { readonly fatal: boolean }): void {
-    const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+    const detail = describeError(error);
     this.#reportFailure(
       detail,
       undefined,

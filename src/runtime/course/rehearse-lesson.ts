@@ -1,5 +1,6 @@
 /** Plays a lesson with the page's own guide, to check that the page can play it too. */
 
+import { errorMessage } from '#base/error-message.ts';
 import { Session } from '#runtime/controller/session.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { guideOf } from '#runtime/course/open-lesson.ts';
@@ -45,7 +46,7 @@ export async function rehearseLesson(lesson: Lesson): Promise<readonly LessonErr
         await (isDirect || step === 0 ? guide.begin(step) : guide.next());
         await finishStep(guide);
       } catch (error) {
-        const reason = error instanceof Error ? error.message : String(error);
+        const reason = errorMessage(error);
         return [lessonError(line, `the page cannot play this step: ${reason}`)];
       }
   return [];

@@ -13,6 +13,7 @@ import {
   fromUtf8,
   decodeLossless,
   utf8,
+  prefixEnd,
   type Bytes,
 } from '#base/bytes.ts';
 import { anyArgument, anyBytes, anyKey } from '#base/testing/any-bytes.ts';
@@ -24,7 +25,6 @@ import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
-import { prefixEnd } from '#protocol/data/data.ts';
 import { deleteLine, putLine, watchLine } from '#protocol/data/key-commands.ts';
 import { txnLine } from '#protocol/data/txn-text.ts';
 

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
-import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { fromUtf8, utf8, prefixEnd } from '#base/bytes.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
-import { prefixEnd, type ResponseFor, type DataQuery } from '#protocol/data/data.ts';
+import type { ResponseFor, DataQuery } from '#protocol/data/data.ts';
 import type { Frame } from '#protocol/frame.ts';
 
 const SECOND = 1_000_000;

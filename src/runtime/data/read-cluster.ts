@@ -3,6 +3,7 @@
  * non-member machines.
  */
 
+import { majorityOf } from '#base/majority.ts';
 import { responseBase, queryMember } from '#runtime/data/query-member.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
@@ -60,7 +61,7 @@ export async function readCluster(
     version: known.version,
     rows: rows.sort((a, b) => placeOf(slots, a) - placeOf(slots, b)),
     voters,
-    quorum: Math.floor(voters / 2) + 1,
+    quorum: majorityOf(voters),
     leader: leader?.name ?? '',
     lastIndex: leader?.status?.lastIndex ?? 0,
     ...responseBase(run, member, 'error' in asked ? asked.error : undefined),

@@ -1,6 +1,7 @@
 /** Explains why there is or is not a leader, a member's state, and a link's state. */
 
 import { NO_NODE } from '#base/brand.ts';
+import { majorityOf } from '#base/majority.ts';
 import { isRaft, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
   eventReason,
@@ -8,7 +9,6 @@ import {
   feedReasons,
   idName,
   leaderOf,
-  majorityOf,
   simMemberNamed,
   simMemberOfId,
   simMembers,

@@ -4,6 +4,7 @@
  */
 
 import { NO_NODE } from '#base/brand.ts';
+import type { ProcessStatus } from '#base/process-status.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { isTrace, type IndexedEvent, type TraceOf } from '#runtime/explain/event-index.ts';
 import {
@@ -13,7 +14,6 @@ import {
   stateReason,
   type ExplainContext,
 } from '#runtime/explain/context.ts';
-import type { ProcessStatus } from '#protocol/frame.ts';
 import type { SilenceReason, WhyReason } from '#protocol/explain/why.ts';
 
 const LIFE = {

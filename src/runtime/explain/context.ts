@@ -118,8 +118,6 @@ export const idName = (context: ExplainContext, id: bigint): string =>
 export const ticksToMicros = (context: ExplainContext, ticks: number): number =>
   ticks * context.actorNames.heartbeatMicros;
 
-export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
-
 export interface Voters {
   /** Excludes voters without a simulated member. Those are still included in `count`. */
   readonly slots: readonly SimMember[];

@@ -4,12 +4,12 @@
  */
 
 import { nodeId } from '#base/brand.ts';
+import { majorityOf } from '#base/majority.ts';
 import { isRaft, isTrace, type IndexedEvent, type RaftOf } from '#runtime/explain/event-index.ts';
 import {
   eventReason,
   feedReasons,
   idName,
-  majorityOf,
   nameOf,
   simMemberAt,
   simMemberOfId,

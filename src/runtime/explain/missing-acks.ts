@@ -1,11 +1,11 @@
 /** Explains which voters have acknowledged an entry to the leader, and why the others have not. */
 
+import { majorityOf } from '#base/majority.ts';
 import type { RaftInspection } from '#etcd/server/contract/inspection.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { IndexedEvent } from '#runtime/explain/event-index.ts';
 import {
   deliveryOf,
-  majorityOf,
   stateReason,
   votersOf,
   type ExplainContext,

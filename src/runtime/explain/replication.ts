@@ -4,6 +4,7 @@
  */
 
 import { nodeId } from '#base/brand.ts';
+import { majorityOf } from '#base/majority.ts';
 import type { RaftInspection } from '#etcd/server/contract/inspection.ts';
 import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import {
@@ -19,7 +20,6 @@ import {
   feedReasons,
   idName,
   leaderOf,
-  majorityOf,
   nameOf,
   simMemberAt,
   simMemberNamed,

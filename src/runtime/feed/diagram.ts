@@ -5,12 +5,13 @@
  */
 
 import { eventActor, eventIdFromNumber, nodeId, type EventId } from '#base/brand.ts';
+import { isDown, type ProcessStatus } from '#base/process-status.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { sentKind } from '#runtime/frame/message-text.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { FIRST_CLIENT } from '#sim/state/links.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
-import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
+import type { MemberRole, MessageView } from '#protocol/frame.ts';
 import type {
   AppliedRecord,
   FlightRecord,
@@ -268,7 +269,7 @@ export class HistoryBuilder {
     const lane = this.#actorNames.actorName(member);
     this.#lives.push({ lane, at, life });
     bound(this.#lives, SPANS_MAX);
-    if (life !== 'dead' && life !== 'crashed') return;
+    if (!isDown({ life })) return;
     for (const [key, save] of this.#saving) {
       if (save.lane !== lane) continue;
       save.to = at;

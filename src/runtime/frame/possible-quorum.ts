@@ -1,5 +1,6 @@
 /** Determines whether a quorum is possible and how to restore it. */
 
+import { isDown } from '#base/process-status.ts';
 import { canRecoverFromDisk, type SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { QuorumRemedy } from '#protocol/frame.ts';
@@ -31,8 +32,7 @@ function canReachQuorum(
 
 const living = (sim: Simulator): readonly SimMember[] =>
   sim.core.slots.filter(({ life }) => life === 'up');
-const isStartable = (slot: SimMember): boolean =>
-  (slot.life === 'dead' || slot.life === 'crashed') && canRecoverFromDisk(slot);
+const isStartable = (slot: SimMember): boolean => isDown(slot) && canRecoverFromDisk(slot);
 
 /** Returns whether the running members could elect a leader. */
 export const isQuorumPossible = (sim: Simulator): boolean => canReachQuorum(sim, living(sim));

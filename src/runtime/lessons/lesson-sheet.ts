@@ -3,6 +3,7 @@
  * duration.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import {
   commandsOf,
   type Lesson,
@@ -43,7 +44,7 @@ function secondsOf(step: LessonStep, { from, to }: PlayedStep): number {
   const texts = [text, because, guide?.sampleAnswer, ...choices];
   const read = texts.reduce((sum, each) => sum + wordsOf(each), 0) / WORDS_A_SECOND;
   const talk = guide?.sampleAnswer === undefined ? TALK[step.type] : TALK.do;
-  const played = (to - from) / 1e6 / (step.pace ?? USUAL_SPEED);
+  const played = (to - from) / MICROS_PER_SECOND / (step.pace ?? USUAL_SPEED);
   return talk + read + Math.min(guide === undefined ? WATCHED_MAX : GUIDED_WATCHED_MAX, played);
 }
 

@@ -4,6 +4,7 @@
  * refreshes it.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { LeaseService } from '#etcd/api/rpc.ts';
 import {
   LEASE_KEYS_MAX,
@@ -19,7 +20,6 @@ import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 const PAGE = 50;
 /** A list of more leases than this is kept. */
 const RELISTED_MAX = 1000;
-const MICROS = 1_000_000;
 
 type LeaseKeys = Pick<LeaseRow, 'keys' | 'keyCount'>;
 
@@ -74,7 +74,7 @@ async function readLease(
     {
       id: BigInt.asUintN(64, ID).toString(16),
       ttl: Number(grantedTTL),
-      expiresAt: Number(TTL) * MICROS,
+      expiresAt: Number(TTL) * MICROS_PER_SECOND,
       ...known,
     },
   ];

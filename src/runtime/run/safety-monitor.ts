@@ -8,6 +8,7 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
+import { isRunning } from '#base/process-status.ts';
 import {
   asSerializable,
   decodeAs,
@@ -21,7 +22,6 @@ import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { OperationLog } from '#runtime/feed/operations.ts';
 import { CELLS_MAX } from '#runtime/frame/member-detail.ts';
 import type { SavedBlock, SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import { isRunning } from '#sim/state/sim-state.ts';
 import { LiveChecks, type SavedLiveChecks } from '#analysis/checker/live/all.ts';
 import { LogCells, type LogCellView } from '#analysis/checker/raft/log-cells.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';

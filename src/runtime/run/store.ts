@@ -14,6 +14,7 @@
 
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
+import { describeError } from '#base/error-message.ts';
 import { asSerializable, decodeAs, decodePlain, encodePlain } from '#base/serializable.ts';
 import { branchesFrom, type BranchState } from '#runtime/run/branches.ts';
 import type { RecordStorage } from '#runtime/workers/environment.ts';
@@ -170,7 +171,7 @@ export class RunStore {
   #refuse(error: unknown): void {
     if (this.#isRefused) return;
     this.#isRefused = true;
-    this.#onRefused(error instanceof Error ? `${error.name}: ${error.message}` : String(error));
+    this.#onRefused(describeError(error));
   }
 
   #encodeCommands(): void {

@@ -1,5 +1,6 @@
 /** Builds the UI prompt for a member's pending decision. */
 
+import { majorityOf } from '#base/majority.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
 import type { Message } from '#etcd/raft/message.ts';
@@ -54,7 +55,7 @@ export function decisionPromptOf(
           ],
     ),
     votes: votes.map(nameOf),
-    majority: Math.floor(status.voters.length / 2) + 1,
+    majority: majorityOf(status.voters.length),
     choices,
   };
 }

@@ -6,9 +6,8 @@ import { resolvePath } from '#terminal/file-request.ts';
 import type { CompletionSources } from '#runtime/terminal/completion.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { readRange } from '#runtime/data/read-keys.ts';
-import { encodeLossless, decodeLossless, utf8 } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless, utf8, prefixEnd } from '#base/bytes.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
-import { prefixEnd } from '#protocol/data/data.ts';
 
 /** Maximum number of keys offered. */
 const KEYS_MAX = 500;

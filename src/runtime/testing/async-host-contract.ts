@@ -1,5 +1,6 @@
 /** Runs the host contract tests (sim/testing/host-contract.ts) against an asynchronous host. */
 
+import { errorMessage } from '#base/error-message.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import {
   nodeHostContract,
@@ -57,7 +58,7 @@ export async function playContract(
     } catch (error) {
       reports.push({
         name: one.name,
-        error: error instanceof Error ? error.message : String(error),
+        error: errorMessage(error),
       });
     }
   }

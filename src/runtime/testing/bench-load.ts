@@ -4,6 +4,7 @@
  * whole trace is hashed.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import type { MemberHost } from '#sim/state/member-host.ts';
@@ -81,7 +82,7 @@ export async function benchLoad(
     return {
       answered,
       wallMillis: wallMicros / 1000,
-      perSecond: (answered / wallMicros) * 1_000_000,
+      perSecond: (answered / wallMicros) * MICROS_PER_SECOND,
       instants: meter.instants,
       virtualMicros: sim.now - began.virtual,
       traceBytes: bytes - began.bytes,

@@ -1,9 +1,9 @@
 /** Reads a member's keys the same way as the data views. */
 
-import { utf8 } from '#base/bytes.ts';
+import { utf8, prefixEnd } from '#base/bytes.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import type { SimController } from '#protocol/controller.ts';
-import { prefixEnd, type StoredKey } from '#protocol/data/data.ts';
+import type { StoredKey } from '#protocol/data/data.ts';
 
 /** A key, and the start of its value, as text. */
 export type TextKey = Omit<StoredKey, 'key' | 'value'> & {

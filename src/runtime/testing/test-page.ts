@@ -1,5 +1,6 @@
 /** An in-memory page for tests: a tab, its controller, and all updates received from it. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { createController } from '#runtime/controller.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import { keysOf, type TextKey } from '#runtime/testing/stored-keys.ts';
@@ -10,8 +11,6 @@ import type { FeedItem } from '#protocol/feed.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { Frame } from '#protocol/frame.ts';
-
-const SECOND = 1_000_000;
 
 /** A tab and the updates that it has received. */
 export class Page {
@@ -90,7 +89,7 @@ export class Page {
   }
 
   /** Runs a command to completion. */
-  async run(line: string, within = 10 * SECOND): Promise<number> {
+  async run(line: string, within = 10 * MICROS_PER_SECOND): Promise<number> {
     const ended = this.exits().length;
     await this.controller.execute('main', line);
     return this.until(() => this.exits().length > ended, within);

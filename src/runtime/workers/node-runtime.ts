@@ -2,6 +2,7 @@
 
 import { unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
+import { describeError } from '#base/error-message.ts';
 import type {
   NodeReply,
   NodeRequest,
@@ -30,7 +31,7 @@ export class NodeRuntime {
     } catch (error) {
       return {
         type: 'failed',
-        message: error instanceof Error ? `${error.name}: ${error.message}` : String(error),
+        message: describeError(error),
       };
     }
   }

@@ -13,8 +13,7 @@ import {
 } from '#terminal/predicate/predicate-eval.ts';
 import type { JobStatus, Predicate } from '#terminal/predicate/predicate.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
-import { encodeLossless, EMPTY_BYTES, decodeLossless } from '#base/bytes.ts';
+import { encodeLossless, EMPTY_BYTES, decodeLossless, prefixEnd } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { activeFaults } from '#sim/faults/registry.ts';
 import { momentOf, type MomentEvents } from '#sim/conditions/moment-events.ts';

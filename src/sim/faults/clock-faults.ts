@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 
-import type { EventId } from '#base/brand.ts';
+import { MICROS_PER_SECOND, type EventId } from '#base/brand.ts';
 import type { FaultMenuEntry } from '#base/fault-menu-entry.ts';
 import { readNodes } from '#terminal/play/play-nodes.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
@@ -28,7 +28,7 @@ import { memberTime, type SimMember } from '#sim/state/sim-member.ts';
 import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 /** Maximum clock jump in either direction: ten years, in µs. */
-const JUMP_MICROS_MAX = 10 * 366 * 86_400 * 1_000_000;
+const JUMP_MICROS_MAX = 10 * 366 * 86_400 * MICROS_PER_SECOND;
 
 const rateEntry = (rate: number): FaultMenuEntry => ({
   id: `rate-${rate}`,

@@ -8,6 +8,7 @@
  * - Otherwise, a new machine is created.
  */
 
+import { isRunning } from '#base/process-status.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { planError, type Plan } from '#sim/state/plan.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
@@ -31,7 +32,7 @@ import {
 } from '#sim/state/sim-member.ts';
 import { leaderSimMember, resolveTargets } from '#sim/state/names.ts';
 import { memberConfig, customClientUrls, defaultMemberAddresses } from '#sim/run/options.ts';
-import { addSimMember, findClient, isRunning, type SimState } from '#sim/state/sim-state.ts';
+import { addSimMember, findClient, type SimState } from '#sim/state/sim-state.ts';
 import { handleStorageVersion } from '#sim/files/storage-version.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import {

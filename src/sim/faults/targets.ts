@@ -1,17 +1,13 @@
 /** Selects the members and clients that a fault applies to. */
 
 import type { EventId } from '#base/brand.ts';
+import { isRunning as isSlotRunning } from '#base/process-status.ts';
 import type { NodeRef } from '#terminal/sim-command.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { resolveTargets, type NamedActor } from '#sim/state/names.ts';
 import { ok, planError, type Plan } from '#sim/state/plan.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import {
-  CLIENTS_MAX,
-  findClient,
-  isRunning as isSlotRunning,
-  type SimState,
-} from '#sim/state/sim-state.ts';
+import { CLIENTS_MAX, findClient, type SimState } from '#sim/state/sim-state.ts';
 
 export const isRunning = (t: NamedActor): boolean => t.type === 'client' || isSlotRunning(t.slot);
 export const isFrozen = (t: NamedActor): boolean =>

@@ -4,11 +4,12 @@
  * directory consists of ordinary files until a member starts on it.
  */
 
+import { isRunning } from '#base/process-status.ts';
 import { HOME, resolvePath, type FileResponse } from '#terminal/file-request.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Files } from '#sim/state/files.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { isRunning, type SimState } from '#sim/state/sim-state.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 /** The subdirectory of a data directory that contains `wal` and `snap`. */
 export const MEMBER_FOLDER = 'member';

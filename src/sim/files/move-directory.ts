@@ -1,9 +1,10 @@
 /** Implements `mv` for a stopped member's data directory, which runbooks do before a restore. */
 
+import { isRunning } from '#base/process-status.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { isMemberPath, memberPath } from '#sim/files/member-files.ts';
 import { databaseIn, setDatabase, type SimMember } from '#sim/state/sim-member.ts';
-import { isRunning, type SimState } from '#sim/state/sim-state.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 interface Move {
   readonly path: string;

@@ -1,5 +1,6 @@
 /** File system operations for programs. */
 
+import { isRunning } from '#base/process-status.ts';
 import {
   fileFailure,
   HOME,
@@ -20,7 +21,7 @@ import {
   readForProgram,
 } from '#sim/files/member-files.ts';
 import { handleSnapshotStatus } from '#sim/files/snapshot-requests.ts';
-import { isRunning, nowOf, type SimState } from '#sim/state/sim-state.ts';
+import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 import { handleStorageVersion } from '#sim/files/storage-version.ts';
 import { moveDirectory } from '#sim/files/move-directory.ts';
 import { listWithin } from '#sim/files/member-listing.ts';

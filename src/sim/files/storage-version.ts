@@ -1,5 +1,6 @@
 /** Reads and sets a data directory's storage version, for `etcdutl migrate`. */
 
+import { isRunning } from '#base/process-status.ts';
 import { fileFailure, type FileResponse, type StorageRequest } from '#terminal/file-request.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { encodeDatabase } from '#etcd/server/snapshot/file.ts';
@@ -8,7 +9,7 @@ import { OLDEST_STORAGE } from '#etcd/server/state/server-state.ts';
 import { DATABASE, memberPath } from '#sim/files/member-files.ts';
 import { fileReaderConfig } from '#sim/state/releases.ts';
 import { databaseIn, directoryOf, setDatabase } from '#sim/state/sim-member.ts';
-import { isRunning, type SimState } from '#sim/state/sim-state.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 const invalid = (message: string): FileResponse => ({ type: 'error', code: 'EINVAL', message });
 

@@ -3,7 +3,7 @@
  * in-process members and with workers.
  */
 
-import type { SimTime } from '#base/brand.ts';
+import { MICROS_PER_SECOND, type SimTime } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { MemberResult } from '#sim/state/member-host.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
@@ -45,7 +45,7 @@ export type DriverResponse =
 export type DriverGenerator<T> = Generator<DriverRequest, T, DriverResponse>;
 
 /** Maximum virtual time for a foreground command. */
-export const COMMAND_MICROS_MAX = 3600 * 1_000_000;
+export const COMMAND_MICROS_MAX = 3600 * MICROS_PER_SECOND;
 
 /**
  * Lets the driver wait for `until`.

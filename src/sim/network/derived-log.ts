@@ -9,12 +9,13 @@
  */
 
 import { eventActor } from '#base/brand.ts';
+import { isRunning } from '#base/process-status.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import { roundTripMicros } from '#sim/network/probes.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { isRunning, type SimState } from '#sim/state/sim-state.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { addressOf } from '#terminal/etcd-flags/tolerated.ts';
 

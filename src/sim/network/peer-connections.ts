@@ -4,11 +4,12 @@
  */
 
 import { nodeId, type EventId } from '#base/brand.ts';
+import { isRunning } from '#base/process-status.ts';
 import { CONNECTION_SILENCE_MICROS, HEALTH_MICROS } from '#etcd/server/state/peers.ts';
 import { peerTlsError } from '#sim/network/peer-tls.ts';
 import type { CallItem } from '#sim/state/event-queue.ts';
 import type { PeerConnection, SimMember } from '#sim/state/sim-member.ts';
-import { isRunning, type SimState } from '#sim/state/sim-state.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 const CLOSED: PeerConnection = { type: 'closed' };
 /** Assumed for the members of a checkpoint that did not record connections. */

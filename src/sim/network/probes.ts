@@ -4,9 +4,10 @@
  */
 
 import type { EventId } from '#base/brand.ts';
+import { isRunning } from '#base/process-status.ts';
 import type { Link } from '#sim/state/links.ts';
 import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
-import { isRunning, type SimState } from '#sim/state/sim-state.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 /** rafthttp's probe interval, in µs. */
 const PAUSE_MICROS = 30_000_000;

@@ -4,6 +4,7 @@
  * member launched with https but no certificate uses plaintext, as in older runs.
  */
 
+import { isRunning } from '#base/process-status.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { Connection } from '#terminal/program.ts';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
@@ -25,7 +26,7 @@ import { isIpAddress, selfSigned } from '#base/tls/issue.ts';
 import { hostOf, memberAt, urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
 import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
-import { isRunning, type SimState } from '#sim/state/sim-state.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 export type PortKind = 'client' | 'peer';
 

@@ -4,6 +4,7 @@
  * over HTTP, are TCP streams: a cut link holds their segments until it heals, and loss delays them.
  */
 
+import { isDown, isRunning } from '#base/process-status.ts';
 import type { OutMessage, Reply } from '#etcd/server/contract/step.ts';
 import { millis, type EventId, type NodeId } from '#base/brand.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
@@ -18,7 +19,7 @@ import {
   type Link,
 } from '#sim/state/links.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { isRunning, nowOf, routeTo, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
+import { nowOf, routeTo, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 import { updateConnections } from '#sim/network/peer-connections.ts';
 
 const CUT_AT = 0.5;
@@ -26,8 +27,6 @@ const CUT_AT = 0.5;
 const RETRANSMIT_MICROS = millis(200);
 /** Timeout for a snapshot sent to an unreachable peer. */
 const SNAPSHOT_TIMEOUT_MICROS = millis(5000);
-
-const isPeerDead = (slot: SimMember): boolean => slot.life === 'dead' || slot.life === 'crashed';
 
 /** Samples a link's one-way latency. */
 function latencyOf(core: SimState, link: Link): number {
@@ -137,7 +136,7 @@ function lossOf(core: SimState, link: Link, to: SimMember): Loss | undefined {
   if (link.loss > 0 && link.random.nextFloat() < link.loss)
     return { at: 0.3 + 0.4 * link.random.nextFloat(), reason: 'loss' };
   if (core.links.isBlocked(link)) return { at: CUT_AT, reason: 'cut' };
-  if (isPeerDead(to)) return { at: 1, reason: 'dead' };
+  if (isDown(to)) return { at: 1, reason: 'dead' };
   return peerTlsError(core, simMemberOf(core, link.from), to) === undefined
     ? undefined
     : { at: 1, reason: 'tls' };

@@ -36,7 +36,7 @@ const DAY_SECONDS = 86_400;
 const AUTHORITY_DAYS = 3650;
 
 class CertsError extends Error {
-  override readonly name = 'Refused';
+  override readonly name = 'CertsError';
 }
 
 function* write({ file }: CertsContext, path: string, text: string): Task<void, JobWait> {

@@ -3,7 +3,7 @@
  * resolving it.
  */
 
-import { simTime } from '#base/brand.ts';
+import { simTime, MICROS_PER_SECOND } from '#base/brand.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import {
@@ -110,7 +110,7 @@ function* advance(
   }
   if (waits.length === 0) return 'the command is blocked, and no pending event can unblock it';
   if (Math.min(next ?? Infinity, until) > limit)
-    return `the command did not finish within ${COMMAND_MICROS_MAX / 1_000_000} s of virtual time`;
+    return `the command did not finish within ${COMMAND_MICROS_MAX / MICROS_PER_SECOND} s of virtual time`;
   if (next !== undefined && next <= until) yield* playNext(sim);
   else yield* passTo(sim, simTime(Math.max(sim.now, until)));
   return undefined;

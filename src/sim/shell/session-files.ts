@@ -3,6 +3,7 @@
  * commands, and data directories are queried from their members.
  */
 
+import { isRunning } from '#base/process-status.ts';
 import { base64 } from '#base/text/base64.ts';
 import {
   HOME,
@@ -22,7 +23,6 @@ import {
   missingFolder,
 } from '#sim/files/member-files.ts';
 import { memberFoldersIn } from '#sim/files/member-listing.ts';
-import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { movableOwner } from '#sim/files/move-directory.ts';
 import { isRemovable, touchesMember } from '#sim/files/process-files.ts';

@@ -3,6 +3,7 @@
  * member itself runs in a host.
  */
 
+import type { ProcessStatus } from '#base/process-status.ts';
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type {
   DatabaseMetadata,
@@ -22,12 +23,6 @@ import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import type { SimEvent } from '#sim/state/event-queue.ts';
 import type { DiskOnExit, MemberOp } from '#sim/state/member-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-
-/**
- * `crashed` means stopped by a failed assertion, a disk error or a failed start. `dead` means
- * killed, not started yet, or removed from the cluster.
- */
-export type MemberLife = 'up' | 'frozen' | 'dead' | 'crashed';
 
 type SaveTarget = 'wal' | 'backend' | 'snapshot';
 
@@ -107,7 +102,7 @@ export interface SimMember {
   terminatedAs?: number;
   /** The cluster membership last reported by the process. */
   cluster: RemoteCluster | undefined;
-  life: MemberLife;
+  life: ProcessStatus;
   /** The reason it crashed or stopped on its own. */
   crash: string | undefined;
   /** The kind of halt. */

@@ -126,9 +126,6 @@ export function addSimMember(core: SimState, slot: SimMember): void {
   if (first !== undefined) core.links.sides = [[...first, slot.actor], ...others];
 }
 
-/** Returns whether a member has a process, even a frozen one. */
-export const isRunning = (slot: SimMember): boolean => slot.life === 'up' || slot.life === 'frozen';
-
 export function clientOf(core: SimState, actor: number): ClientActor {
   return assertDefined(core.clients.get(actor), () => `client ${actor}`);
 }

@@ -12,7 +12,7 @@ import { goQuote } from '#base/text/go-quote.ts';
  *   name.
  */
 export class ServerStartError extends Error {
-  override readonly name = 'ServerProblem';
+  override readonly name = 'ServerStartError';
   readonly kind: 'usage' | 'verify' | 'fatal' | 'conflict';
   constructor(kind: ServerStartError['kind'], message: string) {
     super(message);

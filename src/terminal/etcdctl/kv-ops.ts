@@ -3,8 +3,7 @@
  * lines.
  */
 
-import { elementAt } from '#base/assert.ts';
-import { encodeLossless, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, prefixEnd, type Bytes } from '#base/bytes.ts';
 import {
   DeleteRangeRequest,
   PutRequest,
@@ -94,19 +93,6 @@ export const DEL_FLAGS: readonly FlagSpec[] = [
 export const DEL_RANGE_FLAG: FlagSpec = bool('range', 'delete a range even without an end');
 
 const NO_LIMIT_KEY: Bytes = Uint8Array.of(0);
-
-/** Returns the range end for a prefix by incrementing its last byte below 0xff. */
-export function prefixEnd(prefix: Bytes): Bytes {
-  for (let i = prefix.length - 1; i >= 0; i--) {
-    const byte = elementAt(prefix, i);
-    if (byte < 0xff) {
-      const end = prefix.slice(0, i + 1);
-      end[i] = byte + 1;
-      return end;
-    }
-  }
-  return NO_LIMIT_KEY;
-}
 
 /** Applies --prefix and --from-key to a key. An empty key selects all keys. */
 export function keyRange(

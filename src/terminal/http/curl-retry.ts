@@ -1,5 +1,6 @@
 /** curl's `--retry`: which failures are retried, the delays, and the warnings. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { err, step, type CurlState } from '#terminal/http/curl-state.ts';
 import type { ProgramEffect, ProgramStep } from '#terminal/program.ts';
 
@@ -53,13 +54,13 @@ export function waitToRetry(
   const why = retry === undefined ? undefined : retryReason(state, code);
   const { count, since } = state.tries ?? { count: 0, since: state.startedMicros };
   if (retry === undefined || why === undefined || count >= retry.times) return undefined;
-  if (retry.maxSeconds > 0 && now - since >= retry.maxSeconds * 1e6) return undefined;
+  if (retry.maxSeconds > 0 && now - since >= retry.maxSeconds * MICROS_PER_SECOND) return undefined;
   const seconds =
     retry.delaySeconds > 0 ? retry.delaySeconds : Math.min(FIRST_SECONDS * 2 ** count, SECONDS_MAX);
   const text = `Problem : ${why}. Will retry in ${seconds} seconds. ${retry.times - count} retries left.`;
   return step({ ...state, tries: { count: count + 1, since } }, [
     ...before,
     ...(silent ? [] : [err(warning(text))]),
-    { type: 'timer', timer: RETRY_TIMER, afterMicros: seconds * 1e6 },
+    { type: 'timer', timer: RETRY_TIMER, afterMicros: seconds * MICROS_PER_SECOND },
   ]);
 }

@@ -1,5 +1,6 @@
 /** curl's `-w` option. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { ownValue } from '#base/text/own-value.ts';
 import { err, headerOf, out, type CurlState } from '#terminal/http/curl-state.ts';
 import type { ProgramEffect } from '#terminal/program.ts';
@@ -22,7 +23,7 @@ const UNSUPPORTED = new Set(
  * @param code curl's exit code.
  */
 function valuesOf(state: CurlState, time: number, code: number): Readonly<Record<string, string>> {
-  const seconds = (time / 1e6).toFixed(6);
+  const seconds = (time / MICROS_PER_SECOND).toFixed(6);
   const status = String(state.status).padStart(3, '0');
   return {
     http_code: status,
@@ -50,8 +51,10 @@ function valuesOf(state: CurlState, time: number, code: number): Readonly<Record
     scheme: state.status === 0 ? '' : state.isSecure ? 'HTTPS' : 'HTTP',
     size_download: String(state.received),
     size_upload: String(state.uploaded ?? 0),
-    speed_download: time > 0 ? String(Math.floor((state.received * 1e6) / time)) : '0',
-    speed_upload: time > 0 ? String(Math.floor(((state.uploaded ?? 0) * 1e6) / time)) : '0',
+    speed_download:
+      time > 0 ? String(Math.floor((state.received * MICROS_PER_SECOND) / time)) : '0',
+    speed_upload:
+      time > 0 ? String(Math.floor(((state.uploaded ?? 0) * MICROS_PER_SECOND) / time)) : '0',
     time_connect: '0.000000',
     time_namelookup: '0.000000',
     time_appconnect: '0.000000',

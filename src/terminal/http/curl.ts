@@ -1,5 +1,6 @@
 /** The subset of curl used in etcd's documentation and tutorials. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { encodeLossless, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { FileResponse } from '#terminal/file-request.ts';
@@ -189,7 +190,13 @@ function startTransfer(before: CurlState, now: number): ProgramStep {
   if (way.type === 'error') return fail(at, way.code, way.message);
   const timer: readonly ProgramEffect[] =
     options.maxTime > 0
-      ? [{ type: 'timer', timer: DEADLINE_TIMER, afterMicros: Math.round(options.maxTime * 1e6) }]
+      ? [
+          {
+            type: 'timer',
+            timer: DEADLINE_TIMER,
+            afterMicros: Math.round(options.maxTime * MICROS_PER_SECOND),
+          },
+        ]
       : [];
   const opened = open(at, url.url, way.offer);
   return step(opened.state, [...timer, ...opened.effects]);

@@ -4,6 +4,7 @@
  */
 
 import { elementAt } from '#base/assert.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import {
@@ -230,7 +231,7 @@ function send(s: ProgramStart, args: HttpieArguments, read: ReadInput): ProgramS
 /** `--timeout` limits the time without any data, not the whole request. */
 const restartTimeout = ({ timeoutSeconds = 0 }: HttpieState): readonly ProgramEffect[] =>
   timeoutSeconds > 0
-    ? [{ type: 'timer', timer: 1, afterMicros: Math.round(timeoutSeconds * 1e6) }]
+    ? [{ type: 'timer', timer: 1, afterMicros: Math.round(timeoutSeconds * MICROS_PER_SECOND) }]
     : [];
 
 /** With `--check-status`, a 3xx, 4xx or 5xx status exits with its first digit. */

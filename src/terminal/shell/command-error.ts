@@ -1,6 +1,6 @@
 /** A command failure, with its message and exit code. The shell continues with the next command. */
 export class CommandError extends Error {
-  override readonly name = 'CommandProblem';
+  override readonly name = 'CommandError';
   readonly code: number;
   constructor(message: string, code = 1) {
     super(message);

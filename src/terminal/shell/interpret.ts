@@ -3,6 +3,7 @@
  * plus the bash extensions that tutorials use.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { CommandError, FatalShellError } from '#terminal/shell/command-error.ts';
 import type {
   Command,
@@ -389,7 +390,7 @@ function timeReport(micros: number, form = '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS'
   return `${form}\n`.replace(
     /%(\d?)(l?)([RUS])/g,
     (_, digits: string, long: string, kind: string) => {
-      const seconds = kind === 'R' ? micros / 1e6 : 0;
+      const seconds = kind === 'R' ? micros / MICROS_PER_SECOND : 0;
       const places = Number(digits || 3);
       return long === ''
         ? seconds.toFixed(places)

@@ -1,6 +1,7 @@
 /** Shell state that persists between commands. */
 
 import type { Function as FunctionNode } from 'unbash';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { HOME } from '#terminal/file-request.ts';
 import { ShellArray, VALUE_LENGTH_MAX } from '#terminal/shell/words/arrays.ts';
@@ -253,10 +254,10 @@ function computed<W>(state: ShellState<W>, name: string): readonly (string | num
     case 'BASH_VERSINFO':
       return [5, 2, 15];
     case 'SECONDS':
-      return [Math.floor((shared.host.now() - state.startedAt) / 1e6)];
+      return [Math.floor((shared.host.now() - state.startedAt) / MICROS_PER_SECOND)];
     case 'EPOCHSECONDS':
     case 'EPOCHREALTIME': {
-      const seconds = shared.host.epochMillis() / 1000 + shared.host.now() / 1e6;
+      const seconds = shared.host.epochMillis() / 1000 + shared.host.now() / MICROS_PER_SECOND;
       return [name === 'EPOCHSECONDS' ? Math.floor(seconds) : seconds.toFixed(6)];
     }
     case 'PIPESTATUS':
@@ -361,7 +362,8 @@ export function setVariable<W>(
   exported?: boolean,
 ): void {
   const name = resolveNameref(state, given);
-  if (name === 'SECONDS') state.startedAt = state.shared.host.now() - (Number(value) || 0) * 1e6;
+  if (name === 'SECONDS')
+    state.startedAt = state.shared.host.now() - (Number(value) || 0) * MICROS_PER_SECOND;
   if (state.arrays.has(name)) return writableArray(state, name).set('0', value);
   const old = state.variables.get(name);
   if (old?.fixed === true) throw new CommandError(`${name}: readonly variable`);

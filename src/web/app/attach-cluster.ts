@@ -3,6 +3,7 @@
  * cluster and serves a page for it.
  */
 
+import { errorMessage } from '#base/error-message.ts';
 import { ATTACH_PATH, type AttachResponse, type AttachQuery } from '#protocol/remote.ts';
 
 /** @param secret The secret from the URL that the server printed. */
@@ -20,7 +21,7 @@ export async function attachCluster(secret: string, query: AttachQuery): Promise
     return {
       type: 'error',
       problem: 'lost',
-      detail: error instanceof Error ? error.message : String(error),
+      detail: errorMessage(error),
     };
   }
 }

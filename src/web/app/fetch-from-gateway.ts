@@ -1,5 +1,6 @@
 /** Queries a remote cluster's gateway from the browser, subject to the cluster's CORS policy. */
 
+import { errorMessage } from '#base/error-message.ts';
 import { ResponseBuffer, type GatewayTransport } from '#runtime/remote/gateway.ts';
 
 export const fetchFromGateway: GatewayTransport = async ({
@@ -36,7 +37,7 @@ export const fetchFromGateway: GatewayTransport = async ({
   } catch (error) {
     const isLate = error instanceof Error && error.name === 'TimeoutError';
     if (isLate && until !== undefined && status !== 0) return arriving.answer(status);
-    const detail = error instanceof Error ? error.message : String(error);
+    const detail = errorMessage(error);
     return { type: 'trouble', kind: isLate ? 'silent' : 'no-answer', detail };
   }
 };

@@ -3,6 +3,7 @@
  * Content Security Policy is looser than the playground's.
  */
 
+import { errorMessage } from '#base/error-message.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/handle-query.ts';
 import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
@@ -32,7 +33,7 @@ const attach = async ({ endpoints, user, password }: AttachQuery): Promise<Attac
     return {
       type: 'error',
       problem: 'address',
-      detail: error instanceof Error ? error.message : String(error),
+      detail: errorMessage(error),
     };
   }
 };

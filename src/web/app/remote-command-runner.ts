@@ -3,6 +3,7 @@
  * cluster wait for the user's confirmation.
  */
 
+import { errorMessage } from '#base/error-message.ts';
 import type { EtcdctlResponse, EtcdctlQuery } from '#protocol/remote.ts';
 import type { TerminalEvent } from '#protocol/controller.ts';
 import type { PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
@@ -60,7 +61,7 @@ export class RemoteCommandRunner implements PendingConfirmations {
       );
       this.#emit([...output, { type: 'exit', terminal, code: answer.code }]);
     } catch (error) {
-      const text = error instanceof Error ? error.message : String(error);
+      const text = errorMessage(error);
       this.#emit([
         { type: 'output', terminal, stderr: true, text },
         { type: 'exit', terminal, code: 1 },

@@ -5,6 +5,7 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { errorMessage } from '#base/error-message.ts';
 import type { RunQueries } from '#protocol/controller.ts';
 import type { DataSource } from '#protocol/data/data.ts';
 import { createActions, type Actions } from '#web/store/actions/actions.ts';
@@ -62,7 +63,7 @@ function createTools(given: PageEnvironment): ActionContext {
       else
         store.setState({
           phase: 'failed',
-          failure: error instanceof Error ? error.message : String(error),
+          failure: errorMessage(error),
         });
     });
   };

@@ -1,9 +1,10 @@
 /** Fault presets, each a short list of shell commands. */
 
+import { majorityOf } from '#base/majority.ts';
+import { isDown } from '#base/process-status.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { isVoter, shownLeaderOf } from '#protocol/member-roles.ts';
 import { partitionLine } from '#web/store/command-lines.ts';
-import { isDown } from '#i18n/member-status.ts';
 
 export const PARTITION_PRESETS = ['isolate-leader', 'isolate-follower', 'split'] as const;
 export const FAULT_PRESETS = [
@@ -59,7 +60,7 @@ export function presetLines(preset: Preset, members: readonly MemberView[]): rea
         ? []
         : [`play link ${leader} > ${follower} --cut`];
     case 'kill-majority': {
-      const majority = voters.slice(0, Math.floor(voters.length / 2) + 1);
+      const majority = voters.slice(0, majorityOf(voters.length));
       const running = namesOf(majority.filter((member) => !isDown(member)));
       return few || running.length === 0 ? [] : [`play kill ${running.join(' ')}`];
     }

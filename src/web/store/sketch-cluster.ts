@@ -1,5 +1,6 @@
 /** Sketch of the running cluster, for use in a reachability check. */
 
+import { isDown } from '#base/process-status.ts';
 import type { LogWindow } from '#protocol/controller.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import {
@@ -30,7 +31,7 @@ export function sketchCluster(
 ): RunningClusterSketch | undefined {
   const rows = members.map((member) => ({
     member,
-    isDead: member.life === 'dead' || member.life === 'crashed',
+    isDead: isDown(member),
     terms: (logs.find(({ name }) => name === member.name)?.cells ?? [])
       // A dead member has lost its unsynced entries.
       .filter(

@@ -1,6 +1,7 @@
 /** The smaller runs that shrinking tries, from the boldest cut to the finest. */
 
 import type { Move } from '#analysis/build-raft/shrink/replay.ts';
+import { stretchesToRemove } from '#base/delta-debugging.ts';
 import type { RunEvent } from '#protocol/build-raft/run.ts';
 
 export interface Candidate {
@@ -92,11 +93,9 @@ function* withoutStretches(
   mayRebind: boolean,
 ): Generator<Candidate> {
   const selected = (): readonly Move[] => best.moves.filter(isSelected);
-  for (let size = selected().length; size > 0; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let end = selected().length; end > 0; end = Math.min(end - size, selected().length)) {
-      const removed = new Set(selected().slice(Math.max(0, end - size), end));
-      yield { moves: best.moves.filter((move) => !removed.has(move)), mayRebind };
-    }
+  for (const { start, end } of stretchesToRemove(() => selected().length, selected().length)) {
+    const removed = new Set(selected().slice(start, end));
+    yield { moves: best.moves.filter((move) => !removed.has(move)), mayRebind };
   }
 }
 

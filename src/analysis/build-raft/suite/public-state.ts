@@ -16,5 +16,3 @@ export function isUpToDate(candidate: Member, voter: Member): boolean {
   const lead = lastTermOf(candidate) - lastTermOf(voter);
   return lead > 0 || (lead === 0 && lastIndexOf(candidate) >= lastIndexOf(voter));
 }
-
-export const quorumOf = (size: number): number => Math.floor(size / 2) + 1;

@@ -1,12 +1,12 @@
 /** More guided fault plans, for rules that random faults rarely exercise. See guided-faults.ts. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import {
   between,
   healUntilLeader,
   pause,
   until,
-  SECOND,
   type GuidedStep,
 } from '#analysis/chaos/fault-plans/guided-faults.ts';
 import type { Prng } from '#base/prng.ts';
@@ -41,15 +41,18 @@ const draw = (random: Prng, slots: readonly SimMember[]): SimMember | undefined 
 export function* returningMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   for (;;) {
     yield healUntilLeader(sim);
-    yield pause(between(random, 3 * SECOND, 4 * SECOND));
+    yield pause(between(random, 3 * MICROS_PER_SECOND, 4 * MICROS_PER_SECOND));
     const leader = leaderSimMember(sim.core);
     const away = draw(
       random,
       sim.core.slots.filter((s) => s !== leader),
     );
     if (leader === undefined || away === undefined) continue;
-    yield pause(between(random, 3 * SECOND, 6 * SECOND), alone(away, sim.core.slots));
-    yield pause(2 * SECOND, { type: 'heal' });
+    yield pause(
+      between(random, 3 * MICROS_PER_SECOND, 6 * MICROS_PER_SECOND),
+      alone(away, sim.core.slots),
+    );
+    yield pause(2 * MICROS_PER_SECOND, { type: 'heal' });
   }
 }
 
@@ -57,10 +60,13 @@ export function* returningMember(sim: Simulator, random: Prng): Generator<Guided
 export function* isolatedLeader(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   for (;;) {
     yield healUntilLeader(sim);
-    yield pause(between(random, SECOND, 3 * SECOND));
+    yield pause(between(random, MICROS_PER_SECOND, 3 * MICROS_PER_SECOND));
     const leader = leaderSimMember(sim.core);
     if (leader !== undefined)
-      yield pause(between(random, 12 * SECOND, 14 * SECOND), alone(leader, sim.core.slots));
+      yield pause(
+        between(random, 12 * MICROS_PER_SECOND, 14 * MICROS_PER_SECOND),
+        alone(leader, sim.core.slots),
+      );
   }
 }
 
@@ -81,7 +87,7 @@ const operator = (leader: SimMember, name: string, ...words: readonly string[]):
 export function* twoRemovals(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   yield healUntilLeader(sim);
   // etcd accepts membership changes only after all members have been connected for five seconds.
-  yield pause(between(random, 6 * SECOND, 8 * SECOND));
+  yield pause(between(random, 6 * MICROS_PER_SECOND, 8 * MICROS_PER_SECOND));
   const leader = leaderSimMember(sim.core);
   if (leader === undefined) return;
   const others = sim.core.slots.filter((s) => s !== leader);
@@ -90,13 +96,16 @@ export function* twoRemovals(sim: Simulator, random: Prng): Generator<GuidedStep
   const before = voters();
   yield until(
     () => voters() <= before - 2,
-    SECOND,
+    MICROS_PER_SECOND,
     ...toRemove.map((slot, i) =>
       operator(leader, `remover${i}`, 'member', 'remove', slot.status?.id.toString(16) ?? ''),
     ),
   );
-  yield pause(between(random, 5 * SECOND, 10 * SECOND), alone(leader, sim.core.slots));
-  yield pause(SECOND, { type: 'heal' });
+  yield pause(
+    between(random, 5 * MICROS_PER_SECOND, 10 * MICROS_PER_SECOND),
+    alone(leader, sim.core.slots),
+  );
+  yield pause(MICROS_PER_SECOND, { type: 'heal' });
 }
 
 /**
@@ -109,7 +118,7 @@ export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedSt
   const { slots } = sim.core;
   for (;;) {
     yield healUntilLeader(sim);
-    yield pause(between(random, SECOND, 2 * SECOND));
+    yield pause(between(random, MICROS_PER_SECOND, 2 * MICROS_PER_SECOND));
     const at = slots.findIndex((s) => s === leaderSimMember(sim.core));
     // Clients fail over to the next endpoint, so those of `left` move to `behind`.
     const [leader, left, behind] = [
@@ -121,25 +130,25 @@ export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedSt
     const start = leader.status?.applied ?? 0;
     yield until(
       () => (leader.status?.applied ?? 0) > start + 100,
-      20 * SECOND,
+      20 * MICROS_PER_SECOND,
       alone(behind, slots),
     );
     // Its first response reveals how far behind it is, so the next message is the snapshot.
-    yield until(() => isAnswering(sim, behind, leader), 5 * SECOND, { type: 'heal' });
-    const slow = { minMicros: 3 * SECOND, maxMicros: 3 * SECOND };
-    yield pause(between(random, SECOND, 2 * SECOND), {
+    yield until(() => isAnswering(sim, behind, leader), 5 * MICROS_PER_SECOND, { type: 'heal' });
+    const slow = { minMicros: 3 * MICROS_PER_SECOND, maxMicros: 3 * MICROS_PER_SECOND };
+    yield pause(between(random, MICROS_PER_SECOND, 2 * MICROS_PER_SECOND), {
       type: 'link',
       from: leader.name,
       to: behind.name,
       both: false,
       settings: { latency: slow },
     });
-    yield until(() => (behind.status?.firstIndex ?? 0) > start, 10 * SECOND, {
+    yield until(() => (behind.status?.firstIndex ?? 0) > start, 10 * MICROS_PER_SECOND, {
       type: 'kill',
       nodes: [left.name],
       powerLoss: false,
     });
-    yield pause(4 * SECOND, { type: 'heal' }, { type: 'restart', nodes: [left.name] });
+    yield pause(4 * MICROS_PER_SECOND, { type: 'heal' }, { type: 'restart', nodes: [left.name] });
   }
 }
 
@@ -153,7 +162,7 @@ export function* slowReader(sim: Simulator, random: Prng): Generator<GuidedStep,
     .filter((name) => name.startsWith('watcher'));
   for (;;) {
     yield healUntilLeader(sim);
-    yield pause(between(random, SECOND, 2 * SECOND));
+    yield pause(between(random, MICROS_PER_SECOND, 2 * MICROS_PER_SECOND));
     const bandwidth = 2 ** (15 + random.nextBelow(3));
     const narrow = readers.flatMap((to) =>
       sim.core.slots.map(({ name }): Command => ({
@@ -164,7 +173,7 @@ export function* slowReader(sim: Simulator, random: Prng): Generator<GuidedStep,
         settings: { bandwidth },
       })),
     );
-    yield pause(between(random, 15 * SECOND, 25 * SECOND), ...narrow);
+    yield pause(between(random, 15 * MICROS_PER_SECOND, 25 * MICROS_PER_SECOND), ...narrow);
   }
 }
 
@@ -177,20 +186,20 @@ export function* learnerWithLeader(
   random: Prng,
 ): Generator<GuidedStep, void, void> {
   yield healUntilLeader(sim);
-  yield pause(between(random, 6 * SECOND, 8 * SECOND));
+  yield pause(between(random, 6 * MICROS_PER_SECOND, 8 * MICROS_PER_SECOND));
   const first = leaderSimMember(sim.core);
   if (first === undefined) return;
   const number = sim.core.slots.length + 1;
   const name = `etcd-${number}`;
   const url = `http://127.0.0.1:${2280 + 100 * number}`;
   yield pause(
-    SECOND,
+    MICROS_PER_SECOND,
     operator(first, 'adder', 'member', 'add', name, '--learner', '--peer-urls', url),
   );
   const learner = (): SimMember | undefined => sim.core.slots.find((s) => s.name === name);
   yield until(
     () => (learner()?.status?.applied ?? 0) >= (first.status?.applied ?? Infinity) - 5,
-    10 * SECOND,
+    10 * MICROS_PER_SECOND,
     {
       type: 'start-member',
       node: name,
@@ -201,11 +210,11 @@ export function* learnerWithLeader(
     const leader = leaderSimMember(sim.core);
     const others = sim.core.slots.filter((s) => s !== leader && s.name !== name);
     if (leader !== undefined)
-      yield pause(between(random, 3 * SECOND, 5 * SECOND), {
+      yield pause(between(random, 3 * MICROS_PER_SECOND, 5 * MICROS_PER_SECOND), {
         type: 'partition',
         sides: [[leader.name, name], others.map((s) => s.name)],
       });
     yield healUntilLeader(sim);
-    yield pause(between(random, SECOND, 2 * SECOND));
+    yield pause(between(random, MICROS_PER_SECOND, 2 * MICROS_PER_SECOND));
   }
 }

@@ -4,6 +4,7 @@
  * rule is broken. Timings are randomized so that each seed runs slightly differently.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { Prng } from '#base/prng.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
@@ -25,7 +26,6 @@ export interface GuidedStep {
 
 export type GuidedPlan = (sim: Simulator, random: Prng) => Generator<GuidedStep, void, void>;
 
-export const SECOND = 1_000_000;
 const never = (): boolean => false;
 export const pause = (micros: number, ...commands: readonly Command[]): GuidedStep => ({
   commands,
@@ -38,7 +38,7 @@ export const until = (
   ...commands: readonly Command[]
 ): GuidedStep => ({ commands, holds, micros });
 export const healUntilLeader = (sim: Simulator): GuidedStep =>
-  until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
+  until(() => leaderSimMember(sim.core) !== undefined, 10 * MICROS_PER_SECOND, { type: 'heal' });
 export const between = (random: Prng, low: number, high: number): number =>
   low + random.nextBelow(high - low + 1);
 
@@ -72,19 +72,26 @@ export function* figureEight(sim: Simulator, random: Prng): Generator<GuidedStep
     const others = slots.filter((s) => s !== old);
     // Writers connected to the old leader fill its log.
     yield pause(between(random, 100_000, 900_000), together(slots, others));
-    yield until(() => others.some((s) => leads(s) && termOf(s) > termOf(old)), 20 * SECOND);
+    yield until(
+      () => others.some((s) => leads(s) && termOf(s) > termOf(old)),
+      20 * MICROS_PER_SECOND,
+    );
     const next = others.find(leads);
     if (next === undefined) continue;
     yield pause(between(random, 1000, 30_000), apart(slots));
     const rest = slots.filter((s) => s !== next);
-    yield until(() => leads(old) && termOf(old) > termOf(next), 30 * SECOND, together(slots, rest));
+    yield until(
+      () => leads(old) && termOf(old) > termOf(next),
+      30 * MICROS_PER_SECOND,
+      together(slots, rest),
+    );
     const before = commitOf(old);
-    yield until(() => commitOf(old) > before, 5 * SECOND);
+    yield until(() => commitOf(old) > before, 5 * MICROS_PER_SECOND);
     const voters = rest.filter((s) => s !== old);
     const high = termOf(old);
     yield until(
       () => [next, ...voters].some((s) => leads(s) && termOf(s) > high),
-      30 * SECOND,
+      30 * MICROS_PER_SECOND,
       apart(slots),
       together(slots, [next, ...voters]),
     );
@@ -121,11 +128,11 @@ export function* doubleVote(sim: Simulator, random: Prng): Generator<GuidedStep,
     const [first, second, voter] = order;
     if (first === undefined || second === undefined || voter === undefined) return;
     // Wait until there is no leader, so that no vote is rejected because of a live one.
-    yield until(() => slots.every((s) => !leads(s)), 5 * SECOND, apart(slots));
+    yield until(() => slots.every((s) => !leads(s)), 5 * MICROS_PER_SECOND, apart(slots));
     const further = order.slice(3).map((s) => cut(s, second, true));
     yield until(
       () => voter.status?.vote === first.status?.id && termOf(voter) === termOf(first),
-      SECOND,
+      MICROS_PER_SECOND,
       { type: 'heal' },
       cut(first, second, true),
       ...further,

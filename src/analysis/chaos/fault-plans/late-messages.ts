@@ -8,12 +8,12 @@ import {
   between,
   healUntilLeader,
   pause,
-  SECOND,
   until,
   type GuidedStep,
 } from '#analysis/chaos/fault-plans/guided-faults.ts';
 import { operatorCommands } from '#analysis/chaos/fault-plans/membership.ts';
 import { shuffle } from '#analysis/chaos/fault-plans/random-choice.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { Prng } from '#base/prng.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
@@ -38,7 +38,7 @@ const delayed = (micros: number): LinkSettings => ({
 export function* lateMessages(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   for (;;) {
     yield healUntilLeader(sim);
-    yield pause(between(random, SECOND / 2, SECOND));
+    yield pause(between(random, MICROS_PER_SECOND / 2, MICROS_PER_SECOND));
     const leader = leaderSimMember(sim.core);
     if (leader === undefined) continue;
     const followers = shuffle(
@@ -50,10 +50,17 @@ export function* lateMessages(sim: Simulator, random: Prng): Generator<GuidedSte
     const fast = followers.slice(slow.length);
     // Responses that take over 500 ms make a follower retry its reads.
     const lag = delayed(between(random, 400_000, 900_000));
-    yield pause(between(random, SECOND / 2, SECOND), ...slow.map((to) => oneWay(leader, to, lag)));
-    const delay = between(random, 2 * SECOND, 6 * SECOND);
     yield pause(
-      between(random, SECOND / 2, random.nextBelow(4) === 0 ? 2 * delay : SECOND),
+      between(random, MICROS_PER_SECOND / 2, MICROS_PER_SECOND),
+      ...slow.map((to) => oneWay(leader, to, lag)),
+    );
+    const delay = between(random, 2 * MICROS_PER_SECOND, 6 * MICROS_PER_SECOND);
+    yield pause(
+      between(
+        random,
+        MICROS_PER_SECOND / 2,
+        random.nextBelow(4) === 0 ? 2 * delay : MICROS_PER_SECOND,
+      ),
       ...slow.map((from) => oneWay(from, leader, delayed(delay))),
     );
 
@@ -68,10 +75,10 @@ export function* lateMessages(sim: Simulator, random: Prng): Generator<GuidedSte
       random.nextBelow(4) === 0
         ? followers.map((slot) => oneWay(leader, slot, { cut: true }))
         : [{ type: 'freeze', nodes }];
-    yield until(isReplaced, 10 * SECOND, ...unheard, ...silenced);
+    yield until(isReplaced, 10 * MICROS_PER_SECOND, ...unheard, ...silenced);
     yield pause(between(random, 50_000, 500_000));
     // The member's own reader may have been waiting since before the election.
     yield pause(100_000, ...operatorCommands(sim, leader, 'get', 'key/', '--prefix'));
-    yield pause(between(random, SECOND, delay), { type: 'thaw', nodes });
+    yield pause(between(random, MICROS_PER_SECOND, delay), { type: 'thaw', nodes });
   }
 }

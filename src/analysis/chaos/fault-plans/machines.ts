@@ -5,12 +5,12 @@
 
 import { operatorCommands } from '#analysis/chaos/fault-plans/membership.ts';
 import type { Prng } from '#base/prng.ts';
+import { isRunning } from '#base/process-status.ts';
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
-import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { pick } from '#analysis/chaos/fault-plans/random-choice.ts';
 

@@ -5,6 +5,7 @@
  * which then has no effect.
  */
 
+import { isRunning } from '#base/process-status.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import type { Prng } from '#base/prng.ts';
 import type { RemoteCluster, RemoteMember } from '#etcd/server/contract/step.ts';
@@ -13,7 +14,6 @@ import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import { defaultMemberAddresses } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
-import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];

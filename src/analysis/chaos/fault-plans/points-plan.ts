@@ -8,7 +8,6 @@ import {
   between,
   pause,
   until,
-  SECOND,
   type GuidedStep,
 } from '#analysis/chaos/fault-plans/guided-faults.ts';
 import {
@@ -23,6 +22,7 @@ import {
   healCluster,
   CALM_MICROS,
 } from '#analysis/chaos/fault-plans/rare-faults.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import {
   CRASH_POINTS,
   CRASH_POINT_NAMES,
@@ -45,7 +45,7 @@ type FaultScript = (sim: Simulator, random: Prng) => Steps;
  */
 const LEADERLESS_CHECKS = 4;
 /** Virtual time within which an armed crash point is reached, in µs. */
-const POINT_MICROS = 4 * SECOND;
+const POINT_MICROS = 4 * MICROS_PER_SECOND;
 
 const up = ({ core }: Simulator): readonly SimMember[] =>
   core.slots.filter(({ life }) => life === 'up');
@@ -93,13 +93,17 @@ function* diesInChange(sim: Simulator, random: Prng, at: CrashPoint): Steps {
 function* failsAssertion(sim: Simulator, random: Prng): Steps {
   const slot = pick(random, up(sim));
   if (slot !== undefined)
-    yield pause(between(random, SECOND / 2, SECOND), { type: 'crash', nodes: [slot.name] });
+    yield pause(between(random, MICROS_PER_SECOND / 2, MICROS_PER_SECOND), {
+      type: 'crash',
+      nodes: [slot.name],
+    });
 }
 
 /** Cuts power to all machines at once. */
 function* blackout(sim: Simulator): Steps {
   const nodes = up(sim).map(({ name }) => name);
-  if (nodes.length > 0) yield pause(SECOND / 2, { type: 'kill', nodes, powerLoss: true });
+  if (nodes.length > 0)
+    yield pause(MICROS_PER_SECOND / 2, { type: 'kill', nodes, powerLoss: true });
 }
 
 /**
@@ -110,16 +114,16 @@ function* flips(sim: Simulator, random: Prng): Steps {
   const flip = flipBit(sim, random);
   const [nodes] = flip.flatMap((command) => (command.type === 'disk' ? [command.nodes] : []));
   if (nodes === undefined) return;
-  yield pause(SECOND, ...flip, { type: 'kill', nodes, powerLoss: false });
+  yield pause(MICROS_PER_SECOND, ...flip, { type: 'kill', nodes, powerLoss: false });
   yield pause(CALM_MICROS, ...healCluster(sim));
   for (let tries = 3; hasCorruptedMember(sim) && tries > 0; tries--)
-    yield pause(2 * SECOND, ...removeCorruptedMember(sim));
+    yield pause(2 * MICROS_PER_SECOND, ...removeCorruptedMember(sim));
 }
 
 /** Isolates a follower until its clients' watches are canceled for lack of a leader. */
 function* withoutLeader(sim: Simulator, random: Prng): Steps {
   const slot = pick(random, followers(sim));
-  const micros = LEADERLESS_CHECKS * sim.options.electionMicros + 2 * SECOND;
+  const micros = LEADERLESS_CHECKS * sim.options.electionMicros + 2 * MICROS_PER_SECOND;
   if (slot !== undefined) yield pause(micros, { type: 'isolate', nodes: [slot.name] });
 }
 
@@ -128,7 +132,7 @@ function* losesLeadership(sim: Simulator, random: Prng): Steps {
   const leader = leaderSimMember(sim.core);
   if (leader === undefined || sim.core.slots.length < 2) return;
   yield pause(3 * sim.options.electionMicros, { type: 'isolate', nodes: [leader.name] });
-  yield pause(between(random, SECOND, 2 * SECOND), { type: 'heal' });
+  yield pause(between(random, MICROS_PER_SECOND, 2 * MICROS_PER_SECOND), { type: 'heal' });
 }
 
 const scriptOf = (at: CrashPoint): FaultScript => {
@@ -149,11 +153,15 @@ const SCRIPTS: readonly FaultScript[] = [
 export function* crashPointsPlan(sim: Simulator, random: Prng): Steps {
   for (;;) {
     for (const tell of shuffle(SCRIPTS, random)) {
-      yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...healCluster(sim));
+      yield until(
+        () => leaderSimMember(sim.core) !== undefined,
+        10 * MICROS_PER_SECOND,
+        ...healCluster(sim),
+      );
       if (random.nextBelow(3) === 0)
-        yield pause(between(random, 0, SECOND / 2), ...disturb(sim, random));
+        yield pause(between(random, 0, MICROS_PER_SECOND / 2), ...disturb(sim, random));
       yield* tell(sim, random);
-      yield pause(between(random, SECOND / 10, SECOND), ...healCluster(sim));
+      yield pause(between(random, MICROS_PER_SECOND / 10, MICROS_PER_SECOND), ...healCluster(sim));
     }
   }
 }

@@ -9,7 +9,6 @@ import {
   between,
   pause,
   until,
-  SECOND,
   type GuidedStep,
 } from '#analysis/chaos/fault-plans/guided-faults.ts';
 import {
@@ -21,6 +20,7 @@ import {
   timers,
 } from '#analysis/chaos/fault-plans/machines.ts';
 import { changeMembership, startAdded } from '#analysis/chaos/fault-plans/membership.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import {
   CRASH_POINTS,
   CRASH_POINT_NAMES,
@@ -39,7 +39,7 @@ type Steps = Generator<GuidedStep, void, void>;
 /** More applied entries than the log retains with this mix's snapshot settings (seed-plan.ts). */
 const LEFT_BEHIND_ENTRIES = 80;
 /** etcd accepts a membership change only after all members have been connected for five seconds. */
-export const CALM_MICROS = 6 * SECOND;
+export const CALM_MICROS = 6 * MICROS_PER_SECOND;
 
 /** Maximum factor by which clocks run fast or slow. */
 export const RARE_CLOCK_RATE_MAX = 1.2;
@@ -106,14 +106,14 @@ export function* crashDuringSnapshot(sim: Simulator, random: Prng, chosen?: Cras
   const start = leader.status?.applied ?? 0;
   const others = sim.core.slots.filter((slot) => slot !== behind).map(({ name }) => name);
   const applied = (): number => leaderSimMember(sim.core)?.status?.applied ?? 0;
-  yield until(() => applied() > start + LEFT_BEHIND_ENTRIES, 20 * SECOND, {
+  yield until(() => applied() > start + LEFT_BEHIND_ENTRIES, 20 * MICROS_PER_SECOND, {
     type: 'partition',
     sides: [[behind.name], others],
   });
   const nodes = [behind.name];
   yield until(
     () => behind.life === 'dead',
-    5 * SECOND,
+    5 * MICROS_PER_SECOND,
     { type: 'kill', nodes, powerLoss: random.nextBelow(2) === 0, at },
     ...disturb(sim, random),
     { type: 'heal' },
@@ -133,18 +133,29 @@ function* changes(sim: Simulator, random: Prng): Steps {
     const death: readonly Command[] = dies
       ? [{ type: 'kill', nodes: [victim.name], powerLoss: random.nextBelow(2) === 0, at }]
       : [];
-    yield pause(between(random, SECOND, 3 * SECOND), ...death, ...changeMembership(sim, random));
-    yield pause(between(random, SECOND / 2, SECOND), ...healCluster(sim));
+    yield pause(
+      between(random, MICROS_PER_SECOND, 3 * MICROS_PER_SECOND),
+      ...death,
+      ...changeMembership(sim, random),
+    );
+    yield pause(between(random, MICROS_PER_SECOND / 2, MICROS_PER_SECOND), ...healCluster(sim));
   }
 }
 
 /** The plan for the `seldom` mix. */
 export function* rareFaultsPlan(sim: Simulator, random: Prng): Steps {
   for (;;) {
-    yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...healCluster(sim));
-    yield pause(between(random, SECOND / 2, 2 * SECOND), ...disturb(sim, random));
+    yield until(
+      () => leaderSimMember(sim.core) !== undefined,
+      10 * MICROS_PER_SECOND,
+      ...healCluster(sim),
+    );
+    yield pause(
+      between(random, MICROS_PER_SECOND / 2, 2 * MICROS_PER_SECOND),
+      ...disturb(sim, random),
+    );
     if (random.nextBelow(2) === 0) yield* crashDuringSnapshot(sim, random);
     else yield* changes(sim, random);
-    yield pause(between(random, SECOND / 2, 2 * SECOND), ...healCluster(sim));
+    yield pause(between(random, MICROS_PER_SECOND / 2, 2 * MICROS_PER_SECOND), ...healCluster(sim));
   }
 }

@@ -4,14 +4,12 @@
  * one revision. It may live longer, because a new leader resets every lease to its full TTL.
  */
 
-import { simTime } from '#base/brand.ts';
+import { simTime, MICROS_PER_SECOND } from '#base/brand.ts';
 import { isDeletionOf } from '#analysis/checker/guarantees/operations.ts';
 import type { Operation } from '#analysis/checker/history/operations.ts';
 import { formatKeyChange, formatOperation } from '#analysis/checker/history/format.ts';
 import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-
-const MICROS_PER_SECOND = 1_000_000;
 
 /** Client operations on one lease. */
 interface LeaseHistory {

@@ -3,6 +3,7 @@
  * past one, and "lease not found" for a live lease.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { operationViolation } from '#analysis/checker/guarantees/operations.ts';
 import type { RevisionFloor } from '#analysis/checker/guarantees/order.ts';
@@ -10,8 +11,6 @@ import { leaseHistories } from '#analysis/checker/guarantees/leases.ts';
 import type { Operation } from '#analysis/checker/history/operations.ts';
 import { formatOperation } from '#analysis/checker/history/format.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-
-const MICROS_PER_SECOND = 1_000_000;
 
 /** Returns the oldest past revision that a request reads, or 0. */
 function pastRevision({ request }: Operation): number {

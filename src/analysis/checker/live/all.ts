@@ -5,10 +5,11 @@
  */
 
 import { forProfile } from '#base/etcd-version.ts';
+import { isRunning } from '#base/process-status.ts';
 import { SERVER_RULES } from '#etcd/api/releases/rules.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
-import { isRunning, type SimListener } from '#sim/state/sim-state.ts';
+import type { SimListener } from '#sim/state/sim-state.ts';
 import { ClusterChecks, type SavedClusterChecks } from '#analysis/checker/live/cluster-checks.ts';
 import {
   HistoryRecorder,

@@ -5,7 +5,7 @@
  * checks, which know everything that was applied, are in analysis/checker/guarantees/all.ts.
  */
 
-import { simTime } from '#base/brand.ts';
+import { simTime, MICROS_PER_SECOND } from '#base/brand.ts';
 import {
   mayWrite,
   operationName,
@@ -307,7 +307,7 @@ export class ClientChecks {
   #keepLease(op: Operation, answer: OperationResponse): void {
     if (answer.type !== 'lease') return;
     this.#board.checked('lease-floor', op.returnedAt);
-    const until = op.invokedAt + (Number(answer.ttl) * 1_000_000) / this.#clockRateMax;
+    const until = op.invokedAt + (Number(answer.ttl) * MICROS_PER_SECOND) / this.#clockRateMax;
     const known = this.#leases.get(answer.id);
     if (known === undefined || known.until < until)
       this.#leases.set(answer.id, { until, by: formatOperation(op) });

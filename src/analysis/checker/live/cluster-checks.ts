@@ -2,7 +2,7 @@
  * The live checks of one cluster. Revisions, terms and leases of different clusters are unrelated.
  */
 
-import { isRunning } from '#sim/state/sim-state.ts';
+import { isRunning } from '#base/process-status.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { ClientChecks, type SavedClientChecks } from '#analysis/checker/live/client-checks.ts';
 import { V2Checks, type SavedV2Checks } from '#analysis/checker/live/v2.ts';

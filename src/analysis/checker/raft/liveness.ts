@@ -5,7 +5,7 @@
  * to it.
  */
 
-import { simTime } from '#base/brand.ts';
+import { simTime, MICROS_PER_SECOND } from '#base/brand.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
@@ -88,7 +88,7 @@ export class LivenessMonitor {
       members: [slot.name],
       index: 0,
       at: simTime(now),
-      detail: `is still the leader of term ${known.term}, ${limit / 1_000_000} s after losing contact with a quorum`,
+      detail: `is still the leader of term ${known.term}, ${limit / MICROS_PER_SECOND} s after losing contact with a quorum`,
     });
   }
 

@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 import { envFile, read, type Files } from '#analysis/diagnose/config/testing/sample-configs.ts';
 import { configurationToScenario } from '#analysis/diagnose/config/to-scenario.ts';
 import { fromUtf8 } from '#base/bytes.ts';
+import { isRunning } from '#base/process-status.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import { isRunning } from '#sim/state/sim-state.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 const FOLDER = 'testdata/diagnose/configs';

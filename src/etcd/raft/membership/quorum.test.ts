@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeId, type NodeId } from '#base/brand.ts';
+import { majorityOf } from '#base/majority.ts';
 import {
   jointCommitted,
   jointVote,
   majorityCommitted,
-  majorityOf,
   majorityVote,
 } from '#etcd/raft/membership/quorum.ts';
 

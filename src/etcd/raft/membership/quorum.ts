@@ -5,11 +5,9 @@
 
 import { elementAt } from '#base/assert.ts';
 import type { NodeId } from '#base/brand.ts';
+import { majorityOf } from '#base/majority.ts';
 
 export type VoteResult = 'pending' | 'lost' | 'won';
-
-/** Returns the quorum size for `n` voters. */
-export const majorityOf = (n: number): number => Math.floor(n / 2) + 1;
 
 /**
  * Scratch array that keeps {@link majorityCommitted} allocation-free. Grows to the longest voter

@@ -1,9 +1,10 @@
 /** The leader's commit rules (paper §5.3, §5.4.2, §6). */
 
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
+import { majorityOf } from '#base/majority.ts';
 import { compareIds, isVoter, voterIds } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, LeaderRole } from '#etcd/raft/raft-state.ts';
-import { jointCommitted, majorityOf } from '#etcd/raft/membership/quorum.ts';
+import { jointCommitted } from '#etcd/raft/membership/quorum.ts';
 
 /** Returns the highest index replicated on a quorum, or Infinity if there are no voters. */
 export function quorumIndex(raft: RaftState, role: LeaderRole): number {

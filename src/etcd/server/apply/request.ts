@@ -14,7 +14,7 @@ import {
 import type { CompactionRequest, RequestOp } from '#etcd/api/gen/rpc.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
-import { leaseId, nodeId } from '#base/brand.ts';
+import { leaseId, nodeId, MICROS_PER_SECOND } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { applyAlarm } from '#etcd/server/apply/alarm.ts';
 import { deleteIn, putIn, validatePut } from '#etcd/server/kv/put-range-delete.ts';
@@ -64,7 +64,7 @@ function recordMetrics(
     case 'delete':
       return metrics.add('deletes');
     case 'lease-grant':
-      metrics.observeRare('leaseTtl', Number(response.value.TTL) * 1e6);
+      metrics.observeRare('leaseTtl', Number(response.value.TTL) * MICROS_PER_SECOND);
       return metrics.add('leasesGranted');
     case 'lease-revoke':
       return metrics.add('leasesRevoked');

@@ -3,6 +3,7 @@
  * (--strict-reconfig-check), checks at apply time, and responses.
  */
 
+import { majorityOf } from '#base/majority.ts';
 import * as rpc from '#etcd/api/gen/rpc.ts';
 import { ClusterService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
@@ -70,11 +71,11 @@ function validateAdd(server: ServerState, isLearner: boolean): MembershipCheckRe
   const started = present.filter(isStarted).length;
   const size = present.length + 1;
   const isFirstGrowth = started === 1 && size === 2;
-  if (!isLearner && !isFirstGrowth && started < Math.floor(size / 2) + 1)
+  if (!isLearner && !isFirstGrowth && started < majorityOf(size))
     return ERRORS.MemberNotEnoughStarted;
   const needed =
     versionRules(server.config).addsByQuorum && present.length > 1
-      ? Math.floor(size / 2) + 1
+      ? majorityOf(size)
       : present.length;
   return connectedVoters(server) >= needed ? undefined : ERRORS.UnhealthyCluster;
 }
@@ -88,7 +89,7 @@ function isConnected(server: ServerState, id: NodeId): boolean {
 function validateRemove(server: ServerState, id: NodeId): MembershipCheckResult {
   if (server.machine.cluster.get(id)?.isLearner === true) return undefined;
   const others = voters(server).filter((member) => member.id !== id);
-  if (others.filter(isStarted).length < Math.floor(others.length / 2) + 1)
+  if (others.filter(isStarted).length < majorityOf(others.length))
     return ERRORS.MemberNotEnoughStarted;
   // A member that is down is not part of the active quorum.
   if (id !== server.self && !isConnected(server, id)) return undefined;
@@ -116,9 +117,7 @@ function validatePromote(server: ServerState, id: NodeId): MembershipCheckResult
   if (!server.config.strictReconfigCheck) return undefined;
   const present = voters(server);
   const started = present.filter(isStarted).length + 1;
-  return started < Math.floor((present.length + 1) / 2) + 1
-    ? ERRORS.MemberNotEnoughStarted
-    : undefined;
+  return started < majorityOf(present.length + 1) ? ERRORS.MemberNotEnoughStarted : undefined;
 }
 
 function proposeChange(

@@ -1,5 +1,6 @@
 /** Metrics that describe the member: its role, store, settings and process. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { alarmName, dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { quotaOf, settingsOf } from '#etcd/server/contract/settings.ts';
@@ -73,7 +74,8 @@ function newerMetrics(server: ServerState): readonly Metric[] {
 function rareMetrics({ metrics, config, info }: ServerState): readonly Metric[] {
   const { buildGoVersion, hasOlderMetrics } = versionRules(config);
   const { leaseTtl } = metrics.rare;
-  const startedAt = wallMicrosOf(config, { at: info.now, wallOffset: info.wallOffset ?? 0 }) / 1e6;
+  const startedAt =
+    wallMicrosOf(config, { at: info.now, wallOffset: info.wallOffset ?? 0 }) / MICROS_PER_SECOND;
   return [
     histogram(
       'etcd_debugging_lease_ttl_total',

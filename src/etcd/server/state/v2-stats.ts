@@ -4,7 +4,7 @@
  * response, whereas etcd measures how long it takes to write the append to the connection.
  */
 
-import { nodeId, type NodeId, type SimTime, simTime } from '#base/brand.ts';
+import { nodeId, simTime, MICROS_PER_SECOND, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
 import { compareIds } from '#etcd/server/contract/ids.ts';
@@ -14,7 +14,6 @@ import type { WallClockReading } from '#etcd/server/contract/wall-clock.ts';
 const QUEUE_MAX = 200;
 /** Idle time after which rates drop to 0, in µs. */
 const SILENCE_MICROS = 1_000_000;
-const MICROS_PER_SECOND = 1_000_000;
 
 interface Append {
   readonly at: SimTime;

@@ -1,5 +1,6 @@
 /** `/v2/stats/store`, `/v2/stats/self` and `/v2/stats/leader` (etcdserver/api/v2http, v2stats). */
 
+import { goDuration } from '#base/text/go-duration.ts';
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import { NO_NODE } from '#base/brand.ts';
 import { rfc3339 } from '#etcd/v2store/event.ts';
@@ -20,22 +21,6 @@ import { JSON_TYPE, sendMessage } from '#etcd/server/responses/v2.ts';
 
 const stamp = (server: ServerState, moment: WallClockReading): string =>
   rfc3339(nanosOfMicros(wallMicrosOf(server.config, moment)));
-
-/** Formats whole microseconds as a Go duration. */
-function goDuration(micros: number): string {
-  const trim = (value: number, digits: number): string =>
-    digits === 0 ? `${value}` : `${Number(value.toFixed(digits))}`;
-  if (micros === 0) return '0s';
-  if (micros < 1000) return `${micros}µs`;
-  if (micros < 1_000_000) return `${trim(micros / 1000, 3)}ms`;
-  const seconds = (micros % 60_000_000) / 1_000_000;
-  const minutes = Math.floor(micros / 60_000_000);
-  const tail = `${trim(seconds, 6)}s`;
-  if (minutes === 0) return tail;
-  return minutes < 60
-    ? `${minutes}m${tail}`
-    : `${Math.floor(minutes / 60)}h${minutes % 60}m${tail}`;
-}
 
 /** Formats a float as Go's encoding/json does. */
 function goFloat(value: number): string {

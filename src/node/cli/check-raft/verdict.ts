@@ -2,6 +2,7 @@
 
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { timerDrift } from '#analysis/build-raft/explain/timer-drift.ts';
+import { inSingleQuotes } from '#base/text/shell-quote.ts';
 import { describeEvent, type DescribedEvent } from '#node/cli/check-raft/describe-event.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
 import type { LoadError } from '#protocol/build-raft/handler.ts';
@@ -48,7 +49,7 @@ export interface Setting {
 
 function shellWord(word: string): string {
   if (process.platform === 'win32') return /^[\w.:/\\=-]+$/.test(word) ? word : `"${word}"`;
-  return /^[\w.:/=@+-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+  return /^[\w.:/=@+-]+$/.test(word) ? word : inSingleQuotes(word);
 }
 
 function rerunCommand({ step, test, seed }: Failure, { subject, invocation }: Setting): string {

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { errorMessage } from '#base/error-message.ts';
 import { englishIncident } from '#i18n/en/incident.ts';
 import { loadMessages } from '#i18n/registry/translations.ts';
 import { explain } from '#node/cli/incident/explain.ts';
@@ -87,7 +88,7 @@ function read(file: string): LogFile {
   try {
     return { name: file, bytes: new Uint8Array(readFileSync(file)) };
   } catch (error) {
-    throw new InputError(`${file}: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InputError(`${file}: ${errorMessage(error)}`);
   }
 }
 
@@ -155,7 +156,7 @@ async function run(parsed: ParsedArguments<typeof OPTIONS>): Promise<number> {
   } catch (error) {
     if (error instanceof UsageError) throw error;
     // An uncaught error, such as a folder that cannot be listed, would exit with 1 ("no scenario").
-    throw new InputError(error instanceof Error ? error.message : String(error));
+    throw new InputError(errorMessage(error));
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 
+import { errorMessage } from '#base/error-message.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { DEFAULT_PROFILE, PROFILE_CHOICES_TEXT, profileOf, releaseOf } from '#base/etcd-version.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
@@ -178,7 +179,7 @@ function attachOf(
       access,
     };
   } catch (error) {
-    throw new UsageError(`--attach: ${error instanceof Error ? error.message : String(error)}`);
+    throw new UsageError(`--attach: ${errorMessage(error)}`);
   }
 }
 

@@ -16,6 +16,7 @@ import {
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { errorMessage } from '#base/error-message.ts';
 import {
   runCommand,
   signalExitCode,
@@ -47,7 +48,7 @@ function readFile(file: string): string | undefined {
     if (read.type === 'ok') return read.text;
     console.error(`${file}: ${read.message}`);
   } catch (error) {
-    console.error(`cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(`cannot read ${file}: ${errorMessage(error)}`);
   }
   return undefined;
 }
@@ -57,7 +58,7 @@ function readTls({ tls }: HeadlessArguments): Pick<HeadlessServerSetup, 'tls'> |
   try {
     return { tls: tls && loadTls(tls) };
   } catch (error) {
-    console.error(`etcd-playground: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(`etcd-playground: ${errorMessage(error)}`);
     return undefined;
   }
 }
@@ -73,9 +74,7 @@ export function isWritable(file: string | undefined): boolean {
       throw new Error('it is a directory');
     return true;
   } catch (error) {
-    console.error(
-      `cannot write ${file}: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    console.error(`cannot write ${file}: ${errorMessage(error)}`);
     return false;
   }
 }
@@ -191,7 +190,7 @@ export async function runHeadless(given: HeadlessArguments, hooks?: RunHooks): P
     const isCutShort = signal !== undefined && (given.command.length > 0 || signal === 'SIGPIPE');
     return code || (isCutShort ? signalExitCode(signal) : 0);
   } catch (error) {
-    console.error(`etcd-playground: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(`etcd-playground: ${errorMessage(error)}`);
     return 1;
   } finally {
     isOver = true;

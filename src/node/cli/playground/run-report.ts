@@ -1,5 +1,6 @@
 /** Reports the end of a headless run, saves it, and decides whether it passed. */
 
+import { errorMessage } from '#base/error-message.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import type { HeadlessArguments } from '#node/cli/playground/arguments.ts';
@@ -81,7 +82,7 @@ export async function whyFailed(
     const failures = findingsOf(file, text, await run).filter(({ isFailure }) => isFailure);
     return failures.length === 0 ? undefined : failures.map(({ message }) => message).join('\n');
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return errorMessage(error);
   }
 }
 

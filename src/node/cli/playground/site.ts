@@ -5,6 +5,7 @@ import { networkInterfaces } from 'node:os';
 
 import open from 'open';
 
+import { errorMessage } from '#base/error-message.ts';
 import { DEFAULT_HOST_PORT, HOST_PORTS_MAX } from '#base/text/host-ports.ts';
 import type { SiteArguments } from '#node/cli/playground/arguments.ts';
 import type { AttachQuery } from '#protocol/remote.ts';
@@ -149,7 +150,7 @@ export async function runSite(
         ? undefined
         : attached.add(readerOf(queryOf(given.attach, given.access)));
   } catch (error) {
-    console.error(`etcd-playground: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(`etcd-playground: ${errorMessage(error)}`);
     return 1;
   }
   let site: ServedSite;
@@ -163,7 +164,7 @@ export async function runSite(
     );
   } catch (error) {
     console.error(
-      `etcd-playground: cannot serve at ${given.host}:${wanted}: ${error instanceof Error ? error.message : String(error)}`,
+      `etcd-playground: cannot serve at ${given.host}:${wanted}: ${errorMessage(error)}`,
     );
     return 1;
   }

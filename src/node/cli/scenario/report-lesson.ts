@@ -4,6 +4,7 @@
  * Finally, the lesson is played as the page plays it.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync, correctAnswersOf } from '#runtime/lessons/check-lesson.ts';
@@ -33,7 +34,7 @@ export async function reportLesson(
     const right =
       beat.choices.length === 0 ? '' : ` → ${correctAnswersOf(beat).join(', ') || 'none'}`;
     console.log(
-      `${`${i + 1}`.padStart(3)} ${(beat.to / 1e6).toFixed(3).padStart(8)} s  ${type}: ${said[language] ?? ''}${right}`,
+      `${`${i + 1}`.padStart(3)} ${(beat.to / MICROS_PER_SECOND).toFixed(3).padStart(8)} s  ${type}: ${said[language] ?? ''}${right}`,
     );
   }
   if (played.problem !== undefined) return reportErrors(file, [played.problem]);

@@ -8,6 +8,7 @@ import { formatViolation, type Violation } from '#analysis/checker/report/violat
 import { readConfiguration } from '#analysis/diagnose/config/read-config.ts';
 import { configurationToScenario } from '#analysis/diagnose/config/to-scenario.ts';
 import type { Bytes } from '#base/bytes.ts';
+import { errorMessage } from '#base/error-message.ts';
 import { detectFileType, isEnvironmentFile, isStartScript } from '#base/files/file-type.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import { readTextChunks } from '#base/files/text-chunks.ts';
@@ -96,7 +97,7 @@ function readScenario(file: string): string | undefined {
     );
     return undefined;
   } catch (error) {
-    console.error(`cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(`cannot read ${file}: ${errorMessage(error)}`);
     return undefined;
   }
 }

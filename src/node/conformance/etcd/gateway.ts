@@ -3,6 +3,7 @@
  * checks that every response matches.
  */
 
+import { errorMessage } from '#base/error-message.ts';
 import { isRecord } from '#base/serializable.ts';
 import { ReplayCluster, replayOptions } from '#node/conformance/etcd/replay-cluster.ts';
 import { countFiles, filesUnder } from '#node/conformance/etcd/run.ts';
@@ -97,7 +98,7 @@ function replay(text: string, path: string): readonly string[] {
       if (problems.length >= PROBLEMS_SHOWN_MAX) return problems;
     }
   } catch (error) {
-    problems.push(error instanceof Error ? error.message : String(error));
+    problems.push(errorMessage(error));
   } finally {
     lab.dispose();
   }

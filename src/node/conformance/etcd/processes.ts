@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 
+import { inSingleQuotes } from '#base/text/shell-quote.ts';
 import { decodeOutput, type ProcessOutput } from '#node/conformance/etcd/replay-cluster.ts';
 
 /** Guards against hung commands. */
@@ -30,8 +31,6 @@ export interface RunningProcess {
   readonly printed: () => Omit<ProcessOutput, 'code'>;
   readonly outcome: Promise<ProcessOutput>;
 }
-
-const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
 function readCommand(stream: Readable): Promise<{ readonly text: string; readonly code: string }> {
   return new Promise((resolve, reject) => {
@@ -90,8 +89,8 @@ export class Processes {
     }));
     if (stdin !== '') writeFileSync(join(this.#folder, INPUT), stdin);
     const words = [
-      ...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`),
-      ...[program, ...args].map(quoted),
+      ...Object.entries(env).map(([name, value]) => `${name}=${inSingleQuotes(value)}`),
+      ...[program, ...args].map(inSingleQuotes),
     ];
     const end = `printf ${END}%0${CODE_DIGITS}d $?`;
     shell.stdin.write(

@@ -4,6 +4,7 @@
  * did when recorded.
  */
 
+import { isRunning } from '#base/process-status.ts';
 import { lex } from '#terminal/text/lexer.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
@@ -13,7 +14,6 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { performWork } from '#sim/state/member-host.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/commands/spec.ts';
-import { isRunning } from '#sim/state/sim-state.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Output and exit status of a process. */

@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { errorMessage } from '#base/error-message.ts';
 import {
   normalizeOutput,
   stripJsonSpaces,
@@ -45,9 +46,6 @@ export function filesUnder(path: string, ending: string): string[] {
     });
 }
 
-const messageOf = (error: unknown): string =>
-  error instanceof Error ? error.message : String(error);
-
 /**
  * Replays one transcript.
  * @returns the differences as lines to print, or an empty array if it passes
@@ -62,7 +60,7 @@ export function replayTranscript(text: string): readonly string[] {
     lab.begin(transcript.leader);
     return new Replay(lab, transcript.gateway === '2').play(transcript.steps);
   } catch (error) {
-    return [messageOf(error)];
+    return [errorMessage(error)];
   } finally {
     lab?.dispose();
   }
@@ -99,7 +97,7 @@ class Replay {
     try {
       return this.#step(step);
     } catch (error) {
-      return [`  ${messageOf(error)}`];
+      return [`  ${errorMessage(error)}`];
     }
   }
 

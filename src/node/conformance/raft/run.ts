@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { describeError } from '#base/error-message.ts';
 import { CONFCHANGE_COMMANDS, confChangeRunner } from '#node/conformance/raft/confchange-script.ts';
 import { diffLines } from '#node/conformance/raft/diff.ts';
 import { interactionRunner } from '#node/conformance/raft/interaction-script.ts';
@@ -33,9 +34,6 @@ function runnerOf(directives: readonly Directive[]): (directive: Directive) => s
   return uses(CONFCHANGE_COMMANDS) ? confChangeRunner() : interactionRunner();
 }
 
-const textOf = (error: unknown): string =>
-  error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-
 /**
  * Runs one script.
  * @returns the differences as lines to print, or an empty array if it passes
@@ -57,7 +55,7 @@ export function runScript(text: string): readonly string[] {
       if (result.isBroken) break; // The environment may be inconsistent after an error.
     }
   } catch (error) {
-    problems.push(textOf(error));
+    problems.push(describeError(error));
   }
   return problems;
 }
@@ -78,8 +76,8 @@ function attempt(run: (directive: Directive) => string, directive: Directive): D
     // A script may expect etcd's message for this error. No state has changed, so it is safe to
     // continue.
     if (error instanceof UnknownCommandError)
-      return { text: 'unknown command', error: textOf(error), isBroken: false };
-    return { text: textOf(error), isBroken: true };
+      return { text: 'unknown command', error: describeError(error), isBroken: false };
+    return { text: describeError(error), isBroken: true };
   }
 }
 

@@ -9,6 +9,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import * as v from 'valibot';
 
 import type { Bytes } from '#base/bytes.ts';
+import { errorMessage } from '#base/error-message.ts';
 import {
   ATTACH_PATH,
   ATTACHED_PATH,
@@ -167,8 +168,7 @@ export class RemoteClusterHandler {
   #attach(text: string): AttachResponse | undefined {
     const query = read(attachQuerySchema, text);
     if (query === undefined || this.#attaching === undefined) return undefined;
-    const detailOf = (error: unknown): string =>
-      error instanceof Error ? error.message : String(error);
+    const detailOf = (error: unknown): string => errorMessage(error);
     try {
       readEndpoints(query.endpoints, query);
     } catch (error) {

@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
+import { errorMessage } from '#base/error-message.ts';
 import { ownValue } from '#base/text/own-value.ts';
 import type { ControlActions } from '#node/server/control/actions.ts';
 import { ControlError } from '#node/server/control/cluster-control.ts';
@@ -68,7 +69,7 @@ function respond(response: ServerResponse, status: number, body: object): void {
 function respondWithError(response: ServerResponse, error: unknown): void {
   const status =
     error instanceof HttpError ? error.status : error instanceof ControlError ? 400 : 500;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorMessage(error);
   respond(response, status, { ok: false, error: message });
 }
 

@@ -1,9 +1,11 @@
 /** Implements the calls of {@link ClusterControl} as tasks that run between steps. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import type { ProcessStatus } from '#base/process-status.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { formatRunAsScenario } from '#sim/simulator/script.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
-import type { MemberLife, SimMember } from '#sim/state/sim-member.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import {
   ControlError,
   type ClusterControl,
@@ -29,7 +31,7 @@ const ADVANCE_HOURS_MAX = 24;
 
 const TOO_LONG = 'it was too long to be recorded in full. A reset starts a new recording.';
 
-const STATES: Readonly<Record<MemberLife, MemberStatus['state']>> = {
+const STATES: Readonly<Record<ProcessStatus, MemberStatus['state']>> = {
   up: 'running',
   frozen: 'frozen',
   dead: 'stopped',
@@ -75,7 +77,7 @@ function* awaitLeader(sim: Simulator): ControlTask<string> {
   if (leader !== undefined) return leader.name;
   const reason = isLeaderPossible(sim) ? '' : ': no member can reach a quorum';
   throw new ControlError(
-    `no leader was elected within ${timeoutMicros(sim) / 1e6} s of simulated time${reason}`,
+    `no leader was elected within ${timeoutMicros(sim) / MICROS_PER_SECOND} s of simulated time${reason}`,
   );
 }
 

@@ -5,6 +5,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { formatMetric, gauge, type Metric } from '#etcd/server/metrics/format.ts';
 
 const LIMITS = '/proc/self/limits';
@@ -31,7 +32,7 @@ export function processMetrics(): string {
   const cpu = gauge(
     'process_cpu_seconds_total',
     'CPU time of the playground.',
-    (user + system) / 1e6,
+    (user + system) / MICROS_PER_SECOND,
   );
   return [{ ...cpu, type: 'counter' } as const, ...descriptorMetrics()].map(formatMetric).join('');
 }

@@ -4,6 +4,7 @@ import { constants, createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext, getCiphers, type SecureContext } from 'node:tls';
 
+import { errorMessage } from '#base/error-message.ts';
 import { readCertificate, type Certificate } from '#node/server/tls/certificate.ts';
 import { revokedSerials, selfSignedKeyPair } from '#node/server/tls/der.ts';
 import {
@@ -30,9 +31,6 @@ const TLS_1_3_SUITES = [
   'TLS_CHACHA20_POLY1305_SHA256',
 ];
 
-const messageOf = (error: unknown): string =>
-  error instanceof Error ? error.message : String(error);
-
 /** @param parse throws or returns undefined if the file does not have the expected content */
 function readFlagFile<T>(
   flag: string,
@@ -44,7 +42,7 @@ function readFlagFile<T>(
   try {
     data = readFileSync(path);
   } catch (cause) {
-    throw new Error(`cannot read ${flag} ${path}: ${messageOf(cause)}`, { cause });
+    throw new Error(`cannot read ${flag} ${path}: ${errorMessage(cause)}`, { cause });
   }
   const problem = `${flag} ${path} does not contain ${expected}`;
   let parsed: T | undefined;
@@ -140,7 +138,7 @@ export function loadTls(options: TlsOptions, name: NameOption = flagOf): ServerT
       sessionIdContext: 'etcd',
     });
   } catch (cause) {
-    throw new Error(`cannot use the TLS settings: ${messageOf(cause)}`, { cause });
+    throw new Error(`cannot use the TLS settings: ${errorMessage(cause)}`, { cause });
   }
   const revoked =
     clientCrlFile === undefined

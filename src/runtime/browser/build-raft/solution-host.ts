@@ -1,6 +1,7 @@
 /** The page's connection to a worker that runs a student's code. */
 
 import { wrap, type Remote } from 'comlink';
+import { errorMessage } from '#base/error-message.ts';
 import type { WorkerFailure } from '#protocol/build-raft/job.ts';
 import type { SolutionApi } from '#runtime/browser/build-raft/solution-worker.ts';
 import { startWatchdog, type Watchdog } from '#runtime/build-raft/deadline/watchdog.ts';
@@ -39,7 +40,7 @@ export class SolutionHost {
       this.#pending.set(settle, watchdog);
       if (this.#hasReported) watchdog.reset();
       request(this.#api, () => this.#onProgress()).then(settle, (error: unknown) =>
-        this.#fail('died', error instanceof Error ? error.message : String(error)),
+        this.#fail('died', errorMessage(error)),
       );
     });
   }

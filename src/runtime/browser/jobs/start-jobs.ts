@@ -4,6 +4,7 @@ import { proxy, type Remote } from 'comlink';
 import type { DiagnosedFiles } from '#analysis/findings/diagnosed-files.ts';
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
+import { errorMessage } from '#base/error-message.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/decision-point.ts';
@@ -28,9 +29,7 @@ const recover = <T>(
   { answer, end }: WorkerJob<T>,
   toResult: (message: string) => T,
 ): WorkerJob<T> => ({
-  answer: answer.catch((error: unknown) =>
-    toResult(error instanceof Error ? error.message : String(error)),
-  ),
+  answer: answer.catch((error: unknown) => toResult(errorMessage(error))),
   end,
 });
 

@@ -5,10 +5,11 @@
 
 import { eventActor, type NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
+import type { ProcessStatus } from '#base/process-status.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
-import type { MemberLife, SimMember } from '#sim/state/sim-member.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import { isClient } from '#sim/state/links.ts';
 import { actorName, type SimState } from '#sim/state/sim-state.ts';
 import {
@@ -41,7 +42,7 @@ export type RecordedRaftEvent<K extends RaftEventType> = RecordedEvent<
 export type SimMemberSnapshot = Readonly<
   Pick<SimMember, 'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config'>
 > & {
-  readonly life: MemberLife;
+  readonly life: ProcessStatus;
   readonly status: MemberStatus | undefined;
 };
 

@@ -3,6 +3,7 @@
  * traces are compared event by event. Member state is compared at the earlier of the two heads.
  */
 
+import { isRunning } from '#base/process-status.ts';
 import { HeadlessRun } from '#runtime/time-travel/replay/headless-run.ts';
 import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
@@ -10,7 +11,6 @@ import { traceLine } from '#runtime/time-travel/replay/trace-text.ts';
 import type { LogInspection } from '#etcd/server/contract/inspection.ts';
 import { equalBytes, fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/serializable.ts';
-import { isRunning } from '#sim/state/sim-state.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
 import { forEachRecord } from '#etcd/trace/event.ts';
 import {

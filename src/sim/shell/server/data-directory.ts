@@ -1,5 +1,6 @@
 /** Shell access to the data directory of a running or stopped member. */
 
+import { isRunning } from '#base/process-status.ts';
 import { fileFailure, type FileResponse } from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import type { DiskInspection } from '#etcd/server/contract/inspection.ts';
@@ -8,7 +9,6 @@ import type { JobWait } from '#sim/conditions/waits.ts';
 import { DATABASE, folderOf, MEMBER_FOLDER, type DirectoryFile } from '#sim/files/member-files.ts';
 import { listWithin } from '#sim/files/member-listing.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
-import { isRunning } from '#sim/state/sim-state.ts';
 
 export interface DataDirLocation {
   readonly slot: SimMember;

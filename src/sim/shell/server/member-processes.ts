@@ -1,8 +1,9 @@
 /** Member processes as listed by `ps`. */
 
+import { isRunning } from '#base/process-status.ts';
 import { launchArgv } from '#terminal/launch-line.ts';
 import type { MemberProcess } from '#terminal/shell/host.ts';
-import { isRunning, type SimState } from '#sim/state/sim-state.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 /** Well above the PIDs of shell jobs. */
 const FIRST_PID = 900_000;

@@ -6,6 +6,7 @@
 import { assertDefined } from '#base/assert.ts';
 import * as v from 'valibot';
 
+import { isRunning } from '#base/process-status.ts';
 import { processRules } from '#etcd/api/releases/rules.ts';
 import type { ServerCommand } from '#terminal/shell/host.ts';
 import type { LaunchFlags } from '#terminal/launch.ts';
@@ -40,7 +41,6 @@ import {
   type LogFormatOptions,
 } from '#sim/shell/server/server-log.ts';
 import { DerivedLog } from '#sim/network/derived-log.ts';
-import { isRunning } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import { defaultClusterError, toleratedNote } from '#terminal/etcd-flags/tolerated.ts';
 import {

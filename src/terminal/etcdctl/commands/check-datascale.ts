@@ -3,11 +3,11 @@
  * according to its metrics.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { PutRequest, RangeRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import { cleanUp, loadName } from '#terminal/etcdctl/commands/check.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
-import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { endBar, showBar } from '#terminal/etcdctl/output/progress-bar.ts';
 import {
   enterPhase,
@@ -22,7 +22,7 @@ import {
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
-import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
+import { EMPTY_BYTES, fromUtf8, utf8, prefixEnd } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 
 interface Scale {
@@ -41,7 +41,6 @@ const KEY_DIGITS = 256;
 const VALUE = new Uint8Array(1024).fill(120);
 const BAR_TIMER = 1;
 const BAR_MICROS = 200_000;
-const MICROS = 1e6;
 const METRICS_REQUEST = 1;
 const MEBIBYTE = 1024 * 1024;
 
@@ -68,7 +67,7 @@ function* memoryOf(ctx: ScriptContext): Generator<IoRequest, number, IoResult> {
     headers,
     body: EMPTY_BYTES,
     headMicros: 0,
-    totalMicros: 5 * MICROS,
+    totalMicros: 5 * MICROS_PER_SECOND,
   });
   for (;;) {
     const answer = yield { type: 'next', lines: false };
@@ -140,7 +139,7 @@ export function* datascaleRun(ctx: ScriptContext, plain: Serializable): Script {
   if (event.type === 'timer') {
     next = { ...data, ticks: data.ticks + 1 };
     ctx.timer(BAR_TIMER, BAR_MICROS);
-    showBar(ctx, data.done, keys, (next.ticks * BAR_MICROS) / MICROS);
+    showBar(ctx, data.done, keys, (next.ticks * BAR_MICROS) / MICROS_PER_SECOND);
   }
   if (event.type === 'called') {
     const { error } = event.answer;
@@ -151,7 +150,7 @@ export function* datascaleRun(ctx: ScriptContext, plain: Serializable): Script {
   }
   if (next.done < keys) return enterPhase('check datascale run', next);
   ctx.cancelTimer(BAR_TIMER);
-  showBar(ctx, keys, keys, (next.ticks * BAR_MICROS) / MICROS);
+  showBar(ctx, keys, keys, (next.ticks * BAR_MICROS) / MICROS_PER_SECOND);
   endBar(ctx);
   const after = yield* memoryOf(ctx);
   yield* cleanUp(ctx);

@@ -4,6 +4,7 @@
  */
 
 import { assertDefined } from '#base/assert.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import {
   CompactionRequest,
   DefragmentRequest,
@@ -12,11 +13,10 @@ import {
   RangeRequest,
 } from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService } from '#etcd/api/rpc.ts';
-import { utf8 } from '#base/bytes.ts';
+import { utf8, prefixEnd } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
-import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { endBar, showBar } from '#terminal/etcdctl/output/progress-bar.ts';
 import {
   enterPhase,
@@ -151,7 +151,7 @@ function recordResult(
       errors: { ...m.errors, [text]: (m.errors[text] ?? 0) + 1 },
     };
   }
-  const took = tookMicros / 1e6;
+  const took = tookMicros / MICROS_PER_SECOND;
   return {
     ...m,
     inFlight: m.inFlight - 1,

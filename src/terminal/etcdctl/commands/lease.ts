@@ -1,5 +1,6 @@
 /** The `etcdctl lease` commands. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { decodeLossless } from '#base/bytes.ts';
 import {
@@ -225,9 +226,9 @@ function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
   if (once) return exit();
   // Every half second, the client renews leases that have used a third of their TTL.
   const wait = Math.ceil(Number(r.TTL) / 3 / RENEW_POLL_SECONDS) * RENEW_POLL_SECONDS;
-  ctx.timer(RENEW_TIMER, wait * 1_000_000);
+  ctx.timer(RENEW_TIMER, wait * MICROS_PER_SECOND);
   // The client gives the lease up once its TTL has passed without a renewal.
-  ctx.timer(GIVE_UP_TIMER, Number(r.TTL) * 1_000_000);
+  ctx.timer(GIVE_UP_TIMER, Number(r.TTL) * MICROS_PER_SECOND);
   return again;
 }
 

@@ -1,6 +1,6 @@
 /** The etcdctl lock and elect commands. */
 
-import { encodeLossless, decodeLossless, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, decodeLossless, prefixEnd, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import {
   RangeRequest,
@@ -14,7 +14,6 @@ import { childError } from '#terminal/etcdctl/connection/child-error.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { printRange } from '#terminal/etcdctl/output/kv-print.ts';
-import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import {
   enterPhase,
   exit,

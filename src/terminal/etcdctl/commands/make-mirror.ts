@@ -21,7 +21,6 @@ import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
-import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import type { LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
 import { loadClientTlsConfig } from '#terminal/etcdctl/connection/secure.ts';
 import {
@@ -39,7 +38,7 @@ import {
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
-import { encodeLossless, concatBytes, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, concatBytes, prefixEnd, type Bytes } from '#base/bytes.ts';
 import { fromSerializable, type Serializable } from '#base/serializable.ts';
 
 const COUNT_TIMER = 1;

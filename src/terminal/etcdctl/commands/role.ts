@@ -13,7 +13,7 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 import { clientRules } from '#etcd/api/releases/rules.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
-import { encodeLossless, equalBytes, decodeLossless, type Bytes } from '#base/bytes.ts';
+import { encodeLossless, equalBytes, decodeLossless, prefixEnd, type Bytes } from '#base/bytes.ts';
 import {
   requireArgCount,
   group,
@@ -30,7 +30,7 @@ import {
   printMessage,
   printProtobufOrFail,
 } from '#terminal/etcdctl/output/display.ts';
-import { keyRange, prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
+import { keyRange } from '#terminal/etcdctl/kv-ops.ts';
 import {
   exit,
   Exit,

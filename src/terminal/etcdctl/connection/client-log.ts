@@ -3,6 +3,7 @@
  * are hidden unless `ETCD_CLIENT_DEBUG` sets a level, so that they don't distract from the result.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { codeName, type ApiError } from '#etcd/api/errors.ts';
 import { clientRules } from '#etcd/api/releases/rules.ts';
 import { calendar } from '#terminal/text/dates.ts';
@@ -21,7 +22,7 @@ export function formatZapTimestamp(
 ): string {
   const c = calendar(epochMillis + now / 1000);
   const two = (n: number): string => String(n).padStart(2, '0');
-  return `${c.year}-${two(c.month)}-${two(c.day)}T${c.hour}:${c.minute}:${c.second}.${String(now % 1_000_000).padStart(6, '0')}Z`;
+  return `${c.year}-${two(c.month)}-${two(c.day)}T${c.hour}:${c.minute}:${c.second}.${String(now % MICROS_PER_SECOND).padStart(6, '0')}Z`;
 }
 
 /**

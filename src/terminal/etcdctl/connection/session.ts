@@ -3,7 +3,8 @@
  * wait until no older key remains. The key with the lowest create revision is the owner.
  */
 
-import { encodeLossless, concatBytes, type Bytes } from '#base/bytes.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { encodeLossless, concatBytes, prefixEnd, type Bytes } from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import {
   Compare,
@@ -24,7 +25,6 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
-import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import {
   Exit,
   fail,
@@ -101,8 +101,8 @@ export function onSessionEvent(ctx: ScriptContext, lease: bigint, event: IoResul
   if (event.type !== 'stream' || event.stream !== KEEP_ALIVE_STREAM) return false;
   const r = LeaseKeepAliveResponse.decode(event.body);
   if (r.TTL <= 0n) return true;
-  ctx.timer(RENEW_TIMER, Math.round((Number(r.TTL) * 1_000_000) / 3));
-  ctx.timer(GIVE_UP_TIMER, Number(r.TTL) * 1_000_000);
+  ctx.timer(RENEW_TIMER, Math.round((Number(r.TTL) * MICROS_PER_SECOND) / 3));
+  ctx.timer(GIVE_UP_TIMER, Number(r.TTL) * MICROS_PER_SECOND);
   return false;
 }
 

@@ -3,6 +3,7 @@
  * (pkg/flags/flag.go).
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { clientRules } from '#etcd/api/releases/rules.ts';
 import { variableOf } from '#terminal/etcdctl/flags.ts';
 import { formatZapTimestamp } from '#terminal/etcdctl/connection/client-log.ts';
@@ -16,7 +17,7 @@ export function rejectShadowedEnv({ start, changed, phase, args, flags }: Script
   if (variable === undefined) return;
   if (!clientRules(start.profile).logsConflictsAsJson) {
     const time = formatDate(start.epochMillis + start.now / 1000, 0, '%F %T');
-    const micros = String(start.now % 1_000_000).padStart(6, '0');
+    const micros = String(start.now % MICROS_PER_SECOND).padStart(6, '0');
     stop(Exit.Error, `${time}.${micros} C | pkg/flags: ${formatEnvConflict(variable)}\n`);
   }
   const isOnce = phase === 'lease keep-alive' && flags['once'] === true;

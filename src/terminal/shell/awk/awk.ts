@@ -1,5 +1,6 @@
 /** Implements POSIX awk. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { AwkMachine } from '#terminal/shell/awk/machine.ts';
 import { AwkMemory, type AwkArray } from '#terminal/shell/awk/memory.ts';
 import { parseAwk } from '#terminal/shell/awk/parse.ts';
@@ -46,7 +47,8 @@ export function* awk<W>(
   for (const word of all('v'))
     if (!memory.define(word)) throw awkError(`improper assignment: -v ${word}`);
   const { host } = frame.state.shared;
-  const seconds = (): number => Math.floor(host.epochMillis() / 1000 + host.now() / 1e6);
+  const seconds = (): number =>
+    Math.floor(host.epochMillis() / 1000 + host.now() / MICROS_PER_SECOND);
   const streams = new AwkStreams(frame, memory, operands);
   const code = yield* new AwkMachine(parseAwk(program), memory, streams, seconds).run();
   yield* streams.closeAll();

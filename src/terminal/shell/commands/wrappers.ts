@@ -1,5 +1,6 @@
 /** Commands that run another command: sudo, env, nohup, time, timeout, watch, sh. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -167,7 +168,10 @@ const watch: ShellCommand = function* (frame, args) {
     throw new CommandError('watch: usage: watch [-n SECONDS] COMMAND', 1);
   for (let round = 0; round < WATCH_ROUNDS_MAX; round++) {
     if (!flags.has('t'))
-      yield* print(frame, `Every ${(every / 1e6).toFixed(1)}s: ${words.join(' ')}\n\n`);
+      yield* print(
+        frame,
+        `Every ${(every / MICROS_PER_SECOND).toFixed(1)}s: ${words.join(' ')}\n\n`,
+      );
     const code = yield* frame.script(
       flags.has('x') ? quoteWords(words) : words.join(' '),
       { ...frame, state: fork(frame.state) },
@@ -210,7 +214,7 @@ const flock: ShellCommand = function* (frame, args) {
   const until = flags.has('n')
     ? 0
     : flags.has('w')
-      ? host.now() + Number(flags.get('w')) * 1e6
+      ? host.now() + Number(flags.get('w')) * MICROS_PER_SECOND
       : Infinity;
   while (locks.has(file.path) && locks.get(file.path) !== file) {
     if (host.now() >= until) return Number(flags.get('E') ?? '1');

@@ -3,6 +3,7 @@
  * `-print`, `-printf`, `-delete` and `-exec`.
  */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
@@ -210,7 +211,7 @@ class Reader {
 }
 
 function printed(form: string, { name, entry }: WalkEntry, epochMillis: number): string {
-  const seconds = `${(epochMillis / 1000 + (entry.changedAt ?? 0) / 1e6).toFixed(6)}0000`;
+  const seconds = `${(epochMillis / 1000 + (entry.changedAt ?? 0) / MICROS_PER_SECOND).toFixed(6)}0000`;
   const values: Readonly<Record<string, string>> = {
     '%p': name,
     '%f': entry.name,

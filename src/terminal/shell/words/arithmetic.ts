@@ -3,7 +3,7 @@
 import type { ArithmeticExpression } from 'unbash';
 
 export class ArithmeticError extends Error {
-  override readonly name = 'ArithmeticProblem';
+  override readonly name = 'ArithmeticError';
 }
 
 export interface NumberVariables {

@@ -4,6 +4,8 @@
  */
 
 import type { JSX } from 'react';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { isDown } from '#base/process-status.ts';
 import type { BookmarkView, BranchView } from '#protocol/controller.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
@@ -15,7 +17,7 @@ import { incidentScene } from '#web/features/analysis/incident/drawing/incident-
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
 import { logScene } from '#web/features/log/drawing/log-scene.ts';
 import { MemberLabel } from '#web/features/cluster/drawing/MemberLabel.tsx';
-import { isDown, memberRole } from '#i18n/member-status.ts';
+import { memberRole } from '#i18n/member-status.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import {
   BundleDrawing,
@@ -43,7 +45,6 @@ export interface SampleDrawing {
   ) => JSX.Element;
 }
 
-const SECOND = 1_000_000;
 const nothing = (): void => undefined;
 
 const member = (name: string, changed: Partial<MemberView>, now?: number): SampleDrawing => ({
@@ -215,21 +216,27 @@ const log: SampleDrawing = {
 
 const timelineItems: readonly TimelineItem[] = [
   { type: 'term', term: 1, from: 0, leader: undefined, leaderFrom: undefined },
-  { type: 'term', term: 2, from: 1.1 * SECOND, leader: 'etcd-1', leaderFrom: 1.15 * SECOND },
-  { type: 'mark', at: 1.1 * SECOND, kind: 'election', label: 'etcd-1' },
-  { type: 'mark', at: 2 * SECOND, kind: 'command', label: 'etcdctl put a 1' },
-  { type: 'mark', at: 2.6 * SECOND, kind: 'cut', label: 'etcd-1 / etcd-2,etcd-3' },
-  { type: 'mark', at: 3.4 * SECOND, kind: 'violation', label: 'election safety' },
+  {
+    type: 'term',
+    term: 2,
+    from: 1.1 * MICROS_PER_SECOND,
+    leader: 'etcd-1',
+    leaderFrom: 1.15 * MICROS_PER_SECOND,
+  },
+  { type: 'mark', at: 1.1 * MICROS_PER_SECOND, kind: 'election', label: 'etcd-1' },
+  { type: 'mark', at: 2 * MICROS_PER_SECOND, kind: 'command', label: 'etcdctl put a 1' },
+  { type: 'mark', at: 2.6 * MICROS_PER_SECOND, kind: 'cut', label: 'etcd-1 / etcd-2,etcd-3' },
+  { type: 'mark', at: 3.4 * MICROS_PER_SECOND, kind: 'violation', label: 'election safety' },
 ];
 
 const timeline: SampleDrawing = {
   name: 'timeline: terms, markers, commands, history',
   draw: (messages) => (
     <TimelineDrawing
-      scene={timelineScene(timelineItems, 3 * SECOND, 720, 4 * SECOND)}
+      scene={timelineScene(timelineItems, 3 * MICROS_PER_SECOND, 720, 4 * MICROS_PER_SECOND)}
       messages={messages}
-      now={3 * SECOND}
-      head={4 * SECOND}
+      now={3 * MICROS_PER_SECOND}
+      head={4 * MICROS_PER_SECOND}
     />
   ),
 };
@@ -238,9 +245,15 @@ const forgottenTimeline: SampleDrawing = {
   name: 'timeline: discarded history',
   draw: (messages) => (
     <TimelineDrawing
-      scene={timelineScene(timelineItems, 4 * SECOND, 720, 4 * SECOND, 1.6 * SECOND)}
+      scene={timelineScene(
+        timelineItems,
+        4 * MICROS_PER_SECOND,
+        720,
+        4 * MICROS_PER_SECOND,
+        1.6 * MICROS_PER_SECOND,
+      )}
       messages={messages}
-      now={4 * SECOND}
+      now={4 * MICROS_PER_SECOND}
     />
   ),
 };
@@ -248,12 +261,12 @@ const forgottenTimeline: SampleDrawing = {
 const decided = decisionPointScene(
   {
     type: 'decided',
-    outcomeAt: 3.4 * SECOND,
+    outcomeAt: 3.4 * MICROS_PER_SECOND,
     curves: [
       {
         line: 'recorded',
         points: [0, 1, 2, 3.4].map((second, at) => ({
-          at: second * SECOND,
+          at: second * MICROS_PER_SECOND,
           yes: [3, 4, 9, 10][at] ?? 0,
           of: 10,
         })),
@@ -261,7 +274,7 @@ const decided = decisionPointScene(
       {
         line: 'untouched',
         points: [2.1, 2.2, 3.4].map((second, at) => ({
-          at: second * SECOND,
+          at: second * MICROS_PER_SECOND,
           yes: at === 0 ? 0 : 6,
           of: 6,
         })),
@@ -270,8 +283,8 @@ const decided = decisionPointScene(
     steps: [
       {
         line: 'untouched',
-        before: 2.1 * SECOND,
-        at: 2.2 * SECOND,
+        before: 2.1 * MICROS_PER_SECOND,
+        at: 2.2 * MICROS_PER_SECOND,
         from: 0,
         to: 1,
         commands: ['play kill leader'],
@@ -279,7 +292,7 @@ const decided = decisionPointScene(
     ],
     replays: 58,
   },
-  { head: 4 * SECOND, now: 4 * SECOND, width: 720 },
+  { head: 4 * MICROS_PER_SECOND, now: 4 * MICROS_PER_SECOND, width: 720 },
   TIMELINE_ROWS,
 );
 
@@ -287,9 +300,9 @@ const decidedTimeline: SampleDrawing = {
   name: 'timeline: outcome probability',
   draw: (messages) => (
     <TimelineDrawing
-      scene={timelineScene(timelineItems, 4 * SECOND, 720)}
+      scene={timelineScene(timelineItems, 4 * MICROS_PER_SECOND, 720)}
       messages={messages}
-      now={4 * SECOND}
+      now={4 * MICROS_PER_SECOND}
       decided={decided}
     />
   ),
@@ -300,12 +313,12 @@ const branch = (id: number, changed: Partial<BranchView> = {}): BranchView => ({
   name: '',
   parent: id === 1 ? undefined : 1,
   forkedAt: 0,
-  head: 4 * SECOND,
+  head: 4 * MICROS_PER_SECOND,
   current: false,
   ...changed,
 });
 const bookmarks: readonly BookmarkView[] = [
-  { id: 1, branch: 1, at: SECOND, name: 'calm', here: true },
+  { id: 1, branch: 1, at: MICROS_PER_SECOND, name: 'calm', here: true },
 ];
 
 const strip: SampleDrawing = {
@@ -313,12 +326,16 @@ const strip: SampleDrawing = {
   draw: (messages) => {
     const branches = [
       branch(1),
-      branch(2, { current: true, forkedAt: 2 * SECOND }),
-      branch(3, { forkedAt: SECOND, head: 3 * SECOND, name: 'without PreVote' }),
+      branch(2, { current: true, forkedAt: 2 * MICROS_PER_SECOND }),
+      branch(3, {
+        forkedAt: MICROS_PER_SECOND,
+        head: 3 * MICROS_PER_SECOND,
+        name: 'without PreVote',
+      }),
     ];
     const scene = timelineStrip(branches, bookmarks, {
-      head: 4 * SECOND,
-      now: 4 * SECOND,
+      head: 4 * MICROS_PER_SECOND,
+      now: 4 * MICROS_PER_SECOND,
       width: 720,
     });
     return (
@@ -337,8 +354,8 @@ const flight = (id: number, changed: Partial<FlightRecord>): FlightRecord => ({
   kind: 'append',
   from: 'etcd-1',
   to: 'etcd-2',
-  sentAt: SECOND,
-  endedAt: SECOND + 4000,
+  sentAt: MICROS_PER_SECOND,
+  endedAt: MICROS_PER_SECOND + 4000,
   lost: false,
   term: 2,
   entries: 1,
@@ -351,35 +368,41 @@ const history: SpaceTimeData = {
   members: ['etcd-1', 'etcd-2', 'etcd-3'],
   clients: ['you'],
   flights: [
-    flight(1, { kind: 'call', from: 'you', to: 'etcd-1', sentAt: SECOND - 4000, endedAt: SECOND }),
+    flight(1, {
+      kind: 'call',
+      from: 'you',
+      to: 'etcd-1',
+      sentAt: MICROS_PER_SECOND - 4000,
+      endedAt: MICROS_PER_SECOND,
+    }),
     flight(2, {}),
-    flight(3, { to: 'etcd-3', lost: true, endedAt: SECOND + 3000 }),
+    flight(3, { to: 'etcd-3', lost: true, endedAt: MICROS_PER_SECOND + 3000 }),
     flight(4, {
       kind: 'append-ack',
       from: 'etcd-2',
       to: 'etcd-1',
-      sentAt: SECOND + 6000,
-      endedAt: SECOND + 9000,
+      sentAt: MICROS_PER_SECOND + 6000,
+      endedAt: MICROS_PER_SECOND + 9000,
     }),
     flight(5, {
       kind: 'reply',
       from: 'etcd-1',
       to: 'you',
-      sentAt: SECOND + 9500,
-      endedAt: SECOND + 13_000,
+      sentAt: MICROS_PER_SECOND + 9500,
+      endedAt: MICROS_PER_SECOND + 13_000,
     }),
   ],
   roles: [{ lane: 'etcd-1', at: 300_000, role: 'leader', term: 2 }],
-  lives: [{ lane: 'etcd-3', at: SECOND + 11_000, life: 'dead' }],
-  saves: [{ lane: 'etcd-2', from: SECOND + 4000, to: SECOND + 6000 }],
-  applied: [{ lane: 'etcd-1', at: SECOND + 9200, index: 9 }],
+  lives: [{ lane: 'etcd-3', at: MICROS_PER_SECOND + 11_000, life: 'dead' }],
+  saves: [{ lane: 'etcd-2', from: MICROS_PER_SECOND + 4000, to: MICROS_PER_SECOND + 6000 }],
+  applied: [{ lane: 'etcd-1', at: MICROS_PER_SECOND + 9200, index: 9 }],
 };
 
 const spaceTime: SampleDrawing = {
   name: 'space-time diagram: a put, a lost message, a crash',
   draw: (messages) => {
     const scene = spaceTimeScene(history, {
-      now: SECOND + 20_000,
+      now: MICROS_PER_SECOND + 20_000,
       span: 40_000,
       end: undefined,
       filter: { only: undefined, group: 'all', text: '' },

@@ -3,6 +3,7 @@
  */
 
 import { memo, type JSX, type KeyboardEvent } from 'react';
+import { isDown } from '#base/process-status.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { MemberLabel } from '#web/features/cluster/drawing/MemberLabel.tsx';
@@ -13,7 +14,7 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
-import { isDown, memberLabel, memberRole, memberWarnings } from '#i18n/member-status.ts';
+import { memberLabel, memberRole, memberWarnings } from '#i18n/member-status.ts';
 
 /** The only part of a member that renders on every animation frame, because its timer moves. */
 function LiveDisc({

@@ -1,10 +1,10 @@
 /** The Kill or Restart button of each member. They are HTML elements on top of the drawing. */
 
 import { memo, type JSX } from 'react';
+import { isDown } from '#base/process-status.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import { isDown } from '#i18n/member-status.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
 

@@ -5,6 +5,7 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
+import { majorityOf } from '#base/majority.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -42,7 +43,7 @@ export function AddMember({ voters }: { readonly voters: number }): JSX.Element 
       <Button type="submit" variant="primary" value="learner">
         {messages.asLearner}
       </Button>
-      <p className="quiet">{messages.addVoterExplained(Math.floor((voters + 1) / 2) + 1)}</p>
+      <p className="quiet">{messages.addVoterExplained(majorityOf(voters + 1))}</p>
       <Button type="submit" value="voter">
         {messages.asVoter}
       </Button>

@@ -4,9 +4,8 @@
  */
 
 import type { JSX } from 'react';
-import { compareBytes } from '#base/bytes.ts';
+import { compareBytes, prefixEnd } from '#base/bytes.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
-import { prefixEnd } from '#protocol/data/data.ts';
 import type { KeyPage } from '#protocol/data/key-pages.ts';
 import { foldersOf, isOpenEnd } from '#protocol/data/key-range.ts';
 import { englishData, type DataMessages } from '#i18n/en/data.ts';

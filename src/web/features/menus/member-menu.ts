@@ -1,6 +1,7 @@
 /** Context menu for a member: process, disk and clock faults, and crash points. */
 
 import type { FaultSubmenu } from '#base/fault-menu-entry.ts';
+import { isDown } from '#base/process-status.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { faultGroups } from '#web/features/menus/fault-groups.ts';
@@ -15,7 +16,7 @@ import {
 export function memberGroups(view: MemberView, frame: Frame, messages: LocaleMessages): MenuGroups {
   const { entries } = messages.controls;
   const { name } = view;
-  const down = view.life === 'dead' || view.life === 'crashed';
+  const down = isDown(view);
   const alone = frame.members.length === 1;
   // A member that has never run is started instead of restarted.
   const isNew = view.incarnation === 0;

@@ -1,5 +1,6 @@
 /** Data source backed by a remote cluster. */
 
+import { majorityOf } from '#base/majority.ts';
 import type { RemoteClusterView } from '#protocol/remote.ts';
 import type {
   ResponseFor,
@@ -30,7 +31,7 @@ function clusterAnswer(cluster: RemoteClusterView, { member }: ClusterQuery): Cl
     error: undefined,
     version: versions[0] ?? '',
     voters,
-    quorum: Math.floor(voters / 2) + 1,
+    quorum: majorityOf(voters),
     leader: leader?.name ?? '',
     lastIndex: Math.max(0, ...cluster.members.map(({ status }) => status?.index ?? 0)),
     rows: cluster.members.map((one) => ({

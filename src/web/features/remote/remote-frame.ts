@@ -3,6 +3,7 @@
  * responding members. Fields that etcd does not report are left empty.
  */
 
+import { majorityOf } from '#base/majority.ts';
 import type { RemoteClusterView, RemoteMemberView } from '#protocol/remote.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
@@ -78,7 +79,7 @@ export function missingQuorum(
 ): Readonly<Record<'answering' | 'voters' | 'quorum', number>> | undefined {
   const voters = cluster.members.filter(({ isLearner }) => !isLearner);
   const answering = voters.filter(({ status }) => status !== undefined).length;
-  const quorum = Math.floor(voters.length / 2) + 1;
+  const quorum = majorityOf(voters.length);
   return voters.length > 0 && answering < quorum && leaderOf(cluster) === undefined
     ? { answering, voters: voters.length, quorum }
     : undefined;

@@ -1,6 +1,7 @@
 /** Share dialog: links, files, exports for other tools and embed code. */
 
 import { useEffect, useState, type JSX } from 'react';
+import { errorMessage } from '#base/error-message.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -220,7 +221,7 @@ export function ShareDialog(): JSX.Element {
       () => setSaid((now) => (now.type === 'working' ? { type: 'none' } : now)),
       (error: unknown) => {
         if (isLoadFailure(error)) setLoadFailed(true);
-        setSaid({ type: 'failed', reason: error instanceof Error ? error.message : String(error) });
+        setSaid({ type: 'failed', reason: errorMessage(error) });
       },
     );
   };
@@ -247,7 +248,7 @@ export function ShareDialog(): JSX.Element {
         if (wanted)
           setSaid({
             type: 'failed',
-            reason: error instanceof Error ? error.message : String(error),
+            reason: errorMessage(error),
           });
       },
     );

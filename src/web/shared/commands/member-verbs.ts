@@ -2,6 +2,7 @@
 
 import { assertDefined } from '#base/assert.ts';
 import type { FaultMenuEntry, MemberCondition } from '#base/fault-menu-entry.ts';
+import { isDown } from '#base/process-status.ts';
 import { FAULT_MENU } from '#protocol/fault-menu.ts';
 import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import type { MemberView } from '#protocol/frame.ts';
@@ -11,8 +12,6 @@ interface MemberVerbDefinition {
   /** @param alone whether this is the cluster's only member */
   readonly can: (member: MemberView, alone: boolean) => boolean;
 }
-
-const isDown = ({ life }: MemberView): boolean => life === 'dead' || life === 'crashed';
 
 const CONDITIONS: Readonly<Record<MemberCondition, MemberVerbDefinition['can']>> = {
   stopped: isDown,

@@ -3,6 +3,7 @@
  * keeps running.
  */
 
+import { errorMessage } from '#base/error-message.ts';
 import type { QueriedOutcome } from '#protocol/explain/decision-point.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import type { DecisionPointState } from '#web/store/state.ts';
@@ -46,7 +47,7 @@ export function decisionPointActions({ env, store }: ActionContext) {
         set({
           answer: {
             type: 'failed',
-            detail: error instanceof Error ? error.message : String(error),
+            detail: errorMessage(error),
           },
         }),
       );

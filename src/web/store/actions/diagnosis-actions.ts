@@ -1,6 +1,7 @@
 /** Actions for the files of a real cluster. Each change diagnoses them again in the background. */
 
 import type { DiagnosedFiles } from '#analysis/findings/diagnosed-files.ts';
+import { errorMessage } from '#base/error-message.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { showTool, toolOf } from '#web/store/navigation/analyze-route.ts';
@@ -71,7 +72,7 @@ export function diagnosisActions({ env, store }: ActionContext) {
       (error: unknown) => {
         if (job !== started) return;
         const name = (added.length > 0 ? added : input.files).map((file) => file.name).join(', ');
-        const detail = error instanceof Error ? error.message : String(error);
+        const detail = errorMessage(error);
         stop(
           isLoadFailure(error) ? {} : { refused: [{ name, reason: { type: 'failed', detail } }] },
         );

@@ -1,7 +1,6 @@
 /** Actions for the Client panel, and history queries. */
 
-import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { prefixEnd } from '#protocol/data/data.ts';
+import { EMPTY_BYTES, utf8, prefixEnd } from '#base/bytes.ts';
 import type { RequestProgressQuery } from '#protocol/explain/request-progress.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';

@@ -24,10 +24,10 @@ import {
   isLeader,
   isUpToDate,
   lastIndexOf,
-  quorumOf,
   termOf,
 } from '#analysis/build-raft/suite/public-state.ts';
 import { elementAt } from '#base/assert.ts';
+import { majorityOf } from '#base/majority.ts';
 
 /** Twice the longest election timeout that the contract allows, with a margin. */
 const LONGEST_SILENCE_MS = 4500;
@@ -54,7 +54,7 @@ export class Director {
   ) {
     const { cluster, network } = simulation;
     this.members = dice.shuffle(cluster.members);
-    this.votesNeeded = quorumOf(cluster.ids.length) - 1;
+    this.votesNeeded = majorityOf(cluster.ids.length) - 1;
     for (const id of cluster.ids) simulation.setClockRate(id, 0);
     network.keepOnly(() => false);
     this.links = new HeldLinks(simulation, dice);

@@ -4,7 +4,8 @@ import type { LinkSettings } from '#analysis/build-raft/simulator/network.ts';
 import type { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { Clients } from '#analysis/build-raft/suite/clients.ts';
 import { Dice } from '#analysis/build-raft/suite/dice.ts';
-import { isLeader, lastIndexOf, quorumOf } from '#analysis/build-raft/suite/public-state.ts';
+import { isLeader, lastIndexOf } from '#analysis/build-raft/suite/public-state.ts';
+import { majorityOf } from '#base/majority.ts';
 import type { Prng } from '#base/prng.ts';
 import type { Operation } from '#protocol/build-raft/handler.ts';
 
@@ -81,5 +82,5 @@ export function randomFaults(simulation: Simulation, random: Prng): readonly str
       clients.run(ms, () => network.sent > limit || isLogFull());
     }
   }
-  return dice.some(cluster.ids, quorumOf(cluster.ids.length));
+  return dice.some(cluster.ids, majorityOf(cluster.ids.length));
 }

@@ -17,6 +17,7 @@ import {
   peerUrlNotListed,
 } from '#analysis/diagnose/config/checks/startup.ts';
 import type { ConfiguredMember } from '#analysis/diagnose/config/configured-member.ts';
+import { majorityOf } from '#base/majority.ts';
 
 const tokenOf = (member: ConfiguredMember): string | undefined =>
   settingOf(member, 'initial-cluster-token', 'etcd-cluster');
@@ -167,7 +168,7 @@ export const tooFewReplicas: Check = (members) =>
     if (name === undefined || first === undefined) return [];
     const size = clusterSize(first);
     const isOwn = listedPeers(first)?.every((peer) => peer.name.startsWith(`${name}-`)) === true;
-    const quorum = Math.floor(size / 2) + 1;
+    const quorum = majorityOf(size);
     return isOwn && replicas.length < quorum
       ? [
           {

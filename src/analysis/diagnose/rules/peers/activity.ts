@@ -8,6 +8,7 @@ import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { groupBy } from '#analysis/diagnose/rules/rule.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 
 export interface Entry extends Occurrence {
@@ -30,7 +31,7 @@ export const clockTime = (time: number | undefined): string | undefined =>
 
 /** Formats milliseconds in whole seconds. Less than a second is not worth a mention. */
 export const roundedDuration = (millis: number): string | undefined =>
-  millis < 1000 ? undefined : goDuration(Math.round(millis / 1000) * 1e6);
+  millis < 1000 ? undefined : goDuration(Math.round(millis / 1000) * MICROS_PER_SECOND);
 
 /** Keeps the order within a file, because timestamps may have whole seconds only. */
 const inTimeOrder = (entries: readonly Entry[]): Entry[] =>

@@ -34,6 +34,7 @@ import {
 import { fillsExcerpt } from '#analysis/diagnose/rules/performance/timing.ts';
 import { countOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
+import { majorityOf } from '#base/majority.ts';
 
 /** A period in which a member ran without a leader. */
 interface Spell {
@@ -203,7 +204,7 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   const { peers, unseen } = peersOf(spell, facts);
   const size = peers.length + unseen + 1;
   const isSizeKnown = size > 1 && unseen === 0;
-  const quorum = Math.floor(size / 2) + 1;
+  const quorum = majorityOf(size);
   const responders = respondersOf(spell, facts);
   if ((size > 1 && responders.size + 1 >= quorum) || isStray(spell, all, activity)) return [];
   const middle = first.at === undefined ? undefined : first.at + elapsed(first, last) / 2;

@@ -1,5 +1,6 @@
 /** Formats the output of `--chaos`. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import type { FaultEvent } from '#node/cli/playground/chaos/fault-context.ts';
 import type { FaultKind } from '#node/cli/playground/chaos/fault-plan.ts';
@@ -12,7 +13,7 @@ export function formatFaultEvents(events: readonly FaultEvent[]): string {
   const rows = [
     ['Time', 'Target', 'Event', 'Command'],
     ...events.map(({ atMicros, target, text, line }) => [
-      `${(atMicros / 1e6).toFixed(3)}s`,
+      `${(atMicros / MICROS_PER_SECOND).toFixed(3)}s`,
       target,
       text,
       line,

@@ -1,5 +1,6 @@
 /** Injects faults that are aimed at a client's requests, and undoes each one. */
 
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { ClientRequest } from '#node/cli/playground/chaos/client-request.ts';
 import type { FaultContext, Waiting } from '#node/cli/playground/chaos/fault-context.ts';
@@ -11,7 +12,6 @@ const LEASE_SECONDS_MAX = 15;
 const LEASE_SECONDS_MIN = 2;
 /** etcd looks for expired leases twice a second. Another client then needs time to take over. */
 const EXPIRY_MARGIN_SECONDS = 2;
-const SECOND = 1_000_000;
 
 function* holdReply(
   context: FaultContext,
@@ -70,12 +70,12 @@ export function* injectClientPauses(context: FaultContext, plan: FaultPlan): Wai
     const ttl = Math.max(leaseSeconds, LEASE_SECONDS_MIN);
     // Let the client use the lease first, for example to acquire a lock.
     const nextCall = client.nextCall + requests;
-    yield* context.until(() => client.nextCall >= nextCall, (ttl * SECOND) / 2);
+    yield* context.until(() => client.nextCall >= nextCall, (ttl * MICROS_PER_SECOND) / 2);
     const nodes = [client.name];
     const text = `Client paused for longer than its ${ttl}s lease`;
     if (!(yield* context.run({ type: 'freeze', nodes }, client.name, text, 'client pause')))
       continue;
-    yield* context.sleep((ttl + EXPIRY_MARGIN_SECONDS) * SECOND);
+    yield* context.sleep((ttl + EXPIRY_MARGIN_SECONDS) * MICROS_PER_SECOND);
     yield* context.run({ type: 'thaw', nodes }, client.name, 'Client resumed');
   }
 }

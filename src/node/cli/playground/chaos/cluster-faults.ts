@@ -3,6 +3,7 @@
 import { assertDefined } from '#base/assert.ts';
 import { createPrng } from '#base/prng.ts';
 import { shuffle } from '#analysis/chaos/fault-plans/random-choice.ts';
+import { isDown } from '#base/process-status.ts';
 import { formatCommandTime } from '#terminal/text/format-time.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
@@ -29,7 +30,7 @@ function* restart(context: FaultContext, members: readonly SimMember[]): Waiting
       listOf(running),
       'Killed, because it had not stopped yet',
     );
-  const stopped = members.filter(({ life }) => life === 'dead' || life === 'crashed');
+  const stopped = members.filter(isDown);
   if (stopped.length > 0)
     yield* context.run({ type: 'restart', nodes: namesOf(stopped) }, listOf(stopped), 'Restarted');
 }

@@ -1,6 +1,7 @@
 /** jq values: types, ordering, operators and formats. */
 
 import { assertDefined } from '#base/assert.ts';
+import { inSingleQuotes } from '#base/text/shell-quote.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { formatJqJson, type JqValue } from '#terminal/shell/tools/jq/json-text.ts';
@@ -9,7 +10,7 @@ import { encodeUriBytes } from '#base/text/byte-escapes.ts';
 
 /** A runtime error, worded as in jq. */
 export class JqError extends Error {
-  override readonly name = 'JqProblem';
+  override readonly name = 'JqError';
 }
 
 /** An undefined function. jq detects this at compile time, so `try` and `?` do not catch it. */
@@ -179,9 +180,7 @@ export function applyFormat(format: string, value: JqValue): string {
     }
     case '@sh':
       return (isList(value) ? value : [value])
-        .map((v) =>
-          typeof v === 'string' ? `'${v.replaceAll("'", String.raw`'\''`)}'` : formatJqJson(v, 0),
-        )
+        .map((v) => (typeof v === 'string' ? inSingleQuotes(v) : formatJqJson(v, 0)))
         .join(' ');
     case '@html':
       return text.replace(/[<>&'"]/g, (ch) => `&${assertDefined(HTML[ch], 'HTML entity')};`);

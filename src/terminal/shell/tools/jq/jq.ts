@@ -4,6 +4,7 @@
  */
 
 import { elementAt } from '#base/assert.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { loginEnvironment } from '#terminal/shell/state.ts';
@@ -214,7 +215,7 @@ function* one<W>(frame: ExecContext<W>, input: JqValue, setting: JqOptions): Tas
   try {
     for (const value of evaluateJq(setting.filter, input, {
       variables: setting.variables,
-      functions: preludeFunctions(host.epochMillis() / 1000 + host.now() / 1e6),
+      functions: preludeFunctions(host.epochMillis() / 1000 + host.now() / MICROS_PER_SECOND),
       inputs: setting.inputs,
     })) {
       const plain =

@@ -16,7 +16,7 @@ export type JqValue =
 
 /** Thrown for invalid JSON. */
 export class InvalidJsonError extends Error {
-  override readonly name = 'JsonProblem';
+  override readonly name = 'InvalidJsonError';
 }
 
 /**

@@ -2,12 +2,12 @@
 
 import { line, scaleLinear } from 'd3';
 import type { JSX } from 'react';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { DecisionCurve, DecisionPointView } from '#protocol/explain/decision-point.ts';
 import { formatPercent } from '#i18n/measure.ts';
 
 /** In pixels. */
 const CHART = { height: 104, left: 44, right: 14, top: 11, bottom: 20, tickGap: 60, mark: 9 };
-const MICROS_PER_SECOND = 1_000_000;
 
 interface DecisionChartProps {
   readonly curves: readonly DecisionCurve[];

@@ -4,6 +4,7 @@
  */
 
 import { useMemo, type JSX } from 'react';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { SAFETY_GROUPS, type SafetyGroup, type SafetyView } from '#protocol/safety.ts';
 import { OPERATIONS_MAX } from '#protocol/explain/operations.ts';
@@ -134,7 +135,7 @@ function History(): JSX.Element {
               </tbody>
             </table>
           </div>
-          <p className="quiet">{inspect.historyLimit(OPERATIONS_MAX, REACH / 1_000_000)}</p>
+          <p className="quiet">{inspect.historyLimit(OPERATIONS_MAX, REACH / MICROS_PER_SECOND)}</p>
         </>
       )}
       {known !== undefined && known.since > 0 && (

@@ -2,6 +2,7 @@
 
 import { useMemo, type JSX, type ReactNode } from 'react';
 import { elementAt } from '#base/assert.ts';
+import { isDown } from '#base/process-status.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { clientViews, toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
@@ -25,7 +26,7 @@ import {
   MessageLabelDrawing,
 } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
-import { isDown, memberLabel, memberRole } from '#i18n/member-status.ts';
+import { memberLabel, memberRole } from '#i18n/member-status.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';

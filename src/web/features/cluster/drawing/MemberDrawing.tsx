@@ -4,6 +4,7 @@
 
 import { arc } from 'd3';
 import type { JSX } from 'react';
+import { isDown } from '#base/process-status.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
@@ -71,7 +72,7 @@ export function RoleRing({
   readonly member: MemberView;
   readonly radius: number;
 }): JSX.Element | undefined {
-  if (member.life === 'dead' || member.life === 'crashed') return undefined;
+  if (isDown(member)) return undefined;
   if (member.role === 'leader') {
     const length = 2 * Math.PI * (radius + RING);
     return (
@@ -127,7 +128,7 @@ export function MemberDrawing({
   readonly now: number | undefined;
 }): JSX.Element {
   const { member, radius } = shape;
-  const down = member.life === 'dead' || member.life === 'crashed';
+  const down = isDown(member);
   const electing = member.role === 'candidate' || member.role === 'pre-candidate';
   const large = radius >= LARGE_RADIUS;
   // A member that never started has no term.

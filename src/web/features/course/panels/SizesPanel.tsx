@@ -1,11 +1,12 @@
 /** The `sizes` panel of a guided lesson: each member's database file, and the part in use. */
 
 import { useState, type JSX } from 'react';
+import { isDown } from '#base/process-status.ts';
 import { humanBytes } from '#base/text/human-bytes.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
-import { isDown, useMembers, useSourceMember } from '#web/features/course/panels/members.ts';
+import { useMembers, useSourceMember } from '#web/features/course/panels/members.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { sizeScale } from '#web/features/course/panels/size-scale.ts';
 import { SizeCells } from '#web/features/course/panels/SizeCells.tsx';

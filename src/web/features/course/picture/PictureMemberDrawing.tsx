@@ -1,11 +1,11 @@
 /** Draws a member of a lesson's picture with only the details that the step asks for. */
 
 import type { JSX } from 'react';
+import { isDown } from '#base/process-status.ts';
 import type { LessonHighlight, PictureDetail } from '#protocol/lesson-picture.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { Crown, RoleRing, timerArc } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { isDown } from '#i18n/member-status.ts';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { isPartOf, type MemberText } from '#web/features/course/picture/drawing/member-text.ts';
 import { HALO } from '#web/features/course/picture/drawing/picture-layout.ts';

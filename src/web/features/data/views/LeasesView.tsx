@@ -4,6 +4,7 @@
  */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
 import type { LeaseRow } from '#protocol/data/data.ts';
@@ -25,8 +26,6 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-const MICROS = 1_000_000;
-
 /** Shows the remaining TTL as a bar and as text, to a tenth of a second. */
 function Countdown({
   lease,
@@ -39,12 +38,12 @@ function Countdown({
   const text =
     left === 0
       ? messages.leases.due
-      : `${messages.leases.left((left / MICROS).toFixed(1))} ${messages.leases.ofTtl(lease.ttl)}`;
+      : `${messages.leases.left((left / MICROS_PER_SECOND).toFixed(1))} ${messages.leases.ofTtl(lease.ttl)}`;
   return (
     <div className="countdown">
       <meter
-        value={Math.min(left, lease.ttl * MICROS)}
-        max={lease.ttl * MICROS}
+        value={Math.min(left, lease.ttl * MICROS_PER_SECOND)}
+        max={lease.ttl * MICROS_PER_SECOND}
         aria-label={`${messages.leases.id} ${lease.id}`}
       />
       <span className="mono">{text}</span>

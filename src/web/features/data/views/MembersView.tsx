@@ -4,6 +4,7 @@
  */
 
 import { useState, type JSX } from 'react';
+import { majorityOf } from '#base/majority.ts';
 import { englishData } from '#i18n/en/data.ts';
 import type { ClusterQueryResult, ClusterRow } from '#protocol/data/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -83,7 +84,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
   const [sure, setSure] = useState(false);
   const name = internals ? nameOf(row) : row.name || row.id;
   const { status } = row;
-  const quorumWithout = Math.floor((cluster.voters - (row.isLearner ? 0 : 1)) / 2) + 1;
+  const quorumWithout = majorityOf(cluster.voters - (row.isLearner ? 0 : 1));
   const isDead = internals && row.isMember && status === undefined && row.name !== '';
   return (
     <li className="member-row" aria-label={name}>
@@ -227,9 +228,7 @@ export function AddMemberWizard({
       >
         {messages.members.add(next)}
       </Button>
-      <p className="quiet">
-        {messages.members.addVoterExplained(Math.floor((cluster.voters + 1) / 2) + 1)}
-      </p>
+      <p className="quiet">{messages.members.addVoterExplained(majorityOf(cluster.voters + 1))}</p>
       <Button
         onClick={() => {
           add([]);

@@ -4,6 +4,7 @@
  */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { englishData } from '#i18n/en/data.ts';
 import type { ClusterRow } from '#protocol/data/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -28,7 +29,7 @@ function Busy({ until }: { readonly until: number }): JSX.Element {
   const now = useNow(true);
   return (
     <p className="data-error" role="status">
-      {messages.storage.defragging((Math.max(0, until - now) / 1_000_000).toFixed(1))}
+      {messages.storage.defragging((Math.max(0, until - now) / MICROS_PER_SECOND).toFixed(1))}
     </p>
   );
 }

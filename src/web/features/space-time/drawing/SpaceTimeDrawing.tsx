@@ -1,6 +1,7 @@
 /** Renders the space-time diagram as SVG. */
 
 import type { JSX } from 'react';
+import { isDown } from '#base/process-status.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import type {
@@ -34,8 +35,7 @@ function Span({
   readonly span: LaneSpan;
   readonly messages: LocaleMessages;
 }): JSX.Element {
-  if (span.life === 'dead' || span.life === 'crashed')
-    return <path className="lane-dead" d={`M${span.x} 0h${span.width}`} />;
+  if (isDown(span)) return <path className="lane-dead" d={`M${span.x} 0h${span.width}`} />;
   const half = HALF[span.role];
   return (
     <g
@@ -58,7 +58,7 @@ function LaneLabels({
   return (
     <g transform={`translate(0 ${lane.y})`} aria-hidden>
       {lane.spans
-        .filter(({ role, life }) => role !== 'follower' && life !== 'dead' && life !== 'crashed')
+        .filter(({ role, life }) => role !== 'follower' && !isDown({ life }))
         .map((span) => ({ span, text: spanText(span, messages) }))
         .filter(({ span, text }) => span.width > WORD_MIN + (text.length - 12) * 6)
         .map(({ span, text }) => (

@@ -2,7 +2,8 @@
  * Lanes of the space-time diagram: each member's roles over time, disk writes and applied entries.
  */
 
-import type { ProcessStatus, MemberRole } from '#protocol/frame.ts';
+import { isDown, type ProcessStatus } from '#base/process-status.ts';
+import type { MemberRole } from '#protocol/frame.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type {
@@ -74,7 +75,7 @@ function spansOf(
   for (const change of changes) {
     close(since, change.at);
     since = Math.max(since, change.at);
-    const restarted = change.life === 'up' && (state.life === 'dead' || state.life === 'crashed');
+    const restarted = change.life === 'up' && isDown(state);
     state = {
       role: change.role ?? (restarted ? 'follower' : state.role),
       term: change.term ?? state.term,

@@ -4,6 +4,7 @@
  */
 
 import { scaleLinear, type ScaleLinear } from 'd3';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { RelatedTime, RelatedSide } from '#protocol/explain/why.ts';
 import { round } from '#web/shared/drawing/point.ts';
@@ -54,11 +55,10 @@ export interface TimelineScene {
 /** A horizontal range, in px. */
 export type Extent = readonly [left: number, right: number];
 
-const SECOND = 1_000_000;
 /** The visible time range grows through these lengths, and then moves by `PAGE` at a time. */
-const SPAN_MAX = 60 * SECOND;
-const SPANS = [5, 10, 15, 20, 30, 40].map((seconds) => seconds * SECOND);
-const PAGE = 15 * SECOND;
+const SPAN_MAX = 60 * MICROS_PER_SECOND;
+const SPANS = [5, 10, 15, 20, 30, 40].map((seconds) => seconds * MICROS_PER_SECOND);
+const PAGE = 15 * MICROS_PER_SECOND;
 /** The layout is recomputed this many times while the playhead crosses the timeline. */
 const STEPS = 20;
 /** Widths of a marker's label and of half a tick's label, in px. */
@@ -147,7 +147,7 @@ function ticksOf(
   const freeTicks = (spacing: number): TimelineScene['ticks'] =>
     scale
       .ticks(Math.max(2, Math.floor(width / spacing)))
-      .map((at) => ({ x: round(scale(at)), label: `${at / SECOND} s` }))
+      .map((at) => ({ x: round(scale(at)), label: `${at / MICROS_PER_SECOND} s` }))
       .filter(({ x }) => isFree(x - TICK_ROOM, x + TICK_ROOM));
   const ticks = [...freeTicks(130)];
   if (ticks.length >= 3) return ticks;

@@ -1,6 +1,7 @@
 /** The `keys` panel of a guided lesson: the current keys with their revisions and leases. */
 
 import type { JSX } from 'react';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { DataSource, LeaseRow, RangeQueryResult } from '#protocol/data/data.ts';
@@ -47,7 +48,7 @@ function LeaseCountdown({ lease }: { readonly lease: LeaseRow }): JSX.Element {
   const seconds = useAppState(({ frame }) =>
     frame === undefined || expiresAt === undefined
       ? undefined
-      : Math.max(0, Math.ceil((expiresAt - frame.now) / 1_000_000)),
+      : Math.max(0, Math.ceil((expiresAt - frame.now) / MICROS_PER_SECOND)),
   );
   // Only a leader counts down.
   return <>{seconds === undefined ? `TTL ${ttl} s` : messages.secondsLeft(seconds)}</>;

@@ -1,11 +1,12 @@
 /** Decides what a lesson's picture says about each member. */
 
+import { isDown } from '#base/process-status.ts';
 import type { MemberStates } from '#protocol/data/member-states.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts';
 import type { PictureMessages } from '#i18n/en/picture.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { formatMemberFaults, isDown, memberStatus } from '#i18n/member-status.ts';
+import { formatMemberFaults, memberStatus } from '#i18n/member-status.ts';
 import { isDisputed, isRemoved } from '#web/features/course/picture/drawing/membership.ts';
 
 export interface PictureWords {

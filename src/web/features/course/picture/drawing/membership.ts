@@ -1,10 +1,10 @@
 /** Combines a frame's members with the cluster's configuration. */
 
+import { isDown } from '#base/process-status.ts';
 import type { MemberStates } from '#protocol/data/member-states.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { PictureMessages } from '#i18n/en/picture.ts';
-import { isDown } from '#i18n/member-status.ts';
 
 /** Returns the members, followed by those that were added but have never started. */
 export function withUnstarted(

@@ -1,9 +1,9 @@
 /** Chooses the messages of a lesson's picture, words their labels and finds room for them. */
 
 import { groups, sort } from 'd3';
+import { isDown } from '#base/process-status.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type { LessonPicture } from '#protocol/lesson-picture.ts';
-import { isDown } from '#i18n/member-status.ts';
 import { between, type Point } from '#web/shared/drawing/point.ts';
 import { discBox, occupy, type Space } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import {
