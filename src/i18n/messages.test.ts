@@ -1,5 +1,7 @@
 /** Checks that both catalogs are complete and contain no empty messages. */
 import { describe, expect, it } from 'vitest';
+import { messages as chineseNewCluster } from '#i18n/zh-CN/new-cluster.ts';
+import { messages as chineseShareDialog } from '#i18n/zh-CN/share-dialog.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { Notice } from '#protocol/controller.ts';
@@ -215,7 +217,8 @@ describe('English and Chinese catalogs', () => {
       ({ label }) => label,
     );
     // The data views have a separate catalog.
-    const text = [...strings(chinese), ...strings(chineseData), ...labels].join(' ');
+    const catalogs = [chinese, chineseData, chineseNewCluster, chineseShareDialog];
+    const text = [...catalogs.flatMap(strings), ...labels].join(' ');
     for (const term of [
       'term',
       'log',
