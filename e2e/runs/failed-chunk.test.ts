@@ -118,10 +118,10 @@ test(
     await page.route('**/assets/docs-*.js', (route) => void held.push(route));
     await page.getByRole('banner').getByRole('link', { name: '文档' }).click();
     await expect.poll(() => held.length).toBe(1);
-    const contents = page.getByRole('navigation', { name: 'Contents' });
-    await expect(contents).toBeHidden();
+    const summary = page.getByText('Guides to common tasks');
+    await expect(summary).toBeHidden();
     await held[0]?.fulfill({ status: 404 });
-    await expect(contents).toBeVisible();
+    await expect(summary).toBeVisible();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   },
 );
