@@ -386,8 +386,9 @@ test.describe('accessible alternatives', () => {
     await expect
       .poll(async () => (await rail.boundingBox())?.width ?? 0)
       .toBeGreaterThan(before + 50);
-    const told = async (): Promise<number> => Number(await splitter.getAttribute('aria-valuenow'));
-    await expect.poll(told).toBeCloseTo((await rail.boundingBox())?.width ?? 0, -1);
+    const announcedWidth = async (): Promise<number> =>
+      Number(await splitter.getAttribute('aria-valuenow'));
+    await expect.poll(announcedWidth).toBeCloseTo((await rail.boundingBox())?.width ?? 0, -1);
     await page.reload();
     await playground.waitForLeader();
     await expect
@@ -395,7 +396,7 @@ test.describe('accessible alternatives', () => {
       .toBeGreaterThan(before + 50);
     await splitter.focus();
     await page.keyboard.press('Home');
-    await expect.poll(told).toBe(300);
+    await expect.poll(announcedWidth).toBe(300);
     await page.keyboard.press('Enter');
     await expect.poll(async () => (await rail.boundingBox())?.width).toBe(before);
   });

@@ -22,14 +22,17 @@ async function runJourney(open: OpenBrowser, tell: (line: string) => void): Prom
   const ended = new Promise<Exclude<JourneyReport, { readonly type: 'step' }> | undefined>(
     (resolve) => {
       const hung = setTimeout(() => resolve(undefined), START_MILLIS);
-      hear = (told) => {
+      hear = (report) => {
         clearTimeout(hung);
-        if (told.type !== 'step') resolve(told);
-        else tell(told.millis === undefined ? told.name : `${told.name} after ${told.millis} ms`);
+        if (report.type !== 'step') resolve(report);
+        else
+          tell(
+            report.millis === undefined ? report.name : `${report.name} after ${report.millis} ms`,
+          );
       };
     },
   );
-  const address = server.begin((told) => hear(told));
+  const address = server.begin((report) => hear(report));
   try {
     close = await open(address).catch((error: unknown) => {
       tell(error instanceof Error ? error.message : String(error));

@@ -17,7 +17,7 @@ export interface JourneyServer {
    * Registers a new journey and returns its URL.
    * @param hear called with each report that the page posts
    */
-  begin(hear: (told: JourneyReport) => void): string;
+  begin(hear: (report: JourneyReport) => void): string;
   close(): void;
 }
 
@@ -40,10 +40,10 @@ export async function openJourneyServer(): Promise<JourneyServer> {
   });
   const site = filesOf({ dir: join(ROOT, 'dist'), base: '/etcd-playground/' });
   const journey = filesOf({ dir: built, base: '/journey/' });
-  const listeners = new Map<string, (told: JourneyReport) => void>();
+  const listeners = new Map<string, (report: JourneyReport) => void>();
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://stand');
-    if (request.method === 'POST' && pathname === '/journey/told') {
+    if (request.method === 'POST' && pathname === '/journey/report') {
       void textOf(request).then((text) => {
         // Posted by our own test page.
         listeners.get(searchParams.get('journey') ?? '')?.(JSON.parse(text) as JourneyReport);

@@ -44,7 +44,7 @@ for (const name of COURSE_LESSONS)
     const card = new LessonCard(page);
     await page.setViewportSize(SCREENS.phone);
     await card.open(name);
-    for (const [step, played] of playLessonSync(lesson).beats.entries()) {
+    for (const [step, played] of playLessonSync(lesson).steps.entries()) {
       const start = enterLessonStep(lesson, step);
       const end = { ...start, phase: 'standing' } as const;
       // The right arrow has just skipped to the result, so it would count as a double press.

@@ -13,9 +13,10 @@ test.use(LOADS_PAGE);
 const readJson = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
 const { renamed } = readJson('content/course.json') as { renamed: Record<string, string> };
 const { lessons } = readJson('src/web/shared/course/catalog.json') as {
-  lessons: { name: string; beats: number }[];
+  lessons: { name: string; stepCount: number }[];
 };
-const stepsOf = (name: string): number => lessons.find((each) => each.name === name)?.beats ?? 0;
+const stepsOf = (name: string): number =>
+  lessons.find((each) => each.name === name)?.stepCount ?? 0;
 
 const row = (page: Page, title: string): Locator =>
   page.getByRole('listitem').getByRole('link', { name: title });

@@ -177,9 +177,9 @@ test('a watch runs in its own terminal, is listed with its events, and can be st
   await expect(watchers).toContainText('keys with prefix /w/');
   await playground.request('put', '/w/a', { value: 'x' });
   await playground.request('put', '/w/a', { value: 'y' });
-  const told = page.getByRole('list', { name: 'Events, newest first' });
-  await expect(told.getByRole('listitem')).toHaveCount(2);
-  await expect(told.getByRole('listitem').first()).toContainText('/w/a');
+  const eventList = page.getByRole('list', { name: 'Events, newest first' });
+  await expect(eventList.getByRole('listitem')).toHaveCount(2);
+  await expect(eventList.getByRole('listitem').first()).toContainText('/w/a');
   await playground.openPanel('Terminal');
   await expect(playground.output).toContainText(/PUT\s*\/w\/a\s*x\s*PUT.*\/w\/a\s*y/);
   await page.getByRole('button', { name: /^Stop the watch on .* \(you\)$/ }).click();

@@ -231,10 +231,10 @@ test.describe('the terminal', () => {
     };
     await playground.begin(async () => page.goto(`./#${runToFragment(spec)}`));
     await playground.setSpeed('10×');
-    const told = new RegExp(
+    const message = new RegExp(
       String.raw`^${victim} stopped because an assertion failed: tocommit\(\d+\) is out of range`,
     );
-    await expect(page.getByText(told)).toBeVisible({ timeout: 15_000 });
+    await expect(page.getByText(message)).toBeVisible({ timeout: 15_000 });
     await expect(playground.member(victim)).toHaveAccessibleName(/crashed/);
     await page.getByRole('button', { name: 'Copy report' }).click();
     await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();

@@ -14,11 +14,11 @@ const CLOCKS_AGREE = 50;
 export const formatElection = (election: ElectionAttempt, words: IncidentMessages): string =>
   words.election(election, ((election.to - election.from) / 1000).toFixed(1));
 
-/** @param told formats an event that only one log reports */
+/** @param describe formats an event that only one log reports */
 export function formatUncertainties(
   { clocks, files, lanes, events }: Incident,
   words: IncidentMessages,
-  told: (event: IncidentEvent) => string,
+  describe: (event: IncidentEvent) => string,
 ): readonly string[] {
   const off = clocks.flatMap(({ member, shift, doubt }) => {
     if (doubt === undefined) return clocks.length > 1 ? [words.clockUnknown(member)] : [];
@@ -34,7 +34,7 @@ export function formatUncertainties(
   );
   return [
     ...off,
-    ...alone.map((event) => words.oneSided(told(event), event.toldBy[0] ?? '')),
+    ...alone.map((event) => words.oneSided(describe(event), event.toldBy[0] ?? '')),
     ...files.flatMap(({ name, lines, skipped }) =>
       skipped > 0 ? [words.skipped(skipped, lines, name)] : [],
     ),

@@ -28,9 +28,9 @@ describe('explanation of an unreachable state', () => {
     expect(answer.breach.rule).toBe(rule);
     const name = answer.part[answer.breach.member]?.name ?? '?';
     for (const messages of [englishReachability, chineseReachability]) {
-      const told = messages.breach(answer.part, answer.breach);
-      expect(told).toContain(name);
-      expect(told).not.toMatch(/undefined|NaN/);
+      const sentence = messages.breach(answer.part, answer.breach);
+      expect(sentence).toContain(name);
+      expect(sentence).not.toMatch(/undefined|NaN/);
     }
     expect(chineseReachability.breach(answer.part, answer.breach)).toMatch(/[\u4e00-\u9fff]/);
   });

@@ -65,7 +65,7 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
     ownTerm: 2,
     theirTerm: undefined,
   },
-  'not-told': { type: 'not-told', member: a, leader: b, commit: 9 },
+  'commit-unknown': { type: 'commit-unknown', member: a, leader: b, commit: 9 },
   'not-applied': { type: 'not-applied', member: a, index: 9, applied: 8 },
   'log-mismatch': {
     type: 'log-mismatch',
@@ -78,7 +78,7 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'backs-up': { type: 'backs-up', leader: a, follower: b, to: 7 },
   conflict: { type: 'conflict', member: a, index: 9, ownTerm: 2, newTerm: 3 },
   'never-committed': { type: 'never-committed', index: 9 },
-  'told-commit': { type: 'told-commit', member: a, leader: b, index: 9 },
+  'commit-learned': { type: 'commit-learned', member: a, leader: b, index: 9 },
   'needs-snapshot': { type: 'needs-snapshot', member: a, next: 5, first: 9 },
   behind: { type: 'behind', member: a, by: 1, match: 8, last: 9, state: 'probe' },
   alive: { type: 'alive', up: [a], down: [b], needed: 2, of: 3 },

@@ -376,7 +376,7 @@ export interface LessonControls {
    * effect if `openLesson` or `leaveLesson` is called again before the lesson is ready.
    * @param name the lesson's name in the course, or empty
    */
-  openLesson(name: string, text: string, beat: number): Promise<OpenLessonResult>;
+  openLesson(name: string, text: string, stepIndex: number): Promise<OpenLessonResult>;
   /**
    * Answers the current question.
    * @param choice 1-based answer number, the name of the clicked item, or empty to reveal the

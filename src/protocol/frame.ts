@@ -313,7 +313,7 @@ export interface Frame {
    */
   readonly head: number;
   /** Whether a past time is being viewed. The run itself stays at its head. */
-  readonly looking: boolean;
+  readonly isRewound: boolean;
   /** Earliest viewable time on this branch, in virtual µs. It is 0 until history is discarded. */
   readonly since: number;
 }

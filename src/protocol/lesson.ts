@@ -46,7 +46,7 @@ export interface LessonClientResponse {
 /** A quiz question, for the summary page. */
 export interface QuizQuestion {
   /** Index of its lesson step. */
-  readonly beat: number;
+  readonly stepIndex: number;
   readonly text: LessonText;
   /** Names of the course lessons that explain it. */
   readonly again: readonly string[];
@@ -58,8 +58,8 @@ export interface LessonView {
   readonly title: LessonText;
   readonly chapter: LessonText | undefined;
   /** Index of the current step, and the number of steps. */
-  readonly beat: number;
-  readonly beats: number;
+  readonly stepIndex: number;
+  readonly stepCount: number;
   readonly type: 'see' | 'predict' | 'do' | 'understand';
   readonly phase: LessonPhase;
   readonly text: LessonText;
@@ -106,7 +106,7 @@ export interface LessonSummary {
   readonly name: string;
   readonly title: LessonText;
   readonly chapter: LessonText | undefined;
-  readonly beats: number;
+  readonly stepCount: number;
   readonly isQuiz: boolean;
 }
 
@@ -147,7 +147,7 @@ export interface LessonSheet {
   readonly chapter: LessonText | undefined;
   readonly belief: LessonText | undefined;
   readonly source: LessonText | undefined;
-  readonly beats: readonly SheetStep[];
+  readonly steps: readonly SheetStep[];
 }
 
 /** Result of opening a lesson. `line` is 1-based. */

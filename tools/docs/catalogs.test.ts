@@ -39,7 +39,7 @@ describe('the generated lists (to update them, run npm run docs)', () => {
     const lesson = parseExample(exampleText(id), translationFiles(id));
     const step = playExample(lesson);
     expect(examples[id]).toEqual(summarizeExample(lesson, step));
-    expect(['see', 'do']).toContain(lesson.beats[0]?.type);
+    expect(['see', 'do']).toContain(lesson.steps[0]?.type);
     const { from, to, moment = to, spec, before } = step;
     const firstAction = Math.min(spec.commands[before]?.at ?? Infinity, moment);
     expect.soft(playbackSeconds(lesson, firstAction - from)).toBeLessThan(FIRST_ACTION_SECONDS_MAX);
@@ -55,9 +55,9 @@ describe('experiments', () => {
     expect(played.problem).toBeUndefined();
     expect(lesson.languages).toEqual(['en', 'zh-CN']);
     expect(lintLesson(lesson, played)).toEqual([]);
-    expect(lesson.beats[0]?.moment?.text).toMatch(/^violated/);
+    expect(lesson.steps[0]?.moment?.text).toMatch(/^violated/);
     // The violation must happen while the user watches, not during the setup.
-    expect(played.beats[0]?.moment).toBeGreaterThan(played.beats[0]?.from ?? Infinity);
+    expect(played.steps[0]?.moment).toBeGreaterThan(played.steps[0]?.from ?? Infinity);
     const correct = parseExample(text.replace(/ --break \S+/, ''));
     expect(captureExample(correct, 0).violated).toBeUndefined();
   });

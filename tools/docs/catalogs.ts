@@ -49,19 +49,19 @@ export function parseExample(text: string, translations: readonly string[] = [])
 
 /** Runs an example. Only its first step advances time, because the second is the explanation. */
 export function playExample(lesson: Lesson): PlayedStep {
-  const { beats, problem } = playLessonSync(lesson);
-  const [first] = beats;
+  const { steps, problem } = playLessonSync(lesson);
+  const [first] = steps;
   if (problem !== undefined || first === undefined) throw new Error(problem?.message);
   return first;
 }
 
 /** Returns the wall-clock seconds that the first step takes to play a span of virtual µs. */
-export const playbackSeconds = ({ beats }: Lesson, micros: number): number =>
-  micros / 1e6 / (beats[0]?.pace ?? USUAL_SPEED);
+export const playbackSeconds = ({ steps }: Lesson, micros: number): number =>
+  micros / 1e6 / (steps[0]?.pace ?? USUAL_SPEED);
 
 /** Adds the playback time to the time that it takes to read the English text. */
 function lengthOf(lesson: Lesson, { from, to }: PlayedStep): number {
-  const words = lesson.beats
+  const words = lesson.steps
     .flatMap(({ text, because }) => [text, because])
     .flatMap((text) => text?.['en']?.split(/\s+/) ?? []);
   const seconds = playbackSeconds(lesson, to - from) + words.length / WORDS_PER_SECOND;

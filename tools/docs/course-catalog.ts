@@ -52,9 +52,9 @@ const textOf = (step: LessonStep): readonly (LessonText | undefined)[] => [
   ...(step.type === 'predict' ? step.answers.map(({ text }) => text) : []),
 ];
 
-export function estimateMinutes({ beats }: Lesson): number {
-  const words = beats.flatMap(textOf).flatMap((text) => text?.['en']?.match(/\S+/g) ?? []);
-  const seconds = beats.reduce((sum, { type }) => sum + STEP_SECONDS[type], 0);
+export function estimateMinutes({ steps }: Lesson): number {
+  const words = steps.flatMap(textOf).flatMap((text) => text?.['en']?.match(/\S+/g) ?? []);
+  const seconds = steps.reduce((sum, { type }) => sum + STEP_SECONDS[type], 0);
   return Math.max(1, Math.round(words.length / WORDS_PER_MINUTE + seconds / 60));
 }
 
@@ -74,9 +74,15 @@ export const lessonFileNames = (): readonly string[] =>
 function summarizeLesson(name: string): readonly CourseLesson[] {
   const lesson = readCourseLesson(name);
   if (lesson === undefined) return [];
-  const { title, beats } = lesson;
+  const { title, steps } = lesson;
   return [
-    { name, title, beats: beats.length, minutes: estimateMinutes(lesson), isQuiz: isQuiz(lesson) },
+    {
+      name,
+      title,
+      stepCount: steps.length,
+      minutes: estimateMinutes(lesson),
+      isQuiz: isQuiz(lesson),
+    },
   ];
 }
 

@@ -22,8 +22,8 @@ const SIZES = [
 const parameters = new URLSearchParams(location.search);
 const user = new User();
 
-async function postReport(told: JourneyReport): Promise<void> {
-  await fetch(`./told${location.search}`, { method: 'POST', body: JSON.stringify(told) });
+async function postReport(report: JourneyReport): Promise<void> {
+  await fetch(`./report${location.search}`, { method: 'POST', body: JSON.stringify(report) });
 }
 
 const step = (name: string, millis?: number): Promise<void> =>

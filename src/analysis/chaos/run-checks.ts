@@ -98,7 +98,7 @@ export class RunChecks {
       ...this.#replay.violations,
       ...this.#liveness.violations,
       ...this.#crashes,
-      ...this.#live.board.violations,
+      ...this.#live.tracker.violations,
     ];
   }
 
@@ -108,7 +108,7 @@ export class RunChecks {
       this.#replay.violations.length === 0 &&
       this.#liveness.violations.length === 0 &&
       this.#crashes.length === 0 &&
-      this.#live.board.isClean
+      this.#live.tracker.isClean
     );
   }
 

@@ -216,15 +216,15 @@ function stepsOf(
 
 /**
  * Runs the analysis to completion.
- * @param told called after each replay
+ * @param onProgress called after each replay
  */
 export function findDecisionPointSync(
   question: DecisionPointQuery,
-  told?: (progress: ReplayProgress) => void,
+  onProgress?: (progress: ReplayProgress) => void,
 ): DecisionAnalysisResult {
   const steps = findDecisionPoint(question);
   for (let next = steps.next(); ; next = steps.next()) {
     if (next.done === true) return next.value;
-    told?.(next.value);
+    onProgress?.(next.value);
   }
 }

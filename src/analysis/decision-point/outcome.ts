@@ -84,7 +84,7 @@ export class OutcomeWatch {
     else if (hasChecks(outcome))
       this.#checks = new LiveChecks(() => this.#sim, profile, { keeps: false, clockRateMax: 1 });
     const violations = (): readonly string[] =>
-      this.#checks?.board.violations.map(({ property }) => property) ?? [];
+      this.#checks?.tracker.violations.map(({ property }) => property) ?? [];
     if (type === 'condition')
       this.#condition = new Condition({
         predicate: outcome.condition,
@@ -134,7 +134,7 @@ export class OutcomeWatch {
     const outcome = this.#outcome;
     switch (outcome.type) {
       case 'guarantee':
-        return this.#checks?.board.standing(outcome.property)?.violation === undefined
+        return this.#checks?.tracker.standing(outcome.property)?.violation === undefined
           ? undefined
           : true;
       case 'leader':

@@ -126,7 +126,7 @@ export function firstViolatedProperty(run: ReplayableRun, property?: string): Pr
       if (slot !== undefined) checks.look(sim.played, slot);
     }
   }
-  return checks.board.violations.find(
+  return checks.tracker.violations.find(
     (found) => property === undefined || found.property === property,
   )?.property;
 }

@@ -145,7 +145,7 @@ export function historyModel(
   revisions: RevisionRules | undefined,
 ): Model<State, JepsenOperation, true> {
   const keys = [...new Set(steps.map(({ key }) => key))];
-  const told = orUnseen(steps);
+  const observable = orUnseen(steps);
   const place = new Map(keys.map((key, at) => [key, at]));
   return {
     initial: {
@@ -166,7 +166,7 @@ export function historyModel(
         if (next !== values[at])
           values = values.with(
             at,
-            step.type === 'append' && next !== undefined ? told(next) : next,
+            step.type === 'append' && next !== undefined ? observable(next) : next,
           );
       }
       if (revisions === undefined)

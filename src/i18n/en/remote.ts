@@ -104,7 +104,7 @@ export const englishRemote = defineNamespace('remote', {
       lost: 'The etcd-playground command is not responding.',
     },
   },
-  looking: 'Connecting to the cluster…',
+  connecting: 'Connecting to the cluster…',
   leads: (leader: string, term: number): string => `${leader} is leader in term ${term}`,
   noLeader: 'No responding member knows of a leader',
   noQuorum: (answering: number, voters: number, quorum: number): string =>

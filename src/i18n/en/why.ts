@@ -380,7 +380,7 @@ function reason(fact: WhyFact): WhySentence {
         text: `${fact.leader} ${fact.theirTerm === undefined ? `has no entry ${fact.index}` : `has an entry of term ${fact.theirTerm} at index ${fact.index}`}. Once they reconnect, the leader will overwrite this entry.`,
         rule: RULE.replication,
       };
-    case 'not-told':
+    case 'commit-unknown':
       return {
         text: `${fact.leader} has committed up to index ${fact.commit}; ${fact.member} will learn that from the next message that reaches it.`,
         rule: RULE.replication,
@@ -410,7 +410,7 @@ function reason(fact: WhyFact): WhySentence {
         text: `The entries from index ${fact.index} onward were never committed, so they were never acknowledged to a client.`,
         rule: RULE.commit,
       };
-    case 'told-commit':
+    case 'commit-learned':
       return {
         text: `${fact.leader} sent commit index ${fact.index} to ${fact.member}.`,
         rule: RULE.replication,

@@ -68,7 +68,7 @@ export const messages: RemoteMessages = {
       lost: 'etcd-playground 命令没有响应。',
     },
   },
-  looking: '正在询问集群…',
+  connecting: '正在询问集群…',
   leads: (leader, term) => `${leader} 是任期 ${term} 的领导者`,
   noLeader: '有响应的成员都不知道领导者是谁',
   noQuorum: (answering: number, voters: number, quorum: number): string =>

@@ -355,7 +355,7 @@ function reason(fact: WhyFact): WhySentence {
         text: `${fact.leader} ${fact.theirTerm === undefined ? `没有条目 ${fact.index}` : `在 ${fact.index} 处是任期 ${fact.theirTerm} 的条目`}：一旦彼此收到消息，以它的日志为准，这个条目会被替换。`,
         rule: RULE.replication,
       };
-    case 'not-told':
+    case 'commit-unknown':
       return {
         text: `${fact.leader} 已提交到 ${fact.commit}；下一条到达的消息会告诉 ${fact.member}。`,
         rule: RULE.replication,
@@ -382,7 +382,7 @@ function reason(fact: WhyFact): WhySentence {
         text: `从 ${fact.index} 起的条目从未提交，所以没有客户端收到过成功响应。`,
         rule: RULE.commit,
       };
-    case 'told-commit':
+    case 'commit-learned':
       return {
         text: `${fact.leader} 告诉 ${fact.member}：到 ${fact.index} 为止都已提交。`,
         rule: RULE.replication,

@@ -98,8 +98,8 @@ function readRun(file: string, broken: readonly BrokenRule[]): ReplayableRun {
   }
   const lesson = readLesson(read.text);
   if (lesson.type === 'error') throw new InputError(`${file}:${lesson.line}: ${lesson.message}`);
-  const { beats, problem } = playLessonSync(lesson.lesson, { broken });
-  const last = beats.at(-1);
+  const { steps, problem } = playLessonSync(lesson.lesson, { broken });
+  const last = steps.at(-1);
   if (problem !== undefined || last === undefined)
     throw new InputError(
       `${file}:${problem?.line ?? 1}: ${problem?.message ?? 'the file does not start a run'}`,

@@ -34,7 +34,7 @@ export interface CourseOutline {
 export interface CourseLesson {
   readonly name: string;
   readonly title: LessonText;
-  readonly beats: number;
+  readonly stepCount: number;
   /** Estimated time to finish the lesson. */
   readonly minutes: number;
   readonly isQuiz: boolean;

@@ -253,7 +253,7 @@ export type WhyFact =
       readonly theirTerm: number | undefined;
     }
   | {
-      readonly type: 'not-told';
+      readonly type: 'commit-unknown';
       readonly member: string;
       readonly leader: string;
       readonly commit: number;
@@ -287,7 +287,7 @@ export type WhyFact =
     }
   | { readonly type: 'never-committed'; readonly index: number }
   | {
-      readonly type: 'told-commit';
+      readonly type: 'commit-learned';
       readonly member: string;
       readonly leader: string;
       readonly index: number;

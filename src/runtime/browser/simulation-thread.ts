@@ -29,10 +29,10 @@ const replayer = {
     onProgress: (part: number) => void,
   ): Promise<DecisionPointResult> => {
     const { findDecisionPoints } = await import('#runtime/controller/decision-point.ts');
-    let told = 0;
+    let reportedAt = 0;
     return findDecisionPoints(run, ({ done, of }) => {
-      if (performance.now() - told < PROGRESS_INTERVAL_MILLIS) return;
-      told = performance.now();
+      if (performance.now() - reportedAt < PROGRESS_INTERVAL_MILLIS) return;
+      reportedAt = performance.now();
       onProgress(done / of);
     });
   },

@@ -245,7 +245,7 @@ describe('controller', () => {
     const [, late] = (await page.controller.operations({ from: 0, to: Infinity })).operations;
     const at = (late?.invokedAt ?? 0) + 1;
     await page.controller.seek(at);
-    await page.until(() => page.frame.looking && page.frame.now === at, SECOND);
+    await page.until(() => page.frame.isRewound && page.frame.now === at, SECOND);
     const { operations } = await page.controller.operations({ from: 0, to: at });
     expect(operations.map(({ key, outcome }) => [key, outcome])).toEqual([
       ['early', 'ok'],

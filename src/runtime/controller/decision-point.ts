@@ -84,12 +84,15 @@ function requestOutcome(q: ExplainContext, id: number): ReplayedOutcome | undefi
  */
 export function findDecisionPoints(
   { outcome, spec, base, until }: DecisionPointInput,
-  told: (progress: ReplayProgress) => void,
+  onProgress: (progress: ReplayProgress) => void,
 ): DecisionPointResult {
   const read = decodeRunSpec(spec);
   if (read.type === 'error') throw new Error(`${read.where} ${read.message}`);
   const run = { spec: read.spec, programs: PROGRAMS, base: base && decodeCheckpoint(base), until };
-  const answer = findDecisionPointSync({ run, outcome, seed: read.spec.seed, most: REPLAYS }, told);
+  const answer = findDecisionPointSync(
+    { run, outcome, seed: read.spec.seed, most: REPLAYS },
+    onProgress,
+  );
   if (answer.type === 'absent') return answer;
   return {
     ...answer,

@@ -20,7 +20,7 @@ export function explainer(session: Session): Explainer {
         ? otherwise
         : ask(
             explainQueries,
-            createExplainContext(travel.looking ?? run, travel.whole.windowOf(run), (at) =>
+            createExplainContext(travel.viewedPast ?? run, travel.whole.windowOf(run), (at) =>
               travel.recall(run, at),
             ),
           );

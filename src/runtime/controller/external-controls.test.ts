@@ -13,8 +13,11 @@ const PORT = 12_379;
 /** Boots a page and simulates the server side of its connection. */
 async function served() {
   const page = await new Page(new FakeStorage()).boot();
-  const told: FromTab[] = [];
-  await page.controller.serveExternal((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
+  const received: FromTab[] = [];
+  await page.controller.serveExternal(
+    (text) => void received.push(...(readFromTab(text) ?? [])),
+    PORT,
+  );
   let connections = 0;
   /**
    * Sends a POST on a new connection.
@@ -38,7 +41,7 @@ async function served() {
       ]),
     );
     return () =>
-      told
+      received
         .map((each) =>
           each.tell === 'call' && each.connection === connection && 'body' in each.event
             ? fromUtf8(each.event.body)
@@ -46,16 +49,16 @@ async function served() {
         )
         .join('');
   };
-  return { page, told, post };
+  return { page, received, post };
 }
 
 it('serves a copied cluster on the requested ports with all keys present for the first client', async () => {
-  const { page, told, post } = await served();
+  const { page, received, post } = await served();
   const keys = Array.from({ length: 250 }, (_, i) => ({ key: utf8(`k${i}`), value: utf8('v') }));
   const { text } = keysToScenario({ keys, bytesMax: Infinity, voters: 1, version: '' });
   expect(await page.controller.openCopy(text)).toBeUndefined();
-  await page.until(() => told.length > 0, SECOND);
-  expect(told).toMatchObject([{ places: [{ port: PORT }] }]);
+  await page.until(() => received.length > 0, SECOND);
+  expect(received).toMatchObject([{ places: [{ port: PORT }] }]);
   const answer = await post('/v3/kv/range', '{"key":"AA==","range_end":"AA==","count_only":true}');
   await page.until(() => answer() !== '', 10 * SECOND);
   expect(answer()).toContain('"count":"250"');
@@ -68,10 +71,13 @@ it('a restored run that has other client ports is kept, and served on the reques
   await earlier.until(() => earlier.leader !== undefined, 60 * SECOND);
   const page = await earlier.reload();
   const { file } = await page.controller.share();
-  const told: FromTab[] = [];
-  await page.controller.serveExternal((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
-  await page.until(() => told.length > 0, SECOND);
-  expect(told[0]).toMatchObject({
+  const received: FromTab[] = [];
+  await page.controller.serveExternal(
+    (text) => void received.push(...(readFromTab(text) ?? [])),
+    PORT,
+  );
+  await page.until(() => received.length > 0, SECOND);
+  expect(received[0]).toMatchObject({
     places: [{ port: PORT }, { port: PORT + 100 }],
     addresses: expect.arrayContaining([
       { url: 'http://127.0.0.1:22479', port: PORT + 100 },
@@ -85,29 +91,30 @@ it('a restored run that has other client ports is kept, and served on the reques
 
 /** Starts a cluster with a leader and a client watching the key `a`. */
 async function watching() {
-  const { page, told, post } = await served();
-  await page.until(() => told.length > 0, SECOND);
+  const { page, received, post } = await served();
+  await page.until(() => received.length > 0, SECOND);
   const watched = await post('/v3/watch', '{"create_request":{"key":"YQ=="}}');
   await page.until(() => watched().includes('created') && page.leader !== undefined, 10 * SECOND);
-  return { page, told, post, watched };
+  return { page, received, post, watched };
 }
 
 it('reports a graceful shutdown before the calls that it breaks', async () => {
-  const { page, told } = await watching();
+  const { page, received } = await watching();
   await page.run('play kill etcd-1 --term');
-  const broken = () => told.findIndex((one) => one.tell === 'call' && one.event.type === 'broken');
+  const broken = () =>
+    received.findIndex((one) => one.tell === 'call' && one.event.type === 'broken');
   await page.until(() => broken() !== -1, 10 * SECOND);
-  expect(told.slice(0, broken()).findLast(({ tell }) => tell === 'members')).toMatchObject({
+  expect(received.slice(0, broken()).findLast(({ tell }) => tell === 'members')).toMatchObject({
     terminated: [1],
   });
 });
 
 it('closes streams on rewind and serves reconnecting clients in the present', async () => {
-  const { page, told, post, watched } = await watching();
+  const { page, received, post, watched } = await watching();
   await page.controller.pause();
   const { now } = page.frame;
   await page.controller.seek(now / 2);
-  const ended = () => told.filter(({ tell }) => tell === 'ended');
+  const ended = () => received.filter(({ tell }) => tell === 'ended');
   await page.until(() => ended().length > 0, SECOND);
   const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
   await page.until(() => page.notices.some(({ type }) => type === 'clients-wait'), SECOND);
@@ -119,9 +126,9 @@ it('closes streams on rewind and serves reconnecting clients in the present', as
 });
 
 it('responds as soon as a response is due without rendering extra frames', async () => {
-  const { page, told, post } = await served();
+  const { page, received, post } = await served();
   await page.controller.execute('main', 'play new --latency 1ms --disk-latency 1ms');
-  await page.until(() => told.length > 0, SECOND);
+  await page.until(() => received.length > 0, SECOND);
   const first = await post('/v3/kv/put', '{"key":"YQ=="}');
   await page.until(() => first() !== '', 10 * SECOND);
   await page.tab.passExactly(SECOND);

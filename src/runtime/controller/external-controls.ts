@@ -53,10 +53,10 @@ class RelayedClients {
   #clients = new ExternalClients();
   readonly #lines = new Map<number, ExternalConnectionHandle>();
   #unsent: FromTab[] = [];
-  #told = '';
+  #lastSent = '';
   #isSettling = false;
   #isOver = false;
-  #wasLooking = false;
+  #wasRewound = false;
   /** Whether the simulator may contain processes from connections that predate `#meet`. */
   #hasFormerClients = false;
   /** Time of the last client input, in wall µs. */
@@ -162,12 +162,12 @@ class RelayedClients {
   #settle(run: LiveRun): void {
     const session = this.#session;
     if (run.sim !== this.#sim) this.#attach(run.sim);
-    const isLooking = session.travel.looking !== undefined;
-    if (isLooking && !this.#wasLooking) this.#disconnectAll();
-    this.#wasLooking = isLooking;
+    const isRewound = session.travel.viewedPast !== undefined;
+    if (isRewound && !this.#wasRewound) this.#disconnectAll();
+    this.#wasRewound = isRewound;
     this.#updateSpeed();
     // Requests wait while the simulation is paused or showing the past.
-    if (session.isPlaying && !isLooking) {
+    if (session.isPlaying && !isRewound) {
       this.#isWaitReported = false;
       if (this.#hasFormerClients) this.#endFormerClients(run);
       if (this.#clients.isWaiting) {
@@ -195,8 +195,8 @@ class RelayedClients {
       requestBytesMax: sim.options.maxRequestBytes,
     };
     const text = JSON.stringify(members);
-    if (text !== this.#told) this.#say(members);
-    this.#told = text;
+    if (text !== this.#lastSent) this.#say(members);
+    this.#lastSent = text;
   }
 
   /** Drops all client connections, as a server restart would. */

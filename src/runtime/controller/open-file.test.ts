@@ -77,7 +77,7 @@ describe('opening a file', () => {
     );
     await page.controller.openFile('mine', script, 'main', true);
     expect(page.frame.now).toBeGreaterThan(SECOND);
-    expect(page.frame).toMatchObject({ looking: false, head: page.frame.now });
+    expect(page.frame).toMatchObject({ isRewound: false, head: page.frame.now });
     expect(page.frame.members[0]).toMatchObject({ role: 'leader', revision: 2 });
     expect(page.frame.playing).toBe(false);
   });

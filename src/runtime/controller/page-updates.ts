@@ -118,7 +118,7 @@ export class PageUpdates {
   }
 
   /** Whether the page is extrapolating with an outdated speed. */
-  get wasToldOtherRate(): boolean {
+  get hasStaleRate(): boolean {
     return Math.abs(this.#playback.rate - this.#sentRate) > RATE_CHANGE_THRESHOLD * this.#sentRate;
   }
 
@@ -131,7 +131,7 @@ export class PageUpdates {
     this.#pushing = true;
     this.#late = false;
     try {
-      const shown = this.#travel.looking ?? run;
+      const shown = this.#travel.viewedPast ?? run;
       await shown.refreshDetails();
       const update = this.#update(run, shown, time);
       void Promise.resolve(this.onUpdate(update)).finally(() => {
@@ -181,8 +181,8 @@ export class PageUpdates {
   }
 
   #frame(run: LiveRun, shown: LiveRun, { playing, running }: PlayState): Frame {
-    const looking = shown !== run;
-    const rate = running && !looking ? this.#playback.rate : 0;
+    const isRewound = shown !== run;
+    const rate = running && !isRewound ? this.#playback.rate : 0;
     this.#sentRate = rate;
     const now = shown.playhead;
     const until =
@@ -199,10 +199,10 @@ export class PageUpdates {
       now,
       rate,
       until,
-      playing: playing && !looking,
+      playing: playing && !isRewound,
       pace: this.#playback.pace,
       head,
-      looking,
+      isRewound,
       since: this.#travel.past.floor,
     };
     return buildFrame(

@@ -133,7 +133,7 @@ export class Session {
 
   /** The displayed run: a replica at a past time, or the current run. */
   get shown(): LiveRun | undefined {
-    return this.travel.looking ?? this.#run;
+    return this.travel.viewedPast ?? this.#run;
   }
 
   /** Whether the user has left the simulation playing. */
@@ -347,7 +347,7 @@ export class Session {
 
   /** Stops viewing the past and returns the current run. Must be called from the queue. */
   leavePast(): LiveRun | undefined {
-    if (this.travel.looking !== undefined) this.updates.resetView();
+    if (this.travel.viewedPast !== undefined) this.updates.resetView();
     this.travel.leave();
     return this.#run;
   }
@@ -398,7 +398,7 @@ export class Session {
 
   /** Moves the members to the displayed time. */
   async #moveToViewedTime(): Promise<void> {
-    const [run, replica] = [this.#run, this.travel.looking];
+    const [run, replica] = [this.#run, this.travel.viewedPast];
     if (run === undefined || replica === undefined) return;
     await this.moveTo(run, replica, (moved) => this.travel.moved(run, moved));
   }
@@ -523,7 +523,7 @@ export class Session {
       this.travel.warmUp(run);
       if (this.travel.whole.arrive(run)) this.updates.timelineChanged();
       if (this.#hasUnsavedBranches) this.saveBranches();
-      this.#hasUnsentSteps ||= played > 0 || this.updates.isLate || this.updates.wasToldOtherRate;
+      this.#hasUnsentSteps ||= played > 0 || this.updates.isLate || this.updates.hasStaleRate;
       if (
         this.#hasUnsentSteps &&
         (!this.#isRunning || (mayDraw && (this.updates.isLate || this.playback.isFrameDue())))

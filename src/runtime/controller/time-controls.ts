@@ -14,13 +14,13 @@ export function timeControls(session: Session): TimeControls {
     return session.turn(async () => {
       const { run } = session;
       if (run === undefined || session.hasFailed) return;
-      const before = travel.looking;
+      const before = travel.viewedPast;
       if (session.isPlaying) {
         session.halt(run);
         run.savePosition();
       }
       await at(run, lookNumber);
-      if (before !== undefined || travel.looking !== undefined) session.updates.resetView();
+      if (before !== undefined || travel.viewedPast !== undefined) session.updates.resetView();
     });
   };
 
@@ -29,7 +29,7 @@ export function timeControls(session: Session): TimeControls {
     pause: () =>
       session.turn(() => {
         const { run } = session;
-        if (run === undefined || travel.looking !== undefined) return;
+        if (run === undefined || travel.viewedPast !== undefined) return;
         session.halt(run);
         run.savePosition();
       }),

@@ -32,11 +32,11 @@ it.each([
     type: 'ok',
   });
   await page.until(() => page.lesson !== undefined, SECOND);
-  const beats = page.lesson?.beats ?? 0;
-  for (let beat = 0; beat < beats; beat++) {
-    if (beat > 0) await controller.nextStep();
+  const stepCount = page.lesson?.stepCount ?? 0;
+  for (let stepIndex = 0; stepIndex < stepCount; stepIndex++) {
+    if (stepIndex > 0) await controller.nextStep();
     await controller.skipStep();
-    expect(page.lesson).toMatchObject({ beat, phase: 'standing' });
+    expect(page.lesson).toMatchObject({ stepIndex, phase: 'standing' });
     // Ports are announced on a timer.
     await page.tab.passExactly(SECOND / 5);
   }

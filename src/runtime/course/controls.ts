@@ -25,17 +25,17 @@ export function lessonControls(session: Session): LessonControls {
       const { sheetFor } = await loadLessonCode();
       return sheetFor(session, name, text);
     },
-    openLesson: async (name, text, beat) => {
+    openLesson: async (name, text, stepIndex) => {
       const request = ++requests;
       const { openLesson } = await loadLessonCode();
-      const opened = await openLesson(session, name, text, beat);
+      const opened = await openLesson(session, name, text, stepIndex);
       if (opened.type === 'error') return opened;
       await session.turn(async () => {
         if (request !== requests) return;
         session.endLesson();
         guide = opened.guide;
         session.guide = guide;
-        await guide.begin(beat);
+        await guide.begin(stepIndex);
       });
       return { type: 'ok' };
     },

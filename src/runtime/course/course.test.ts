@@ -33,18 +33,18 @@ describe.each(COURSE_LESSONS)('%s', (name) => {
     const page = await new Page(new FakeStorage()).boot();
     const { controller } = page;
     expect(await controller.openLesson(name, courseText(name), 0)).toEqual({ type: 'ok' });
-    for (const [beat, step] of lesson.beats.entries()) {
+    for (const [stepIndex, step] of lesson.steps.entries()) {
       if (step.type === 'predict') await controller.answerLesson('');
       if (step.type === 'do') {
         await waitForTurn(page);
         await page.tab.passExactly(SECOND);
-        expect(page.lesson).toMatchObject({ beat, phase: 'doing' });
+        expect(page.lesson).toMatchObject({ stepIndex, phase: 'doing' });
         expect(page.frame.playing).toBe(false);
       }
       if (step.type === 'do' && step.takes !== undefined)
         expect(await decideCorrectly(page)).toBeGreaterThan(0);
       else if (step.type === 'do') {
-        const solution = solutionOf(lesson, beat) ?? [];
+        const solution = solutionOf(lesson, stepIndex) ?? [];
         const wrong = step.actions.find((each) => each.idea && each !== solution[0]);
         await controller.attemptTask(wrong?.lines ?? []);
         await waitForTurn(page);
@@ -52,15 +52,15 @@ describe.each(COURSE_LESSONS)('%s', (name) => {
           phase: 'mistake',
           guided: { feedback: { type: 'mistake', text: wrong?.idea ?? {} } },
         });
-        await controller.goToStep(beat);
+        await controller.goToStep(stepIndex);
         for (const { lines } of solution) {
-          expect(page.lesson).toMatchObject({ beat, phase: 'doing' });
+          expect(page.lesson).toMatchObject({ stepIndex, phase: 'doing' });
           await controller.attemptTask(lines);
           await waitForTurn(page);
         }
       }
       await waitForTurn(page);
-      expect(page.lesson).toMatchObject({ beat, phase: 'standing', isAnew: false });
+      expect(page.lesson).toMatchObject({ stepIndex, phase: 'standing', isAnew: false });
       await controller.nextStep();
     }
     expect(page.lesson).toBeUndefined();
@@ -89,10 +89,10 @@ it('does not ask a member about entries from before its commit index', async () 
   expect(page.takeover?.asked).toMatchObject({ kind: 'append', place: { index: 12 } });
 });
 
-describe.each([1, 2, 3, 4, 5, 6])('step index %i of be-a-member', (beat) => {
+describe.each([1, 2, 3, 4, 5, 6])('step index %i of be-a-member', (stepIndex) => {
   it('has no dead end for a learner who ignores messages and commits nothing', async () => {
     const page = await new Page(new FakeStorage()).boot();
-    await page.controller.openLesson('be-a-member', courseText('be-a-member'), beat);
+    await page.controller.openLesson('be-a-member', courseText('be-a-member'), stepIndex);
     await waitForTurn(page);
     for (let turn = 0; turn < 6 && page.takeover?.asked !== undefined; turn++) {
       const { event, kind, self } = page.takeover.asked;
@@ -105,6 +105,6 @@ describe.each([1, 2, 3, 4, 5, 6])('step index %i of be-a-member', (beat) => {
       await waitForTurn(page);
     }
     expect(page.takeover?.asked !== undefined || page.lesson?.phase !== 'doing').toBe(true);
-    if (beat === 4) expect(page.lesson?.guided?.feedback).toEqual({ type: 'stalled' });
+    if (stepIndex === 4) expect(page.lesson?.guided?.feedback).toEqual({ type: 'stalled' });
   });
 });

@@ -81,7 +81,7 @@ export class GuidedLessonGuide extends LessonGuide {
   override async attempt(move: Move): Promise<void> {
     const [task, progress] = [this.step, this.#progress];
     if (this.state.phase !== 'doing' || task.type !== 'do' || task.actions.length === 0) return;
-    const model = elementAt(this.model.beats, this.state.beat);
+    const model = elementAt(this.model.steps, this.state.stepIndex);
     const open = { lesson: this.lesson, task, model, progress };
     this.#progress = await planMove(open, move, this.session.environment);
     if (this.#progress.moves !== progress.moves) {

@@ -50,7 +50,7 @@ describe('a guided task', () => {
       { client: 'anna', member: 'etcd-2', line: 'etcdctl put a 1' },
     ]);
     await page.controller.nextStep();
-    expect(page.lesson).toMatchObject({ beat: 1, isAnew: true });
+    expect(page.lesson).toMatchObject({ stepIndex: 1, isAnew: true });
     expect(await page.keys('etcd-1')).toMatchObject([{ key: 'a' }]);
   });
 
@@ -141,17 +141,17 @@ describe('a guided step', () => {
   it('is not skipped by a second Next that was sent while it was loading', async () => {
     const page = await open(`lesson: Three\n${CLUSTER}\nsee: A\npicture: roles\nsee: B\nsee: C`);
     await Promise.all([page.controller.nextStep(0), page.controller.nextStep(0)]);
-    expect(page.lesson).toMatchObject({ beat: 1, phase: 'standing' });
+    expect(page.lesson).toMatchObject({ stepIndex: 1, phase: 'standing' });
   });
 
   it('reaches the same frame by Skip, and by Back and Replay, as by watching', async () => {
     const page = await open(courseText('partitions'));
     const frames: unknown[] = [];
     const frame = () => [page.lesson, page.frame.now, page.frame.members];
-    const count = page.lesson?.beats ?? 0;
+    const count = page.lesson?.stepCount ?? 0;
     for (let step = 0; step < count; step++) {
       await page.controller.skipStep();
-      expect(page.lesson).toMatchObject({ beat: step, phase: 'standing' });
+      expect(page.lesson).toMatchObject({ stepIndex: step, phase: 'standing' });
       frames.push(frame());
       if (step + 1 < count) await page.controller.nextStep();
     }

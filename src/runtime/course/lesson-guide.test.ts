@@ -8,19 +8,19 @@ const SECOND = 1_000_000;
 const textOf = (name: string): string =>
   readFileSync(new URL(`../../../testdata/lessons/${name}.play`, import.meta.url), 'utf8');
 
-async function open(name: string, beat = 0): Promise<Page> {
+async function open(name: string, stepIndex = 0): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
-  expect(await page.controller.openLesson(name, textOf(name), beat)).toEqual({ type: 'ok' });
+  expect(await page.controller.openLesson(name, textOf(name), stepIndex)).toEqual({ type: 'ok' });
   return page;
 }
 
 const stands = (page: Page) =>
   page.until(() => page.lesson?.phase === 'standing' && !page.frame.playing, 120 * SECOND);
 const next = async (page: Page, phase: string): Promise<void> => {
-  const beat = page.lesson?.beat ?? 0;
+  const stepIndex = page.lesson?.stepIndex ?? 0;
   await page.controller.nextStep();
   await page.until(
-    () => page.lesson?.beat === beat + 1 && page.lesson.phase === phase,
+    () => page.lesson?.stepIndex === stepIndex + 1 && page.lesson.phase === phase,
     120 * SECOND,
   );
 };
@@ -51,7 +51,12 @@ describe('lesson guide', () => {
 
   it('shows graded answers and continues in the cluster that the learner modified', async () => {
     const page = await open('04-leader-dies');
-    expect(page.lesson).toMatchObject({ beat: 0, beats: 6, phase: 'playing', right: undefined });
+    expect(page.lesson).toMatchObject({
+      stepIndex: 0,
+      stepCount: 6,
+      phase: 'playing',
+      right: undefined,
+    });
     await stands(page);
     const { now } = page.frame;
     await next(page, 'doing');
@@ -93,7 +98,7 @@ describe('lesson guide', () => {
 
   it("opens at a step and falls back to its own cluster when the learner's no longer fits", async () => {
     const page = await open('04-leader-dies', 3);
-    expect(page.lesson).toMatchObject({ beat: 3, phase: 'asking' });
+    expect(page.lesson).toMatchObject({ stepIndex: 3, phase: 'asking' });
     expect(page.frame.members.filter(({ life }) => life === 'up')).toHaveLength(2);
     await page.controller.answerLesson('3');
     await page.run('play kill all');

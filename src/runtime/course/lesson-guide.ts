@@ -27,7 +27,7 @@ import type { PlaybackSpeed } from '#protocol/frame.ts';
 const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-const NOT_PLAYED: PlayedLesson = { beats: [], problem: undefined };
+const NOT_PLAYED: PlayedLesson = { steps: [], problem: undefined };
 
 /** Mutable; one per open lesson, owned by the session. */
 export abstract class LessonGuide implements Guide {
@@ -65,12 +65,12 @@ export abstract class LessonGuide implements Guide {
 
   get hasLearnerCommands(): boolean {
     const commands = this.#run?.sim.spec().commands ?? [];
-    const planned = this.model.beats[this.state.beat]?.spec.commands ?? [];
+    const planned = this.model.steps[this.state.stepIndex]?.spec.commands ?? [];
     return !isSame(commands, planned.slice(0, commands.length));
   }
 
   protected get step(): LessonStep {
-    return elementAt(this.lesson.beats, this.state.beat);
+    return elementAt(this.lesson.steps, this.state.stepIndex);
   }
 
   /** The lesson as it runs with the learner's merged actions. */
@@ -83,14 +83,14 @@ export abstract class LessonGuide implements Guide {
 
   /** The current step as it is being played. */
   protected get playedStep(): PlayedStep {
-    return elementAt(this.plan.beats, this.state.beat);
+    return elementAt(this.plan.steps, this.state.stepIndex);
   }
 
   /** Goes to a lesson step in the lesson's own cluster. */
-  async begin(beat: number, isAnew = false): Promise<void> {
+  async begin(stepIndex: number, isAnew = false): Promise<void> {
     this.session.playback.until = undefined;
     this.#isAnew = isAnew;
-    await this.select(Math.min(Math.max(0, beat), this.lesson.beats.length - 1));
+    await this.select(Math.min(Math.max(0, stepIndex), this.lesson.steps.length - 1));
     await this.#openAtStart();
     await this.#enter();
   }
@@ -126,7 +126,7 @@ export abstract class LessonGuide implements Guide {
     this.session.handBack();
     this.#liveTask = undefined;
     if (step.type === 'do' && step.goal && step.actions.length === 0 && run !== undefined) {
-      const model = elementAt(this.model.beats, this.state.beat);
+      const model = elementAt(this.model.steps, this.state.stepIndex);
       this.#liveTask = new LiveTask(step.goal, model, () => this.#run?.violations ?? []);
       if (step.keepsData) await this.#liveTask.keepData(run);
       if (step.takes !== undefined) Takeover.begin(this.session, run, step.takes);
@@ -261,23 +261,26 @@ export abstract class LessonGuide implements Guide {
   }
 
   /** Advances to the next lesson step. Returns true if the lesson is finished. */
-  async next(beat = this.state.beat): Promise<boolean> {
-    if (this.state.phase !== 'standing' || beat !== this.state.beat) return false;
-    if (beat + 1 >= this.lesson.beats.length) return true;
+  async next(stepIndex = this.state.stepIndex): Promise<boolean> {
+    if (this.state.phase !== 'standing' || stepIndex !== this.state.stepIndex) return false;
+    if (stepIndex + 1 >= this.lesson.steps.length) return true;
     const run = this.session.leavePast();
     const goesOn =
       run !== undefined &&
       run === this.#run &&
-      (!this.#hasDiverged(run, elementAt(this.plan.beats, beat)) ||
+      (!this.#hasDiverged(run, elementAt(this.plan.steps, stepIndex)) ||
         (await this.mergeLearnerActions(run)));
     if (!goesOn) {
       // After a guided task, the change is worth a mention only if the learner found another way.
-      await this.begin(beat + 1, this.mayHaveActed);
+      await this.begin(stepIndex + 1, this.mayHaveActed);
       return false;
     }
     this.#isAnew = false;
-    await this.select(beat + 1);
-    const [last, { cluster, from, before }] = [elementAt(this.plan.beats, beat), this.playedStep];
+    await this.select(stepIndex + 1);
+    const [last, { cluster, from, before }] = [
+      elementAt(this.plan.steps, stepIndex),
+      this.playedStep,
+    ];
     // Hidden setup can add commands without taking any time.
     if (cluster !== last.cluster || from !== last.to || before !== last.spec.commands.length)
       await this.#openAtStart();
@@ -289,7 +292,7 @@ export abstract class LessonGuide implements Guide {
   async showWay(): Promise<void> {
     if (this.state.phase !== 'doing' && this.state.phase !== 'mistake') return;
     // An untouched guided task is still at its start.
-    if (this.#liveTask !== undefined || this.mayHaveActed) await this.begin(this.state.beat);
+    if (this.#liveTask !== undefined || this.mayHaveActed) await this.begin(this.state.stepIndex);
     this.session.handBack();
     this.#isWatchingGoal = false;
     await this.playSolution();

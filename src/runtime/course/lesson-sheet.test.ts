@@ -28,7 +28,7 @@ snippet: | quorum = n/2 + 1`;
 it("lists a guided lesson's actions in button order, with their place in the solution", async () => {
   const page = await new Page(new FakeStorage()).boot();
   const sheet = await page.controller.lessonSheet('', LESSON);
-  expect(sheet?.beats).toMatchObject([
+  expect(sheet?.steps).toMatchObject([
     {
       way: [],
       hint: { en: 'Start with etcd-3.' },

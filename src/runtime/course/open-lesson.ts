@@ -52,6 +52,6 @@ export const summarizeLessons = (
   files.flatMap(([name, text]) => {
     const read = readLesson(text);
     if (read.type === 'error') return [];
-    const { title, chapter, beats } = read.lesson;
-    return [{ name, title, chapter, beats: beats.length, isQuiz: isQuiz(read.lesson) }];
+    const { title, chapter, steps } = read.lesson;
+    return [{ name, title, chapter, stepCount: steps.length, isQuiz: isQuiz(read.lesson) }];
   });

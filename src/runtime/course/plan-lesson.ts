@@ -17,7 +17,7 @@ const TURN_MICROS = 20_000;
 /** Maximum simulation steps per lesson, more than an hour of an idle cluster. */
 const STEPS_MAX = 400_000;
 const TOO_LONG: PlayedLesson = {
-  beats: [],
+  steps: [],
   problem: { type: 'error', line: 1, message: 'the lesson takes too long to run' },
 };
 
@@ -59,7 +59,7 @@ export class LessonPlanner {
   async through(step = Infinity): Promise<PlayedLesson> {
     let turn = this.#environment.now();
     while (this.#next.done !== true) {
-      if (this.#steps.length > step) return { beats: [...this.#steps], problem: undefined };
+      if (this.#steps.length > step) return { steps: [...this.#steps], problem: undefined };
       const request = this.#next.value;
       if (request.type === 'work' && ++this.#instants > STEPS_MAX) return TOO_LONG;
       if (this.#budget?.isSpent === true) return TOO_LONG;

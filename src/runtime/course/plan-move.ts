@@ -37,7 +37,7 @@ export async function planMove(
   const lines = action?.lines ?? move.flatMap((text) => text.split(/\r?\n/));
   if (lines.some((line) => /\bplay\s+(?:new|load)\b/.test(line)))
     return refuse('a task cannot start a new cluster');
-  const index = lesson.beats.indexOf(task);
+  const index = lesson.steps.indexOf(task);
   const moves = [...progress.moves, lines];
   const attempt = attemptOf(lesson, index, moves);
   if (attempt.isExact && attempt.remaining.length === 0)
@@ -45,12 +45,12 @@ export async function planMove(
   const limits = limitsOf(model, progress.played?.to ?? model.from);
   const before = attemptOf(lesson, index, progress.moves).lesson.script.split('\n').length;
   const budget = new MoveBudget(before + 1);
-  const { beats, problem } = await planLesson(attempt.lesson, environment, {
+  const { steps, problem } = await planLesson(attempt.lesson, environment, {
     attempt: limits,
     ...(action === undefined && { budget }),
   });
   if (budget.isSpent) return { ...progress, feedback: { type: 'excessive' } };
-  const played = beats[index];
+  const played = steps[index];
   if (problem !== undefined || played === undefined) return refuse(problem?.message ?? ENDLESS);
   return { moves, played, feedback: feedbackOf(attempt, action, played) };
 }

@@ -25,7 +25,7 @@ afterEach(() => void vi.restoreAllMocks());
 
 describe('a step that ends with a command pending', () => {
   it('is what the example contains', () => {
-    const [first] = playLessonSync(lessonOf(PENDING)).beats;
+    const [first] = playLessonSync(lessonOf(PENDING)).steps;
     expect(first?.spec.commands.at(-1)?.at).toBe((first?.to ?? NaN) + 1);
   });
 
@@ -37,7 +37,7 @@ describe('a step that ends with a command pending', () => {
     await page.controller.nextStep();
     await page.controller.answerLesson('2');
     await stands(page);
-    expect(page.lesson).toMatchObject({ beat: 1, right: '2', isAnew: false });
+    expect(page.lesson).toMatchObject({ stepIndex: 1, right: '2', isAnew: false });
     expect(page.frame.run.generation).toBe(generation);
     await page.controller.play();
     await page.run('etcdctl --endpoints 127.0.0.1:2479 get sold --print-value-only');
@@ -64,7 +64,7 @@ it('plays a question whose learner has left a command in the future', async () =
   await page.controller.play();
   await page.controller.answerLesson('2');
   await stands(page);
-  expect(page.lesson).toMatchObject({ beat: 1, right: '2' });
+  expect(page.lesson).toMatchObject({ stepIndex: 1, right: '2' });
 });
 
 it('reports the step at which the page would fail', async () => {

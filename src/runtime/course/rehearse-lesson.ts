@@ -41,7 +41,7 @@ export async function rehearseLesson(lesson: Lesson): Promise<readonly LessonErr
   const guide = new (guideOf(lesson))(session, '', lesson, new LessonPlanner(lesson, BARE_TAB));
   session.guide = guide;
   for (const isDirect of [false, true])
-    for (const [step, { line }] of lesson.beats.entries())
+    for (const [step, { line }] of lesson.steps.entries())
       try {
         await (isDirect || step === 0 ? guide.begin(step) : guide.next());
         await finishStep(guide);

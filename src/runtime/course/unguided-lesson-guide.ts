@@ -38,10 +38,10 @@ export class UnguidedLessonGuide extends LessonGuide {
 
   protected override async mergeLearnerActions(run: LiveRun): Promise<boolean> {
     if (run !== this.session.run) return false;
-    const { beat } = this.state;
+    const { stepIndex } = this.state;
     const done = [
-      ...(this.#merged?.done ?? []).filter((each) => each.beat < beat),
-      { beat, commands: run.sim.spec().commands, at: Math.floor(run.playhead) },
+      ...(this.#merged?.done ?? []).filter((each) => each.stepIndex < stepIndex),
+      { stepIndex, commands: run.sim.spec().commands, at: Math.floor(run.playhead) },
     ];
     const plan = await planLesson(this.lesson, this.session.environment, { done });
     if (plan.problem !== undefined || !this.#hasSameAnswers(plan)) return false;
@@ -54,10 +54,10 @@ export class UnguidedLessonGuide extends LessonGuide {
    * differ.
    */
   #hasSameAnswers(plan: PlayedLesson): boolean {
-    return this.lesson.beats.every((beat, i) => {
-      if (beat.type !== 'predict' || beat.click !== undefined) return true;
-      const [now, model] = [plan, this.model].map(({ beats }) =>
-        beats[i]?.choices.findIndex(({ isTrue }) => isTrue),
+    return this.lesson.steps.every((step, i) => {
+      if (step.type !== 'predict' || step.click !== undefined) return true;
+      const [now, model] = [plan, this.model].map(({ steps }) =>
+        steps[i]?.choices.findIndex(({ isTrue }) => isTrue),
       );
       return now === model;
     });

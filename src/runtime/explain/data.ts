@@ -141,15 +141,15 @@ export function whyWatch(
   };
   if (cancelled !== undefined)
     return { question, reasons: whyWatchEnded(context, cancelled.known), root: cancelled.known };
-  const told = context.index.lastTrace(
+  const delivery = context.index.lastTrace(
     context.end,
     ['watch-delivered'],
     (event, known) => known.actor === slot?.actor && isIt(event),
   );
   return {
     question,
-    reasons: [...feedReasons(context, created?.known), ...feedReasons(context, told?.known)],
-    root: told?.known ?? created?.known,
+    reasons: [...feedReasons(context, created?.known), ...feedReasons(context, delivery?.known)],
+    root: delivery?.known ?? created?.known,
   };
 }
 

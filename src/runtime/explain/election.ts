@@ -41,10 +41,10 @@ export function whyCampaign(
     const asked = context.index.get(known.cause);
     return [eventReason({ type: 'asked-to-campaign', member, by }, asked ?? known)];
   }
-  const told = context.index.itemOf(known.id)?.fact;
+  const feedFact = context.index.itemOf(known.id)?.fact;
   const time =
-    told?.type === 'election-timeout'
-      ? { micros: told.afterMicros, skipped: told.skipped }
+    feedFact?.type === 'election-timeout'
+      ? { micros: feedFact.afterMicros, skipped: feedFact.skipped }
       : { micros: ticksToMicros(context, event.ticks), skipped: false };
   const timed = eventReason({ type: 'timed-out', member, ticks: event.ticks, ...time }, known);
   return [timed, ...whySilent(context, actor, known)];

@@ -128,7 +128,7 @@ async function whyHiddenEvent(
     return whyEvent(context, known.trace.sent);
   const call = callOfEvent(context, known);
   if (call !== undefined) return whyRequest(context, call.id);
-  const told = context.index
+  const reported = context.index
     .effectsOf(known.cause)
     .findLast(
       ({ id, actor, at }) =>
@@ -137,7 +137,8 @@ async function whyHiddenEvent(
   const actor =
     known.trace !== undefined && 'member' in known.trace ? known.trace.member : known.actor;
   return (
-    (await whyEvent(context, told?.id ?? known.cause)) ?? whyMember(context, nameOf(context, actor))
+    (await whyEvent(context, reported?.id ?? known.cause)) ??
+    whyMember(context, nameOf(context, actor))
   );
 }
 

@@ -148,7 +148,7 @@ function requestEffects(context: ExplainContext, root: IndexedEvent): ReadonlySe
       ack?.end?.known,
     );
   add(
-    ...trace.told,
+    ...trace.commitNotices,
     ...trace.applied,
     ...trace.watched,
     trace.answered?.known,

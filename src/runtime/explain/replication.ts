@@ -205,7 +205,7 @@ export async function whyEntry(
     const commit = commitOf(context, index);
     const untold = stateReason(
       context,
-      { type: 'not-told', member, leader: leading.name, commit: leading.status?.commit ?? 0 },
+      { type: 'commit-unknown', member, leader: leading.name, commit: leading.status?.commit ?? 0 },
       commit?.known,
     );
     const { life, known } = processStatusAt(context, slot.actor, context.end);
@@ -295,25 +295,25 @@ function committedReasons(
 ): readonly WhyReason[] {
   const commit = commitOf(context, index);
   const reasons = commit === undefined ? [] : whyCommitted(context, commit, index);
-  const told = context.index.lastRaft(
+  const commitNotice = context.index.lastRaft(
     context.end,
     slot.actor,
     ['commit-advanced'],
     (event) => event.reason === 'told-by-leader' && event.previous < index && index <= event.index,
   );
-  const news = told === undefined ? undefined : context.index.get(told.known.cause);
+  const news = commitNotice === undefined ? undefined : context.index.get(commitNotice.known.cause);
   const fromLeader =
-    told === undefined || news === undefined || !isTrace(news, ['message-delivered'])
+    commitNotice === undefined || news === undefined || !isTrace(news, ['message-delivered'])
       ? []
       : [
           eventReason(
             {
-              type: 'told-commit',
+              type: 'commit-learned',
               member: slot.name,
               leader: nameOf(context, news.trace.from),
-              index: told.event.index,
+              index: commitNotice.event.index,
             },
-            told.known,
+            commitNotice.known,
           ),
         ];
   const applied = slot.status?.applied ?? 0;

@@ -174,12 +174,12 @@ export function requestLifecycleOf(
       trace.reply ?? trace.ended?.known,
       trace.answered.known.actor,
     );
-  for (const told of trace.watched) {
+  for (const delivery of trace.watched) {
     const arrived = context.index
-      .effectsOf(told.id)
+      .effectsOf(delivery.id)
       .find((known) => isTrace(known, ['call-delivered']) && known.place < context.end);
-    if (isTrace(told, ['watch-delivered']))
-      stages.span('watch', told.trace.client, told, arrived, told.actor);
+    if (isTrace(delivery, ['watch-delivered']))
+      stages.span('watch', delivery.trace.client, delivery, arrived, delivery.actor);
   }
   return {
     ...summaryOf(context, trace),
@@ -217,8 +217,14 @@ function addWrite(stages: Stages, context: ExplainContext, trace: RequestTrace):
   }
   if (commit === undefined) return;
   stages.span('commit', leader, commit.known, commit.known);
-  for (const told of trace.told)
-    stages.span('tell', told.actor, sendingBehind(context, told) ?? commit.known, told, leader);
+  for (const delivery of trace.commitNotices)
+    stages.span(
+      'tell',
+      delivery.actor,
+      sendingBehind(context, delivery) ?? commit.known,
+      delivery,
+      leader,
+    );
   for (const applied of trace.applied)
     stages.span('apply', applied.actor, applicableFrom(trace, commit.known, applied), applied);
 }
@@ -228,17 +234,17 @@ function addWrite(stages: Stages, context: ExplainContext, trace: RequestTrace):
  * or the apply itself if it learned of the commit earlier.
  */
 function applicableFrom(
-  { told }: RequestTrace,
+  { commitNotices }: RequestTrace,
   committed: IndexedEvent,
   applied: IndexedEvent,
 ): IndexedEvent {
-  const news = told.find(({ actor }) => actor === applied.actor) ?? committed;
+  const news = commitNotices.find(({ actor }) => actor === applied.actor) ?? committed;
   return news.place < applied.place ? news : applied;
 }
 
 /** Returns the send event of the message that notified a member of the commit. */
-function sendingBehind(context: ExplainContext, told: IndexedEvent): IndexedEvent | undefined {
-  const delivered = context.index.get(told.cause);
+function sendingBehind(context: ExplainContext, delivery: IndexedEvent): IndexedEvent | undefined {
+  const delivered = context.index.get(delivery.cause);
   return delivered !== undefined && isTrace(delivered, ['message-delivered'])
     ? context.index.get(delivered.trace.sent)
     : undefined;

@@ -50,7 +50,7 @@ export interface RequestTrace {
   readonly replicas: readonly ReplicaTrace[];
   readonly commit: EventMatch<RaftOf<'commit-advanced'>> | undefined;
   /** Events in which each member learned of the commit and applied the entry. */
-  readonly told: readonly IndexedEvent[];
+  readonly commitNotices: readonly IndexedEvent[];
   readonly applied: readonly IndexedEvent[];
   readonly readWaiting: IndexedEvent | undefined;
   readonly readAsked: MessageDelivery | undefined;
@@ -279,7 +279,14 @@ export function traceRequest(context: ExplainContext, id: number): RequestTrace 
 
 type EntryTrace = Pick<
   RequestTrace,
-  'appended' | 'index' | 'leaderSave' | 'replicas' | 'commit' | 'told' | 'applied' | 'watched'
+  | 'appended'
+  | 'index'
+  | 'leaderSave'
+  | 'replicas'
+  | 'commit'
+  | 'commitNotices'
+  | 'applied'
+  | 'watched'
 >;
 const NO_ENTRY: EntryTrace = {
   appended: undefined,
@@ -287,7 +294,7 @@ const NO_ENTRY: EntryTrace = {
   leaderSave: undefined,
   replicas: [],
   commit: undefined,
-  told: [],
+  commitNotices: [],
   applied: [],
   watched: [],
 };
@@ -338,7 +345,7 @@ function entryTrace(
       committed !== undefined && covers(committed)
         ? { known: committed, event: committed.raft }
         : undefined,
-    told:
+    commitNotices:
       committed === undefined
         ? []
         : firstOf(

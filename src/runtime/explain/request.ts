@@ -367,7 +367,7 @@ async function writeReasons(
   const committed = committer?.status?.commit ?? 0;
   if (committer !== undefined && committed >= index && (member.status?.commit ?? 0) < index) {
     const untold = {
-      type: 'not-told',
+      type: 'commit-unknown',
       member: member.name,
       leader: committer.name,
       commit: committed,

@@ -364,8 +364,8 @@ describe('request explanations', () => {
     await lab.type(`play isolate ${leader}`, 'second');
     await lab.pass(1000);
     const put = { type: 'request', id: requestsOf(lab.inquiry)[0]?.id ?? 0 } as const;
-    expect(factsOf(await whyOf(lab.inquiry, put), 'not-told')).toEqual([
-      { type: 'not-told', member: follower, leader, commit: index },
+    expect(factsOf(await whyOf(lab.inquiry, put), 'commit-unknown')).toEqual([
+      { type: 'commit-unknown', member: follower, leader, commit: index },
     ]);
     await lab.type(`play kill ${leader} --power-loss`, 'second');
     await lab.type(`play restart ${leader}`, 'second');

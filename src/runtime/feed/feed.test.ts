@@ -95,7 +95,7 @@ class FeedFixture {
       playing: false,
       pace: { type: 'adaptive' },
       head: 0,
-      looking: false,
+      isRewound: false,
       since: 0,
     } as const;
     return buildFrame(this.sim, facts, time, { messages: this.look(), crowd: [] }, new Map(), []);

@@ -40,7 +40,7 @@ export interface FrameTime {
   readonly playing: boolean;
   readonly pace: PlaybackSpeed;
   readonly head: number;
-  readonly looking: boolean;
+  readonly isRewound: boolean;
   /** See {@link Frame.since}. */
   readonly since: number;
 }

@@ -41,14 +41,14 @@ describe('fault views', () => {
   it('describe faults as sentences in the feed', () => {
     const feed = new FeedBuilder(actorNamesOf(() => RUN.sim));
     for (const block of RUN.blocks) feed.add(block);
-    const told = feed
+    const faultItems = feed
       .take()
       .flatMap((item) =>
         ['disk-changed', 'clock-changed', 'crash-armed'].includes(item.fact.type)
           ? [englishFact(item)]
           : [],
       );
-    expect(told.map(({ actor, text }) => `${actor} ${text}`)).toEqual([
+    expect(faultItems.map(({ actor, text }) => `${actor} ${text}`)).toEqual([
       'etcd-2’s disk takes 2 ms–80 ms, sometimes much longer, to fsync the WAL; is full; will keep 4 bytes of an unsynced write on power loss; has a flipped bit: the checksum will detect it at the next start',
       'etcd-3’s clock runs at 1.5× speed; jumps ahead by 1 s',
       'etcd-1 will be killed at defragBeforeCopy, and lose power',

@@ -19,21 +19,21 @@ export function playLessonSync(
 }
 
 /** Returns the names of a question's correct answers. */
-export const correctAnswersOf = (beat: PlayedStep | undefined): readonly string[] =>
-  beat?.choices.filter(({ isTrue }) => isTrue).map(({ name }) => name) ?? [];
+export const correctAnswersOf = (step: PlayedStep | undefined): readonly string[] =>
+  step?.choices.filter(({ isTrue }) => isTrue).map(({ name }) => name) ?? [];
 
 /** Reports questions whose answer does not change when the Raft rule they name is broken. */
 export function checkRules(lesson: Lesson, played: PlayedLesson): readonly LessonError[] {
-  return lesson.beats.flatMap((beat, i) => {
-    if (beat.type !== 'predict' || beat.rule === undefined) return [];
-    const broken = playLessonSync(lesson, { broken: [beat.rule] }).beats[i];
+  return lesson.steps.flatMap((step, i) => {
+    if (step.type !== 'predict' || step.rule === undefined) return [];
+    const broken = playLessonSync(lesson, { broken: [step.rule] }).steps[i];
     if (
       broken !== undefined &&
-      correctAnswersOf(broken).join() !== correctAnswersOf(played.beats[i]).join()
+      correctAnswersOf(broken).join() !== correctAnswersOf(played.steps[i]).join()
     )
       return [];
     const found =
       broken === undefined ? 'the lesson never reaches this question' : 'the same answer is true';
-    return [{ type: 'error', line: beat.line, message: `with ${beat.rule} broken ${found}` }];
+    return [{ type: 'error', line: step.line, message: `with ${step.rule} broken ${found}` }];
   });
 }

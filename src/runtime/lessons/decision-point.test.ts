@@ -66,7 +66,7 @@ function runOf(id: string) {
     ),
   );
   if (read.type === 'error') throw new Error(read.message);
-  const last = playLessonSync(read.lesson).beats.at(-1);
+  const last = playLessonSync(read.lesson).steps.at(-1);
   if (last === undefined) throw new Error(`nothing of ${id} is played`);
   return { spec: last.spec, programs: PROGRAMS, base: undefined, until: last.to };
 }

@@ -38,12 +38,12 @@ export class Grader {
 
   /** @param sim the simulator at the time the question is shown */
   static begin(
-    beat: QuestionStep,
+    step: QuestionStep,
     sim: Simulator,
     violations: () => readonly string[],
   ): Grader | LessonError {
     const candidates: Candidate[] = [];
-    for (const { name, conditions } of choicesOf(beat, sim)) {
+    for (const { name, conditions } of choicesOf(step, sim)) {
       const watched: Candidate['conditions'][number][] = [];
       for (const { when, text, line } of conditions) {
         const watch = createConditionTracker(text, sim, violations);
@@ -75,10 +75,10 @@ export class Grader {
 }
 
 function choicesOf(
-  beat: QuestionStep,
+  step: QuestionStep,
   sim: Simulator,
 ): readonly { readonly name: string; readonly conditions: readonly AnswerCondition[] }[] {
-  const { answers, click } = beat;
+  const { answers, click } = step;
   if (click === undefined)
     return answers.map(({ conditions }, i) => ({ name: `${i + 1}`, conditions }));
   const { slots } = sim.core;

@@ -37,13 +37,13 @@ describe('known issues', () => {
     const { lesson } = read;
     const played = playLessonSync(lesson);
     expect(played.problem).toBeUndefined();
-    expect(lesson.beats.map(({ type }) => type)).toEqual(['see', 'understand']);
+    expect(lesson.steps.map(({ type }) => type)).toEqual(['see', 'understand']);
     expect(lesson.languages).toEqual(['en', 'zh-CN']);
     expect(lintLesson(lesson, played)).toEqual([]);
     expect(lesson.source?.['en']).toBe(
       `https://github.com/etcd-io/etcd/issues/${id.replace('issue-', '')}`,
     );
-    const heard = played.beats.flatMap((beat) => beat.heard.map(({ answer }) => answer)).join('\n');
+    const heard = played.steps.flatMap((step) => step.heard.map(({ answer }) => answer)).join('\n');
     expect(heard).toMatch(EXPECTED_OUTPUT[id] ?? /^/);
     if (FORBIDDEN_OUTPUT[id] !== undefined) expect(heard).not.toMatch(FORBIDDEN_OUTPUT[id]);
   });

@@ -25,7 +25,7 @@ import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 
 /** State tracked for the lesson step in progress. */
 interface ActiveLessonStep {
-  readonly beat: LessonStep;
+  readonly step: LessonStep;
   readonly from: number;
   /** Number of commands sent to the cluster before this step. */
   readonly before: number;
@@ -56,7 +56,7 @@ export class LessonRecorder {
   readonly #lines: readonly string[];
   readonly #violations: ViolationMonitor;
   readonly #setting: LessonRecorderOptions;
-  readonly #beats: PlayedStep[] = [];
+  readonly #steps: PlayedStep[] = [];
   #problem: LessonError | undefined;
   /** The current lesson step, or undefined during a hidden section. */
   #watched: ActiveLessonStep | undefined;
@@ -80,7 +80,7 @@ export class LessonRecorder {
   }
 
   get played(): PlayedLesson {
-    return { beats: this.#beats, problem: this.#problem };
+    return { steps: this.#steps, problem: this.#problem };
   }
 
   fail(found: LessonError): void {
@@ -106,7 +106,7 @@ export class LessonRecorder {
 
   /** The index of the current step, or undefined during a hidden section. */
   get step(): number | undefined {
-    return this.#watched && this.#beats.length;
+    return this.#watched && this.#steps.length;
   }
 
   /** Called when a command prints. */
@@ -122,13 +122,13 @@ export class LessonRecorder {
       yield* this.#close(sim);
       this.#unseen = 0;
     }
-    const index = this.#beats.length + (this.#watched === undefined ? 0 : 1);
-    const beat = this.#lesson.beats[index];
-    if (beat !== undefined && line === beat.line) {
+    const index = this.#steps.length + (this.#watched === undefined ? 0 : 1);
+    const step = this.#lesson.steps[index];
+    if (step !== undefined && line === step.line) {
       if (sim === undefined) this.fail(lessonError(line, NO_CLUSTER));
       else {
         yield* this.#close(sim);
-        yield* this.#open(beat, sim);
+        yield* this.#open(step, sim);
       }
     }
     this.#setting.heard.line(this.#lines[line - 1] ?? '');
@@ -139,12 +139,12 @@ export class LessonRecorder {
 
   /** Returns whether the current step is a task that has reached its goal. */
   isGoalMet(): boolean {
-    const { beat, goal } = this.#watched ?? {};
-    if (beat?.type !== 'do' || goal?.hasHeld === false) return false;
-    const { goalOutput } = beat;
+    const { step, goal } = this.#watched ?? {};
+    if (step?.type !== 'do' || goal?.hasHeld === false) return false;
+    const { goalOutput } = step;
     return (
       goalOutput === undefined ||
-      (this.#transcript?.entries(this.#beats.length) ?? []).some(
+      (this.#transcript?.entries(this.#steps.length) ?? []).some(
         ({ isCurrent, output }) =>
           isCurrent &&
           output
@@ -156,40 +156,40 @@ export class LessonRecorder {
   }
 
   #frame(guide: StepGuide, highlights: readonly LessonHighlight[], sim: Simulator): StepFrame {
-    const transcript = this.#transcript?.entries(this.#beats.length) ?? [];
+    const transcript = this.#transcript?.entries(this.#steps.length) ?? [];
     return { transcript, absent: absentHighlights(highlights, guide, sim, transcript) };
   }
 
-  *#open(beat: LessonStep, sim: Simulator): DriverGenerator<void> {
+  *#open(step: LessonStep, sim: Simulator): DriverGenerator<void> {
     let grader: Grader | undefined;
     let goal: ConditionTracker | undefined;
-    if (beat.type === 'predict') {
-      const begun = Grader.begin(beat, sim, this.#violations.names);
+    if (step.type === 'predict') {
+      const begun = Grader.begin(step, sim, this.#violations.names);
       if (!(begun instanceof Grader)) return this.fail(begun);
       grader = begun;
     }
-    if (beat.type === 'do' && beat.goal !== undefined) {
-      const watch = createConditionTracker(beat.goal.text, sim, this.#violations.names);
-      if (typeof watch === 'string') return this.fail(lessonError(beat.goal.line, watch));
+    if (step.type === 'do' && step.goal !== undefined) {
+      const watch = createConditionTracker(step.goal.text, sim, this.#violations.names);
+      if (typeof watch === 'string') return this.fail(lessonError(step.goal.line, watch));
       if (yield* watch.holds(sim))
-        return this.fail(lessonError(beat.goal.line, 'this goal is already met'));
+        return this.fail(lessonError(step.goal.line, 'this goal is already met'));
       goal = watch;
     }
     this.#setting.heard.take();
-    const { guide } = beat;
+    const { guide } = step;
     const guided = guide && {
       start: this.#frame(guide, guide.highlights, sim),
       busy: new BusyRecorder(),
     };
     guided?.busy.observe(sim);
-    this.#watched = { beat, from: sim.now, before: sim.commandCount, grader, goal, guided };
+    this.#watched = { step, from: sim.now, before: sim.commandCount, grader, goal, guided };
   }
 
   /** Called after each simulation step. */
   *instant({ work }: StepBatch, sim: Simulator): DriverGenerator<void> {
     const actors = work.map(({ actor }) => actor);
     this.#violations.played(sim, actors);
-    for (const { moment } of this.#lesson.beats) {
+    for (const { moment } of this.#lesson.steps) {
       if (moment === undefined) continue;
       const known =
         this.#moments.get(moment.line) ??
@@ -207,12 +207,12 @@ export class LessonRecorder {
 
   *#close(sim: Simulator): DriverGenerator<void> {
     if (this.#watched === undefined) return;
-    const { beat, from, before, grader, guided } = this.#watched;
-    const [isGoalMet, { guide }] = [this.isGoalMet(), beat];
+    const { step, from, before, grader, guided } = this.#watched;
+    const [isGoalMet, { guide }] = [this.isGoalMet(), step];
     this.#watched = undefined;
-    const moment = beat.moment && this.#moments.get(beat.moment.line)?.timeFrom(from);
+    const moment = step.moment && this.#moments.get(step.moment.line)?.timeFrom(from);
     const choices = grader === undefined ? [] : yield* grader.judge(sim);
-    const step = {
+    const played = {
       cluster: this.#cluster,
       from,
       to: sim.now,
@@ -229,21 +229,21 @@ export class LessonRecorder {
           busy: guided.busy.spansUntil(sim.now),
         },
     };
-    this.#beats.push(step);
-    this.#setting.onStep?.(step);
+    this.#steps.push(played);
+    this.#setting.onStep?.(played);
     if (!this.#setting.isStrict) return;
-    if (beat.type === 'predict') this.#checkOneCorrect(beat, choices);
-    yield* this.#checkClaims(beat, sim);
-    if (this.#setting.isLearnerStep(this.#beats.length - 1)) return;
-    if (beat.type === 'do' && !isGoalMet)
+    if (step.type === 'predict') this.#checkOneCorrect(step, choices);
+    yield* this.#checkClaims(step, sim);
+    if (this.#setting.isLearnerStep(this.#steps.length - 1)) return;
+    if (step.type === 'do' && !isGoalMet)
       this.fail(
         lessonError(
-          beat.goal?.line ?? beat.line,
+          step.goal?.line ?? step.line,
           'the commands of this step do not reach its goal',
         ),
       );
-    if (beat.moment !== undefined && moment === undefined)
-      this.fail(lessonError(beat.moment.line, 'this moment is never reached'));
+    if (step.moment !== undefined && moment === undefined)
+      this.fail(lessonError(step.moment.line, 'this moment is never reached'));
   }
 
   *#checkClaims({ checks }: LessonStep, sim: Simulator): DriverGenerator<void> {
@@ -256,14 +256,14 @@ export class LessonRecorder {
   }
 
   /** Checks that exactly one answer is correct. */
-  #checkOneCorrect(beat: QuestionStep, choices: readonly GradedChoice[]): void {
+  #checkOneCorrect(step: QuestionStep, choices: readonly GradedChoice[]): void {
     const right = choices.filter(({ isTrue }) => isTrue).map(({ name }) => name);
     if (right.length === 1) return;
     const found =
       right.length === 0
         ? 'no answer is true'
         : `${right.length} answers are true: ${right.join(', ')}`;
-    this.fail(lessonError(beat.line, `${found}. Exactly one must be true`));
+    this.fail(lessonError(step.line, `${found}. Exactly one must be true`));
   }
 
   /** Called when the script ends or fails. */

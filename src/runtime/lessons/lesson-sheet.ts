@@ -90,7 +90,7 @@ function stepOf(step: LessonStep, played: PlayedStep, commands: readonly string[
   };
 }
 
-export function sheetOf(name: string, lesson: Lesson, { beats }: PlayedLesson): LessonSheet {
+export function sheetOf(name: string, lesson: Lesson, { steps }: PlayedLesson): LessonSheet {
   const { title, chapter, belief, source } = lesson;
   return {
     name,
@@ -98,8 +98,8 @@ export function sheetOf(name: string, lesson: Lesson, { beats }: PlayedLesson): 
     chapter,
     belief,
     source,
-    beats: lesson.beats.flatMap((step, i) => {
-      const played = beats[i];
+    steps: lesson.steps.flatMap((step, i) => {
+      const played = steps[i];
       return played === undefined ? [] : [stepOf(step, played, commandsOf(lesson, i))];
     }),
   };

@@ -20,7 +20,7 @@ import type {
 
 export interface LessonState {
   /** Index of the lesson step. */
-  readonly beat: number;
+  readonly stepIndex: number;
   readonly phase: LessonPhase;
   /** See {@link LessonView.chosen}. */
   readonly chosen: string | undefined;
@@ -34,9 +34,9 @@ const FIRST_PHASE: Readonly<Record<LessonStep['type'], LessonPhase>> = {
 };
 
 /** Returns the initial state of a lesson step. */
-export const enterLessonStep = (lesson: Lesson, beat: number): LessonState => ({
-  beat,
-  phase: FIRST_PHASE[lesson.beats[beat]?.type ?? 'see'],
+export const enterLessonStep = (lesson: Lesson, stepIndex: number): LessonState => ({
+  stepIndex,
+  phase: FIRST_PHASE[lesson.steps[stepIndex]?.type ?? 'see'],
   chosen: undefined,
 });
 
@@ -47,7 +47,7 @@ export const enterLessonStep = (lesson: Lesson, beat: number): LessonState => ({
 export function chooseAnswer(state: LessonState, played: PlayedLesson, name: string): LessonState {
   const isThere =
     name === '' ||
-    played.beats[state.beat]?.choices.some((choice) => choice.name === name) === true;
+    played.steps[state.stepIndex]?.choices.some((choice) => choice.name === name) === true;
   return state.phase === 'asking' && isThere
     ? { ...state, phase: 'playing', chosen: name === '' ? undefined : name }
     : state;
@@ -58,8 +58,10 @@ export const finishLessonStep = (state: LessonState): LessonState =>
   state.phase === 'asking' ? state : { ...state, phase: 'standing' };
 
 /** Returns the panels open at a step, as set by the most recent `show:`. */
-function panelsAt(lesson: Lesson, beat: number): readonly LessonPanel[] {
-  return lesson.beats.slice(0, beat + 1).findLast(({ show }) => show !== undefined)?.show ?? [];
+function panelsAt(lesson: Lesson, stepIndex: number): readonly LessonPanel[] {
+  return (
+    lesson.steps.slice(0, stepIndex + 1).findLast(({ show }) => show !== undefined)?.show ?? []
+  );
 }
 
 /** Builds the UI view of a lesson. Results stay hidden until the step has finished. */
@@ -70,52 +72,52 @@ export function lessonViewOf(
   state: LessonState,
   isAnew: boolean,
 ): LessonView {
-  const beat = lesson.beats[state.beat];
-  const run = played.beats[state.beat];
-  if (beat === undefined || run === undefined)
-    throw new RangeError(`the lesson has no step ${state.beat}`);
+  const step = lesson.steps[state.stepIndex];
+  const run = played.steps[state.stepIndex];
+  if (step === undefined || run === undefined)
+    throw new RangeError(`the lesson has no step ${state.stepIndex}`);
   const isSeen = state.phase === 'standing';
-  const question = beat.type === 'predict' ? beat : undefined;
+  const question = step.type === 'predict' ? step : undefined;
   const right = run.choices.find(({ isTrue }) => isTrue)?.name;
   const chosen = question?.answers[Number(state.chosen) - 1] ?? question?.click;
   const citesLesson =
-    beat.guide === undefined ? beat.because !== undefined : beat.type === 'understand';
+    step.guide === undefined ? step.because !== undefined : step.type === 'understand';
   return {
     name,
     title: lesson.title,
     chapter: lesson.chapter,
-    beat: state.beat,
-    beats: lesson.beats.length,
-    type: beat.type,
+    stepIndex: state.stepIndex,
+    stepCount: lesson.steps.length,
+    type: step.type,
     phase: state.phase,
-    text: beat.text,
+    text: step.text,
     answers: question === undefined ? [] : answersOf(question.answers, run, isSeen),
     click: question?.click?.on,
     chosen: state.chosen,
     right: isSeen ? right : undefined,
     idea: isSeen && state.chosen !== undefined && state.chosen !== right ? chosen?.idea : undefined,
-    because: isSeen ? beat.because : undefined,
-    source: isSeen ? (beat.source ?? (citesLesson ? lesson.source : undefined)) : undefined,
+    because: isSeen ? step.because : undefined,
+    source: isSeen ? (step.source ?? (citesLesson ? lesson.source : undefined)) : undefined,
     // A guided lesson has no timeline to return from an earlier moment.
-    moment: isSeen && beat.guide === undefined ? run.moment : undefined,
-    hint: beat.type === 'do' ? beat.hint : undefined,
-    panels: panelsAt(lesson, state.beat),
-    ...(isSeen && beat.draw !== undefined ? { draw: beat.draw } : {}),
-    ...(isSeen && beat.decided !== undefined ? { decided: beat.decided } : {}),
+    moment: isSeen && step.guide === undefined ? run.moment : undefined,
+    hint: step.type === 'do' ? step.hint : undefined,
+    panels: panelsAt(lesson, state.stepIndex),
+    ...(isSeen && step.draw !== undefined ? { draw: step.draw } : {}),
+    ...(isSeen && step.decided !== undefined ? { decided: step.decided } : {}),
     isAnew,
     heard: isSeen ? run.heard : [],
     lost: [],
     ways: undefined,
     asked:
-      isSeen && state.beat + 1 === lesson.beats.length && isQuiz(lesson)
+      isSeen && state.stepIndex + 1 === lesson.steps.length && isQuiz(lesson)
         ? quizQuestionsOf(lesson)
         : [],
   };
 }
 
-const quizQuestionsOf = ({ beats }: Lesson): readonly QuizQuestion[] =>
-  beats.flatMap((each, beat) =>
-    each.type === 'predict' ? [{ beat, text: each.text, again: each.again }] : [],
+const quizQuestionsOf = ({ steps }: Lesson): readonly QuizQuestion[] =>
+  steps.flatMap((each, stepIndex) =>
+    each.type === 'predict' ? [{ stepIndex, text: each.text, again: each.again }] : [],
   );
 
 function answersOf(

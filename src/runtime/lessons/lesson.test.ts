@@ -11,8 +11,8 @@ import { readLesson } from '#runtime/lessons/read-lesson.ts';
 const CLUSTER = `play new --nodes 3 --seed 7
 play timeout etcd-1
 play until "leader = etcd-1 and commit >= 8 on all" --within 10s`;
-const lessonOf = (...beats: readonly string[]): string =>
-  ['lesson: A title', CLUSTER, ...beats].join('\n');
+const lessonOf = (...steps: readonly string[]): string =>
+  ['lesson: A title', CLUSTER, ...steps].join('\n');
 const ASKED = 'predict: Who leads after the leader has died?\nclick: member\n  if: leader = it';
 
 /** Parses and runs a lesson. Returns the result or an error message. */
@@ -44,7 +44,7 @@ describe('lessons', () => {
         'understand: So it is.',
       ),
     );
-    expect(typeof read === 'object' && read.played.beats.map(({ heard }) => heard)).toMatchObject([
+    expect(typeof read === 'object' && read.played.steps.map(({ heard }) => heard)).toMatchObject([
       [
         { client: 'you', line: 'etcdctl put a 1', answer: 'OK\n' },
         { client: 'other', line: 'etcdctl get a', answer: 'a\n1\n' },
@@ -72,14 +72,14 @@ describe('lessons', () => {
       'lesson: Ein Titel\n  fr: Un titre\nlanguage: de\nsee: Schau\n  fr: Regarde',
     );
     expect(right).toMatchObject({
-      lesson: { languages: ['de', 'fr'], beats: [{ text: { de: 'Schau', fr: 'Regarde' } }] },
+      lesson: { languages: ['de', 'fr'], steps: [{ text: { de: 'Schau', fr: 'Regarde' } }] },
     });
   });
 
   it('parse a state sketch from `draw:`', () => {
     const read = play(lessonOf('understand: Look', 'draw: S1 leader 2: 1 2 ; S2: 1*'));
     if (typeof read === 'string') throw new Error(read);
-    expect(read.lesson.beats[0]?.draw).toBe('S1 leader 2: 1 2\nS2: 1*');
+    expect(read.lesson.steps[0]?.draw).toBe('S1 leader 2: 1 2\nS2: 1*');
     expect(play(lessonOf('understand: Look', 'draw: S1: 1 x'))).toMatch(
       /^6: draw: x is not a term/,
     );
@@ -106,7 +106,7 @@ describe('lessons', () => {
     const found = play(lessonOf(ASKED, 'play kill leader', 'play until leader --within 20s'));
     expect(found).toBeTypeOf('object');
     if (typeof found === 'object')
-      expect(correctAnswersOf(found.played.beats[0])).toEqual(['etcd-3']);
+      expect(correctAnswersOf(found.played.steps[0])).toEqual(['etcd-3']);
   });
 
   it("continue from the learner's own solution to a task", () => {
@@ -123,18 +123,20 @@ describe('lessons', () => {
     const found = play(file);
     if (typeof found !== 'object') throw new Error(found);
     const { lesson, played } = found;
-    expect(played.beats.map(({ cluster }) => cluster)).toEqual([0, 0, 1]);
-    expect(correctAnswersOf(played.beats[1])).toEqual(['etcd-3']);
-    const [first] = played.beats;
+    expect(played.steps.map(({ cluster }) => cluster)).toEqual([0, 0, 1]);
+    expect(correctAnswersOf(played.steps[1])).toEqual(['etcd-3']);
+    const [first] = played.steps;
     const own = {
       at: (first?.from ?? 0) + 500_000,
       command: { type: 'kill', nodes: ['etcd-3'], powerLoss: false },
     } as const;
     const commands = [...(first?.spec.commands.slice(0, first.before) ?? []), own];
-    const done = playLessonSync(lesson, { done: [{ beat: 0, commands, at: own.at + 100_000 }] });
+    const done = playLessonSync(lesson, {
+      done: [{ stepIndex: 0, commands, at: own.at + 100_000 }],
+    });
     expect(done.problem).toBeUndefined();
-    expect(correctAnswersOf(done.beats[1])).toEqual(['etcd-1']);
-    expect(done.beats[0]).toMatchObject({ to: own.at + 100_000, spec: { commands } });
+    expect(correctAnswersOf(done.steps[1])).toEqual(['etcd-1']);
+    expect(done.steps[0]).toMatchObject({ to: own.at + 100_000, spec: { commands } });
   });
 
   it('list the questions at the end of a quiz, which is marked by `again:`', () => {
@@ -147,12 +149,12 @@ describe('lessons', () => {
     if (typeof found !== 'object') throw new Error(found);
     const asked = [
       {
-        beat: 0,
+        stepIndex: 0,
         text: { en: 'Who leads after the leader has died?' },
         again: ['03-first-election', '06-how-many'],
       },
     ];
-    const view = (beat: number, state = enterLessonStep(found.lesson, beat)) =>
+    const view = (stepIndex: number, state = enterLessonStep(found.lesson, stepIndex)) =>
       lessonViewOf('', found.lesson, found.played, finishLessonStep(state), false);
     expect(view(1).asked).toEqual(asked);
     expect(view(0).asked).toEqual([]);
@@ -174,12 +176,12 @@ describe('lessons', () => {
       ),
     );
     if (typeof found !== 'object') throw new Error(found);
-    const { beats } = sheetOf('', found.lesson, found.played);
-    expect(beats).toMatchObject([
+    const { steps } = sheetOf('', found.lesson, found.played);
+    expect(steps).toMatchObject([
       { type: 'predict', clicked: 'etcd-3', way: [] },
       { type: 'do', clicked: undefined, way: ['play restart all'] },
     ]);
-    for (const { seconds } of beats) expect(seconds).toBeGreaterThan(50);
+    for (const { seconds } of steps) expect(seconds).toBeGreaterThan(50);
   });
 
   it('evaluate `violated` and `vote` conditions over the run', () => {
@@ -193,12 +195,12 @@ describe('lessons', () => {
     const found = play(lessonOf(asked, ...cut));
     expect(found).toBeTypeOf('object');
     if (typeof found !== 'object') return;
-    expect(correctAnswersOf(found.played.beats[0])).toEqual(['2']);
+    expect(correctAnswersOf(found.played.steps[0])).toEqual(['2']);
     expect(checkRules(found.lesson, found.played)).toEqual([]);
   });
 
   it.each([
-    ['without a beat', 'lesson: A title\nplay new', /^1: a lesson needs a step/],
+    ['without a step', 'lesson: A title\nplay new', /^1: a lesson needs a step/],
     [
       'without a cluster',
       'lesson: A title\nsee: Look',
@@ -270,7 +272,7 @@ describe('lessons', () => {
       /^6: this moment is never reached/,
     ],
     [
-      'with another cluster in the middle of a beat',
+      'with another cluster in the middle of a step',
       lessonOf('see: Look', 'play run 1s', 'play new --nodes 1'),
       /^7: a new cluster starts between two steps/,
     ],

@@ -134,7 +134,7 @@ export interface Lesson {
   readonly marksOnlyBold: boolean;
   /** Language tags, starting with the language of untagged lines. */
   readonly languages: readonly string[];
-  readonly beats: readonly LessonStep[];
+  readonly steps: readonly LessonStep[];
   /** Line numbers of separators. Commands between a separator and the next step run hidden. */
   readonly separators: readonly number[];
   /**
@@ -144,15 +144,15 @@ export interface Lesson {
 }
 
 /** Returns whether a lesson is a quiz, which ends with results and lessons to review. */
-export const isQuiz = ({ beats }: Lesson): boolean =>
-  beats.some((beat) => beat.type === 'predict' && beat.again.length > 0);
+export const isQuiz = ({ steps }: Lesson): boolean =>
+  steps.some((step) => step.type === 'predict' && step.again.length > 0);
 
-export const isGuided = ({ beats }: Lesson): boolean => beats[0]?.guide !== undefined;
+export const isGuided = ({ steps }: Lesson): boolean => steps[0]?.guide !== undefined;
 
 /** Returns the commands of a step, without comments and the hidden setup that follows. */
-export function commandsOf({ beats, separators, script }: Lesson, step: number): readonly string[] {
-  const first = beats[step]?.line ?? Infinity;
-  const next = beats[step + 1]?.line ?? Infinity;
+export function commandsOf({ steps, separators, script }: Lesson, step: number): readonly string[] {
+  const first = steps[step]?.line ?? Infinity;
+  const next = steps[step + 1]?.line ?? Infinity;
   const end = separators.find((line) => line > first && line < next) ?? next;
   return script
     .split('\n')

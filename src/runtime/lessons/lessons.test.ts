@@ -30,7 +30,7 @@ function run(name: string): PlayedLesson {
 
 function expectValid(lesson: Lesson, played: PlayedLesson): void {
   expect(played.problem).toBeUndefined();
-  expect(played.beats).toHaveLength(lesson.beats.length);
+  expect(played.steps).toHaveLength(lesson.steps.length);
   expect(lesson.languages).toEqual(['en', 'zh-CN']);
   expect(lintLesson(lesson, played)).toEqual([]);
   expect(checkRules(lesson, played)).toEqual([]);
@@ -45,22 +45,22 @@ describe('the course', () => {
 
   it.each(COURSE_LESSONS)('%s is complete', (name) => {
     const lesson = courseLesson(name);
-    const { beats } = lesson;
+    const { steps } = lesson;
     expect(isGuided(lesson)).toBe(true);
-    expect(beats.at(-1)?.type).toBe('understand');
-    const teaching = beats.filter(({ type }) => type !== 'understand');
+    expect(steps.at(-1)?.type).toBe('understand');
+    const teaching = steps.filter(({ type }) => type !== 'understand');
     expect(
       teaching.filter(({ guide }) => guide?.highlights.length === 0).map(({ line }) => line),
     ).toEqual([]);
-    const questions = beats.filter((each) => each.type === 'predict');
+    const questions = steps.filter((each) => each.type === 'predict');
     expect(questions.filter(({ because }) => because === undefined)).toEqual([]);
     const reviews = questions.map(({ again }) => again);
     expect(COURSE_LESSONS).toEqual(expect.arrayContaining(reviews.flat()));
     expect({
-      hasTask: beats.some(({ type }) => type === 'do') || isQuiz(lesson),
+      hasTask: steps.some(({ type }) => type === 'do') || isQuiz(lesson),
       hasReviews: reviews.every((names) => names.length > 0 === isQuiz(lesson)),
       asksToExplain:
-        beats.some(({ guide }) => guide?.sampleAnswer !== undefined) || !isQuiz(lesson),
+        steps.some(({ guide }) => guide?.sampleAnswer !== undefined) || !isQuiz(lesson),
     }).toEqual({ hasTask: true, hasReviews: true, asksToExplain: true });
   });
 
@@ -75,9 +75,9 @@ describe('the course', () => {
 
   it('cannot be passed by picking a position or the longest answer', () => {
     const questions = COURSE_LESSONS.flatMap((name) =>
-      courseLesson(name).beats.flatMap((step, i) => {
+      courseLesson(name).steps.flatMap((step, i) => {
         if (step.type !== 'predict' || step.answers.length === 0) return [];
-        const right = Number(correctAnswersOf(run(name).beats[i])[0]) - 1;
+        const right = Number(correctAnswersOf(run(name).steps[i])[0]) - 1;
         return [{ answers: step.answers, right }];
       }),
     );

@@ -18,16 +18,16 @@ const ANSWER_LENGTH_MAX = 1.25;
 const NOTICEABLE = 6;
 
 /** Returns readability warnings with their line numbers. */
-export function lintLesson(lesson: Lesson, { beats }: PlayedLesson): readonly LessonError[] {
+export function lintLesson(lesson: Lesson, { steps }: PlayedLesson): readonly LessonError[] {
   const advice: LessonError[] = [];
   const say = (line: number, message: string): void =>
     void advice.push({ type: 'error', line, message });
-  const extra = lesson.beats[STEPS_MAX];
+  const extra = lesson.steps[STEPS_MAX];
   if (extra !== undefined)
-    say(extra.line, `${lesson.beats.length} steps: keep a lesson to at most ${STEPS_MAX}`);
+    say(extra.line, `${lesson.steps.length} steps: keep a lesson to at most ${STEPS_MAX}`);
   for (const { line, text } of [
     { line: 1, text: lesson.title },
-    ...lesson.beats.flatMap(textsOf),
+    ...lesson.steps.flatMap(textsOf),
   ]) {
     for (const language of lesson.languages) {
       const said = text[language];
@@ -37,37 +37,37 @@ export function lintLesson(lesson: Lesson, { beats }: PlayedLesson): readonly Le
           if (wordsOf(sentence) > WORDS_MAX) say(line, `sentence is too long: ${sentence}`);
     }
   }
-  for (const { line, text, because, guide } of lesson.beats)
+  for (const { line, text, because, guide } of lesson.steps)
     for (const said of Object.values(text).concat(Object.values((guide && because) ?? {})))
       if (wordsOf(said) > STEP_WORDS_MAX) say(line, `text is too long: ${said}`);
-  for (const [i, beat] of lesson.beats.entries()) {
-    if (beat.type !== 'predict') continue;
-    const wrong = beat.answers.filter(
-      ({ idea }, n) => idea === undefined && beats[i]?.choices[n]?.isTrue === false,
+  for (const [i, step] of lesson.steps.entries()) {
+    if (step.type !== 'predict') continue;
+    const wrong = step.answers.filter(
+      ({ idea }, n) => idea === undefined && steps[i]?.choices[n]?.isTrue === false,
     );
     for (const { line } of wrong)
       say(line, 'this wrong answer needs an idea: line that explains the misconception');
   }
-  for (const [i, beat] of lesson.beats.entries()) {
-    const message = beat.guide && guidedAdvice(beat, beats[i]);
-    if (message !== undefined) say(beat.line, message);
+  for (const [i, step] of lesson.steps.entries()) {
+    const message = step.guide && guidedAdvice(step, steps[i]);
+    if (message !== undefined) say(step.line, message);
   }
   return advice;
 }
 
-function guidedAdvice(beat: LessonStep, played: PlayedStep | undefined): string | undefined {
+function guidedAdvice(step: LessonStep, played: PlayedStep | undefined): string | undefined {
   if (
-    beat.type === 'do' &&
-    beat.actions.length > 0 &&
-    beat.actions.every(({ idea }) => idea === undefined)
+    step.type === 'do' &&
+    step.actions.length > 0 &&
+    step.actions.every(({ idea }) => idea === undefined)
   )
     return 'offer a wrong action too, with an idea: that explains what happens';
-  if (beat.type !== 'predict') return undefined;
-  if (beat.click !== undefined)
-    return beat.click.idea === undefined ? 'a wrong click needs an idea: line' : undefined;
+  if (step.type !== 'predict') return undefined;
+  if (step.click !== undefined)
+    return step.click.idea === undefined ? 'a wrong click needs an idea: line' : undefined;
   const right = played?.choices.findIndex(({ isTrue }) => isTrue) ?? -1;
-  for (const [language, text] of Object.entries(beat.answers[right]?.text ?? {})) {
-    const others = beat.answers.filter((_, i) => i !== right);
+  for (const [language, text] of Object.entries(step.answers[right]?.text ?? {})) {
+    const others = step.answers.filter((_, i) => i !== right);
     const longest = Math.max(...others.map((other) => other.text[language]?.length ?? 0));
     if (text.length > Math.max(longest * ANSWER_LENGTH_MAX, longest + NOTICEABLE))
       return `the correct answer stands out by its length: ${text}`;
@@ -76,25 +76,25 @@ function guidedAdvice(beat: LessonStep, played: PlayedStep | undefined): string 
 }
 
 function textsOf(
-  beat: LessonStep,
+  step: LessonStep,
 ): readonly { readonly line: number; readonly text: LessonText }[] {
-  const at = (text: LessonText | undefined, line = beat.line) =>
+  const at = (text: LessonText | undefined, line = step.line) =>
     text === undefined ? [] : [{ line, text }];
-  const { caption, snippet, sampleAnswer, notes = [] } = beat.guide ?? {};
-  const own = [beat.text, beat.because, caption, snippet?.title, sampleAnswer, ...notes].flatMap(
+  const { caption, snippet, sampleAnswer, notes = [] } = step.guide ?? {};
+  const own = [step.text, step.because, caption, snippet?.title, sampleAnswer, ...notes].flatMap(
     (text) => at(text),
   );
-  if (beat.type === 'do')
+  if (step.type === 'do')
     return [
       ...own,
-      ...at(beat.hint),
-      ...beat.actions.flatMap(({ line, label, idea }) => [...at(label, line), ...at(idea, line)]),
+      ...at(step.hint),
+      ...step.actions.flatMap(({ line, label, idea }) => [...at(label, line), ...at(idea, line)]),
     ];
-  if (beat.type !== 'predict') return own;
+  if (step.type !== 'predict') return own;
   return [
     ...own,
-    ...beat.answers.flatMap(({ line, text, idea }) => [...at(text, line), ...at(idea, line)]),
-    ...at(beat.click?.idea),
+    ...step.answers.flatMap(({ line, text, idea }) => [...at(text, line), ...at(idea, line)]),
+    ...at(step.click?.idea),
   ];
 }
 

@@ -46,8 +46,8 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): DriverGenerator
     heard: new ResponseRecorder(LESSON_CLIENT),
     client: LESSON_CLIENT,
     isLearnerStep: (step) =>
-      (attempt !== undefined && step === lesson.beats.length - 1) ||
-      done.some(({ beat }) => beat === step),
+      (attempt !== undefined && step === lesson.steps.length - 1) ||
+      done.some(({ stepIndex }) => stepIndex === step),
     onStep: setup.onStep,
   });
   const scenario = playScenario({
@@ -93,7 +93,7 @@ function* runLearnerPart(
 ): DriverGenerator<number | undefined> {
   const { lesson, setup, course, settler } = run;
   if (settler !== undefined) yield* runWithRecorder(settler.line(line, sim), run);
-  const solution = setup.done?.find(({ beat }) => lesson.beats[beat]?.line === line);
+  const solution = setup.done?.find(({ stepIndex }) => lesson.steps[stepIndex]?.line === line);
   if (solution === undefined) return undefined;
   const next = yield* runWithRecorder(replaySolution(lesson, solution, sim), run);
   if (typeof next !== 'object') return next;

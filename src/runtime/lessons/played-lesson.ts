@@ -10,7 +10,7 @@ import type { LessonHighlight, TranscriptEntry } from '#protocol/lesson-picture.
 /** The commands that a learner ran in place of a step's own. */
 export interface LearnerSolution {
   /** Index of the lesson step. */
-  readonly beat: number;
+  readonly stepIndex: number;
   /** All commands sent to the cluster since it started. */
   readonly commands: readonly TimedCommand[];
   /** The cluster's current time, in virtual µs. */
@@ -50,7 +50,7 @@ export interface PlayedStep {
 
 export interface PlayedLesson {
   /** The steps that ran before the end or the first error. */
-  readonly beats: readonly PlayedStep[];
+  readonly steps: readonly PlayedStep[];
   /** The first error. It may be the result of a deliberately broken Raft rule. */
   readonly problem: LessonError | undefined;
 }

@@ -77,7 +77,7 @@ const STEPS_MAX = 50;
 const ANSWERS_MAX = 9;
 
 const isStep = (word: LessonKeyword): word is (typeof STEPS)[number] =>
-  STEPS.some((beat) => beat === word);
+  STEPS.some((step) => step === word);
 
 /**
  * Parses a lesson, or returns the first error and its line.
@@ -95,20 +95,20 @@ export function readLesson(text: string, translations: readonly string[] = []): 
     checkDirectives([title, ...head], HEAD, 'before the first step');
     if (firstStep === -1)
       throw new LessonSyntaxError(title.line, `a lesson needs a step: ${STEPS.join(', ')}`);
-    const beats: LessonStep[] = [];
+    const steps: LessonStep[] = [];
     for (let at = firstStep; at < said.length;) {
       const next = said.findIndex(({ word }, i) => i > at && isStep(word));
       const end = next === -1 ? said.length : next;
-      beats.push(readStep(said.slice(at, end), beats.at(-1)));
+      steps.push(readStep(said.slice(at, end), steps.at(-1)));
       at = end;
     }
-    if (beats.length > STEPS_MAX)
+    if (steps.length > STEPS_MAX)
       throw new LessonSyntaxError(
-        beats[STEPS_MAX]?.line ?? 1,
+        steps[STEPS_MAX]?.line ?? 1,
         `a lesson has at most ${STEPS_MAX} steps`,
       );
     const idle = separators.find(
-      (line) => line < (beats[0]?.line ?? 0) || line > (beats.at(-1)?.line ?? 0),
+      (line) => line < (steps[0]?.line ?? 0) || line > (steps.at(-1)?.line ?? 0),
     );
     if (idle !== undefined) throw new LessonSyntaxError(idle, '--- must be between two steps');
     const of = (word: LessonKeyword) => head.find((each) => each.word === word)?.text;
@@ -119,7 +119,7 @@ export function readLesson(text: string, translations: readonly string[] = []): 
       source: of('source'),
       marksOnlyBold: readGlossary(head.find(({ word }) => word === 'glossary')),
       languages,
-      beats,
+      steps,
       separators,
       script,
     };

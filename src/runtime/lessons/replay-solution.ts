@@ -12,11 +12,11 @@ import type { Simulator } from '#sim/simulator/simulator.ts';
  * @returns the line at which the script continues
  */
 export function* replaySolution(
-  { beats, separators, script }: Lesson,
-  { beat, commands, at }: LearnerSolution,
+  { steps, separators, script }: Lesson,
+  { stepIndex, commands, at }: LearnerSolution,
   sim: Simulator,
 ): DriverGenerator<number | LessonError> {
-  const first = elementAt(beats, beat).line;
+  const first = elementAt(steps, stepIndex).line;
   const known = sim.spec().commands;
   if (JSON.stringify(known) !== JSON.stringify(commands.slice(0, known.length)))
     return lessonError(first, 'the run left the lesson before this step');
@@ -26,6 +26,6 @@ export function* replaySolution(
   }
   while ((sim.nextStepAt() ?? Infinity) <= at) yield* playNext(sim);
   if (at > sim.now) sim.advanceTo(simTime(at));
-  const next = beats[beat + 1]?.line ?? script.split('\n').length + 1;
+  const next = steps[stepIndex + 1]?.line ?? script.split('\n').length + 1;
   return separators.find((line) => line > first && line < next) ?? next;
 }

@@ -69,9 +69,9 @@ describe('a run at the fastest speed', () => {
   it('produces the same feed as at other speeds', async () => {
     const [fast, slow] = [await atFullSpeed(), await new Page(new FakeStorage()).boot()];
     await slow.until(() => slow.feed.length >= 60, 8 * SECOND);
-    const told = (page: Page) =>
+    const summary = (page: Page) =>
       page.feed.slice(0, 60).map(({ at, member, fact }) => [at, member, fact]);
-    expect(told(fast)).toEqual(told(slow));
+    expect(summary(fast)).toEqual(summary(slow));
   });
 
   it('recovers from every storage write during a loop of puts', async () => {

@@ -123,8 +123,8 @@ export class SafetyMonitor {
       },
     );
     this.#sim = sim;
-    this.#checks.board.load(from?.safety);
-    this.#logs = new LogCells(this.#checks.board);
+    this.#checks.tracker.load(from?.safety);
+    this.#logs = new LogCells(this.#checks.tracker);
     if (memory === undefined) return;
     // Written by `save` and protected by a CRC.
     const state = decodeAs<State>(memory.state);
@@ -153,22 +153,22 @@ export class SafetyMonitor {
       blocks,
       operations: this.operations.save(),
     };
-    return { safety: this.#checks.board.save(), safetyMemory: asSerializable(memory) };
+    return { safety: this.#checks.tracker.save(), safetyMemory: asSerializable(memory) };
   }
 
   /** Properties violated since the run started. */
   get violated(): readonly string[] {
-    return this.#checks.board.violations.map(({ property }) => property);
+    return this.#checks.tracker.violations.map(({ property }) => property);
   }
 
   /** Returns the first-time violations found since the last call. */
   take(): readonly Violation[] {
-    return this.#checks.board.take();
+    return this.#checks.tracker.take();
   }
 
   view(): readonly SafetyView[] {
     return WATCHED.map(([group, property]): SafetyView => {
-      const standing = this.#checks.board.standing(property);
+      const standing = this.#checks.tracker.standing(property);
       const found = standing?.violation;
       return {
         property,

@@ -337,7 +337,7 @@ describe('opening a run', () => {
     await page.tab.passUntil(() => page.frame()?.headline.type === 'leader', 10 * SECOND);
     return (await page.controller.share()).file;
   }
-  const told = async (file: string): Promise<readonly Notice[]> => {
+  const noticesFor = async (file: string): Promise<readonly Notice[]> => {
     const page = await bootPage();
     await page.controller.openRun(file);
     await page.tab.passUntil(
@@ -349,10 +349,10 @@ describe('opening a run', () => {
 
   it('reports a trace hash mismatch', async () => {
     const other = (await played()).replace(/("trace":")..../, '$10000');
-    expect(await told(other)).toMatchObject([{ type: 'trace-compared', same: false }]);
+    expect(await noticesFor(other)).toMatchObject([{ type: 'trace-compared', same: false }]);
   });
 
   it('reports nothing if the engine and trace hash match', async () => {
-    expect(await told(await played())).toEqual([]);
+    expect(await noticesFor(await played())).toEqual([]);
   });
 });

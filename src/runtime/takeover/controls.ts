@@ -17,7 +17,7 @@ export function takeoverControls(session: Session): TakeoverControls {
       session.turn(() => {
         const wasAsked = session.decider?.isAsked === true;
         session.handBack();
-        if (wasAsked && session.run !== undefined && session.travel.looking === undefined)
+        if (wasAsked && session.run !== undefined && session.travel.viewedPast === undefined)
           session.resume(session.run);
       }),
   };

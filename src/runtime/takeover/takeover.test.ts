@@ -146,7 +146,7 @@ describe('a manually controlled member', () => {
       for (let answers = 0; !stands(); answers++) {
         await page.until(() => page.takeover?.asked !== undefined || stands(), 300 * SECOND);
         expect(page.takeover?.member).toBe(member);
-        counts[page.lesson?.beat ?? 0] = answers;
+        counts[page.lesson?.stepIndex ?? 0] = answers;
         // Let the member follow Raft, which is the correct decision.
         if (page.takeover?.asked !== undefined)
           await page.controller.decide(page.takeover.asked.event, undefined);

@@ -71,7 +71,7 @@ export class LiveRunFixture {
    * Returns the context for explaining an earlier time. Continues from the previously viewed time
    * if that is closer.
    */
-  async lookingBack(at: number): Promise<ExplainContext | undefined> {
+  async contextAt(at: number): Promise<ExplainContext | undefined> {
     const shown = await this.#shownInstant.at(at, this.#replay);
     return shown && createExplainContext(shown, this.run.window, (earlier) => this.recall(earlier));
   }

@@ -125,16 +125,16 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
     if (run === undefined) throw new Error('no run');
     // Each checkpoint is compared with a replay from the previous one. A mismatch would produce a
     // notice.
-    const told: string[] = [];
+    const reported: string[] = [];
     session.updates.onUpdate = (update) =>
-      void told.push(...update.notices.map(({ type }) => type));
+      void reported.push(...update.notices.map(({ type }) => type));
     session.halt(run);
     for (const at of [0, ...travel.past.times].slice(0, -1)) {
       await session.turn(() => travel.look(run, at + SECOND, travel.startSeek()));
-      expect(travel.looking?.played).toBeGreaterThan(at);
+      expect(travel.viewedPast?.played).toBeGreaterThan(at);
       await tab.passUntil(() => false, SECOND);
     }
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
   });
 
   it('at 1,000 puts per second on seven members', async () => {

@@ -23,7 +23,7 @@ async function played(): Promise<Page> {
 }
 
 /** Opens a shared run and returns the notices after its trace has been verified. */
-async function toldOf(file: string): Promise<readonly Notice[]> {
+async function noticesFor(file: string): Promise<readonly Notice[]> {
   const page = await new Page(new FakeStorage()).boot();
   await page.controller.openRun(file);
   await page.until(
@@ -112,12 +112,12 @@ describe('a run file from another engine version', () => {
     const file = shared.file.replace(/("state": ")[^"]{40}/, '$1');
     setEngine('9');
     const other = { type: 'other-engine', made: '8', present: '9' };
-    expect(await toldOf(file)).toMatchObject([
+    expect(await noticesFor(file)).toMatchObject([
       other,
       { type: 'trace-compared', same: true, made: '8' },
     ]);
     setEngine('9', { isOther: true });
-    expect(await toldOf(file)).toMatchObject([
+    expect(await noticesFor(file)).toMatchObject([
       other,
       { type: 'trace-compared', same: false, made: '8' },
     ]);

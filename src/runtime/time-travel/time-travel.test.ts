@@ -120,7 +120,7 @@ describe('viewing the past', () => {
     await page.controller.seek(between);
     expect(page.frame).toMatchObject({
       now: between,
-      looking: true,
+      isRewound: true,
       playing: false,
       rate: 0,
       head,
@@ -130,7 +130,7 @@ describe('viewing the past', () => {
     expect(page.feed.every((item) => item.at <= between)).toBe(true);
     expect(page.timeline.some((item) => item.type === 'mark' && item.at > between)).toBe(true);
     await page.controller.seek(head);
-    expect(page.frame).toMatchObject({ now: head, looking: false });
+    expect(page.frame).toMatchObject({ now: head, isRewound: false });
     expect(pictureOf(page.frame)).toEqual(present);
     expect(page.branches).toHaveLength(1);
   });
@@ -175,14 +175,14 @@ describe('viewing the past', () => {
       if (isIt && this.after(11 * SECOND - 1) !== undefined) tampered = at;
     });
     const { page, head } = await withHistory();
-    const told = (): readonly string[] =>
+    const reported = (): readonly string[] =>
       page.notices.flatMap((notice) => (notice.type === 'engine-failed' ? [notice.detail] : []));
     await page.controller.seek(4 * SECOND);
-    expect(told()).toEqual([]);
+    expect(reported()).toEqual([]);
     await page.controller.play();
     await page.until(() => page.frame.now >= head, 60 * SECOND);
     note.mockRestore();
-    expect(told()).toEqual([
+    expect(reported()).toEqual([
       `Error: replay to ${tampered} µs: the trace differs from the original`,
     ]);
     expect(page.branches).toHaveLength(1);
@@ -215,7 +215,7 @@ describe('viewing the past', () => {
     for (const size of ['event', 'message', 'term'] as const) {
       const before = page.frame.now;
       await page.controller.stepBack(size);
-      expect(page.frame).toMatchObject({ looking: true });
+      expect(page.frame).toMatchObject({ isRewound: true });
       expect(page.frame.now).toBeLessThan(before);
     }
     await page.controller.seek(0);
@@ -316,7 +316,7 @@ describe('acting in the past', () => {
     await page.controller.renameBranch(2, '  mine ');
     const asked = await page.controller.requests();
     await page.controller.switchBranch(1);
-    expect(page.frame).toMatchObject({ playing: false, looking: false, now: Math.floor(head) });
+    expect(page.frame).toMatchObject({ playing: false, isRewound: false, now: Math.floor(head) });
     expect(pictureOf(page.frame)).toEqual(first);
     // The branch's requests and their explanations are restored too.
     expect(await page.controller.requests()).toEqual(before);
@@ -386,7 +386,7 @@ describe('undo', () => {
     // Earlier requests and their explanations are preserved.
     expect(await page.controller.requests()).toEqual(asked);
     expect(page.frame.members.every((member) => member.life === 'up')).toBe(true);
-    expect(page.frame).toMatchObject({ playing: false, looking: false });
+    expect(page.frame).toMatchObject({ playing: false, isRewound: false });
     expect(page.notices.at(-1)).toMatchObject({
       type: 'undone',
       left: 1,

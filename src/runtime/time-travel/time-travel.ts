@@ -71,12 +71,12 @@ export class TimeTravel {
   readonly #environment: WorkerEnvironment;
   #branches = new CheckpointedBranchTree();
   /** The current branch up to its head. */
-  readonly whole = new WholeBranch(() => this.looking);
+  readonly whole = new WholeBranch(() => this.viewedPast);
   #replica: LiveRun | undefined;
   /** Checkpoints of a shared run that has been opened but not yet viewed. */
   #unseenPast: CheckpointCache | undefined;
   readonly #cachedReplay = new CachedReplay();
-  #looking = false;
+  #isRewound = false;
   /** Start time of the run. */
   #origin = 0;
   /** Whether the UI has been notified that early times are unreachable. */
@@ -88,7 +88,7 @@ export class TimeTravel {
   #seekId = 0;
 
   /** Wall time of the latest seek, in µs. */
-  #lookedAt = 0;
+  #lastSeekAt = 0;
 
   readonly #warmUp = new WarmUp();
   readonly #filler = new CheckpointBackfill();
@@ -126,7 +126,7 @@ export class TimeTravel {
       this.branches.pastOf(branch.id).add(first);
       this.branches.pastOf(branch.id).beginsAt(first.at);
     }
-    this.#lookedAt = this.#environment.now();
+    this.#lastSeekAt = this.#environment.now();
     this.#filler.end();
     if (checkpoint !== undefined) {
       this.past.add(checkpoint);
@@ -186,8 +186,8 @@ export class TimeTravel {
   }
 
   /** The replica being viewed instead of the present, if any. */
-  get looking(): LiveRun | undefined {
-    return this.#looking ? this.#replica : undefined;
+  get viewedPast(): LiveRun | undefined {
+    return this.#isRewound ? this.#replica : undefined;
   }
 
   /**
@@ -245,7 +245,7 @@ export class TimeTravel {
 
   /** Starts a seek, canceling any replay in progress. */
   startSeek(): number {
-    this.#lookedAt = this.#environment.now();
+    this.#lastSeekAt = this.#environment.now();
     return ++this.#seekId;
   }
 
@@ -256,7 +256,7 @@ export class TimeTravel {
   /** Backfills checkpoints after a reload while the user is not seeking. Called frequently. */
   backfillCheckpoints(run: LiveRun): void {
     const { past } = this;
-    if (this.#environment.now() - this.#lookedAt < IDLE_MILLIS * 1000) return;
+    if (this.#environment.now() - this.#lastSeekAt < IDLE_MILLIS * 1000) return;
     const seekId = this.#seekId;
     if (this.#older?.isOpen === true)
       return void this.#older.prove(this.#environment, this.#isOver(seekId));
@@ -292,7 +292,7 @@ export class TimeTravel {
     });
     if (found === undefined) return;
     this.#replica = found;
-    this.#looking = true;
+    this.#isRewound = true;
     this.whole.recordTimeline(run);
     this.#verifyWhenIdle(until, replay);
   }
@@ -326,7 +326,7 @@ export class TimeTravel {
 
   /** Steps backward by the given size. */
   async lookBack(run: LiveRun, size: StepSize, seekId: number): Promise<void> {
-    const from = (this.looking ?? run).played;
+    const from = (this.viewedPast ?? run).played;
     const replay = this.#replay(run, { isStale: this.#isOver(seekId) });
     for (const base of [...this.past.times, this.#earliest]
       .filter((time) => time < from)
@@ -347,7 +347,7 @@ export class TimeTravel {
 
   /** Returns to the present. */
   leave(): void {
-    this.#looking = false;
+    this.#isRewound = false;
     this.#replica = undefined;
   }
 

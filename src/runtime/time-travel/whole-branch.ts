@@ -36,11 +36,11 @@ const NO_HISTORY: SpaceTimeData = {
 /** Mutable. Tracks the controller's current branch. */
 export class WholeBranch {
   #recorded: Recorded | undefined;
-  readonly #looking: () => LiveRun | undefined;
+  readonly #viewedPast: () => LiveRun | undefined;
 
-  /** @param looking returns the replica being viewed instead of the present, if any */
-  constructor(looking: () => LiveRun | undefined) {
-    this.#looking = looking;
+  /** @param viewedPast returns the replica being viewed instead of the present, if any */
+  constructor(viewedPast: () => LiveRun | undefined) {
+    this.#viewedPast = viewedPast;
   }
 
   /** Discards the recorded data, because the run has reached its head or been replaced. */
@@ -81,7 +81,7 @@ export class WholeBranch {
   given(run: LiveRun): RunHead | undefined {
     const { head = -1, trace } = this.#recorded ?? {};
     if (trace !== undefined && head >= run.played) return { at: head, trace };
-    const looked = this.#looking();
+    const looked = this.#viewedPast();
     const { played, playhead, sim } =
       looked !== undefined && looked.played > run.played ? looked : run;
     return played < 0
@@ -94,7 +94,7 @@ export class WholeBranch {
     const recorded = this.#recorded;
     if (recorded === undefined) return run.timeline.items;
     // A shared run may not have played yet, so the viewed replica can have more items.
-    const looked = this.#looking()?.timeline.items ?? [];
+    const looked = this.#viewedPast()?.timeline.items ?? [];
     return [run.timeline.items, recorded.timeline, looked].reduce((longest, timeline) =>
       timeline.length > longest.length ? timeline : longest,
     );
@@ -106,14 +106,14 @@ export class WholeBranch {
    */
   historyOf(run: LiveRun | undefined, query: HistoryQuery): SpaceTimeData {
     const whole = run === undefined ? undefined : this.#historyOf(run).history(query);
-    const replayed = this.#looking()?.history.history(query);
+    const replayed = this.#viewedPast()?.history.history(query);
     if (whole === undefined) return replayed ?? NO_HISTORY;
     return replayed !== undefined && replayed.since < whole.since ? replayed : whole;
   }
 
   /** Returns the viewed replica if it is ahead of the run, as with a newly opened shared run. */
   #deeper(run: LiveRun): LiveRun | undefined {
-    const replica = this.#looking();
+    const replica = this.#viewedPast();
     return this.#recorded !== undefined && replica !== undefined && replica.played > run.played
       ? replica
       : undefined;
@@ -128,7 +128,7 @@ export class WholeBranch {
    */
   windowOf(run: LiveRun): TraceWindow {
     const whole = this.#windowOf(run);
-    const replayed = this.#looking()?.window;
+    const replayed = this.#viewedPast()?.window;
     return replayed !== undefined && replayed.since < whole.since ? replayed : whole;
   }
 

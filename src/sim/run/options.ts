@@ -277,8 +277,10 @@ export function customClientUrls(
   first: number | undefined,
 ): Pick<MemberConfig, 'clientUrls' | 'listenClientUrls'> | undefined {
   if (first === undefined) return undefined;
-  const told = clientUrls.map((url) => url.replace(/(?<!\d)\d+$/, `${first + PORT_STEP * index}`));
-  return { clientUrls: told, listenClientUrls: [...new Set([...told, ...clientUrls])] };
+  const advertised = clientUrls.map((url) =>
+    url.replace(/(?<!\d)\d+$/, `${first + PORT_STEP * index}`),
+  );
+  return { clientUrls: advertised, listenClientUrls: [...new Set([...advertised, ...clientUrls])] };
 }
 
 /**

@@ -207,13 +207,13 @@ export class Simulator {
     const { listener } = this.#core;
     this.#core.listener = {
       ...listener,
-      call: (...told) => {
-        listener.call?.(...told);
-        other.call(...told);
+      call: (...args) => {
+        listener.call?.(...args);
+        other.call(...args);
       },
-      exited: (...told) => {
-        listener.exited?.(...told);
-        other.exited(...told);
+      exited: (...args) => {
+        listener.exited?.(...args);
+        other.exited(...args);
       },
     };
   }

@@ -60,9 +60,9 @@ const bodyJson = (r: V2Response): JsonValue => parseJson(fromUtf8(r.body));
 function refusal(
   r: V2Response,
   expected: readonly number[],
-  told: readonly number[],
+  statusesWithMessage: readonly number[],
 ): string | undefined {
-  if (told.includes(r.status)) return textOf(fieldOf(bodyJson(r), 'message'));
+  if (statusesWithMessage.includes(r.status)) return textOf(fieldOf(bodyJson(r), 'message'));
   return expected.includes(r.status) ? undefined : `unexpected status code ${r.status}`;
 }
 
@@ -76,11 +76,11 @@ function* requestMembers(
   client: Client,
   request: V2Request,
   expected: readonly number[],
-  told: readonly number[] = [],
+  statusesWithMessage: readonly number[] = [],
 ): Generator<IoRequest, MembersResult, IoResult> {
   const result = yield* send(ctx, client, request);
   if (!result.ok) return { ok: false, text: formatV2Failure(result.failure) };
-  const text = refusal(result.response, expected, told);
+  const text = refusal(result.response, expected, statusesWithMessage);
   return text === undefined
     ? { ok: true, client: result.client, response: result.response }
     : { ok: false, text };

@@ -13,7 +13,7 @@ export interface ShellJob {
   readonly group: TaskGroup;
   readonly task: TaskHandle;
   /** Whether the job's completion was reported or waited for. */
-  told: boolean;
+  isReported: boolean;
   /** Whether `wait` ignores the job. */
   isDisowned?: boolean;
 }
@@ -45,7 +45,7 @@ export class Jobs {
       parent,
       group,
       task,
-      told: false,
+      isReported: false,
     };
     this.#jobs.push(job);
     return job;
@@ -73,7 +73,7 @@ export class Jobs {
   takeEnded(): readonly ShellJob[] {
     const ended = this.#jobs.filter((j) => j.task.done);
     this.#jobs = this.#jobs.filter((j) => !j.task.done);
-    return ended.filter((j) => !j.told);
+    return ended.filter((j) => !j.isReported);
   }
 }
 

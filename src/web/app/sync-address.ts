@@ -22,14 +22,15 @@ const currentEntry = (): Readonly<Record<string, unknown>> => fieldsOf(history.s
 
 /** Opens the lesson in the address, and reports a step that it does not have. */
 function openLinkedLesson({ store, actions }: Playground, name: string): void {
-  const beat = numberParameter(currentParameters(), 'beat') ?? 1;
-  actions.openLesson(name, beat - 1, true);
+  const stepNumber = numberParameter(currentParameters(), 'beat') ?? 1;
+  actions.openLesson(name, stepNumber - 1, true);
   let isFirst = true;
   const unsubscribe = store.subscribe(({ lesson }, before) => {
     if (lesson === before.lesson || lesson === undefined) return;
-    const isBeyondEnd = isFirst && lesson.name === name && beat > lesson.beats;
+    const isBeyondEnd = isFirst && lesson.name === name && stepNumber > lesson.stepCount;
     isFirst = false;
-    if (isBeyondEnd) actions.setBadParameter({ name: 'beat', value: `${beat}`, problem: 'step' });
+    if (isBeyondEnd)
+      actions.setBadParameter({ name: 'beat', value: `${stepNumber}`, problem: 'step' });
     if (lesson.name === name) return;
     // The user has found a lesson after all.
     unsubscribe();
@@ -41,7 +42,7 @@ function openLinkedLesson({ store, actions }: Playground, name: string): void {
 function correctRenamedLesson(): void {
   const name = RENAMED_LESSONS.get(currentParameters().get('lesson') ?? '');
   if (name === undefined) return;
-  const query = formatRoute(location.search, PLAYGROUND_ROUTE, { name, beat: 0 });
+  const query = formatRoute(location.search, PLAYGROUND_ROUTE, { name, stepIndex: 0 });
   history.replaceState(history.state, '', `${query}${location.hash}`);
 }
 

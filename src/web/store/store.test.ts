@@ -22,7 +22,7 @@ import { languageFor } from '#i18n/registry/language.ts';
 describe('a shared run', () => {
   it('is marked as shared until the user returns to the stored cluster', () => {
     const { actions, store } = testPlayground();
-    const told = (
+    const noticeCount = (
       storage: 'memory' | 'browser',
       opened?: Readonly<Record<string, string>>,
     ): boolean => {
@@ -34,12 +34,12 @@ describe('a shared run', () => {
       });
       return store.getState().given;
     };
-    expect([told('memory'), told('memory', {}), told('memory'), told('browser')]).toEqual([
-      false,
-      true,
-      true,
-      false,
-    ]);
+    expect([
+      noticeCount('memory'),
+      noticeCount('memory', {}),
+      noticeCount('memory'),
+      noticeCount('browser'),
+    ]).toEqual([false, true, true, false]);
   });
 
   it('starts playing only after the seek to its time completes', async () => {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { withTakeoverUpdate, INITIAL_GAME, withPlayers } from '#web/store/takeover-game.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 
-const told = (answers: number, isRight: boolean, member = 'etcd-3'): TakeoverView =>
+const answered = (answers: number, isRight: boolean, member = 'etcd-3'): TakeoverView =>
   ({
     member,
     asked: undefined,
@@ -14,12 +14,12 @@ const told = (answers: number, isRight: boolean, member = 'etcd-3'): TakeoverVie
 it('players take turns and are scored separately', () => {
   let game = withPlayers(INITIAL_GAME, 3);
   const views = [
-    told(0, false),
-    told(1, true),
-    told(1, true),
-    told(2, false),
-    told(3, true),
-    told(4, true),
+    answered(0, false),
+    answered(1, true),
+    answered(1, true),
+    answered(2, false),
+    answered(3, true),
+    answered(4, true),
   ];
   for (const [i, view] of views.entries()) game = withTakeoverUpdate(game, views[i - 1], view);
   expect(game.players.map(({ right, answers }) => [right, answers])).toEqual([
@@ -38,9 +38,9 @@ it('a different member resets the scores, and removing players keeps the turn va
       { name: 'Bo', right: 0, answers: 1 },
     ],
     next: 1,
-    isTold: true,
+    isGradeShown: true,
   };
-  expect(withTakeoverUpdate(named, told(3, true), told(0, false, 'etcd-1'))).toMatchObject({
+  expect(withTakeoverUpdate(named, answered(3, true), answered(0, false, 'etcd-1'))).toMatchObject({
     players: [
       { name: 'Ada', answers: 0 },
       { name: 'Bo', answers: 0 },

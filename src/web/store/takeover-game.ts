@@ -28,7 +28,7 @@ export interface TakeoverGame {
    * Whether feedback on the last answer is shown and must be dismissed before the next prompt.
    * Never true in timed mode.
    */
-  readonly isTold: boolean;
+  readonly isGradeShown: boolean;
 }
 
 const NEW_PLAYER: Player = { name: '', right: 0, answers: 0 };
@@ -37,7 +37,7 @@ export const INITIAL_GAME: TakeoverGame = {
   grade: 'help',
   players: [NEW_PLAYER],
   next: 0,
-  isTold: false,
+  isGradeShown: false,
 };
 
 /** Sets the number of players, keeping the existing ones. */
@@ -53,20 +53,20 @@ export function withPlayers(game: TakeoverGame, count: number): TakeoverGame {
 export function withTakeoverUpdate(
   game: TakeoverGame,
   before: TakeoverView | undefined,
-  told: TakeoverView,
+  after: TakeoverView,
 ): TakeoverGame {
-  const isNew = before?.member !== told.member || told.answers < before.answers;
+  const isNew = before?.member !== after.member || after.answers < before.answers;
   const known: TakeoverGame = isNew
     ? {
         ...game,
         players: game.players.map(({ name }) => ({ ...NEW_PLAYER, name })),
         next: 0,
-        isTold: false,
+        isGradeShown: false,
       }
     : game;
-  if (told.answers === (isNew ? 0 : before.answers)) return known;
+  if (after.answers === (isNew ? 0 : before.answers)) return known;
   const { players, next } = known;
-  const isRight = told.last?.isRight === true;
+  const isRight = after.last?.isRight === true;
   return {
     ...known,
     players: players.map((player, i) =>
@@ -75,6 +75,6 @@ export function withTakeoverUpdate(
         : player,
     ),
     next: (next + 1) % players.length,
-    isTold: game.grade !== 'clock',
+    isGradeShown: game.grade !== 'clock',
   };
 }

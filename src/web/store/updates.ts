@@ -148,17 +148,19 @@ function withNotices(
 /** Updates a lesson's first answers. Going back or replaying a step does not change them. */
 function firstAnswers(
   { lesson, firstAnswers: known, course }: PlaygroundState,
-  told: LessonView,
+  incoming: LessonView,
 ): FirstAnswers {
-  const isOpened = lesson?.name !== told.name;
+  const isOpened = lesson?.name !== incoming.name;
   const before = !isOpened
     ? known
-    : told.beat === 0
+    : incoming.stepIndex === 0
       ? {}
-      : (course.lessons[told.name]?.answers ?? {});
+      : (course.lessons[incoming.name]?.answers ?? {});
   const isNew =
-    told.phase === 'standing' && told.chosen !== undefined && before[told.beat] === undefined;
-  return isNew ? { ...before, [told.beat]: told.chosen === told.right } : before;
+    incoming.phase === 'standing' &&
+    incoming.chosen !== undefined &&
+    before[incoming.stepIndex] === undefined;
+  return isNew ? { ...before, [incoming.stepIndex]: incoming.chosen === incoming.right } : before;
 }
 
 /**
@@ -167,46 +169,52 @@ function firstAnswers(
  */
 function withLessonProgress(
   { lesson, course }: PlaygroundState,
-  told: LessonView,
+  incoming: LessonView,
   answers: FirstAnswers,
 ): CourseProgress {
-  if (!isCourseLesson(told.name)) return course;
-  const isEnd = told.beat + 1 === told.beats && told.phase === 'standing';
-  const furthest = Math.max(lesson?.beat ?? 0, course.lessons[told.name]?.beat ?? 0);
+  if (!isCourseLesson(incoming.name)) return course;
+  const isEnd = incoming.stepIndex + 1 === incoming.stepCount && incoming.phase === 'standing';
+  const furthest = Math.max(lesson?.stepIndex ?? 0, course.lessons[incoming.name]?.stepIndex ?? 0);
   const isKnown =
-    lesson?.name === told.name &&
-    (isEnd ? lesson.beat === told.beat && lesson.phase === 'standing' : told.beat <= furthest);
-  const placed = isKnown ? course : withStep(course, told.name, told.beat, isEnd);
-  return Object.keys(answers).length === 0 && course.lessons[told.name]?.answers === undefined
+    lesson?.name === incoming.name &&
+    (isEnd
+      ? lesson.stepIndex === incoming.stepIndex && lesson.phase === 'standing'
+      : incoming.stepIndex <= furthest);
+  const placed = isKnown ? course : withStep(course, incoming.name, incoming.stepIndex, isEnd);
+  return Object.keys(answers).length === 0 && course.lessons[incoming.name]?.answers === undefined
     ? placed
-    : withAnswers(placed, told.name, answers);
+    : withAnswers(placed, incoming.name, answers);
 }
 
 /**
  * Applies a lesson update. Resets the user's panel overrides when the lesson changes its panels.
  */
-function withLesson(state: PlaygroundState, told: LessonView | 'none'): PlaygroundState {
-  if (told === 'none')
+function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): PlaygroundState {
+  if (incoming === 'none')
     return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, hands: [] };
   const { lesson } = state;
-  const isSame = lesson?.name === told.name && lesson.panels.join() === told.panels.join();
-  const answers = firstAnswers(state, told);
+  const isSame = lesson?.name === incoming.name && lesson.panels.join() === incoming.panels.join();
+  const answers = firstAnswers(state, incoming);
   return {
     ...state,
-    lesson: told,
+    lesson: incoming,
     openPanels: isSame ? state.openPanels : {},
     firstAnswers: answers,
-    hands: lesson?.name === told.name && lesson.beat === told.beat ? state.hands : [],
-    decided: lesson?.name === told.name && lesson.beat === told.beat ? state.decided : undefined,
-    course: withLessonProgress(state, told, answers),
+    hands:
+      lesson?.name === incoming.name && lesson.stepIndex === incoming.stepIndex ? state.hands : [],
+    decided:
+      lesson?.name === incoming.name && lesson.stepIndex === incoming.stepIndex
+        ? state.decided
+        : undefined,
+    course: withLessonProgress(state, incoming, answers),
   };
 }
 
-function withTakeover(state: PlaygroundState, told: TakeoverView | 'none'): PlaygroundState {
-  if (told === 'none') return { ...state, takeover: undefined };
+function withTakeover(state: PlaygroundState, incoming: TakeoverView | 'none'): PlaygroundState {
+  if (incoming === 'none') return { ...state, takeover: undefined };
   // Lessons always show rationales and have no time limit.
   const game = state.lesson === undefined ? state.game : { ...state.game, grade: 'help' as const };
-  return { ...state, takeover: told, game: withTakeoverUpdate(game, state.takeover, told) };
+  return { ...state, takeover: incoming, game: withTakeoverUpdate(game, state.takeover, incoming) };
 }
 
 /** Returns true if the update switches to a different branch. */
@@ -248,7 +256,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     breakpoints: update.breakpoints ?? state.breakpoints,
     stopped:
       update.stopped ??
-      (frame.playing || frame.looking || fresh || isOtherBranch(state, update)
+      (frame.playing || frame.isRewound || fresh || isOtherBranch(state, update)
         ? undefined
         : state.stopped),
     feed: update.feed.length === 0 ? before : [...before, ...update.feed].slice(-FEED_MAX),
@@ -259,7 +267,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     ),
     preferences:
       seen === state.preferences.seen ? state.preferences : { ...state.preferences, seen },
-    needsTime: state.needsTime && !frame.playing && !frame.looking,
+    needsTime: state.needsTime && !frame.playing && !frame.isRewound,
     lastCommand: keepsLastCommand(state, update, fresh) ? state.lastCommand : undefined,
     selected: fresh || !isThere(state.selected, frame) ? undefined : state.selected,
     choosing: fresh ? undefined : state.choosing,

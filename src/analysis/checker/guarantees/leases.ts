@@ -14,7 +14,7 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 /** Client operations on one lease. */
 interface LeaseHistory {
   /** Acknowledged grants and renewals. */
-  readonly signs: Operation[];
+  readonly confirmations: Operation[];
   readonly revocations: Operation[];
 }
 
@@ -25,7 +25,7 @@ export function leaseHistories(
   const historyOf = (id: bigint): LeaseHistory => {
     const known = histories.get(id);
     if (known !== undefined) return known;
-    const fresh: LeaseHistory = { signs: [], revocations: [] };
+    const fresh: LeaseHistory = { confirmations: [], revocations: [] };
     histories.set(id, fresh);
     return fresh;
   };
@@ -34,7 +34,7 @@ export function leaseHistories(
     if (request.type === 'lease-revoke' && outcome.type !== 'failed')
       historyOf(request.id).revocations.push(op);
     else if (outcome.type === 'ok' && outcome.answer.type === 'lease')
-      historyOf(outcome.answer.id).signs.push(op);
+      historyOf(outcome.answer.id).confirmations.push(op);
   }
   return histories;
 }
@@ -44,18 +44,19 @@ function floorOf(
   ofLease: LeaseHistory,
   before: number,
   clockRateMax: number,
-): { readonly until: number; readonly sign: Operation } | undefined {
-  let best: { readonly until: number; readonly sign: Operation } | undefined;
-  for (const sign of ofLease.signs) {
+): { readonly until: number; readonly confirmation: Operation } | undefined {
+  let best: { readonly until: number; readonly confirmation: Operation } | undefined;
+  for (const confirmation of ofLease.confirmations) {
     if (
-      sign.invokedAt > before ||
-      sign.outcome.type !== 'ok' ||
-      sign.outcome.answer.type !== 'lease'
+      confirmation.invokedAt > before ||
+      confirmation.outcome.type !== 'ok' ||
+      confirmation.outcome.answer.type !== 'lease'
     )
       continue;
     const until =
-      sign.invokedAt + (Number(sign.outcome.answer.ttl) * MICROS_PER_SECOND) / clockRateMax;
-    if (best === undefined || until > best.until) best = { until, sign };
+      confirmation.invokedAt +
+      (Number(confirmation.outcome.answer.ttl) * MICROS_PER_SECOND) / clockRateMax;
+    if (best === undefined || until > best.until) best = { until, confirmation };
   }
   return best;
 }
@@ -139,7 +140,7 @@ export function checkLeases(
       index: 0,
       at,
       detail: `it expired at ${(step.at / 1000).toFixed(3)} ms but should have lasted until at least ${(floor.until / 1000).toFixed(3)} ms`,
-      events: [formatOperation(floor.sign), ...shown],
+      events: [formatOperation(floor.confirmation), ...shown],
     });
   }
   return { violations, ended };

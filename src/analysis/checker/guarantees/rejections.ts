@@ -132,21 +132,21 @@ function missedLease(
   const ofLease = lease === undefined ? undefined : histories.get(lease);
   if (lease === undefined || leases.length > 1 || ofLease === undefined) return [];
   if (ofLease.revocations.some((one) => one !== op && one.invokedAt <= op.returnedAt)) return [];
-  const sign = ofLease.signs.findLast(
+  const confirmation = ofLease.confirmations.findLast(
     ({ returnedAt, invokedAt, outcome }) =>
       returnedAt < op.invokedAt &&
       outcome.type === 'ok' &&
       outcome.answer.type === 'lease' &&
       op.returnedAt < invokedAt + (Number(outcome.answer.ttl) * MICROS_PER_SECOND) / clockRateMax,
   );
-  return sign === undefined
+  return confirmation === undefined
     ? []
     : [
         operationViolation(
           'lease-floor',
           op,
           `lease ${lease.toString(16)} was incorrectly reported as not found`,
-          [formatOperation(sign)],
+          [formatOperation(confirmation)],
         ),
       ];
 }

@@ -70,7 +70,7 @@ class FakeCluster {
   }
 
   get found(): readonly string[] {
-    return this.checks.board.violations.map(({ property }) => property);
+    return this.checks.tracker.violations.map(({ property }) => property);
   }
 }
 

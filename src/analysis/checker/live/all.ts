@@ -50,7 +50,7 @@ export interface SavedLiveChecks {
 
 /** The live checks for one run. */
 export class LiveChecks {
-  readonly board = new PropertyTracker();
+  readonly tracker = new PropertyTracker();
   readonly #trace: TraceChecks;
   readonly #recorder: HistoryRecorder;
   readonly #watches: WatchChecks;
@@ -80,7 +80,7 @@ export class LiveChecks {
   ) {
     this.#sim = sim;
     this.#rules = rules;
-    this.#trace = new TraceChecks(this.board, (actor) => {
+    this.#trace = new TraceChecks(this.tracker, (actor) => {
       const slot = sim()?.core.slots[actor - 1];
       return {
         name: slot?.name ?? `member ${actor}`,
@@ -89,7 +89,7 @@ export class LiveChecks {
         cluster: slot?.cluster?.id ?? '',
       };
     });
-    this.#watches = new WatchChecks(this.board, forProfile(SERVER_RULES, profile));
+    this.#watches = new WatchChecks(this.tracker, forProfile(SERVER_RULES, profile));
     this.#recorder = new HistoryRecorder(
       {
         opened: (operation) => {
@@ -156,7 +156,7 @@ export class LiveChecks {
   #cluster(id: string): ClusterChecks {
     let checks = this.#clusters.get(id);
     if (checks === undefined)
-      this.#clusters.set(id, (checks = new ClusterChecks(this.board, this.#rules.clockRateMax)));
+      this.#clusters.set(id, (checks = new ClusterChecks(this.tracker, this.#rules.clockRateMax)));
     return checks;
   }
 

@@ -40,9 +40,9 @@ const get = (key: string): TxnAction => ({
 
 /** Fake clients and watchers whose responses the test supplies. */
 class FakeClients {
-  readonly board = new PropertyTracker();
-  readonly #clients = new ClientChecks(this.board);
-  readonly #watches = new WatchChecks(this.board, SERVER_RULES['3.5']);
+  readonly tracker = new PropertyTracker();
+  readonly #clients = new ClientChecks(this.tracker);
+  readonly #watches = new WatchChecks(this.tracker, SERVER_RULES['3.5']);
   #call = 0;
 
   /** Records a successful operation with start and end times in ms. */
@@ -139,7 +139,7 @@ class FakeClients {
   }
 
   get found(): readonly string[] {
-    return this.board.violations.map(({ property }) => property);
+    return this.tracker.violations.map(({ property }) => property);
   }
 }
 
@@ -158,7 +158,7 @@ describe('live client checks', () => {
       .get('c', [10, 11], 'k', 3, version('k', '2', 3, 2, 2), true)
       .watch({}, [came(version('k', '1', 2))], [came(version('k', '2', 3, 2, 2))], 3);
     expect(stage.found).toEqual([]);
-    expect(stage.board.standing('linearizability')?.checks).toBeGreaterThanOrEqual(3);
+    expect(stage.tracker.standing('linearizability')?.checks).toBeGreaterThanOrEqual(3);
   });
 
   it.each([

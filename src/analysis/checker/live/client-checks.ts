@@ -67,7 +67,7 @@ export interface SavedClientChecks {
 /** The client checks for one cluster. */
 export class ClientChecks {
   readonly known = new KnownChanges();
-  readonly #board: PropertyTracker;
+  readonly #tracker: PropertyTracker;
   readonly #clockRateMax: number;
   #newest = NO_FLOOR;
   /** The latest known revision at the start of each pending operation. */
@@ -83,8 +83,8 @@ export class ClientChecks {
    * @param clockRateMax the fastest clock rate of any member, which determines the earliest lease
    * expiry
    */
-  constructor(board: PropertyTracker, clockRateMax = 1) {
-    this.#board = board;
+  constructor(tracker: PropertyTracker, clockRateMax = 1) {
+    this.#tracker = tracker;
     this.#clockRateMax = clockRateMax;
   }
 
@@ -152,7 +152,7 @@ export class ClientChecks {
     message: ViolationMessage,
     events: readonly string[],
   ): void {
-    this.#board.violated({ property, members, index: 0, at: simTime(at), message, events });
+    this.#tracker.violated({ property, members, index: 0, at: simTime(at), message, events });
   }
 
   #reportOperation(
@@ -179,7 +179,7 @@ export class ClientChecks {
     const actions = answer.succeeded ? request.success : request.failure;
     const writes = mayWrite(request) && hasWritten(actions, answer);
     if (!request.serializable) {
-      this.#board.checked('linearizability', op.returnedAt);
+      this.#tracker.checked('linearizability', op.returnedAt);
       if (revision < floor.revision || (writes && revision === floor.revision))
         this.#reportOperation(
           'linearizability',
@@ -200,7 +200,7 @@ export class ClientChecks {
     { revision, results }: TxnResult,
     by: string,
   ): void {
-    this.#board.checked('one-revision', op.returnedAt);
+    this.#tracker.checked('one-revision', op.returnedAt);
     const other = this.#writers.get(revision);
     if (other === undefined) this.#writers.set(revision, { name: operationName(op), text: by });
     else
@@ -252,7 +252,7 @@ export class ClientChecks {
       return;
     const property = request.serializable ? 'serializable-read' : 'linearizability';
     const at = action.revision === 0 ? answered : action.revision;
-    this.#board.checked(property, op.returnedAt);
+    this.#tracker.checked(property, op.returnedAt);
     let by: string | undefined;
     for (const kv of result.kvs) {
       const last = this.known.lastAt(kv.key, at);
@@ -286,7 +286,7 @@ export class ClientChecks {
    */
   #checkSession(op: Operation, seen: Witness): void {
     if (op.member === 0) return;
-    this.#board.checked('monotone-revision', op.returnedAt);
+    this.#tracker.checked('monotone-revision', op.returnedAt);
     const session = `${op.client} ${op.member}`;
     const before = this.#sessions.get(session);
     const isBack = before !== undefined && seen.revision < before.revision;
@@ -306,7 +306,7 @@ export class ClientChecks {
    */
   #keepLease(op: Operation, answer: OperationResponse): void {
     if (answer.type !== 'lease') return;
-    this.#board.checked('lease-floor', op.returnedAt);
+    this.#tracker.checked('lease-floor', op.returnedAt);
     const until = op.invokedAt + (Number(answer.ttl) * MICROS_PER_SECOND) / this.#clockRateMax;
     const known = this.#leases.get(answer.id);
     if (known === undefined || known.until < until)

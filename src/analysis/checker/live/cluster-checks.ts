@@ -30,7 +30,7 @@ export interface SavedClusterChecks {
 export class ClusterChecks {
   readonly clients: ClientChecks;
   readonly v2: V2Checks;
-  readonly #board: PropertyTracker;
+  readonly #tracker: PropertyTracker;
   /** The revision after each applied index, and the first member to report it. */
   readonly #revisions = new BoundedMap<number, readonly [revision: number, by: string]>(
     REVISIONS_MAX,
@@ -40,10 +40,10 @@ export class ClusterChecks {
   /** When a member was last seen leading an older term, virtual µs. */
   #deposedAt = -Infinity;
 
-  constructor(board: PropertyTracker, clockRateMax: number) {
-    this.#board = board;
-    this.clients = new ClientChecks(board, clockRateMax);
-    this.v2 = new V2Checks(board);
+  constructor(tracker: PropertyTracker, clockRateMax: number) {
+    this.#tracker = tracker;
+    this.clients = new ClientChecks(tracker, clockRateMax);
+    this.v2 = new V2Checks(tracker);
   }
 
   /** Starts a new history, as after a restore or `--force-new-cluster`. */
@@ -81,7 +81,7 @@ export class ClusterChecks {
     if (slots.some(isDeposed)) this.#deposedAt = at;
     // Members that applied the same entries have the same revision.
     const { applied, revision } = status;
-    this.#board.checked('state-machine-safety', at);
+    this.#tracker.checked('state-machine-safety', at);
     const known = this.#revisions.get(applied);
     if (known === undefined) return this.#revisions.set(applied, [revision, name]);
     const [expected, by] = known;

@@ -5,8 +5,8 @@ import { utf8 } from '#base/bytes.ts';
 
 /** Fake v2 API clients whose responses the test supplies. */
 class FakeV2Clients {
-  readonly board = new PropertyTracker();
-  readonly #checks = new V2Checks(this.board);
+  readonly tracker = new PropertyTracker();
+  readonly #checks = new V2Checks(this.tracker);
   #call = 0;
 
   /** Records a request with start and end times in ms, served by a member at the given index. */
@@ -61,7 +61,7 @@ class FakeV2Clients {
   }
 
   get found(): number {
-    return this.board.violations.length;
+    return this.tracker.violations.length;
   }
 }
 
@@ -72,7 +72,7 @@ it('accepts writes in index order, current quorum reads and stale local reads', 
     .get('b', [10, 12], '?quorum=true', 8, '2', 8)
     .get('far', [13, 14], '', 7, '1', 7);
   expect(stage.found).toBe(0);
-  expect(stage.board.standing('v2-order')?.checks).toBe(4);
+  expect(stage.tracker.standing('v2-order')?.checks).toBe(4);
 });
 
 it.each([

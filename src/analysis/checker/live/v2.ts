@@ -67,7 +67,7 @@ export interface SavedV2Checks {
 
 /** The v2 checks for one cluster. */
 export class V2Checks {
-  readonly #board: PropertyTracker;
+  readonly #tracker: PropertyTracker;
   readonly #open = new Map<string, OpenRequest>();
   readonly #known = new KnownChanges();
   readonly #writers = new BoundedMap<number, string>(REMEMBERED_MAX);
@@ -77,8 +77,8 @@ export class V2Checks {
   >(REMEMBERED_MAX);
   #newest: Floor = { index: 0, by: '' };
 
-  constructor(board: PropertyTracker) {
-    this.#board = board;
+  constructor(tracker: PropertyTracker) {
+    this.#tracker = tracker;
   }
 
   /** Discards all state when the store is replaced. */
@@ -156,7 +156,7 @@ export class V2Checks {
     message: ViolationMessage,
     ...events: readonly string[]
   ): void {
-    this.#board.violated({
+    this.#tracker.violated({
       property: 'v2-order',
       members: [name],
       index: 0,
@@ -167,7 +167,7 @@ export class V2Checks {
   }
 
   #close(request: OpenRequest, at: number): void {
-    this.#board.checked('v2-order', at);
+    this.#tracker.checked('v2-order', at);
     const answer = request.status < 300 ? parseNodeResponse(request.body) : undefined;
     const text = `${request.name}, ${(request.invokedAt / 1000).toFixed(3)} ms to ${(at / 1000).toFixed(3)} ms: ${request.method} ${request.target} → ${request.status}, index ${request.index}${answer === undefined ? '' : `, modified ${answer.modified}`}`;
     this.#checkSession(request, at, text);

@@ -20,7 +20,7 @@ export class ViolationMonitor {
 
   /** Returns the properties violated in the current simulator. */
   readonly names = (): readonly string[] =>
-    this.#checks?.board.violations.map(({ property }) => property) ?? [];
+    this.#checks?.tracker.violations.map(({ property }) => property) ?? [];
 
   /** Resets the checks for a new simulator. */
   begun(sim: Simulator): void {

@@ -39,13 +39,13 @@ export type SavedWatchChecks = readonly (Omit<Progress, 'lastKeys'> & {
 
 /** The watch checks for one run. */
 export class WatchChecks {
-  readonly #board: PropertyTracker;
+  readonly #tracker: PropertyTracker;
   readonly #release: VersionRules;
   readonly #progress = new WeakMap<Watch, Progress>();
 
   /** @param release see `WatchRules` in analysis/checker/guarantees/watch.ts */
-  constructor(board: PropertyTracker, release: VersionRules) {
-    this.#board = board;
+  constructor(tracker: PropertyTracker, release: VersionRules) {
+    this.#tracker = tracker;
     this.#release = release;
   }
 
@@ -73,7 +73,7 @@ export class WatchChecks {
     const progress = this.#of(watch);
     const { at, revision, events, fragment } = answer;
     if (events.length === 0) {
-      this.#board.checked('watch-bookmarkable', at);
+      this.#tracker.checked('watch-bookmarkable', at);
       if (!this.#release.progressIsImmediate)
         progress.bookmark = Math.max(progress.bookmark, revision);
       return;
@@ -84,7 +84,7 @@ export class WatchChecks {
         values: { revision: progress.last },
       });
     for (const event of events) this.#checkEvent(watch, progress, event, at, known);
-    for (const property of ALWAYS) this.#board.checked(property, at);
+    for (const property of ALWAYS) this.#tracker.checked(property, at);
     progress.isFragment = fragment;
   }
 
@@ -104,7 +104,14 @@ export class WatchChecks {
     message: ViolationMessage,
     ...events: readonly string[]
   ): void {
-    this.#board.violated({ property, members: [name], index: 0, at: simTime(at), message, events });
+    this.#tracker.violated({
+      property,
+      members: [name],
+      index: 0,
+      at: simTime(at),
+      message,
+      events,
+    });
   }
 
   #checkEvent(

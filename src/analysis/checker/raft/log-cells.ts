@@ -30,11 +30,11 @@ interface KnownEntry {
 
 /** The Log Matching check for one run. */
 export class LogCells {
-  readonly #board: PropertyTracker;
+  readonly #tracker: PropertyTracker;
   readonly #known = new BoundedMap<string, KnownEntry>(ENTRIES_MAX);
 
-  constructor(board: PropertyTracker) {
-    this.#board = board;
+  constructor(tracker: PropertyTracker) {
+    this.#tracker = tracker;
   }
 
   save(blocks: SavedBlock[]): SavedMap {
@@ -47,7 +47,7 @@ export class LogCells {
 
   /** Checks contiguous, ascending cells of one log. */
   look(at: number, name: string, cluster: string, cells: readonly LogCellView[]): void {
-    if (cells.length > 0) this.#board.checked('log-matching', at);
+    if (cells.length > 0) this.#tracker.checked('log-matching', at);
     for (const [i, { index, term, kind, label }] of cells.entries()) {
       const key = `${cluster} ${index} ${term}`;
       // Other kinds' labels contain member names, which can change.
@@ -60,7 +60,7 @@ export class LogCells {
         known.text !== text ||
         (before !== 0 && known.before !== 0 && known.before !== before)
       )
-        this.#board.violated({
+        this.#tracker.violated({
           property: 'log-matching',
           at: simTime(at),
           members: [known.by, name],

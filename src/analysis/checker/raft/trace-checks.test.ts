@@ -35,8 +35,8 @@ const status = (actor: number, own: Partial<MemberStatus>): MemberStatus => ({
 
 /** A fake cluster whose members' traces the test writes. */
 class FakeCluster {
-  readonly board = new PropertyTracker();
-  readonly #checks = new TraceChecks(this.board, (actor) => ({
+  readonly tracker = new PropertyTracker();
+  readonly #checks = new TraceChecks(this.tracker, (actor) => ({
     name: `etcd-${actor}`,
     folder: '',
     restores: 0,
@@ -55,7 +55,7 @@ class FakeCluster {
   }
 
   get found(): readonly string[] {
-    return this.board.violations.map(({ property }) => property);
+    return this.tracker.violations.map(({ property }) => property);
   }
 }
 
@@ -248,7 +248,7 @@ describe('within one process', () => {
       .step(2, { term: 3 }, (say) => say.started())
       .step(1, { term: 3, vote: idOf(2) }, (say) => say.started());
     stage.step(1, { term: 3, vote: idOf(3) }, (say) => say.saved(9));
-    expect(stage.board.violations.map(({ detail }) => detail)).toEqual([
+    expect(stage.tracker.violations.map(({ detail }) => detail)).toEqual([
       `in term 3 it voted for etcd-2, then for ${idOf(3).toString(16)}`,
     ]);
   });

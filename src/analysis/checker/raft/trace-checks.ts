@@ -79,7 +79,7 @@ export interface SavedTraceChecks {
 
 /** The trace checks for one run. */
 export class TraceChecks {
-  readonly #board: PropertyTracker;
+  readonly #tracker: PropertyTracker;
   readonly #who: (actor: number) => TracedMember;
   readonly #members = new Map<number, Member>();
   readonly #clusters = new Map<string, Cluster>();
@@ -87,8 +87,8 @@ export class TraceChecks {
   /** Virtual time of the records being read, in µs. */
   #at = 0;
 
-  constructor(board: PropertyTracker, who: (actor: number) => TracedMember) {
-    this.#board = board;
+  constructor(tracker: PropertyTracker, who: (actor: number) => TracedMember) {
+    this.#tracker = tracker;
     this.#who = who;
   }
 
@@ -166,9 +166,9 @@ export class TraceChecks {
     if (member === undefined || status.term === 0) return;
     const who = this.#who(actor);
     const { status: before, durable } = member;
-    this.#board.checked('monotone-term', this.#at);
-    this.#board.checked('monotone-vote', this.#at);
-    this.#board.checked('monotone-commit', this.#at);
+    this.#tracker.checked('monotone-term', this.#at);
+    this.#tracker.checked('monotone-vote', this.#at);
+    this.#tracker.checked('monotone-commit', this.#at);
     if (before?.id === status.id) this.#checkMonotone(who, before, status);
     if (
       durable.term === status.term &&
@@ -205,7 +205,7 @@ export class TraceChecks {
     message: ViolationMessage,
     events: readonly string[] = [],
   ): void {
-    this.#board.violated({ property, at: simTime(this.#at), members, index, message, events });
+    this.#tracker.violated({ property, at: simTime(this.#at), members, index, message, events });
   }
 
   #checkMonotone({ name }: TracedMember, before: Status, now: Status): void {
@@ -348,7 +348,7 @@ export class TraceChecks {
         r.varint(); // last
         r.varint(); // term
         if (member.leads > 0 && !r.bool()) this.#onOverwritten(member, who, first);
-        else if (member.leads > 0) this.#board.checked('leader-append-only', this.#at);
+        else if (member.leads > 0) this.#tracker.checked('leader-append-only', this.#at);
         return;
       }
       case RAFT.committed:
@@ -360,7 +360,7 @@ export class TraceChecks {
   #onLeader(member: Member, who: TracedMember, term: number): void {
     member.leads = term;
     const { leaders, newest } = this.#cluster(who);
-    this.#board.checked('election-safety', this.#at);
+    this.#tracker.checked('election-safety', this.#at);
     const other = leaders.get(term);
     if (other === undefined) leaders.set(term, who.name);
     else if (other !== who.name)
@@ -373,7 +373,7 @@ export class TraceChecks {
       );
     const last = member.status?.lastIndex;
     if (last === undefined || newest.term >= term) return;
-    this.#board.checked('leader-completeness', this.#at);
+    this.#tracker.checked('leader-completeness', this.#at);
     // Since its last step, its log can only have grown by entries it received, so at worst this
     // underestimates it.
     const has = Math.max(last, member.durable.to);
@@ -399,7 +399,7 @@ export class TraceChecks {
     const self: bigint = member.status.id;
     for (let left = r.varint(); left > 0; left--) {
       if (r.u64() !== self) continue;
-      this.#board.checked('durable-before-sent', this.#at);
+      this.#tracker.checked('durable-before-sent', this.#at);
       if (member.durable.isKnown && member.durable.to < index)
         this.#report('durable-before-sent', [who.name], index, {
           kind: 'countedUnsavedEntry',
@@ -422,7 +422,7 @@ export class TraceChecks {
     r.varint(); // entries
     r.varint(); // commit
     if (r.bool() || !durable.isKnown) return;
-    this.#board.checked('durable-before-sent', this.#at);
+    this.#tracker.checked('durable-before-sent', this.#at);
     if (durable.term < term)
       this.#report(
         'durable-before-sent',
@@ -466,7 +466,7 @@ export class TraceChecks {
     const revision = r.varint();
     if (!this.#reached.has(revision)) this.#reached.set(revision, this.#at);
     const cluster = this.#cluster(who);
-    this.#board.checked('state-machine-safety', this.#at);
+    this.#tracker.checked('state-machine-safety', this.#at);
     const known = cluster.applied.get(index);
     if (known === undefined) {
       cluster.applied.set(index, [digest, term, who.name]);

@@ -66,7 +66,7 @@ interface WatcherRecord {
 /** A store, its model, and the events that its clients received. */
 class Bench {
   readonly model = new Model();
-  readonly told = new Map<string, WatcherRecord>();
+  readonly delivered = new Map<string, WatcherRecord>();
   readonly values = new Map<string, string>();
   store = new WatchableStore({ profile: '3.5' });
 
@@ -83,11 +83,15 @@ class Bench {
 
   drain(stream: number, max: number): void {
     for (const r of this.store.stream(stream).drain(max)) {
-      const told = this.told.get(`${stream}/${r.watchId}`);
-      if (told === undefined) throw new Error(`a response for nobody: ${r.watchId}`);
-      if (r.compactRevision > 0) told.endedBy = r.compactRevision;
+      const delivered = this.delivered.get(`${stream}/${r.watchId}`);
+      if (delivered === undefined) throw new Error(`a response for nobody: ${r.watchId}`);
+      if (r.compactRevision > 0) delivered.endedBy = r.compactRevision;
       for (const e of r.events) {
-        told.heard.push({ type: e.type, key: bytesToKey(e.kv.key), revision: e.kv.modRevision });
+        delivered.heard.push({
+          type: e.type,
+          key: bytesToKey(e.kv.key),
+          revision: e.kv.modRevision,
+        });
         if (e.prevKv !== undefined) expect(e.prevKv.modRevision).toBeLessThan(e.kv.modRevision);
       }
     }
@@ -121,7 +125,7 @@ class Bench {
   }
 
   check(): void {
-    for (const [id, t] of this.told) {
+    for (const [id, t] of this.delivered) {
       const wanted = this.model.events(t.from, t.key, t.rangeEnd);
       if (t.endedBy === 0) expect(t.heard, id).toEqual(wanted);
       // A watcher canceled by compaction must have received a gapless prefix of its events.
@@ -146,7 +150,7 @@ test('every watcher receives exactly the events in its range from its start revi
             .watch({ key: a.key, rangeEnd: a.rangeEnd, startRevision: from, prevKv: a.prevKv });
           if (made.type === 'created') {
             const start = from === 0 ? bench.model.revision + 1 : from;
-            bench.told.set(`${a.stream + 1}/${made.watchId}`, {
+            bench.delivered.set(`${a.stream + 1}/${made.watchId}`, {
               from: start,
               key: a.key,
               rangeEnd: a.rangeEnd,
@@ -172,7 +176,7 @@ describe('limits', () => {
     const bench = new Bench();
     const made = bench.store.stream(1).watch({ key: utf8('a') });
     expect(made).toMatchObject({ type: 'created', watchId: 0 });
-    bench.told.set('1/0', {
+    bench.delivered.set('1/0', {
       from: 2,
       key: utf8('a'),
       rangeEnd: EMPTY_BYTES,

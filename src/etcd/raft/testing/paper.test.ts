@@ -73,9 +73,9 @@ describe('§5.1 terms', () => {
     expect(lone.status).toMatchObject({ term: own, role: before, lead, vote });
     // With pre-vote enabled, the stale leader is notified of the newer term. See the handling of
     // lower terms.
-    const isTold = role === 'pre-candidate';
-    expect(sent.map(({ type }) => type)).toEqual(isTold ? ['MsgAppResp', 'MsgAppResp'] : []);
-    expect(lone.eventsOf('lower-term-ignored')).toHaveLength(isTold ? 2 : 4);
+    const responds = role === 'pre-candidate';
+    expect(sent.map(({ type }) => type)).toEqual(responds ? ['MsgAppResp', 'MsgAppResp'] : []);
+    expect(lone.eventsOf('lower-term-ignored')).toHaveLength(responds ? 2 : 4);
   });
 });
 

@@ -82,12 +82,12 @@ function validateDowngrade(server: ServerState, version: string): ApiError | und
 /** Responds with success and the current cluster version, which only changes later. */
 export function respondToDowngrade(server: ServerState, id: CallId, cause: EventId): void {
   const version = server.machine.cluster.version ?? '';
-  const told = versionRules(server.config).downgrades ? shortVersion(version) : version;
+  const reported = versionRules(server.config).downgrades ? shortVersion(version) : version;
   respondUnary(
     server,
     id,
     MaintenanceService.Downgrade,
-    { header: undefined, version: told },
+    { header: undefined, version: reported },
     cause,
   );
 }

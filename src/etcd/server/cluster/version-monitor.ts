@@ -141,8 +141,8 @@ export function onVersionMessage(server: ServerState, bytes: Bytes, cause: Event
 function decide(server: ServerState, cause: EventId): void {
   const { cluster } = server.machine;
   const { version, downgradeTo } = cluster;
-  const told = new Map(server.loop.memberVersions.map((one) => [one.id, one.version]));
-  const versions = cluster.list().map(({ id }) => told.get(id));
+  const reported = new Map(server.loop.memberVersions.map((one) => [one.id, one.version]));
+  const versions = cluster.list().map(({ id }) => reported.get(id));
   const known = versions.filter((one) => one !== undefined);
   if (known.length === 0 || known.length < versions.length) return;
   server.loop.memberVersions = [];

@@ -168,11 +168,11 @@ describe('the Election service', () => {
     c.call(0, ElectionService.Resign, { leader });
     c.run(200 * MS);
     expect(c.record(waiting).end?.code).toBe(0);
-    const told = c
+    const observed = c
       .record(observer)
       .messages.map((body) => ElectionService.Observe.response.decode(body));
     expect(
-      told.map(({ header, kv }) => [
+      observed.map(({ header, kv }) => [
         header?.revision,
         fromUtf8(kv?.value ?? utf8('')),
         kv?.modRevision,

@@ -241,10 +241,11 @@ function deliver(
   );
   const header = { ...headerOf(server, 0n), revision: BigInt(revision) };
   const whole = { watchId: BigInt(watchId), events: events.map(toEventMessage), header };
-  const told = server.config.broken.length === 0 ? [whole] : corruptWatchResponse(server, whole);
+  const outgoing =
+    server.config.broken.length === 0 ? [whole] : corruptWatchResponse(server, whole);
   const pieces = client.fragments.has(watchId)
-    ? told.flatMap((one) => fragmentsOf(one, fragmentLimit(server)))
-    : told;
+    ? outgoing.flatMap((one) => fragmentsOf(one, fragmentLimit(server)))
+    : outgoing;
   for (const piece of pieces) respondTo(server, call, piece, event);
 }
 

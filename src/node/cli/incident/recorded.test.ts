@@ -145,14 +145,14 @@ describe('real incident logs', () => {
         (event) => event.what !== 'disk-ok',
       )) {
         const limit = what === 'heal' ? HEAL_TOLERANCE_MILLIS : TOLERANCE_MILLIS;
-        const isTold = incident.events.some(
+        const isReported = incident.events.some(
           (event) =>
             event.what === (what === 'restart' ? 'start' : what) &&
             event.member === member &&
             event.term === term &&
             Math.abs(event.at - Date.parse(t)) < limit,
         );
-        expect(isTold, `${t} ${what} ${member}: ${linesOf(incident).join('; ')}`).toBe(true);
+        expect(isReported, `${t} ${what} ${member}: ${linesOf(incident).join('; ')}`).toBe(true);
       }
     },
   );

@@ -29,12 +29,12 @@ export async function reportLesson(
   });
   const [language = ''] = lesson.languages;
   console.log(`\n${lesson.title[language] ?? ''}`);
-  for (const [i, beat] of played.beats.entries()) {
-    const { type, text: said } = lesson.beats[i] ?? { type: 'see', text: lesson.title };
+  for (const [i, step] of played.steps.entries()) {
+    const { type, text: said } = lesson.steps[i] ?? { type: 'see', text: lesson.title };
     const right =
-      beat.choices.length === 0 ? '' : ` → ${correctAnswersOf(beat).join(', ') || 'none'}`;
+      step.choices.length === 0 ? '' : ` → ${correctAnswersOf(step).join(', ') || 'none'}`;
     console.log(
-      `${`${i + 1}`.padStart(3)} ${(beat.to / MICROS_PER_SECOND).toFixed(3).padStart(8)} s  ${type}: ${said[language] ?? ''}${right}`,
+      `${`${i + 1}`.padStart(3)} ${(step.to / MICROS_PER_SECOND).toFixed(3).padStart(8)} s  ${type}: ${said[language] ?? ''}${right}`,
     );
   }
   if (played.problem !== undefined) return reportErrors(file, [played.problem]);

@@ -157,9 +157,9 @@ function play(
     return { violations, failure, hash: traceHash };
   }
   const seen = new ViolationMonitor();
-  const looking = { listener: seen.listener, violations: seen.names };
+  const monitoring = { listener: seen.listener, violations: seen.names };
   const { failure, sim } = playScenarioSync(
-    { ...setup, ...looking, programs: PROGRAMS },
+    { ...setup, ...monitoring, programs: PROGRAMS },
     createEtcdHost(),
     {
       begun: (begun) => seen.begun(begun),

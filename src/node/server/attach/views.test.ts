@@ -97,13 +97,13 @@ for (const release of ETCD_RELEASES)
           limit,
         });
         if (found.type !== 'changes' || found.error !== undefined) throw new Error(found.error);
-        const told = found.changes.map((change) => [
+        const rows = found.changes.map((change) => [
           change.modRevision,
           fromUtf8(change.key),
           change.tombstone ? 'deleted' : fromUtf8(change.value),
           change.before === undefined ? '' : fromUtf8(change.before),
         ]);
-        return [found.compactRevision, told];
+        return [found.compactRevision, rows];
       };
       expect(await changes()).toEqual([0, []]);
       await post('put', { key: base64('a'), value: base64('1') });

@@ -23,12 +23,12 @@ afterEach(async () => {
 
 /** Starts a server and records the ports that it reports. */
 async function serve(clientPort = 1) {
-  const told: (readonly number[])[] = [];
+  const openedPorts: (readonly number[])[] = [];
   const failed: number[] = [];
   const refused: number[] = [];
   const connection = new PageConnection(
     {
-      opened: (ports) => void told.push(ports),
+      opened: (ports) => void openedPorts.push(ports),
       failed: (port) => void failed.push(port),
       refused: (ports) => void refused.push(...ports),
     },
@@ -44,7 +44,7 @@ async function serve(clientPort = 1) {
     await connection.close();
     await site.close();
   });
-  return { site, told, failed, refused, secret: connection.secret };
+  return { site, openedPorts, failed, refused, secret: connection.secret };
 }
 
 const dial = (port: number, secret: string, origin = `http://127.0.0.1:${port}`): WebSocket => {
@@ -86,10 +86,10 @@ const get = { ...RangeRequest.decode(EMPTY_BYTES), key: utf8('a') };
 describe('cluster in a tab', () => {
   it('serves local programs and records them as clients of the run', async () => {
     const port = await freeClientPort(3);
-    const { site, told, secret } = await serve(port);
+    const { site, openedPorts, secret } = await serve(port);
     const { page, socket } = await tab(site.port, secret, port);
-    await until(() => told.length === 1);
-    expect(told).toEqual([[port, port + 100, port + 200]]);
+    await until(() => openedPorts.length === 1);
+    expect(openedPorts).toEqual([[port, port + 100, port + 200]]);
     expect((await client(port).ask(KVService.Put, put, { 'user-agent': 'tool/1' })).status).toBe(0);
     const read = await client(port + 100).ask(KVService.Range, get);
     expect(read.messages.map(({ kvs }) => kvs.map(({ value }) => fromUtf8(value)))).toEqual([
@@ -114,8 +114,8 @@ describe('cluster in a tab', () => {
     await until(() => lost.session.destroyed);
 
     socket.close();
-    await until(() => told.length > 1);
-    expect(told.at(-1)).toEqual([]);
+    await until(() => openedPorts.length > 1);
+    expect(openedPorts.at(-1)).toEqual([]);
     expect((await client(port).ask(KVService.Range, get)).status).toBe(-1);
   });
 
@@ -124,14 +124,14 @@ describe('cluster in a tab', () => {
     const taken = createServer().listen(free + 100, '127.0.0.1');
     ends.push(() => taken.close());
     await once(taken, 'listening');
-    const { site, told, failed, secret } = await serve(free);
+    const { site, openedPorts, failed, secret } = await serve(free);
     const socket = dial(site.port, secret);
     const places = [free + 100, free].map((port) => ({ port, isFrozen: false }));
     socket.on('open', () =>
       socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])),
     );
-    await until(() => told.length === 1);
-    expect([told, failed]).toEqual([[[free]], [free + 100]]);
+    await until(() => openedPorts.length === 1);
+    expect([openedPorts, failed]).toEqual([[[free]], [free + 100]]);
     socket.once('message', () =>
       socket.send(textFromTab([{ tell: 'ended', connection: 1, refusal: 'the run is full' }])),
     );
@@ -143,14 +143,14 @@ describe('cluster in a tab', () => {
 
   it('opens no port outside of --client-port, whatever the tab asks for', async () => {
     const [port, other] = [await freeClientPort(9), await freeClientPort(1)];
-    const { site, told, refused, secret } = await serve(port);
+    const { site, openedPorts, refused, secret } = await serve(port);
     const socket = dial(site.port, secret);
     const places = [port, other].map((each) => ({ port: each, isFrozen: false }));
     socket.on('open', () =>
       socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])),
     );
-    await until(() => told.length === 1);
-    expect([told, refused]).toEqual([[[port]], [other]]);
+    await until(() => openedPorts.length === 1);
+    expect([openedPorts, refused]).toEqual([[[port]], [other]]);
   });
 
   it('hands the ports to the newest tab', async () => {

@@ -60,19 +60,19 @@ export const ELECTION_CLAIMS: Claims<
   | 'next-timeout'
 > = {
   'timed-out': ({ member, ticks, micros }, m) => {
-    const { told } = m;
+    const { recorded } = m;
     if (
-      told?.event.type !== 'election-started' ||
-      told.event.ticks !== ticks ||
-      told.actor !== m.actor(member)
+      recorded?.event.type !== 'election-started' ||
+      recorded.event.ticks !== ticks ||
+      recorded.actor !== m.actor(member)
     )
       return false;
-    const { term } = told.event;
+    const { term } = recorded.event;
     // The duration is approximate. The first tick may have come right after the last message, and a
     // frozen member gets a missed tick when it thaws.
-    const since = clockOf(m, member, told.at) - micros + (2 * micros) / ticks;
+    const since = clockOf(m, member, recorded.at) - micros + (2 * micros) / ticks;
     // Messages from a removed leader or one with an older term are ignored.
-    const last = upTo(m.heard(member), told.at - 1).findLast(({ at, event }) => {
+    const last = upTo(m.heard(member), recorded.at - 1).findLast(({ at, event }) => {
       const sent = m.witness.get(event.sent)?.event;
       return (
         !(sent?.type === 'message-sent' && sent.term < term) && isVoterOf(m, member, event.from, at)
@@ -103,25 +103,25 @@ export const ELECTION_CLAIMS: Claims<
   },
   silent: ({ member, to, reason }, m) => isSilent(m, member, to, reason),
   'pre-vote-won': ({ member, granted, voters }, m) => {
-    const { told } = m;
+    const { recorded } = m;
     if (
-      told?.event.type !== 'votes-counted' ||
-      told.event.message !== 'MsgPreVoteResp' ||
-      told.event.granted !== granted
+      recorded?.event.type !== 'votes-counted' ||
+      recorded.event.message !== 'MsgPreVoteResp' ||
+      recorded.event.granted !== granted
     )
       return false;
     return (
-      told.actor === m.actor(member) &&
+      recorded.actor === m.actor(member) &&
       granted >= majority(voters) &&
-      votersAt(m, told.actor, told.at).includes(voters)
+      votersAt(m, recorded.actor, recorded.at).includes(voters)
     );
   },
   ballot: ({ voter, candidate, granted, pre }, m) => {
-    const { told } = m;
+    const { recorded } = m;
     const message = pre ? 'MsgPreVote' : 'MsgVote';
     if (voter === candidate) return granted;
-    if (told === undefined || told.actor !== m.actor(voter)) return false;
-    const { event } = told;
+    if (recorded === undefined || recorded.actor !== m.actor(voter)) return false;
+    const { event } = recorded;
     if (
       event.type !== 'vote-cast' &&
       event.type !== 'vote-rejected' &&
@@ -137,7 +137,7 @@ export const ELECTION_CLAIMS: Claims<
   'no-ballot': ({ voter, candidate, reason }, m) => {
     const actor = m.actor(candidate);
     const began = [...m.core('became-candidate'), ...m.core('became-pre-candidate')].filter(
-      (told) => told.actor === actor,
+      (recorded) => recorded.actor === actor,
     );
     const since = Math.max(0, ...began.map(({ at }) => at));
     const during = ({ sent }: RecordedDelivery): boolean => sent.at >= since;
@@ -158,15 +158,17 @@ export const ELECTION_CLAIMS: Claims<
     return isSilent(m, voter, candidate, reason);
   },
   majority: ({ have, needed, of }, m) => {
-    const { told } = m;
+    const { recorded } = m;
     if (
-      told?.event.type !== 'votes-counted' ||
-      told.event.granted !== have ||
-      told.event.message !== 'MsgVoteResp'
+      recorded?.event.type !== 'votes-counted' ||
+      recorded.event.granted !== have ||
+      recorded.event.message !== 'MsgVoteResp'
     )
       return false;
     return (
-      needed === majority(of) && have >= needed && votersAt(m, told.actor, told.at).includes(of)
+      needed === majority(of) &&
+      have >= needed &&
+      votersAt(m, recorded.actor, recorded.at).includes(of)
     );
   },
   'voted-for': ({ voter, votedFor, term }, m) => {
@@ -174,22 +176,22 @@ export const ELECTION_CLAIMS: Claims<
     if (voter === votedFor)
       return m
         .core('became-candidate')
-        .some((told) => told.actor === actor && told.event.term === term);
+        .some((recorded) => recorded.actor === actor && recorded.event.term === term);
     return m
       .core('vote-cast')
       .some(
-        (told) =>
-          told.actor === actor &&
-          told.event.message === 'MsgVote' &&
-          told.event.term === term &&
-          m.idName(told.event.peer) === votedFor,
+        (recorded) =>
+          recorded.actor === actor &&
+          recorded.event.message === 'MsgVote' &&
+          recorded.event.term === term &&
+          m.idName(recorded.event.peer) === votedFor,
       );
   },
   'compared-logs': ({ voter, own, candidate, theirs, behind }, m) => {
     // A thawed member may append both before and after it votes, all in one step.
     const appended = m
       .core('entries-appended')
-      .findLast(({ actor, place }) => actor === m.actor(voter) && place < (m.told?.place ?? 0));
+      .findLast(({ actor, place }) => actor === m.actor(voter) && place < (m.recorded?.place ?? 0));
     const isOwn =
       (appended?.at === m.at &&
         appended.event.last === own.index &&
@@ -221,7 +223,7 @@ export const ELECTION_CLAIMS: Claims<
     );
   },
   'older-term': ({ from, own }, m) => {
-    const delivered = m.told === undefined ? undefined : m.witness.get(m.told.cause);
+    const delivered = m.recorded === undefined ? undefined : m.witness.get(m.recorded.cause);
     const sent =
       delivered?.event.type === 'message-delivered'
         ? m.witness.get(delivered.event.sent)
@@ -231,7 +233,7 @@ export const ELECTION_CLAIMS: Claims<
     );
   },
   'newer-term': ({ from, term, own }, m) => {
-    const event = m.told?.event;
+    const event = m.recorded?.event;
     return (
       event?.type === 'higher-term-received' &&
       m.idName(event.peer) === from &&
@@ -241,18 +243,18 @@ export const ELECTION_CLAIMS: Claims<
     );
   },
   'quorum-check': ({ member, active, needed, of }, m) => {
-    const { told } = m;
+    const { recorded } = m;
     if (
-      told?.event.type !== 'quorum-not-active' ||
+      recorded?.event.type !== 'quorum-not-active' ||
       needed !== majority(of) ||
-      !votersAt(m, told.actor, told.at).includes(of)
+      !votersAt(m, recorded.actor, recorded.at).includes(of)
     )
       return false;
     return active.length + 1 < needed && !active.includes(member);
   },
   follows: ({ member, leader, term }, m) => {
-    const { told } = m;
-    const isHeard = upTo(m.heard(member), told?.at ?? m.at).some((heard) => {
+    const { recorded } = m;
+    const isHeard = upTo(m.heard(member), recorded?.at ?? m.at).some((heard) => {
       const sent = m.witness.get(heard.event.sent);
       return (
         sent?.event.type === 'message-sent' &&
@@ -260,9 +262,9 @@ export const ELECTION_CLAIMS: Claims<
         sent.actor === m.actor(leader)
       );
     });
-    if (told === undefined) return isHeard;
+    if (recorded === undefined) return isHeard;
     // If the reason names an event, it must be the one in which the member started following.
-    const { event, actor } = told;
+    const { event, actor } = recorded;
     if (event.type !== 'leader-found' && event.type !== 'became-follower') return false;
     return (
       isHeard &&

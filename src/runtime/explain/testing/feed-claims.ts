@@ -10,7 +10,7 @@ import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 type Kind = FeedEvent['type'];
 type Check<K extends Kind> = (
   fact: Extract<FeedEvent, { readonly type: K }>,
-  told: RecordedEvent,
+  recorded: RecordedEvent,
   m: Moment,
   item: FeedItem,
 ) => boolean;
@@ -24,37 +24,37 @@ const hasEventType =
 /** Returns whether a member satisfied a condition around the time of an event. */
 const wasThen = (
   m: Moment,
-  told: RecordedEvent,
+  recorded: RecordedEvent,
   holds: Parameters<Moment['memberWas']>[1],
 ): boolean =>
-  m.witness.stills(told.at).some((still) => {
-    const slot = still.slots.find(({ actor }) => actor === told.actor);
+  m.witness.stills(recorded.at).some((still) => {
+    const slot = still.slots.find(({ actor }) => actor === recorded.actor);
     return slot !== undefined && holds(slot, still);
   });
 
 const FEED: { readonly [K in Kind]: Check<K> } = {
   'election-timeout': ({ ticks }, { event }) =>
     event.type === 'election-started' && event.reason === 'timeout' && event.ticks === ticks,
-  'became-follower': ({ lead }, told, m) => {
-    if (told.event.type === 'leader-found') return m.idName(told.event.leader) === lead;
+  'became-follower': ({ lead }, recorded, m) => {
+    if (recorded.event.type === 'leader-found') return m.idName(recorded.event.leader) === lead;
     return (
-      told.event.type === 'became-follower' &&
-      (told.event.lead === 0n ? undefined : m.idName(told.event.lead)) === lead
+      recorded.event.type === 'became-follower' &&
+      (recorded.event.lead === 0n ? undefined : m.idName(recorded.event.lead)) === lead
     );
   },
   'became-pre-candidate': hasEventType('became-pre-candidate'),
   'became-candidate': (_fact, { event }, _m, item) =>
     event.type === 'became-candidate' && event.term === item.term,
-  'became-leader': ({ votes, voters }, told, m, item) =>
-    told.event.type === 'became-leader' &&
-    told.event.term === item.term &&
+  'became-leader': ({ votes, voters }, recorded, m, item) =>
+    recorded.event.type === 'became-leader' &&
+    recorded.event.term === item.term &&
     votes * 2 > voters &&
-    wasThen(m, told, ({ status }) => status?.voters.length === voters),
-  'stepped-down': ({ reason, byMember, newTerm }, told, m) => {
-    const { event } = told;
+    wasThen(m, recorded, ({ status }) => status?.voters.length === voters),
+  'stepped-down': ({ reason, byMember, newTerm }, recorded, m) => {
+    const { event } = recorded;
     if (
       event.type !== 'became-follower' ||
-      !wasThen(m, told, ({ status }) => status?.role === 'leader')
+      !wasThen(m, recorded, ({ status }) => status?.role === 'leader')
     )
       return false;
     if (reason !== 'higher-term')
@@ -67,8 +67,8 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     event.type === 'vote-cast' &&
     m.idName(event.peer) === to &&
     pre === (event.message === 'MsgPreVote'),
-  'vote-refused': ({ to, reason, votedFor, leader }, told, m) => {
-    const { event } = told;
+  'vote-refused': ({ to, reason, votedFor, leader }, recorded, m) => {
+    const { event } = recorded;
     if (
       (event.type !== 'vote-rejected' && event.type !== 'vote-ignored-in-lease') ||
       m.idName(event.peer) !== to
@@ -77,12 +77,12 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     if (reason === 'already-voted')
       return wasThen(
         m,
-        told,
+        recorded,
         ({ status }) => status !== undefined && m.idName(status.vote) === votedFor,
       );
     return (
       leader === undefined ||
-      wasThen(m, told, ({ status }) => status !== undefined && m.idName(status.lead) === leader)
+      wasThen(m, recorded, ({ status }) => status !== undefined && m.idName(status.lead) === leader)
     );
   },
   appended: ({ index, count }, { event }) =>
@@ -114,7 +114,8 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     const refused = m.witness
       .core('append-rejected')
       .findLast(
-        (told) => told.at <= at && m.name(told.actor) === from && told.event.index === index,
+        (recorded) =>
+          recorded.at <= at && m.name(recorded.actor) === from && recorded.event.index === index,
       );
     return missing === undefined || missing === (refused?.event.ownTerm === 0);
   },
@@ -123,10 +124,10 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
     event.index === from &&
     event.existingTerm === existingTerm &&
     event.conflictingTerm === newTerm,
-  committed: ({ index, holders }, told, m) =>
-    told.event.type === 'commit-advanced' &&
-    told.event.index === index &&
-    wasThen(m, told, ({ status }) => holders.length * 2 > (status?.voters.length ?? 0)),
+  committed: ({ index, holders }, recorded, m) =>
+    recorded.event.type === 'commit-advanced' &&
+    recorded.event.index === index &&
+    wasThen(m, recorded, ({ status }) => holders.length * 2 > (status?.voters.length ?? 0)),
   applied: ({ index }, { event }) => event.type === 'applied' && event.index === index,
   saved: hasEventType('save-completed'),
   forwarded: ({ to }, { event }, m) =>
@@ -180,8 +181,10 @@ const FEED: { readonly [K in Kind]: Check<K> } = {
 
 /** Returns whether a feed item matches an event that occurred by the moment's time. */
 export function isFeedItemTrue(item: FeedItem, moment: Moment): boolean {
-  const told = moment.witness.get(item.id);
-  if (told === undefined) return item.fact.type === 'violated';
+  const recorded = moment.witness.get(item.id);
+  if (recorded === undefined) return item.fact.type === 'violated';
   const check = FEED[item.fact.type] as Check<Kind>; // The check matches the fact's type.
-  return told.at === item.at && told.at <= moment.at && check(item.fact, told, moment, item);
+  return (
+    recorded.at === item.at && recorded.at <= moment.at && check(item.fact, recorded, moment, item)
+  );
 }

@@ -62,7 +62,7 @@ export async function findFalseClaims(
   }
   await lab.pass(endsAt - lab.run.playhead);
   for (const at of instants(how.past, random.nextBelow(endsAt - PAST_MICROS), PAST_MICROS)) {
-    const context = await lab.lookingBack(at);
+    const context = await lab.contextAt(at);
     if (context === undefined) continue;
     found.push(
       ...(await falseClaimsAt(context, run, random, how, tally)).map(
@@ -142,7 +142,9 @@ function falseLifecycleStages(
   const stages = explainQueries.life(context, id)?.stages ?? [];
   return stages
     .filter(({ event, from, to = context.now, lost }) => {
-      const isLost = witness.effectsOf(event).some((told) => told.event.type === 'message-lost');
+      const isLost = witness
+        .effectsOf(event)
+        .some((recorded) => recorded.event.type === 'message-lost');
       return witness.get(event)?.at !== from || to < from || to > context.now || (lost && !isLost);
     })
     .map((stage) => `life of ${id} at ${context.now}: ${JSON.stringify(stage)}`);

@@ -13,10 +13,10 @@ function isLost(m: Moment, { voter, leader, index }: Missing, missed: boolean): 
   const carried = m
     .sent(leader, voter, ['MsgApp'])
     .findLast(({ event }) => event.index < index && index <= event.index + event.entries);
-  const told = m
+  const recorded = m
     .sent(voter, leader, ['MsgAppResp'])
     .findLast(({ event }) => !event.reject && event.index >= index);
-  return [carried, told]
+  return [carried, recorded]
     .map((sent) => sent && m.endOf(sent)?.event)
     .some((end) => end?.type === 'message-lost' && (end.reason === 'dead') === missed);
 }
@@ -44,11 +44,20 @@ function hadDurable(m: Moment, member: string, index: number): boolean {
   return (
     m
       .core('entries-durable')
-      .findLast((told) => told.actor === actor && told.event.index >= index) !== undefined ||
-    m.trace('save-completed').some((told) => told.actor === actor && isFlushOf(m, told, index)) ||
-    m.trace('recovered').some((told) => told.actor === actor && told.event.lastIndex >= index) ||
-    m.trace('snapshot-applied').some((told) => told.actor === actor && told.event.index >= index) ||
-    m.core('raft-started').some((told) => told.actor === actor && told.event.lastIndex >= index)
+      .findLast((recorded) => recorded.actor === actor && recorded.event.index >= index) !==
+      undefined ||
+    m
+      .trace('save-completed')
+      .some((recorded) => recorded.actor === actor && isFlushOf(m, recorded, index)) ||
+    m
+      .trace('recovered')
+      .some((recorded) => recorded.actor === actor && recorded.event.lastIndex >= index) ||
+    m
+      .trace('snapshot-applied')
+      .some((recorded) => recorded.actor === actor && recorded.event.index >= index) ||
+    m
+      .core('raft-started')
+      .some((recorded) => recorded.actor === actor && recorded.event.lastIndex >= index)
   );
 }
 
@@ -100,13 +109,13 @@ export const LOG_CLAIMS: Claims<
   | 'other-leader'
   | 'leads-elsewhere'
   | 'will-be-replaced'
-  | 'not-told'
+  | 'commit-unknown'
   | 'not-applied'
   | 'log-mismatch'
   | 'backs-up'
   | 'conflict'
   | 'never-committed'
-  | 'told-commit'
+  | 'commit-learned'
   | 'needs-snapshot'
   | 'behind'
 > = {
@@ -176,7 +185,7 @@ export const LOG_CLAIMS: Claims<
       m.memberWas(leader, ({ status }) => (status?.lastIndex ?? 0) < index)
     );
   },
-  'not-told': ({ member, leader, commit }, m) =>
+  'commit-unknown': ({ member, leader, commit }, m) =>
     m.was((still) => {
       const [own, theirs] = [member, leader].map(
         (name) => still.slots.find((slot) => slot.name === name)?.status,
@@ -186,30 +195,30 @@ export const LOG_CLAIMS: Claims<
   'not-applied': ({ member, index, applied }, m) =>
     applied < index && m.memberWas(member, ({ status }) => (status?.applied ?? 0) === applied),
   'log-mismatch': ({ follower, leader, index, leaderTerm, ownTerm }, m) => {
-    const { told } = m;
+    const { recorded } = m;
     if (
-      told?.event.type !== 'append-rejected' ||
-      told.actor !== m.actor(follower) ||
-      m.idName(told.event.peer) !== leader
+      recorded?.event.type !== 'append-rejected' ||
+      recorded.actor !== m.actor(follower) ||
+      m.idName(recorded.event.peer) !== leader
     )
       return false;
-    const lacks = m.witness.stills(told.at).some((still) => {
+    const lacks = m.witness.stills(recorded.at).some((still) => {
       const status = still.slots.find(({ name }) => name === follower)?.status;
       return (status?.lastIndex ?? 0) < index || index < (status?.firstIndex ?? 0);
     });
     return (
-      told.event.index === index &&
-      told.event.logTerm === leaderTerm &&
+      recorded.event.index === index &&
+      recorded.event.logTerm === leaderTerm &&
       leaderTerm !== ownTerm &&
       (ownTerm !== 0 || lacks)
     );
   },
   'backs-up': ({ leader, follower, to }, m) => {
-    const { told } = m;
-    if (told?.event.type !== 'progress-decreased') return false;
+    const { recorded } = m;
+    if (recorded?.event.type !== 'progress-decreased') return false;
     const later = ['MsgApp', 'MsgSnap']
       .flatMap((message) => m.witness.sentBy(m.actor(leader), message))
-      .filter(({ place, event }) => place > told.place && m.idName(event.to) === follower);
+      .filter(({ place, event }) => place > recorded.place && m.idName(event.to) === follower);
     // Appends created before the rejection was processed are sent together with the new one.
     const first = Math.min(...later.map(({ at }) => at));
     return (
@@ -218,31 +227,34 @@ export const LOG_CLAIMS: Claims<
     );
   },
   conflict: ({ member, index, ownTerm, newTerm }, m) => {
-    const event = m.told?.event;
+    const event = m.recorded?.event;
     return (
       event?.type === 'conflict-found' &&
-      m.told?.actor === m.actor(member) &&
+      m.recorded?.actor === m.actor(member) &&
       event.index === index &&
       event.existingTerm === ownTerm &&
       event.conflictingTerm === newTerm
     );
   },
   'never-committed': ({ index }, m) => {
-    const event = m.told?.event;
+    const event = m.recorded?.event;
     return (
       event?.type === 'conflict-found' &&
       m
         .trace('applied')
-        .every((told) => told.event.index !== index || told.event.term !== event.existingTerm)
+        .every(
+          (recorded) =>
+            recorded.event.index !== index || recorded.event.term !== event.existingTerm,
+        )
     );
   },
-  'told-commit': ({ member, leader, index }, m) => {
-    const { told } = m;
-    const delivered = told === undefined ? undefined : m.witness.get(told.cause);
+  'commit-learned': ({ member, leader, index }, m) => {
+    const { recorded } = m;
+    const delivered = recorded === undefined ? undefined : m.witness.get(recorded.cause);
     if (
-      told?.event.type !== 'commit-advanced' ||
-      told.actor !== m.actor(member) ||
-      told.event.index !== index
+      recorded?.event.type !== 'commit-advanced' ||
+      recorded.actor !== m.actor(member) ||
+      recorded.event.index !== index
     )
       return false;
     return (
@@ -250,7 +262,7 @@ export const LOG_CLAIMS: Claims<
     );
   },
   'needs-snapshot': ({ member, next, first }, m) => {
-    const event = m.told?.event;
+    const event = m.recorded?.event;
     return (
       event?.type === 'snapshot-sent' &&
       m.idName(event.peer) === member &&

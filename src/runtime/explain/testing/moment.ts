@@ -31,13 +31,18 @@ export class Moment {
   /** State snapshots. If a step ran at this time, includes the state both before and after it. */
   readonly stills: readonly WitnessSnapshot[];
   /** The event that the reason refers to. */
-  readonly told: RecordedEvent | undefined;
+  readonly recorded: RecordedEvent | undefined;
   readonly #ask: QueryMemberAt;
 
-  constructor(witness: Witness, at: number, told: RecordedEvent | undefined, ask: QueryMemberAt) {
+  constructor(
+    witness: Witness,
+    at: number,
+    recorded: RecordedEvent | undefined,
+    ask: QueryMemberAt,
+  ) {
     this.witness = witness;
     this.at = at;
-    this.told = told;
+    this.recorded = recorded;
     this.stills = witness.stills(at);
     this.#ask = ask;
   }

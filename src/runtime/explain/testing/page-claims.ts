@@ -87,12 +87,12 @@ function isTrueHeadline(headline: Headline, m: Moment): boolean {
         );
         // A member that has not loaded its configuration cannot be counted.
         const isKnown = up.every(({ status }) => (status?.voters.length ?? 0) > 0);
-        const isTold = quorumPossible
+        const isReported = quorumPossible
           ? !isKnown || canFormQuorum(still, up)
           : !canFormQuorum(still, up);
         return (
           asks &&
-          isTold &&
+          isReported &&
           (rescue.length === 0 || canFormQuorum(still, saved)) &&
           (remedy === undefined || helps(remedy, still))
         );
@@ -110,7 +110,7 @@ export function headlineIn(run: LiveRun): Headline {
     playing: false,
     pace: { type: 'adaptive' },
     head: 0,
-    looking: false,
+    isRewound: false,
     since: 0,
   } as const;
   return buildFrame(run.sim, facts, time, { messages: [], crowd: [] }, run.details, []).headline;

@@ -172,11 +172,13 @@ export function isForgotten(
   witness: Witness,
   since: number,
 ): boolean {
-  const told =
+  const recorded =
     selection !== undefined && 'id' in selection && selection.type !== 'lease'
       ? witness.get(selection.id)
       : undefined;
-  return told !== undefined && since > 0 && (witness.get(told.cause) ?? told).at <= since;
+  return (
+    recorded !== undefined && since > 0 && (witness.get(recorded.cause) ?? recorded).at <= since
+  );
 }
 
 /** Returns whether a question's premise is true. */

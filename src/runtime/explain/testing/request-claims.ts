@@ -14,7 +14,7 @@ const applied = (m: Moment, member: string, index: number, count: number): boole
 
 /** Returns whether the event's process received a signal at the same time. */
 const wasSignalled = (m: Moment, { actor, at }: RecordedEvent): boolean =>
-  m.trace('process-signalled').some((told) => told.actor === actor && told.at === at);
+  m.trace('process-signalled').some((recorded) => recorded.actor === actor && recorded.at === at);
 
 export const REQUEST_CLAIMS: Claims<
   | 'endpoint-silent'
@@ -50,16 +50,16 @@ export const REQUEST_CLAIMS: Claims<
     );
   },
   'forwarded-to': ({ member, leader, arrived }, m) => {
-    const { told } = m;
+    const { recorded } = m;
     if (
-      told?.event.type !== 'request-proposed' ||
-      !told.event.forwarded ||
-      told.actor !== m.actor(member)
+      recorded?.event.type !== 'request-proposed' ||
+      !recorded.event.forwarded ||
+      recorded.actor !== m.actor(member)
     )
       return false;
     const sent = m
       .journeys(member, leader, ['MsgProp'])
-      .filter((journey) => journey.sent.at === told.at);
+      .filter((journey) => journey.sent.at === recorded.at);
     return sent.some(({ end }) => (end?.event.type === 'message-delivered') === arrived);
   },
   'waits-for-read-index': ({ member, leader }, m) =>
@@ -72,49 +72,49 @@ export const REQUEST_CLAIMS: Claims<
     ),
   'waits-to-apply': ({ member, index, applied: count }, m) => applied(m, member, index, count),
   'answer-on-the-way': ({ member, client }, m) => {
-    const { told } = m;
+    const { recorded } = m;
     if (
-      told?.event.type !== 'request-answered' ||
-      told.actor !== m.actor(member) ||
-      told.event.client !== m.actor(client)
+      recorded?.event.type !== 'request-answered' ||
+      recorded.actor !== m.actor(member) ||
+      recorded.event.client !== m.actor(client)
     )
       return false;
     return m.witness
-      .effectsOf(told.id)
+      .effectsOf(recorded.id)
       .every(({ event, at }) => event.type !== 'call-delivered' || at >= m.at);
   },
   streams: (_, m) => {
-    const { told } = m;
+    const { recorded } = m;
     if (
-      told?.event.type !== 'call-opened' ||
-      !/Watch|KeepAlive|Snapshot|Observe/.test(told.event.method)
+      recorded?.event.type !== 'call-opened' ||
+      !/Watch|KeepAlive|Snapshot|Observe/.test(recorded.event.method)
     )
       return false;
-    const { call } = told.event;
+    const { call } = recorded.event;
     return ![...m.trace('call-cancelled'), ...m.trace('call-ended')].some(
-      ({ actor, event, at }) => actor === told.actor && event.call === call && at < m.at,
+      ({ actor, event, at }) => actor === recorded.actor && event.call === call && at < m.at,
     );
   },
   error: ({ text }, m) => {
-    const event = m.told?.event;
+    const event = m.recorded?.event;
     return (
       (event !== undefined && 'message' in event && event.message === text) ||
       (event?.type === 'call-failed' && event.reason === text)
     );
   },
   deadline: ({ client }, m) =>
-    m.told?.event.type === 'call-cancelled' &&
-    m.told.actor === m.actor(client) &&
-    !wasSignalled(m, m.told),
+    m.recorded?.event.type === 'call-cancelled' &&
+    m.recorded.actor === m.actor(client) &&
+    !wasSignalled(m, m.recorded),
   'watch-from': ({ revision }, m) =>
-    m.told?.event.type === 'watch-created' && m.told.event.startRevision === revision,
+    m.recorded?.event.type === 'watch-created' && m.recorded.event.startRevision === revision,
   compacted: ({ member, revision }, m) =>
     m.memberWas(member, ({ status }) => status?.compactRevision === revision),
   'closed-by-client': ({ client }, m) =>
-    (m.told?.event.type === 'watch-cancelled' && m.told.event.client === m.actor(client)) ||
-    (m.told?.event.type === 'call-cancelled' && m.told.actor === m.actor(client)),
+    (m.recorded?.event.type === 'watch-cancelled' && m.recorded.event.client === m.actor(client)) ||
+    (m.recorded?.event.type === 'call-cancelled' && m.recorded.actor === m.actor(client)),
   'server-refused': ({ text }, m) =>
-    m.told?.event.type === 'watch-cancelled' && m.told.event.reason === text,
+    m.recorded?.event.type === 'watch-cancelled' && m.recorded.event.reason === text,
   'key-state': async ({ key, value, revision, version, member }, m) => {
     const question = {
       type: 'keys',
@@ -154,11 +154,11 @@ export const NETWORK_CLAIMS: Claims<
   | 'restart-helps'
 > = {
   message: ({ from, to, state, micros, loss }, m) => {
-    const { told } = m;
+    const { recorded } = m;
     const isEnd =
-      told !== undefined &&
-      /^(message-delivered|message-lost|call-delivered)$/.test(told.event.type);
-    const sent = isEnd ? m.witness.get(told.cause) : told;
+      recorded !== undefined &&
+      /^(message-delivered|message-lost|call-delivered)$/.test(recorded.event.type);
+    const sent = isEnd ? m.witness.get(recorded.cause) : recorded;
     if (sent === undefined || m.name(sent.actor) !== from) return false;
     const ends = m.witness
       .effectsOf(sent.id)
@@ -218,7 +218,7 @@ export const NETWORK_CLAIMS: Claims<
     }),
   blocked: ({ from, to }, m) => m.isCut(from, to),
   'link-setting': ({ from, to, setting }, m) => {
-    const event = m.told?.event;
+    const event = m.recorded?.event;
     return (
       event?.type === 'link-changed' &&
       event.setting === setting &&
@@ -228,11 +228,11 @@ export const NETWORK_CLAIMS: Claims<
   },
   'by-chance': ({ from, to }, m) =>
     m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),
-  'dropped-by-user': (_fact, m) => m.told?.event.type === 'command',
+  'dropped-by-user': (_fact, m) => m.recorded?.event.type === 'command',
   'inbox-full': ({ member }, m) => m.memberWas(member, ({ life }) => life === 'frozen'),
   crash: ({ member, reason }, m) =>
     m.memberWas(member, ({ crash }) => crash === reason) ||
-    (m.told?.event.type === 'member-crashed' && m.told.event.reason === reason),
+    (m.recorded?.event.type === 'member-crashed' && m.recorded.event.reason === reason),
   // It has an intact disk and is still a member.
   'restart-helps': ({ member }, m) =>
     m.memberWas(

@@ -89,23 +89,23 @@ export class Witness {
         place: this.#places++,
       };
       const raft = event.type === 'raft' ? decodeEvent(event.event) : undefined;
-      const told: RecordedEvent = { ...base, event: raft ?? event };
-      this.#byId.set(told.id, told);
-      push(raft === undefined ? this.#trace : this.#core, told.event.type, told);
-      push(this.#effects, told.cause, told);
-      this.#noteMessage(told);
+      const recorded: RecordedEvent = { ...base, event: raft ?? event };
+      this.#byId.set(recorded.id, recorded);
+      push(raft === undefined ? this.#trace : this.#core, recorded.event.type, recorded);
+      push(this.#effects, recorded.cause, recorded);
+      this.#noteMessage(recorded);
     });
   }
 
-  #noteMessage(told: RecordedEvent): void {
-    const { actor, event } = told;
-    if (event.type === 'message-sent') push(this.#sent, `${actor}/${event.message}`, told);
+  #noteMessage(recorded: RecordedEvent): void {
+    const { actor, event } = recorded;
+    if (event.type === 'message-sent') push(this.#sent, `${actor}/${event.message}`, recorded);
     if (event.type === 'message-delivered' || event.type === 'message-lost')
-      push(this.#ended, `${event.from}>${event.to}`, told);
+      push(this.#ended, `${event.from}>${event.to}`, recorded);
     if (event.type !== 'message-delivered') return;
     const sent = this.get(event.sent)?.event;
     if (sent?.type === 'message-sent' && FROM_LEADER.has(sent.message))
-      push(this.#heard, event.to, told);
+      push(this.#heard, event.to, recorded);
   }
 
   /** Records the state after a step. */
@@ -214,10 +214,10 @@ export class Witness {
   }
 }
 
-function push<K>(lists: Map<K, RecordedEvent[]>, key: K, told: RecordedEvent): void {
+function push<K>(lists: Map<K, RecordedEvent[]>, key: K, recorded: RecordedEvent): void {
   const list = lists.get(key);
-  if (list === undefined) lists.set(key, [told]);
-  else list.push(told);
+  if (list === undefined) lists.set(key, [recorded]);
+  else list.push(recorded);
 }
 
 /** Counts the items of a chronological list at or before a time. */

@@ -18,7 +18,7 @@ export class AttemptSettler {
 
   constructor(lesson: Lesson, limits: AttemptLimits, recorder: LessonRecorder) {
     this.#lines = lesson.script.split('\n');
-    this.#step = lesson.beats.length - 1;
+    this.#step = lesson.steps.length - 1;
     this.#limits = limits;
     this.#recorder = recorder;
   }

@@ -90,11 +90,11 @@ export function attemptOf(
     else lines.push(...own, ...(WAIT.test(own.at(-1) ?? '') ? [] : [SETTLE_LINE]));
     at = next ?? at;
   }
-  const first = lesson.beats[step]?.line ?? 0;
+  const first = lesson.steps[step]?.line ?? 0;
   return {
     lesson: {
       ...lesson,
-      beats: lesson.beats
+      steps: lesson.steps
         .slice(0, step + 1)
         .map((each, i) => (i === step ? { ...each, checks } : each)),
       separators: lesson.separators.filter((line) => line < first),
@@ -138,7 +138,7 @@ export const isPartOf = (solution: readonly string[], { lines }: TaskAction): bo
 
 /** Returns the actions that make up a task's solution, or undefined if its buttons cannot. */
 export function solutionOf(lesson: Lesson, step: number): readonly TaskAction[] | undefined {
-  const task = lesson.beats[step];
+  const task = lesson.steps[step];
   const solution = commandsOf(lesson, step);
   const from = (at: number): readonly TaskAction[] | undefined => {
     if (at === solution.length) return [];

@@ -20,9 +20,9 @@ import {
 import type { PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import { highlightId } from '#protocol/lesson-picture.ts';
 
-export function checkGuided(lesson: Lesson, { beats }: PlayedLesson): readonly LessonError[] {
-  return lesson.beats.flatMap((step, i) => {
-    const played = beats[i];
+export function checkGuided(lesson: Lesson, { steps }: PlayedLesson): readonly LessonError[] {
+  return lesson.steps.flatMap((step, i) => {
+    const played = steps[i];
     if (played === undefined) return [];
     const isTask = step.type === 'do' && step.actions.length > 0;
     return [...checkPicture(step, played), ...(isTask ? checkTask(lesson, i, step, played) : [])];
@@ -68,7 +68,7 @@ function checkTask(
     return [lessonError(task.line, 'the actions of this task cannot make up its solution')];
   const attempt = limitsOf(model, model.from);
   const idle = playLessonSync(attemptOf(lesson, index, [[SETTLE_LINE]]).lesson, { attempt });
-  if (idle.beats[index]?.isGoalMet === true)
+  if (idle.steps[index]?.isGoalMet === true)
     return [lessonError(task.line, 'this goal is met without any action')];
   return task.actions.flatMap((action) => {
     if (action === solution[0]) return [];
@@ -83,7 +83,7 @@ function checkTask(
     });
     if (tried.problem !== undefined)
       return [lessonError(action.line, `this action fails: ${tried.problem.message}`)];
-    return action.idea !== undefined || tried.beats[index]?.isGoalMet === true
+    return action.idea !== undefined || tried.steps[index]?.isGoalMet === true
       ? []
       : [lessonError(action.line, 'this action does not reach the goal, so it needs an idea:')];
   });

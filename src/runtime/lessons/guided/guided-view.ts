@@ -25,21 +25,21 @@ export const NO_MOVES: TaskProgress = { moves: [], played: undefined, feedback: 
 export function guidedViewOf(
   lesson: Lesson,
   { guided }: PlayedStep,
-  { beat, phase }: LessonState,
+  { stepIndex, phase }: LessonState,
   { moves, feedback }: TaskProgress,
 ): GuidedView | undefined {
-  const step = lesson.beats[beat];
+  const step = lesson.steps[stepIndex];
   if (step?.guide === undefined || guided === undefined) return undefined;
   const { highlights, highlightsAfter, ...guide } = step.guide;
   const isAtStart = phase === 'asking' || (phase === 'doing' && moves.length === 0);
   const { transcript, absent } = isAtStart ? guided.start : guided.end;
   const hidden = new Set(absent.map(highlightId));
-  const { remaining } = attemptOf(lesson, beat, moves);
+  const { remaining } = attemptOf(lesson, stepIndex, moves);
   const actions = step.type === 'do' ? step.actions : [];
   // A task only plays without moves when its solution is shown.
   const used =
     moves.length === 0 && phase !== 'doing'
-      ? (solutionOf(lesson, beat) ?? [])
+      ? (solutionOf(lesson, stepIndex) ?? [])
       : moves.flatMap((move) => actions.filter(({ lines }) => lines === move));
   const verdictOf = (action: TaskAction): TaskActionView['verdict'] => {
     if (moves.length === 0) return used.includes(action) ? 'right' : undefined;
@@ -47,7 +47,7 @@ export function guidedViewOf(
     if (moves.at(-1) === action.lines && phase !== 'doing')
       return phase === 'playing' ? undefined : phase === 'mistake' ? 'wrong' : 'right';
     if (isPartOf(remaining, action)) return undefined;
-    return isPartOf(commandsOf(lesson, beat), action) ? 'right' : 'wrong';
+    return isPartOf(commandsOf(lesson, stepIndex), action) ? 'right' : 'wrong';
   };
   return {
     ...guide,

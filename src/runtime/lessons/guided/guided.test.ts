@@ -81,7 +81,7 @@ highlight: term etcd-2, entry 8 on etcd-1
 highlight-after: panel
 because: So does etcd-3.
 click: member
- if: leader = it`).beats[0] ?? {};
+ if: leader = it`).steps[0] ?? {};
     expect(guide?.highlights.map(highlightId)).toEqual([
       'term:etcd-2',
       'entry:8:etcd-1',
@@ -92,7 +92,7 @@ click: member
   });
 
   it('lists hidden commands only once they print in a visible step', () => {
-    const { beats } = playLessonSync(
+    const { steps } = playLessonSync(
       parse(`etcdctl put hidden 1
 &watcher_1 etcdctl watch a
 play run 50ms
@@ -106,12 +106,12 @@ etcdctl txn
 play run 50ms
 see: Nothing.`),
     );
-    expect(beats[0]?.guided?.start.transcript).toEqual([]);
-    expect(beats[0]?.guided?.end.transcript).toMatchObject([
+    expect(steps[0]?.guided?.start.transcript).toEqual([]);
+    expect(steps[0]?.guided?.end.transcript).toMatchObject([
       { client: 'watcher', line: 'etcdctl watch a', isCurrent: true },
       { client: 'you', input: '\nput a 1\n\n\n', isCurrent: true },
     ]);
-    expect(beats[1]?.guided?.end.transcript.map(({ isCurrent }) => isCurrent)).toEqual([
+    expect(steps[1]?.guided?.end.transcript.map(({ isCurrent }) => isCurrent)).toEqual([
       false,
       false,
     ]);
@@ -123,16 +123,16 @@ it('reads a translation file, directly or merged into the lesson', () => {
   const merged = readLesson(withTranslations(`${START}see: Look: here`, [file]));
   const expected = {
     languages: ['en', 'fr'],
-    beats: [{ text: { en: 'Look: here', fr: 'Voici' } }],
+    steps: [{ text: { en: 'Look: here', fr: 'Voici' } }],
   };
   expect(parse('see: Look: here', [file])).toMatchObject(expected);
   expect(merged).toMatchObject({ lesson: expected });
 });
 
 it('translates only some lines of a snippet', () => {
-  const steps = 'see: A\npicture: cluster\nsnippet: | # First\nsnippet: |   ls';
-  const { beats } = parse(steps, ['en: Test\nfr: Essai\nen: | # First\nfr: | # Premier']);
-  expect(beats[0]?.guide?.snippet?.text).toEqual({ en: '# First\n  ls', fr: '# Premier\n  ls' });
+  const text = 'see: A\npicture: cluster\nsnippet: | # First\nsnippet: |   ls';
+  const { steps } = parse(text, ['en: Test\nfr: Essai\nen: | # First\nfr: | # Premier']);
+  expect(steps[0]?.guide?.snippet?.text).toEqual({ en: '# First\n  ls', fr: '# Premier\n  ls' });
 });
 
 describe('the tempo', () => {
@@ -156,7 +156,7 @@ it.each([
   ['glossary: bold\n', true],
 ])('passes the glossary option of the header %j to the view', (header, marksOnlyBold) => {
   const lesson = parse(`${header}see: A\npicture: roles`);
-  const views = playLessonSync(lesson).beats.map((played, step) =>
+  const views = playLessonSync(lesson).steps.map((played, step) =>
     guidedViewOf(lesson, played, enterLessonStep(lesson, step), NO_MOVES),
   );
   expect(views).toMatchObject([{ marksOnlyBold }]);
@@ -164,6 +164,6 @@ it.each([
 
 it('merges a translation file that leaves out the title', () => {
   expect(readLesson(withTranslations(`${START}see: Look`, ['en: Look\nfr: Voici']))).toMatchObject({
-    lesson: { title: { fr: 'Test' }, beats: [{ text: { en: 'Look', fr: 'Voici' } }] },
+    lesson: { title: { fr: 'Test' }, steps: [{ text: { en: 'Look', fr: 'Voici' } }] },
   });
 });

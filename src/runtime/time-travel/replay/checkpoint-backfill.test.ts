@@ -9,18 +9,18 @@ const SECOND = 1_000_000;
 interface Tab {
   readonly session: Session;
   readonly tab: TestTab;
-  readonly told: string[];
+  readonly reported: string[];
 }
 
 async function open(storage: FakeStorage): Promise<Tab> {
   const tab = new TestTab(storage, { readingMicros: 10 });
   const session = new Session(tab.environment);
-  const told: string[] = [];
+  const reported: string[] = [];
   await session.boot(
     { fragment: '', scope: '' },
-    (update) => void told.push(...update.notices.map(({ type }) => type)),
+    (update) => void reported.push(...update.notices.map(({ type }) => type)),
   );
-  return { session, tab, told };
+  return { session, tab, reported };
 }
 
 /** Storage from a paused tab after 40 virtual seconds under load. */
@@ -53,7 +53,7 @@ function gapsOf({ run, travel }: Session): readonly number[] {
 
 describe('checkpoint backfill after a reload', () => {
   it('starts with one checkpoint and rebuilds the rest while idle', async () => {
-    const { session, tab, told } = await reopened();
+    const { session, tab, reported } = await reopened();
     expect(session.travel.past.times).toHaveLength(1);
     expect(Math.max(...gapsOf(session))).toBeGreaterThan(30 * SECOND);
     expect(
@@ -69,7 +69,7 @@ describe('checkpoint backfill after a reload', () => {
     const [before = 0] = travel.past.times.slice(-2);
     await session.turn(() => travel.look(run, before + 1000, travel.startSeek()));
     await tab.passUntil(() => false, 2 * SECOND);
-    expect(told).toEqual(['restored']);
+    expect(reported).toEqual(['restored']);
   });
 
   it('yields to a seek and then resumes where it stopped', async () => {
@@ -80,7 +80,7 @@ describe('checkpoint backfill after a reload', () => {
     const before = [...travel.past.times];
     expect(Math.max(...gapsOf(session))).toBeGreaterThan(CHECKPOINT_GAP_SOFT_MAX);
     await session.turn(() => travel.look(run, 2 * SECOND, travel.startSeek()));
-    expect(travel.looking?.playhead).toBe(2 * SECOND);
+    expect(travel.viewedPast?.playhead).toBe(2 * SECOND);
     expect(
       await tab.passUntil(
         () => Math.max(...gapsOf(session)) <= CHECKPOINT_GAP_SOFT_MAX,
@@ -88,7 +88,7 @@ describe('checkpoint backfill after a reload', () => {
       ),
     ).toBe(true);
     expect(travel.past.times).toEqual(expect.arrayContaining(before));
-    expect(travel.looking?.playhead).toBe(2 * SECOND);
+    expect(travel.viewedPast?.playhead).toBe(2 * SECOND);
   });
 
   it('stops when a new branch starts before it finishes', async () => {

@@ -37,7 +37,7 @@ const ENVIRONMENT = {
 
 /** Creates an 18 s run with checkpoints, and collects the mismatches that its replays report. */
 async function played() {
-  const told: string[] = [];
+  const reported: string[] = [];
   const past = CheckpointCache.begin(new ChunkPool());
   const replay: ReplayToOptions = {
     environment: ENVIRONMENT,
@@ -48,7 +48,7 @@ async function played() {
     past,
     known: undefined,
     isStale: () => false,
-    onDiffers: (detail) => told.push(detail),
+    onDiffers: (detail) => reported.push(detail),
   };
   // Record trace marks along the way, as the live run does.
   const half = await replayTo(3 * SECOND, replay);
@@ -56,7 +56,7 @@ async function played() {
   const marked = await replayTo(11 * SECOND, { ...replay, known: half });
   if (marked !== undefined) past.marks.note(marked.played, () => marked.sim.traceHash().hash);
   await replayTo(18 * SECOND, { ...replay, known: marked });
-  return { replay, past, told };
+  return { replay, past, reported };
 }
 const other = (replay: ReplayToOptions): ReplayToOptions => ({
   ...replay,
@@ -65,30 +65,32 @@ const other = (replay: ReplayToOptions): ReplayToOptions => ({
 
 describe('a replay', () => {
   it('reports no mismatch for the original run', async () => {
-    const { replay, past, told } = await played();
+    const { replay, past, reported } = await played();
     expect(past.times.length).toBeGreaterThanOrEqual(2);
     const gap = past.takeUnverified(past.times[0] ?? 0);
     expect(gap).toEqual({ from: past.times[0], to: past.times[1] });
     if (gap !== undefined) await verifyInterval(gap, replay);
     await replayTo(13 * SECOND, replay);
     await replayTo(7 * SECOND, replay);
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
     expect(past.takeUnverified(past.times[0] ?? 0)).toBeUndefined();
   });
 
   it('reports a hash mismatch at a trace mark', async () => {
-    const { replay, past, told } = await played();
+    const { replay, past, reported } = await played();
     const mark = past.marks.after(10 * SECOND);
     // There is no checkpoint between the put and the mark.
     await replayTo(mark?.at ?? 0, other(replay));
-    expect(told).toEqual([expect.stringContaining(`replay to ${mark?.at} µs`)]);
+    expect(reported).toEqual([expect.stringContaining(`replay to ${mark?.at} µs`)]);
   });
 
   it('reports members whose state differs from the next checkpoint', async () => {
-    const { replay, past, told } = await played();
+    const { replay, past, reported } = await played();
     const gap = past.takeUnverified(past.times.findLast((time) => time < 10 * SECOND) ?? 0);
     if (gap !== undefined) await verifyInterval(gap, other(replay));
-    expect(told.filter((detail) => detail.endsWith('differs from the recording'))).toHaveLength(3);
+    expect(reported.filter((detail) => detail.endsWith('differs from the recording'))).toHaveLength(
+      3,
+    );
   });
 });
 

@@ -64,7 +64,7 @@ interface AttachedMember {
   bytes: number;
   signal: keyof typeof SIGNAL_CODES | undefined;
   /** Whether the shutdown message has been logged. */
-  isTold: boolean;
+  isReported: boolean;
 }
 
 type Write = (sink: Sink, data: Bytes) => Task<void, JobWait>;
@@ -229,7 +229,7 @@ export class ServerJobs {
         blocks: [],
         bytes: 0,
         signal: undefined,
-        isTold: false,
+        isReported: false,
       };
       for (const { actor, trace } of this.#early)
         if (actor === slot.actor) bufferBlock(attached, trace);
@@ -260,7 +260,7 @@ export class ServerJobs {
     const isOver = (): boolean =>
       !isRunning(slot) || slot.incarnation !== attached.incarnation || !isHere();
     const isAsked = (): boolean =>
-      attached.signal !== undefined && attached.signal !== 'KILL' && !attached.isTold;
+      attached.signal !== undefined && attached.signal !== 'KILL' && !attached.isReported;
     const isReady = (): boolean => attached.blocks.length > 0 || isAsked() || isOver();
     try {
       for (let isDone = false; !isDone;) {
@@ -279,7 +279,7 @@ export class ServerJobs {
 
   /** Logs the shutdown messages that follow a signal. */
   *#logShutdown(slot: SimMember, attached: AttachedMember, streams: Streams): Task<void, JobWait> {
-    attached.isTold = true;
+    attached.isReported = true;
     const signal = SIGNAL_NAMES[attached.signal ?? 'TERM'];
     yield* this.#log(streams, {
       level: 'info',

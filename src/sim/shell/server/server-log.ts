@@ -73,12 +73,16 @@ export function formatMemberLog(
               fields: isPlainRecord(fields) ? fields : {},
             });
     } else if (event.type === 'raft') {
-      const told = decodeEvent(event.event);
+      const raftEvent = decodeEvent(event.event);
       const wasOwnVote = isOwnVote;
-      isOwnVote = told.type === 'vote-received' && told.peer === id;
+      isOwnVote = raftEvent.type === 'vote-received' && raftEvent.peer === id;
       for (const one of logsOwnVoteFirst
-        ? withOwnVote(told, id, isOwnVote || (wasOwnVote && told.type === 'votes-counted'))
-        : [told]) {
+        ? withOwnVote(
+            raftEvent,
+            id,
+            isOwnVote || (wasOwnVote && raftEvent.type === 'votes-counted'),
+          )
+        : [raftEvent]) {
         const line = logLine(one, id);
         if (line !== undefined && line.level !== 'DEBUG')
           text += lineOf(form, event.at, {

@@ -76,9 +76,9 @@ function* abandon(path: string, message: string): Script {
 
 /**
  * Appends one chunk to the file, or finishes at the end of the stream.
- * @param told The version reported in the last chunk.
+ * @param reportedVersion The version reported in the last chunk.
  */
-function* savePieces(ctx: ScriptContext, told: Serializable): Script {
+function* savePieces(ctx: ScriptContext, reportedVersion: Serializable): Script {
   const path = ctx.args[0] ?? '';
   const part = `${path}.part`;
   const event = yield { type: 'next', lines: false };
@@ -93,12 +93,12 @@ function* savePieces(ctx: ScriptContext, told: Serializable): Script {
     if (written.type === 'error') return yield* abandon(path, `write ${part}: ${written.message}`);
     return enterPhase('snapshot save pieces', version === '' ? null : version);
   }
-  if (event.type !== 'stream-end') return enterPhase('snapshot save pieces', told);
+  if (event.type !== 'stream-end') return enterPhase('snapshot save pieces', reportedVersion);
   if (event.error !== undefined) {
     // The 3.6 client does not translate a server's error that arrives in place of the first chunk.
     const isRaw =
       clientRules(ctx.start.profile).saveKeepsRawErrors &&
-      told === null &&
+      reportedVersion === null &&
       event.error.message.startsWith('etcdserver: ');
     return yield* abandon(path, (isRaw ? formatGrpcError : formatCallError)(event.error));
   }
@@ -114,12 +114,12 @@ function* savePieces(ctx: ScriptContext, told: Serializable): Script {
       ctx,
       path,
       saved.type === 'names' ? (saved.entries[0]?.bytes ?? 0) : 0,
-      typeof told === 'string' ? told : '',
+      typeof reportedVersion === 'string' ? reportedVersion : '',
     );
   }
   ctx.stdout(`Snapshot saved at ${path}\n`);
-  if (typeof told === 'string' && clientRules(ctx.start.profile).printsSnapshotVersion)
-    ctx.stdout(`Server version ${told}\n`);
+  if (typeof reportedVersion === 'string' && clientRules(ctx.start.profile).printsSnapshotVersion)
+    ctx.stdout(`Server version ${reportedVersion}\n`);
   return exit();
 }
 

@@ -296,8 +296,8 @@ function onProgress(ctx: ScriptContext, data: WatchData, r: WatchResponse): Phas
   const revision = r.header?.revision ?? 0n;
   if (r.watchId !== -1n && !data.watchers.some((w) => w.id === r.watchId)) return again(data);
   // A stream-wide notification is printed once per watch.
-  const told = r.watchId === -1n ? data.watchers.filter((w) => w.id !== undefined).length : 1;
-  ctx.stdout(`progress notify: ${revision}\n`.repeat(told));
+  const notified = r.watchId === -1n ? data.watchers.filter((w) => w.id !== undefined).length : 1;
+  ctx.stdout(`progress notify: ${revision}\n`.repeat(notified));
   const reached = data.watchers.map((w) =>
     (r.watchId === -1n || w.id === r.watchId) && w.nextRevision <= revision
       ? { ...w, nextRevision: revision + 1n }

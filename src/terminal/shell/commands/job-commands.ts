@@ -45,7 +45,7 @@ const fg: ShellCommand = function* (frame, args) {
   const job = shared.jobs.find(args[0]);
   if (job === undefined) throw new CommandError(`fg: ${args[0] ?? 'current'}: no such job`);
   yield* print(frame, `${job.text}\n`);
-  job.told = true;
+  job.isReported = true;
   // Forward Ctrl-C to the job as if it had been started in the foreground.
   group.processes.set(`job ${job.number}`, (signal) =>
     shared.scheduler.signal(job.group, signal, signal === 'INT' ? 130 : 137),
@@ -91,7 +91,7 @@ const wait: ShellCommand = function* (frame, args) {
       yield* printError(frame, `wait: ${elementAt(names, i)}: no such job\n`);
       return 127;
     }
-    job.told = true;
+    job.isReported = true;
     yield { type: 'ended', tasks: [job.task] };
   }
   const last = chosen.at(-1);

@@ -17,7 +17,7 @@ export const whichCommand = (
       args,
       { type: 'afpPt', hash: 'r', command: 'pvV' }[tool] ?? 'as',
     );
-    const isTold =
+    const isVerbose =
       (tool === 'type' && !['p', 'P', 't'].some((letter) => flags.has(letter))) || flags.has('V');
     const wantsFile = tool === 'which' || flags.has('P');
     for (const name of rest) {
@@ -35,11 +35,11 @@ export const whichCommand = (
         (yield* shared.host.file({ type: 'list', path: resolvePath(name, cwd) })).type === 'names';
       if (kind === 'file' && !shared.host.programs.includes(bare) && !isOwn(bare) && !isScript) {
         code = 1;
-        if (isTold || tool === 'hash') yield* printError(frame, `${tool}: ${name}: not found\n`);
+        if (isVerbose || tool === 'hash') yield* printError(frame, `${tool}: ${name}: not found\n`);
       } else if (tool !== 'hash' && !flags.has('s')) {
         const path = kind === 'file' && name === bare ? `/usr/bin/${name}` : name;
         const what = { function: 'a function', builtin: 'a shell builtin', file: path }[kind];
-        yield* print(frame, `${flags.has('t') ? kind : isTold ? `${name} is ${what}` : path}\n`);
+        yield* print(frame, `${flags.has('t') ? kind : isVerbose ? `${name} is ${what}` : path}\n`);
       }
     }
     return code;

@@ -103,7 +103,7 @@ const rm: ShellCommand = function* (frame, args) {
       there.type !== 'names' ||
       (yield* confirmIfInteractive(frame, flags, `rm: remove '${name}'`))
     ) {
-      const told = flags.has('v') && there.type === 'names' ? yield* walk(frame, name, true) : [];
+      const listed = flags.has('v') && there.type === 'names' ? yield* walk(frame, name, true) : [];
       const failed = yield* each(
         frame,
         [name],
@@ -113,7 +113,7 @@ const rm: ShellCommand = function* (frame, args) {
       );
       code = Math.max(code, failed);
       if (failed === 0)
-        for (const gone of told)
+        for (const gone of listed)
           yield* print(frame, `removed ${gone.entry.folder ? 'directory ' : ''}'${gone.name}'\n`);
     }
   }

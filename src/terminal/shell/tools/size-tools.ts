@@ -105,14 +105,15 @@ const split: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('split', args, 'l:b:d', 'lines=l bytes=b numeric-suffixes=d');
   const size = parseSizeArgument(flags.get('b') ?? flags.get('l') ?? '1000');
   if (size < 1) throw new CommandError(`split: invalid number: '${size}'`);
-  const signs = flags.has('d') ? '0123456789' : 'abcdefghijklmnopqrstuvwxyz';
+  const alphabet = flags.has('d') ? '0123456789' : 'abcdefghijklmnopqrstuvwxyz';
   const [input] = (yield* openInputs(frame, 'split', rest.slice(0, 1))).inputs;
   if (input === undefined) return 1;
   const data: Bytes = yield* readAll(input.pipe);
   for (let at = 0, n = 0; at < data.length; n++) {
-    if (n >= signs.length ** 2) throw new CommandError('split: output file suffixes exhausted');
+    if (n >= alphabet.length ** 2) throw new CommandError('split: output file suffixes exhausted');
     const end = flags.has('b') ? at + size : endOfLines(data, at, size);
-    const suffix = signs.charAt(Math.floor(n / signs.length)) + signs.charAt(n % signs.length);
+    const suffix =
+      alphabet.charAt(Math.floor(n / alphabet.length)) + alphabet.charAt(n % alphabet.length);
     yield* overwriteFile(frame, 'split', `${rest[1] ?? 'x'}${suffix}`, data.slice(at, end));
     at = end;
   }

@@ -31,7 +31,7 @@ const seen = (feed: readonly FeedItem[], rest: Partial<CaptionInput> = {}): Capt
   messages: [],
   ...rest,
 });
-const told = ({ event }: CaptionState): string | undefined =>
+const captionType = ({ event }: CaptionState): string | undefined =>
   event?.type === 'fact' ? event.item.fact.type : event?.type;
 const heartbeat: MessageView = {
   id: 5,
@@ -51,8 +51,8 @@ describe('latest event caption', () => {
     const first = updateCaption(EMPTY_CAPTION, seen([item(1, APPENDED)]), 0);
     const feed = [item(1, APPENDED), item(2, SAVED), item(3, APPLIED)];
     const soon = updateCaption(first, seen(feed), 100);
-    expect(told(soon)).toBe('appended');
-    expect(told(updateCaption(soon, seen(feed), 2_000))).toBe('saved');
+    expect(captionType(soon)).toBe('appended');
+    expect(captionType(updateCaption(soon, seen(feed), 2_000))).toBe('saved');
   });
 
   it('does not change when nothing happens', () => {
@@ -64,7 +64,7 @@ describe('latest event caption', () => {
   it('updates immediately after a step with its most important event', () => {
     const before = updateCaption(EMPTY_CAPTION, seen([item(1, SAVED)], { playing: false }), 0);
     const feed = [item(1, SAVED), item(2, APPENDED), item(3, COMMITTED, 7), item(4, APPLIED, 7)];
-    expect(told(updateCaption(before, seen(feed, { playing: false }), 1))).toBe('committed');
+    expect(captionType(updateCaption(before, seen(feed, { playing: false }), 1))).toBe('committed');
   });
 
   it('describes a message when the step did nothing else', () => {
@@ -75,16 +75,18 @@ describe('latest event caption', () => {
       seen(feed, { playing: false, now: 10, messages: [heartbeat] }),
       1,
     );
-    expect(told(sent)).toBe('sent');
-    expect(told(updateCaption(sent, seen(feed, { playing: false, now: 20 }), 2))).toBe('arrived');
+    expect(captionType(sent)).toBe('sent');
+    expect(captionType(updateCaption(sent, seen(feed, { playing: false, now: 20 }), 2))).toBe(
+      'arrived',
+    );
   });
 
   it('follows a rewind and resets for a new run', () => {
     const feed = [item(1, APPENDED), item(2, COMMITTED)];
     const end = updateCaption(EMPTY_CAPTION, seen(feed), 0);
-    expect(told(updateCaption(end, seen(feed.slice(0, 1), { playing: false }), 1))).toBe(
+    expect(captionType(updateCaption(end, seen(feed.slice(0, 1), { playing: false }), 1))).toBe(
       'appended',
     );
-    expect(told(updateCaption(end, seen([], { generation: 2 }), 1))).toBeUndefined();
+    expect(captionType(updateCaption(end, seen([], { generation: 2 }), 1))).toBeUndefined();
   });
 });

@@ -100,23 +100,23 @@ export function updateCaption(
 ): CaptionState {
   const { generation, feed, now, playing, messages } = seen;
   const last = feed.at(-1);
-  const told = telling.seen;
-  const isElsewhere = generation !== told.generation || now < told.now;
-  const fresh = isElsewhere ? feed : feed.filter(({ seq }) => seq > told.seq);
+  const previous = telling.seen;
+  const isElsewhere = generation !== previous.generation || now < previous.now;
+  const fresh = isElsewhere ? feed : feed.filter(({ seq }) => seq > previous.seq);
   const here = { generation, now, messages, seq: last?.seq ?? 0 };
   // While paused, consider only the most recent step.
   const best = mostImportant(playing ? fresh : fresh.filter(({ at }) => at === last?.at));
   if (best === undefined) {
     const event =
-      playing || isElsewhere || now === told.now ? undefined : moved(told.messages, seen);
+      playing || isElsewhere || now === previous.now ? undefined : moved(previous.messages, seen);
     if (event !== undefined) return { event, since: wall, seen: here };
     return isElsewhere
       ? { event: undefined, since: wall, seen: here }
-      : { ...telling, seen: { ...here, seq: told.seq } };
+      : { ...telling, seen: { ...here, seq: previous.seq } };
   }
   const shown = telling.event?.type === 'fact' ? weightOf(telling.event.item) : 0;
   const stays = weightOf(best) > shown ? SHOWN_MILLIS : READ_MILLIS;
   if (playing && !isElsewhere && wall - telling.since < stays)
-    return { ...telling, seen: { ...here, seq: told.seq } };
+    return { ...telling, seen: { ...here, seq: previous.seq } };
   return { event: { type: 'fact', at: best.at, item: best }, since: wall, seen: here };
 }

@@ -18,7 +18,7 @@ interface LessonHeaderProps {
 
 export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): JSX.Element {
   const messages = useMessages(englishPlayer);
-  const { name, title, chapter, beat, beats } = lesson;
+  const { name, title, chapter, stepIndex, stepCount } = lesson;
   const list = listRouteOf(name);
   const listName = list.page === 'course' ? messages.allLessons : messages.allExamples;
   const heading = (
@@ -33,7 +33,7 @@ export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): 
           ←
         </PageLink>
         {heading}
-        <span className="lesson-position">{messages.shortPosition(beat + 1, beats)}</span>
+        <span className="lesson-position">{messages.shortPosition(stepIndex + 1, stepCount)}</span>
       </header>
     );
   return (
@@ -42,9 +42,9 @@ export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): 
         <span aria-hidden>← </span>
         {chapter === undefined ? listName : <Sentence text={chapter} />}
       </PageLink>
-      <span className="lesson-position">{messages.position(beat + 1, beats)}</span>
+      <span className="lesson-position">{messages.position(stepIndex + 1, stepCount)}</span>
       <div className="lesson-progress" aria-hidden>
-        <i style={{ width: `${(100 * (beat + 1)) / beats}%` }} />
+        <i style={{ width: `${(100 * (stepIndex + 1)) / stepCount}%` }} />
       </div>
       <OpenInPlayground />
       {heading}

@@ -9,22 +9,24 @@ import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts
 interface OpenLessonLinkProps extends Omit<ComponentProps<'a'>, 'href' | 'onClick'> {
   readonly name: string;
   /** The step to open, counting from 0. */
-  readonly beat?: number;
+  readonly stepIndex?: number;
   /** The path to follow from that lesson on. By default, the chosen path is kept. */
   readonly path?: PathId | undefined;
 }
 
 export function OpenLessonLink({
   name,
-  beat = 0,
+  stepIndex = 0,
   path,
   children,
   ...rest
 }: OpenLessonLinkProps): JSX.Element {
   const { choosePath, openLesson } = useActions();
   const opening = useAppState((state) => state.lessonOpening);
-  const query = new URLSearchParams(formatRoute(location.search, PLAYGROUND_ROUTE, { name, beat }));
-  if (beat === 0) query.delete('beat');
+  const query = new URLSearchParams(
+    formatRoute(location.search, PLAYGROUND_ROUTE, { name, stepIndex }),
+  );
+  if (stepIndex === 0) query.delete('beat');
   return (
     <a
       href={`?${query.toString()}`}
@@ -34,7 +36,7 @@ export function OpenLessonLink({
         event.preventDefault();
         if (opening !== undefined) return;
         if (path !== undefined) choosePath(path);
-        openLesson(name, beat);
+        openLesson(name, stepIndex);
       }}
       {...rest}
     >

@@ -17,8 +17,8 @@ import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
 import '#web/features/course/sheet.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-const minutesOf = (beats: readonly SheetStep[]): number =>
-  Math.max(1, Math.round(beats.reduce((sum, { seconds }) => sum + seconds, 0) / 60));
+const minutesOf = (steps: readonly SheetStep[]): number =>
+  Math.max(1, Math.round(steps.reduce((sum, { seconds }) => sum + seconds, 0) / 60));
 
 function Labeled({
   label,
@@ -66,29 +66,29 @@ function Actions({ actions }: Pick<SheetStep, 'actions'>): JSX.Element | undefin
   );
 }
 
-function StepItem({ beat }: { readonly beat: SheetStep }): JSX.Element {
+function StepItem({ step }: { readonly step: SheetStep }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const localize = useLocalizeLessonText();
   return (
     <li>
       <p>
-        <b>{messages.kinds[beat.type]}</b> <Sentence text={beat.text} />
+        <b>{messages.kinds[step.type]}</b> <Sentence text={step.text} />
       </p>
-      {beat.guided?.snippet && (
+      {step.guided?.snippet && (
         <>
-          {beat.guided.snippet.title && (
+          {step.guided.snippet.title && (
             <i>
-              <Sentence text={beat.guided.snippet.title} />
+              <Sentence text={step.guided.snippet.title} />
             </i>
           )}
-          <pre>{localize(beat.guided.snippet.text)[1]}</pre>
+          <pre>{localize(step.guided.snippet.text)[1]}</pre>
         </>
       )}
-      <Actions actions={beat.actions} />
-      <Labeled label={messages.sheetLabels.hint} text={beat.hint} />
-      {beat.answers.length > 0 && (
+      <Actions actions={step.actions} />
+      <Labeled label={messages.sheetLabels.hint} text={step.hint} />
+      {step.answers.length > 0 && (
         <ol>
-          {beat.answers.map(({ text, idea, isTrue }, i) => (
+          {step.answers.map(({ text, idea, isTrue }, i) => (
             <li key={i} data-true={isTrue}>
               {isTrue ? '✓ ' : ''}
               <Sentence text={text} />
@@ -102,22 +102,22 @@ function StepItem({ beat }: { readonly beat: SheetStep }): JSX.Element {
           ))}
         </ol>
       )}
-      {beat.clicked !== undefined && <p>✓ {messages.clickOn(beat.clicked)}</p>}
-      {beat.way.length > 0 && (
+      {step.clicked !== undefined && <p>✓ {messages.clickOn(step.clicked)}</p>}
+      {step.way.length > 0 && (
         <p>
           {messages.way}{' '}
           <code>
-            <CommandLine line={beat.way.join('; ')} />
+            <CommandLine line={step.way.join('; ')} />
           </code>
         </p>
       )}
-      {beat.because !== undefined && (
+      {step.because !== undefined && (
         <p className="sheet-because">
-          <Sentence text={beat.because} />
+          <Sentence text={step.because} />
         </p>
       )}
-      <Labeled label={messages.sheetLabels.sampleAnswer} text={beat.guided?.sampleAnswer} />
-      {beat.guided?.notes.map((note, i) => (
+      <Labeled label={messages.sheetLabels.sampleAnswer} text={step.guided?.sampleAnswer} />
+      {step.guided?.notes.map((note, i) => (
         <Labeled key={i} label={messages.sheetLabels.note} text={note} />
       ))}
     </li>
@@ -128,7 +128,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { linkQr } = useMessages().lesson;
   const { lessonLink } = useActions();
-  const { name, title, belief, source, beats } = sheet;
+  const { name, title, belief, source, steps } = sheet;
   const link = lessonLink(name, 0);
   return (
     <article>
@@ -137,7 +137,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
           <h3>
             <Sentence text={title} />
           </h3>
-          <p>{messages.minutes(minutesOf(beats))}</p>
+          <p>{messages.minutes(minutesOf(steps))}</p>
           {belief !== undefined && (
             <p>
               {messages.beliefOf} <Sentence text={belief} />
@@ -153,8 +153,8 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
         <QrCodeSvg text={link} label={linkQr} />
       </header>
       <ol className="sheet-steps">
-        {beats.map((beat, i) => (
-          <StepItem key={i} beat={beat} />
+        {steps.map((step, i) => (
+          <StepItem key={i} step={step} />
         ))}
       </ol>
     </article>
@@ -195,7 +195,7 @@ export function SheetDialog(): JSX.Element {
       </Row>
       <div className="sheets">
         {sheets.map((sheet) => (
-          <HasMarkup key={sheet.name} value={sheet.beats[0]?.guided !== undefined}>
+          <HasMarkup key={sheet.name} value={sheet.steps[0]?.guided !== undefined}>
             <Sheet sheet={sheet} />
           </HasMarkup>
         ))}

@@ -46,18 +46,18 @@ const STEP = 2 * (LOG.cell + LOG.gap);
 
 /**
  * Tracks the cells removed since the previous scene until their animation ends.
- * @param looking Whether the past is shown, in which case missing entries were not removed.
+ * @param isRewound Whether the past is shown, in which case missing entries were not removed.
  */
 function useRemovedCells(
   scene: LogScene,
-  looking: boolean,
+  isRewound: boolean,
 ): readonly [readonly RemovedCell[], (key: string) => void] {
-  const [seen, setSeen] = useState({ scene, looking });
+  const [seen, setSeen] = useState({ scene, isRewound });
   const [fallen, setFallen] = useState<readonly RemovedCell[]>([]);
   if (scene !== seen.scene) {
-    setSeen({ scene, looking });
+    setSeen({ scene, isRewound });
     const same = scene.columns[0]?.index === seen.scene.columns[0]?.index;
-    const fresh = looking || seen.looking || !same ? [] : findRemovedCells(seen.scene, scene);
+    const fresh = isRewound || seen.isRewound || !same ? [] : findRemovedCells(seen.scene, scene);
     if (fresh.length > 0)
       setFallen(
         [
@@ -147,8 +147,8 @@ export const LogMatrix = memo(function LogMatrix({
     () => logScene(members, leader, { window: range, older, room: seen.width, row, detailed }),
     [members, leader, range, older, seen.width, row, detailed],
   );
-  const looking = useAppState((state) => state.frame?.looking ?? false);
-  const [fallen, forget] = useRemovedCells(scene, looking);
+  const isRewound = useAppState((state) => state.frame?.isRewound ?? false);
+  const [fallen, forget] = useRemovedCells(scene, isRewound);
   const chosen = useAppState((state) =>
     state.selected?.type === 'entry' ? state.selected : undefined,
   );

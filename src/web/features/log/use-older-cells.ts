@@ -46,7 +46,7 @@ interface CellsQuery {
 
 export function useOlderCells(members: readonly MemberView[], seen: LogRange): CellsByMember {
   const { log: logWindow } = useQueries();
-  const looking = useAppState((state) => (state.frame?.looking === true ? state.frame.now : -1));
+  const viewedAt = useAppState((state) => (state.frame?.isRewound === true ? state.frame.now : -1));
   const generation = useAppState((state) => state.frame?.run.generation);
   const [known, setKnown] = useState<{
     readonly epoch: string;
@@ -74,7 +74,7 @@ export function useOlderCells(members: readonly MemberView[], seen: LogRange): C
       restMillis: QUERY_MILLIS,
     }),
   );
-  const epoch = `${generation}/${looking}/${epochOf(members)}`;
+  const epoch = `${generation}/${viewedAt}/${epochOf(members)}`;
   const needed = !isCovered(members, seen);
   const reaches = (to: number): boolean =>
     to >= seen.last || members.every(({ log }) => (log.cells[0]?.index ?? Infinity) <= to + 1);

@@ -134,7 +134,7 @@ export function RemoteClusterPage({
   const isAnswered = cluster?.members.some(({ status }) => status !== undefined) === true;
   const headline =
     cluster === undefined
-      ? messages.looking
+      ? messages.connecting
       : !isAnswered
         ? messages.nobody
         : leader === undefined

@@ -58,10 +58,10 @@ export function memberDisplayName(
 export function leaderOf(
   cluster: RemoteClusterView,
 ): { readonly id: string; readonly name: string; readonly term: number } | undefined {
-  const told = cluster.members.flatMap(({ status }) =>
+  const statuses = cluster.members.flatMap(({ status }) =>
     status === undefined || status.leader === '' ? [] : [status],
   );
-  const newest = told.toSorted((a, b) => b.term - a.term)[0];
+  const newest = statuses.toSorted((a, b) => b.term - a.term)[0];
   if (newest === undefined) return undefined;
   const member = cluster.members.find(({ id }) => id === newest.leader);
   return {
@@ -141,7 +141,7 @@ export function remoteFrame(cluster: RemoteClusterView, now: number): Frame {
     safe: true,
     safety: [],
     head: 0,
-    looking: false,
+    isRewound: false,
     since: 0,
   };
 }

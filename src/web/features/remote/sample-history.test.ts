@@ -23,7 +23,7 @@ const status = (leader: string, term: number): RemoteStatus => ({
 });
 const member = (
   id: string,
-  told: RemoteStatus | undefined,
+  reported: RemoteStatus | undefined,
   alarms: readonly string[] = [],
 ): RemoteMemberView => ({
   id,
@@ -31,7 +31,7 @@ const member = (
   isLearner: false,
   clientUrls: [],
   peerUrls: [],
-  status: told,
+  status: reported,
   endpoints: [`http://127.0.0.1:${id}`],
   alarms,
 });

@@ -18,7 +18,7 @@ export function LessonLink({
   const lesson = useAppState((state) => state.lesson);
   const [qr, setQr] = useState(false);
   if (lesson === undefined || lesson.name === '') return undefined;
-  const address = lessonLink(lesson.name, lesson.beat);
+  const address = lessonLink(lesson.name, lesson.stepIndex);
   return (
     <section>
       <h3>{messages.lesson.link}</h3>

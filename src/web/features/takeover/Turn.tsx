@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useRef, type JSX } from 'react';
+import { isDown } from '#base/process-status.ts';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { englishTakeover } from '#i18n/en/takeover.ts';
@@ -98,7 +99,7 @@ function RetryButton(): JSX.Element | undefined {
   const lesson = useAppState((state) => state.lesson);
   const isSafe = useAppState((state) => state.frame?.safe !== false);
   if (isSafe || lesson?.phase !== 'doing') return undefined;
-  return <Button onClick={() => goToStep(lesson.beat)}>{tryAgain}</Button>;
+  return <Button onClick={() => goToStep(lesson.stepIndex)}>{tryAgain}</Button>;
 }
 
 function ContinueButton(): JSX.Element {
@@ -118,17 +119,16 @@ function Waiting({ member }: { readonly member: string }): JSX.Element | undefin
     (state) => state.frame?.members.find(({ name }) => name === member)?.life,
   );
   const isPlaying = useAppState((state) => state.frame?.playing === true);
-  const isPast = useAppState((state) => state.frame?.looking === true);
+  const isPast = useAppState((state) => state.frame?.isRewound === true);
   const isOver = useAppState(
     ({ lesson }) => lesson?.phase === 'standing' || lesson?.phase === 'mistake',
   );
-  const isDown = life === 'dead' || life === 'crashed';
   if (isOver) return undefined;
   return (
     <p className="takeover-waits">
       {isPast
         ? messages.past
-        : isDown
+        : life !== undefined && isDown({ life })
           ? messages.down(member)
           : isPlaying
             ? messages.waits
@@ -139,7 +139,7 @@ function Waiting({ member }: { readonly member: string }): JSX.Element | undefin
 
 export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Element {
   const { member, answers, last } = takeover;
-  const { isTold, grade } = useAppState((state) => state.game);
+  const { isGradeShown, grade } = useAppState((state) => state.game);
   // After a mistake in a lesson, the only way forward is to try the step again.
   const isMistake = useAppState((state) => state.lesson?.phase === 'mistake');
   const asked = useAppState((state) => (isMistake ? undefined : pendingPrompt(state)));
@@ -158,8 +158,8 @@ export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Ele
       <ViolatedGuarantees />
       <RetryButton />
       {asked !== undefined && <DecisionPromptView asked={asked} round={answers + 1} />}
-      {waits && isTold && <ContinueButton />}
-      {asked === undefined && !(waits && isTold) && <Waiting member={member} />}
+      {waits && isGradeShown && <ContinueButton />}
+      {asked === undefined && !(waits && isGradeShown) && <Waiting member={member} />}
     </div>
   );
 }

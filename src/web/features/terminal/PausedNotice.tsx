@@ -13,7 +13,7 @@ export function PausedNotice({ name }: { readonly name: string }): JSX.Element |
   const { play } = useActions();
   const waits = useAppState(
     ({ terminals, frame }) =>
-      screenOf(terminals, name).busy && frame?.playing === false && !frame.looking,
+      screenOf(terminals, name).busy && frame?.playing === false && !frame.isRewound,
   );
   const member = useAppState(({ takeover }) =>
     takeover?.asked === undefined ? undefined : takeover.member,

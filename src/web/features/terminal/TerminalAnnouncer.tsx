@@ -38,15 +38,15 @@ function announcement(lines: readonly TerminalLine[], messages: LocaleMessages):
 export function TerminalAnnouncer({ name }: { readonly name: string }): JSX.Element {
   const messages = useMessages();
   const { playground } = usePage();
-  const told = useRef<number | undefined>(undefined);
+  const announced = useRef<number | undefined>(undefined);
   const [said, setSaid] = useState({ number: 0, text: '' });
   useEffect(() => {
     const screen = (): TerminalState => screenOf(playground.store.getState().terminals, name);
-    told.current ??= screen().nextId;
+    announced.current ??= screen().nextId;
     const timer = window.setInterval(() => {
       const now = screen();
-      const next = announcement(linesSince(now, told.current ?? 0), messages);
-      told.current = now.nextId;
+      const next = announcement(linesSince(now, announced.current ?? 0), messages);
+      announced.current = now.nextId;
       if (next !== '') setSaid(({ number }) => ({ number: number + 1, text: next }));
     }, PAUSE);
     return () => {

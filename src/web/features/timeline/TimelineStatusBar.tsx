@@ -16,12 +16,12 @@ export function PresentButton(): JSX.Element {
 
 function PastNotice(): JSX.Element {
   const { transport } = useMessages();
-  const looking = useAppState(({ frame }) => frame?.looking ?? false);
+  const isRewound = useAppState(({ frame }) => frame?.isRewound ?? false);
   const text = useAppState(({ frame }) => (frame ? transport.past(frame.now, frame.head) : ''));
   return (
     <p className="one-row past-notice">
       <strong>{text}</strong>
-      {looking && <span>{transport.pastHint}</span>}
+      {isRewound && <span>{transport.pastHint}</span>}
     </p>
   );
 }

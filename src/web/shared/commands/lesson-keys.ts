@@ -44,14 +44,15 @@ export function lessonKeyHandler(key: string, playground: Playground): Handler |
   const { lesson } = state;
   if (lesson === undefined || state.choosing !== undefined) return undefined;
   if (/^[1-9]$/.test(key)) return numberKey(Number(key), lesson, playground);
-  const { beat, phase, guided } = lesson;
+  const { stepIndex, phase, guided } = lesson;
   const { hasAudience } = layoutOptionsOf(state);
-  if (key === 'R' || (key === 'Enter' && phase === 'mistake')) return () => actions.goToStep(beat);
+  if (key === 'R' || (key === 'Enter' && phase === 'mistake'))
+    return () => actions.goToStep(stepIndex);
   const reveal = phase === 'asking' && hasAudience ? actions.revealAnswer : undefined;
   const advance = phase === 'standing' ? actions.nextStep : reveal;
   if (key === 'Enter') return advance;
   // When an unguided lesson is presented, the clicker steps through time.
   const move = !hasAudience ? ARROWS[key] : guided && CLICKER[key];
   if (move === 'forward') return advance ?? actions.skipStep;
-  return move === 'back' && beat > 0 ? () => actions.goToStep(beat - 1) : undefined;
+  return move === 'back' && stepIndex > 0 ? () => actions.goToStep(stepIndex - 1) : undefined;
 }

@@ -63,7 +63,7 @@ function act(
   const { lesson } = state;
   const { hasAudience } = layoutOptionsOf(state);
   const isOver = lesson?.phase === 'standing' || lesson?.phase === 'mistake';
-  if (state.takeover !== undefined && state.game.isTold && !isOver) {
+  if (state.takeover !== undefined && state.game.isGradeShown && !isOver) {
     if (key === 'Enter') actions.goOn();
     if (key === 'Enter' || (number > 0 && state.takeover.asked !== undefined)) return true;
   }

@@ -34,8 +34,8 @@ export function Splitter({
   const sizes = useAppState((state) => state.preferences.sizes);
   const drag = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
   /** Values reported to screen readers. */
-  const [told, setTold] = useState({ now: sizes[panel], most: sizes[panel] });
-  const tell = (): void => setTold({ now: Math.round(measure()), most: Math.round(most()) });
+  const [announced, setAnnounced] = useState({ now: sizes[panel], most: sizes[panel] });
+  const tell = (): void => setAnnounced({ now: Math.round(measure()), most: Math.round(most()) });
   /** A size of 0 restores the default. */
   const set = (size: number): void => {
     prefer({
@@ -67,9 +67,9 @@ export function Splitter({
       tabIndex={0}
       aria-label={label}
       aria-orientation={axis === 'x' ? 'vertical' : 'horizontal'}
-      aria-valuenow={told.now}
-      aria-valuemin={Math.min(least, told.now)}
-      aria-valuemax={told.most}
+      aria-valuenow={announced.now}
+      aria-valuemin={Math.min(least, announced.now)}
+      aria-valuemax={announced.most}
       onFocus={tell}
       onKeyDown={onKeyDown}
       onDoubleClick={() => {

@@ -9,8 +9,8 @@ describe('lesson actions', () => {
     name: 'final-quiz',
     title: { en: 'Two' },
     chapter: undefined,
-    beat: 0,
-    beats: 2,
+    stepIndex: 0,
+    stepCount: 2,
     type: 'predict',
     phase: 'asking',
     text: { en: 'Who?' },
@@ -33,31 +33,31 @@ describe('lesson actions', () => {
 
   it('resumes a lesson and saves each step and its completion', async () => {
     const { actions, store, controller, sent, stored } = testPlayground();
-    controller.openLesson = async (name, text, beat) => {
-      sent.push(`open ${name} ${text} ${beat}`);
+    controller.openLesson = async (name, text, stepIndex) => {
+      sent.push(`open ${name} ${text} ${stepIndex}`);
       return { type: 'ok' };
     };
     actions.receive(update({ lesson }));
     actions.receive(
       update({ lesson: { ...lesson, phase: 'standing', chosen: 'etcd-2', right: 'etcd-1' } }),
     );
-    actions.receive(update({ lesson: { ...lesson, beat: 1 } }));
+    actions.receive(update({ lesson: { ...lesson, stepIndex: 1 } }));
     const again = testPlayground({ stored });
     expect(again.store.getState().course).toMatchObject({
       last: 'final-quiz',
-      lessons: { 'final-quiz': { beat: 1, done: false, answers: { 0: false } } },
+      lessons: { 'final-quiz': { stepIndex: 1, done: false, answers: { 0: false } } },
     });
     actions.openLesson('final-quiz');
     await vi.waitFor(() => expect(sent).toEqual(['open final-quiz lesson: Two 1']), PATIENCE);
     await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
     actions.receive(
       update({
-        lesson: { ...lesson, beat: 1, phase: 'standing', chosen: 'etcd-1', right: 'etcd-1' },
+        lesson: { ...lesson, stepIndex: 1, phase: 'standing', chosen: 'etcd-1', right: 'etcd-1' },
       }),
     );
     expect(store.getState().course).toMatchObject({
       last: undefined,
-      lessons: { 'final-quiz': { beat: 0, done: true, answers: { 0: false, 1: true } } },
+      lessons: { 'final-quiz': { stepIndex: 0, done: true, answers: { 0: false, 1: true } } },
     });
     // This is the last lesson, so no other lesson follows.
     actions.nextStep();
@@ -112,11 +112,11 @@ describe('lesson actions', () => {
 
   it('continues with the next lesson and resets first answers when a lesson restarts', async () => {
     const { actions, store, controller, sent } = testPlayground();
-    controller.openLesson = async (name, _, beat) => {
-      sent.push(`open ${name} ${beat}`);
+    controller.openLesson = async (name, _, stepIndex) => {
+      sent.push(`open ${name} ${stepIndex}`);
       return { type: 'ok' };
     };
-    const end: LessonView = { ...lesson, name: 'revision-bump', beat: 1, phase: 'standing' };
+    const end: LessonView = { ...lesson, name: 'revision-bump', stepIndex: 1, phase: 'standing' };
     actions.receive(update({ lesson: end }));
     actions.nextStep();
     await vi.waitFor(() => expect(sent).toEqual(['open final-quiz 0']), PATIENCE);
@@ -134,20 +134,20 @@ describe('lesson actions', () => {
   it('keeps first answers and the furthest step when the learner goes back or replays', () => {
     const { actions, store } = testPlayground();
     const show = (view: Partial<LessonView>): void =>
-      actions.receive(update({ lesson: { ...lesson, beats: 4, ...view } }));
+      actions.receive(update({ lesson: { ...lesson, stepCount: 4, ...view } }));
     const answer = (chosen: string): void => show({ phase: 'standing', right: 'etcd-1', chosen });
     answer('etcd-2');
     show({});
     answer('etcd-1');
-    for (const beat of [1, 2, 1, 0]) show({ beat });
+    for (const stepIndex of [1, 2, 1, 0]) show({ stepIndex });
     answer('etcd-1');
-    show({ beat: 1 });
+    show({ stepIndex: 1 });
     expect(store.getState().firstAnswers).toEqual({ 0: false });
     const saved = (): unknown => store.getState().course.lessons[lesson.name];
-    expect(saved()).toMatchObject({ beat: 2, done: false, answers: { 0: false } });
-    show({ beat: 3, phase: 'standing' });
-    show({ beat: 2 });
-    expect(saved()).toMatchObject({ beat: 0, done: true, answers: { 0: false } });
+    expect(saved()).toMatchObject({ stepIndex: 2, done: false, answers: { 0: false } });
+    show({ stepIndex: 3, phase: 'standing' });
+    show({ stepIndex: 2 });
+    expect(saved()).toMatchObject({ stepIndex: 0, done: true, answers: { 0: false } });
   });
 
   it('treats a click on a member as the answer when the question expects one', () => {
@@ -192,13 +192,13 @@ describe('lesson actions', () => {
 
   it('merges an imported progress file into the existing progress', async () => {
     const { actions, store } = testPlayground();
-    actions.receive(update({ lesson: { ...lesson, beat: 1 } }));
+    actions.receive(update({ lesson: { ...lesson, stepIndex: 1 } }));
     const open = (text: string): void => actions.openFile(new File([text], 'course.json'));
     open(
       progressToFile({
         lessons: {
-          'final-quiz': { beat: 0, done: true },
-          'revision-bump': { beat: 3, done: false },
+          'final-quiz': { stepIndex: 0, done: true },
+          'revision-bump': { stepIndex: 3, done: false },
         },
         last: 'revision-bump',
         path: 'full',
@@ -208,7 +208,10 @@ describe('lesson actions', () => {
     await vi.waitFor(() => expect(store.getState().route.page).toBe('course'), PATIENCE);
     expect(store.getState().course).toMatchObject({
       last: 'final-quiz',
-      lessons: { 'final-quiz': { beat: 1, done: true }, 'revision-bump': { beat: 3, done: false } },
+      lessons: {
+        'final-quiz': { stepIndex: 1, done: true },
+        'revision-bump': { stepIndex: 3, done: false },
+      },
     });
     const { course } = store.getState();
     const refused = async (text: string): Promise<unknown> => {
@@ -248,7 +251,7 @@ describe('lesson actions', () => {
     expect(sent).toEqual(['answerLesson ', 'answerLesson 2']);
     actions.receive(update({ lesson: { ...asked, phase: 'standing' } }));
     expect(store.getState().hands).toEqual([0, 14, 3]);
-    actions.receive(update({ lesson: { ...asked, beat: 1 } }));
+    actions.receive(update({ lesson: { ...asked, stepIndex: 1 } }));
     expect(store.getState().hands).toEqual([]);
     expect(actions.lessonLink('final-quiz', 1)).toBe(
       'https://example.org/?lesson=final-quiz&beat=2',

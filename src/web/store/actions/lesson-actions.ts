@@ -41,7 +41,7 @@ interface LessonRequest {
   /** The lesson's name in the course, or empty for an imported file. */
   readonly name: string;
   readonly text: string;
-  readonly beat: number;
+  readonly stepIndex: number;
   /** The route at the time of the request. */
   readonly route: Route;
 }
@@ -77,17 +77,17 @@ export function lessonActions(tools: ActionContext) {
       check(store.getState());
     });
   const open = async (
-    { title, name, text, beat, route }: LessonRequest,
+    { title, name, text, stepIndex, route }: LessonRequest,
     isLatest: () => boolean,
   ): Promise<void> => {
-    const answer = await controller.openLesson(name, text, beat);
+    const answer = await controller.openLesson(name, text, stepIndex);
     if (!isLatest()) return;
     if (answer.type !== 'ok') {
       const message = `${title}:${answer.line}: ${answer.message}`;
       const unopened = { name: title, reason: { type: 'script', message } } as const;
       return store.setState({ unopened, lessonOpening: undefined });
     }
-    if (beat === 0) store.setState((state) => restarted(state, name));
+    if (stepIndex === 0) store.setState((state) => restarted(state, name));
     await arrivalOf(name, isLatest);
     if (!isLatest()) return;
     store.setState({
@@ -113,11 +113,13 @@ export function lessonActions(tools: ActionContext) {
     const name = currentLessonName(given);
     const { course, route } = store.getState();
     // The steps of a replaced lesson do not correspond to those of its successor.
-    const beat = RENAMED_LESSONS.has(given) ? 0 : (step ?? course.lessons[name]?.beat ?? 0);
+    const stepIndex = RENAMED_LESSONS.has(given)
+      ? 0
+      : (step ?? course.lessons[name]?.stepIndex ?? 0);
     startOpening(name, isLinked, async (isLatest) => {
       const text = await lessons.text(name);
       if (!isLatest()) return;
-      if (text !== undefined) return open({ title: name, name, text, beat, route }, isLatest);
+      if (text !== undefined) return open({ title: name, name, text, stepIndex, route }, isLatest);
       store.setState({
         lessonOpening: undefined,
         badParameter: { name: 'lesson', value: name, problem: 'lesson' },
@@ -146,7 +148,7 @@ export function lessonActions(tools: ActionContext) {
     openLesson,
     /** Opens an imported lesson file. */
     openLessonText: (file: string, text: string) => {
-      const request = { title: file, name: '', text, beat: 0, route: store.getState().route };
+      const request = { title: file, name: '', text, stepIndex: 0, route: store.getState().route };
       startOpening(file, false, (isLatest) => open(request, isLatest));
     },
     answerLesson: (choice: string) => send(controller.answerLesson(choice)),
@@ -168,18 +170,18 @@ export function lessonActions(tools: ActionContext) {
       store.setState({ printed: names, dialog: 'sheet' });
     },
     /** Returns the URL of a lesson at a step index. */
-    lessonLink: (name: string, beat: number) =>
-      `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${beat + 1}`,
+    lessonLink: (name: string, stepIndex: number) =>
+      `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${stepIndex + 1}`,
     /** Advances to the next step, or to the next lesson after the last step. */
     nextStep: () => {
       const { lesson, lessonOpening } = store.getState();
       if (lesson?.phase !== 'standing' || lessonOpening !== undefined) return;
-      const isLast = lesson.beat + 1 === lesson.beats;
+      const isLast = lesson.stepIndex + 1 === lesson.stepCount;
       const next = isLast ? nameAfter(lesson.name) : undefined;
       if (next !== undefined) openLesson(next, 0);
       else if (isLast && lesson.guided !== undefined && lesson.name !== '')
         store.setState({ route: { page: 'course' } });
-      else send(controller.nextStep(lesson.beat));
+      else send(controller.nextStep(lesson.stepIndex));
     },
     goToStep: (step: number) => send(controller.goToStep(step)),
     skipStep: () => send(controller.skipStep()),

@@ -86,7 +86,7 @@ export function requestActions({ env, store, send }: ActionContext) {
     for (const request of requests) {
       const { id, output, sent, input } = request;
       if (sent === undefined) {
-        if (frame === before.frame || frame.looking) continue;
+        if (frame === before.frame || frame.isRewound) continue;
         // Sending it from an earlier time or another branch would change that history.
         if (outputSoFar(request, state).output === undefined) remove(id);
         else sendUnlessWaiting(request, frame);

@@ -18,7 +18,7 @@ export const pendingPrompt = ({
   frame,
   game,
 }: Pick<PlaygroundState, 'takeover' | 'frame' | 'game'>): DecisionPrompt | undefined =>
-  frame?.looking === true || game.isTold ? undefined : takeover?.asked;
+  frame?.isRewound === true || game.isGradeShown ? undefined : takeover?.asked;
 
 export function takeoverActions({ env, store, send }: ActionContext) {
   const { controller } = env;
@@ -35,7 +35,7 @@ export function takeoverActions({ env, store, send }: ActionContext) {
     },
     /** Dismisses the feedback on the last answer. */
     goOn: () => {
-      store.setState(({ game }) => ({ game: { ...game, isTold: false } }));
+      store.setState(({ game }) => ({ game: { ...game, isGradeShown: false } }));
     },
     handBack: () => send(controller.handBack()),
     setGrade: (grade: TakeoverDifficulty) => {

@@ -36,7 +36,13 @@ it.each([
 ] as const)('on the path %s, "%s" is followed by %s', async (path, name, next) => {
   const { actions, controller } = testPlayground({ lessons });
   controller.lessonSummaries = async (files) =>
-    files.map(([each]) => ({ name: each, title: {}, chapter: undefined, beats: 1, isQuiz: false }));
+    files.map(([each]) => ({
+      name: each,
+      title: {},
+      chapter: undefined,
+      stepCount: 1,
+      isQuiz: false,
+    }));
   actions.choosePath(path);
   expect((await actions.lessonAfter(name))?.name).toBe(next);
 });

@@ -32,7 +32,7 @@ describe('formatRoute', () => {
   });
 
   it('includes a lesson only on the playground, and counts its steps from 1', () => {
-    const lesson = { name: 'x', beat: 0 };
+    const lesson = { name: 'x', stepIndex: 0 };
     expect(formatRoute('', { page: 'playground' }, lesson)).toBe('?lesson=x&beat=1');
     expect(formatRoute('', { page: 'course' }, lesson)).toBe('?page=course');
   });

@@ -36,7 +36,7 @@ export function parseRoute(parameters: URLSearchParams): Route | undefined {
 /** A built-in lesson and its step, counting from 0. */
 export interface LessonPosition {
   readonly name: string;
-  readonly beat: number;
+  readonly stepIndex: number;
 }
 
 /**
@@ -52,7 +52,7 @@ export function formatRoute(current: string, route: Route, lesson?: LessonPositi
     if (section !== undefined) parameters.set('section', section);
   } else if (lesson !== undefined) {
     parameters.set('lesson', lesson.name);
-    parameters.set('beat', `${lesson.beat + 1}`);
+    parameters.set('beat', `${lesson.stepIndex + 1}`);
   }
   // A slash is valid in a query, and easier to read.
   const query = parameters.toString().replaceAll('%2F', '/');

@@ -81,7 +81,7 @@ export function requestTarget(
       : !isHealthy(leader) && cluster.filter(isHealthy).length * 2 > cluster.length;
   const needsLeader = input.method !== 'get' || input.serializable !== true;
   // In the past, a request starts a branch at the displayed time, so it cannot wait.
-  const awaitsLeader = isElectionDue && needsLeader && !frame.looking;
+  const awaitsLeader = isElectionDue && needsLeader && !frame.isRewound;
   return {
     members: members.slice(0, isWatch ? WATCH_ENDPOINTS : 1),
     awaitsLeader,

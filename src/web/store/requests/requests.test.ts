@@ -78,7 +78,7 @@ describe('a request without a chosen member', () => {
   it('is not sent while the past is viewed, or after it was stopped', () => {
     const { actions, executed } = opened(leaderless(true));
     actions.request(PUT, undefined);
-    actions.receive(update({ frame: { ...ELECTED, looking: true } }));
+    actions.receive(update({ frame: { ...ELECTED, isRewound: true } }));
     actions.stopRequest(1);
     actions.receive(update({ frame: ELECTED }));
     expect(executed()).toEqual([]);

@@ -37,6 +37,10 @@ const MIGRATED = {
   version1: { last: RECORDS_1.last, lessons: RECORDS_1.lessons },
 };
 
+/** Converts a stored value to its form in memory. */
+const inMemory = (stored: object): object =>
+  JSON.parse(JSON.stringify(stored).replaceAll('"beat":', '"stepIndex":')) as object;
+
 const progressIn = (stored: Map<string, string>): CourseProgress =>
   testPlayground({ stored }).store.getState().course;
 
@@ -48,7 +52,10 @@ function imported(text: string): CourseProgress {
 
 describe('stored progress', () => {
   it('is migrated from version 1', () => {
-    expect(progressIn(new Map([[NAME_1, STORAGE_1]]))).toEqual({ ...MIGRATED, declined: true });
+    expect(progressIn(new Map([[NAME_1, STORAGE_1]]))).toEqual({
+      ...inMemory(MIGRATED),
+      declined: true,
+    });
   });
 
   it('is saved as version 2 with the chosen path, and leaves version 1 untouched', () => {
@@ -57,7 +64,7 @@ describe('stored progress', () => {
     const saved = { ...MIGRATED, declined: true, path: 'operators' };
     expect(JSON.parse(stored.get(NAME_2) ?? '')).toEqual({ version: 2, ...saved });
     expect(stored.get(NAME_1)).toBe(STORAGE_1);
-    expect(progressIn(stored)).toEqual(saved);
+    expect(progressIn(stored)).toEqual(inMemory(saved));
   });
 
   it('includes a lesson that a tab with an older release finishes later', () => {
@@ -67,11 +74,13 @@ describe('stored progress', () => {
     const lessons = { ...RECORDS_1.lessons, '05-split-vote': DONE };
     stored.set(NAME_1, JSON.stringify({ version: 1, lessons }));
     readStorage();
-    expect(store.getState().course).toMatchObject({
-      last: 'split-votes',
-      lessons: { ...MIGRATED.lessons, 'split-votes': { beat: 4, done: true } },
-      version1: { lessons },
-    });
+    expect(store.getState().course).toMatchObject(
+      inMemory({
+        last: 'split-votes',
+        lessons: { ...MIGRATED.lessons, 'split-votes': { beat: 4, done: true } },
+        version1: { lessons },
+      }),
+    );
   });
 
   it('is deleted in both versions', () => {
@@ -92,7 +101,7 @@ describe('stored progress', () => {
     (text) => {
       expect(progressIn(new Map([[NAME_2, text]]))).toEqual(NO_PROGRESS);
       const both = new Map([[NAME_2, text]]).set(NAME_1, STORAGE_1);
-      expect(progressIn(both)).toMatchObject(MIGRATED);
+      expect(progressIn(both)).toMatchObject(inMemory(MIGRATED));
     },
   );
 
@@ -100,7 +109,7 @@ describe('stored progress', () => {
     const text = '{"version":2,"lessons":{"a":{"beat":-3}},"last":7,"path":"toString"}';
     expect(progressIn(new Map([[NAME_2, text]]))).toEqual({
       ...NO_PROGRESS,
-      lessons: { a: STARTED },
+      lessons: { a: inMemory(STARTED) },
     });
   });
 });
@@ -109,19 +118,19 @@ describe('a progress file', () => {
   it('is migrated from version 1, and exported with its old records', () => {
     const exported = progressToFile(joinProgress(NO_PROGRESS, imported(FILE_1)));
     expect(JSON.parse(exported)).toEqual({ 'etcd-playground course': 2, ...MIGRATED });
-    expect(imported(exported)).toEqual({ ...MIGRATED, declined: false });
+    expect(imported(exported)).toEqual({ ...inMemory(MIGRATED), declined: false });
   });
 
   it('completes a lesson whose predecessors were finished in two browsers', () => {
     const own = progressFrom(1, { lessons: { '05-split-vote': DONE } });
-    expect(joinProgress(own, imported(FILE_1)).lessons['split-votes']).toEqual(DONE);
+    expect(joinProgress(own, imported(FILE_1)).lessons['split-votes']).toEqual(inMemory(DONE));
   });
 
   it('keeps the path and the step of a learner who has started', () => {
     expect(joinProgress(withStep(NO_PROGRESS, 'partitions', 3), imported(FILE_1))).toMatchObject({
       path: 'short',
       last: 'partitions',
-      lessons: { partitions: { beat: 3, done: false } },
+      lessons: { partitions: { stepIndex: 3, done: false } },
     });
   });
 
@@ -135,6 +144,6 @@ describe('a progress file', () => {
 it('counts every successor as done for a learner who finished the numbered lessons', () => {
   const lessons = Object.fromEntries([...RENAMED_LESSONS.keys()].map((old) => [old, DONE]));
   expect(progressFrom(1, { lessons }).lessons).toEqual(
-    Object.fromEntries([...RENAMED_LESSONS.values()].map((name) => [name, DONE])),
+    Object.fromEntries([...RENAMED_LESSONS.values()].map((name) => [name, inMemory(DONE)])),
   );
 });

@@ -17,7 +17,7 @@ import type { PreferenceStorage } from '#web/store/saved/preferences.ts';
 /** Progress in one lesson. */
 export interface LessonProgress {
   /** Index of the last step viewed. */
-  readonly beat: number;
+  readonly stepIndex: number;
   /** Whether the lesson was completed. */
   readonly done: boolean;
   /** Whether the first answer to each question was correct, keyed by step index. */
@@ -68,7 +68,7 @@ function lessonFrom(value: unknown): LessonProgress {
     (each): each is [string, boolean] => /^\d{1,3}$/.test(each[0]) && typeof each[1] === 'boolean',
   );
   return {
-    beat: typeof beat === 'number' && Number.isInteger(beat) && beat >= 0 ? beat : 0,
+    stepIndex: typeof beat === 'number' && Number.isInteger(beat) && beat >= 0 ? beat : 0,
     done: done === true,
     ...(first.length === 0 ? {} : { answers: Object.fromEntries(first.slice(0, ANSWERS_MAX)) }),
   };
@@ -85,11 +85,27 @@ function recordsFrom({ lessons, last }: Fields): LessonRecords {
   };
 }
 
+const storedLessons = (lessons: LessonRecords['lessons']): Fields =>
+  Object.fromEntries(
+    Object.entries(lessons).map(([name, { stepIndex, ...rest }]) => [
+      name,
+      { beat: stepIndex, ...rest },
+    ]),
+  );
+
+/** Returns the fields that browser storage and progress files share. Both call a step `beat`. */
+export const storedProgress = ({ path, last, lessons, version1 }: CourseProgress): Fields => ({
+  path,
+  last,
+  lessons: storedLessons(lessons),
+  version1: version1 && { ...version1, lessons: storedLessons(version1.lessons) },
+});
+
 function joinLesson(own: LessonProgress | undefined, other: LessonProgress): LessonProgress {
   if (own === undefined) return other;
   const answers = { ...other.answers, ...own.answers };
   return {
-    beat: Math.max(own.beat, other.beat),
+    stepIndex: Math.max(own.stepIndex, other.stepIndex),
     done: own.done || other.done,
     ...(Object.keys(answers).length === 0 ? {} : { answers }),
   };
@@ -115,7 +131,7 @@ function withVersion1(progress: CourseProgress, added: LessonRecords | undefined
   for (const [old, name] of renamed) {
     if (version1.lessons[old] === undefined) continue;
     const done = renamed.every(([each, to]) => to !== name || version1.lessons[each]?.done);
-    lessons[name] = joinLesson(lessons[name], { beat: 0, done });
+    lessons[name] = joinLesson(lessons[name], { stepIndex: 0, done });
   }
   return { ...progress, lessons, version1 };
 }
@@ -176,7 +192,15 @@ export function writeProgress(
   try {
     if (progress === NO_PROGRESS)
       for (const name of Object.values(NAMES)) storage?.removeItem(name);
-    else storage?.setItem(NAMES[VERSION], JSON.stringify({ version: VERSION, ...progress }));
+    else
+      storage?.setItem(
+        NAMES[VERSION],
+        JSON.stringify({
+          version: VERSION,
+          declined: progress.declined,
+          ...storedProgress(progress),
+        }),
+      );
   } catch {
     // Storage is full or blocked. Progress still works until the page is closed.
   }
@@ -212,7 +236,7 @@ export function withAnswers(
   name: string,
   answers: FirstAnswers,
 ): CourseProgress {
-  const known = progress.lessons[name] ?? { beat: 0, done: false };
+  const known = progress.lessons[name] ?? { stepIndex: 0, done: false };
   return { ...progress, lessons: { ...progress.lessons, [name]: { ...known, answers } } };
 }
 
@@ -220,11 +244,11 @@ export function withAnswers(
 export function withStep(
   progress: CourseProgress,
   name: string,
-  beat: number,
+  stepIndex: number,
   done = false,
 ): CourseProgress {
   const known = progress.lessons[name];
-  const now = { ...known, beat: done ? 0 : beat, done: done || known?.done === true };
+  const now = { ...known, stepIndex: done ? 0 : stepIndex, done: done || known?.done === true };
   return {
     ...progress,
     last: done && progress.last === name ? undefined : done ? progress.last : name,

@@ -30,8 +30,8 @@ describe('two tabs', () => {
     reach(second, 'a', 5, true);
     reach(first, 'a', 2);
     expect(readProgress(storage).lessons).toEqual({
-      a: { beat: 2, done: true },
-      b: { beat: 0, done: true },
+      a: { stepIndex: 2, done: true },
+      b: { stepIndex: 0, done: true },
     });
   });
 

@@ -5,9 +5,10 @@
 
 import { fieldsOf } from '#base/serializable.ts';
 import {
-  type CourseProgress,
   LESSONS_MAX,
   progressFrom,
+  storedProgress,
+  type CourseProgress,
 } from '#web/store/saved/course-progress.ts';
 
 /** The name of the field that holds the format version. */
@@ -18,8 +19,8 @@ const FORMAT_VERSION = 2;
 export const isProgressFile = (text: string): boolean =>
   text.trimStart().startsWith('{') && text.slice(0, 200).includes(`"${MARK}"`);
 
-export const progressToFile = ({ path, last, lessons, version1 }: CourseProgress): string =>
-  `${JSON.stringify({ [MARK]: FORMAT_VERSION, path, last, lessons, version1 }, undefined, 2)}\n`;
+export const progressToFile = (progress: CourseProgress): string =>
+  `${JSON.stringify({ [MARK]: FORMAT_VERSION, ...storedProgress(progress) }, undefined, 2)}\n`;
 
 export type ProgressFileResult =
   | { readonly type: 'ok'; readonly progress: CourseProgress }

@@ -37,7 +37,7 @@ export function recorded<T extends RecordedOutput>(
   { frame, branches }: TimelineState,
 ): T {
   // Output comes from the live run, but a new command starts at the time that is being viewed.
-  const isAtHead = frame?.looking === true && output !== command.output;
+  const isAtHead = frame?.isRewound === true && output !== command.output;
   const at = Math.floor(isAtHead ? frame.head : (frame?.now ?? 0));
   const versions = [...command.versions, { branch: currentBranch(branches) ?? 0, at, output }];
   return { ...command, output, versions: versions.toSpliced(1, versions.length - VERSIONS_MAX) };
@@ -64,7 +64,7 @@ export function shownOutput(
   state: TimelineState,
 ): TerminalState | undefined {
   const isLive = command.output.busy;
-  if (isLive && state.frame?.looking !== true) return command.output;
+  if (isLive && state.frame?.isRewound !== true) return command.output;
   const { output, hasMore } = outputSoFar(command, state);
   return output?.busy === true && !isLive && !hasMore ? undefined : output;
 }

@@ -52,7 +52,7 @@ export const frame = (changed: Partial<Frame> = {}): Frame => ({
   safe: true,
   safety: [],
   head: 1000,
-  looking: false,
+  isRewound: false,
   since: 0,
   ...changed,
 });

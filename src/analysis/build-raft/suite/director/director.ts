@@ -191,9 +191,9 @@ export class Director {
     const route = bothWays(leader, followers);
     // The slowest solution moves one entry back, or forward, per heartbeat.
     const limit = heartbeats ?? 4 + 2 * lastIndexOf(leader);
-    for (let beat = 0; !this.links.deliver(route, goal); beat++) {
-      if (beat >= limit || !isLeader(leader) || this.links.isExhausted) return false;
-      if (beat > 0) this.flush(followers);
+    for (let heartbeat = 0; !this.links.deliver(route, goal); heartbeat++) {
+      if (heartbeat >= limit || !isLeader(leader) || this.links.isExhausted) return false;
+      if (heartbeat > 0) this.flush(followers);
       if (!this.links.deliver(route, goal)) this.wake(leader);
     }
     return true;
@@ -237,10 +237,10 @@ export class Director {
   /** Gives a leader the chance to answer a request with the help of some followers. */
   serve(leader: Member, followers: readonly Member[], ticket: Ticket): boolean {
     const isAnswered = (): boolean => !this.clients.pending().includes(ticket);
-    for (let beat = 0; beat < 3; beat++) {
+    for (let heartbeat = 0; heartbeat < 3; heartbeat++) {
       this.links.deliver(bothWays(leader, followers));
       if (isAnswered() || !isLeader(leader)) break;
-      if (beat > 0) this.flush(followers);
+      if (heartbeat > 0) this.flush(followers);
       this.wake(leader);
     }
     return isAnswered();

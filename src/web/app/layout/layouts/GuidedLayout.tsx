@@ -72,7 +72,7 @@ export function GuidedLayout(): JSX.Element | undefined {
   const messages = useMessages();
   const lesson = useAppState((state) => state.lesson);
   const main = useRef<HTMLElement>(null);
-  useRoomForChoices(main, `${lesson?.name} ${lesson?.beat}`);
+  useRoomForChoices(main, `${lesson?.name} ${lesson?.stepIndex}`);
   if (lesson?.guided === undefined) return undefined;
   return (
     <>
@@ -83,7 +83,7 @@ export function GuidedLayout(): JSX.Element | undefined {
         <div className="guided-step">
           <GuidePanel />
         </div>
-        <ErrorBoundary className="card" resetKey={`${lesson.name} ${lesson.beat}`}>
+        <ErrorBoundary className="card" resetKey={`${lesson.name} ${lesson.stepIndex}`}>
           <LessonPicture lesson={lesson} guided={lesson.guided} />
         </ErrorBoundary>
       </main>

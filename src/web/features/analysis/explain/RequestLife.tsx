@@ -130,15 +130,15 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
  * @param life The query result at the time shown.
  */
 function useWholeLife(id: number | undefined, life: Life | undefined): Life | undefined {
-  const looking = useAppState((state) => state.frame?.looking ?? false);
+  const isRewound = useAppState((state) => state.frame?.isRewound ?? false);
   const [whole, setWhole] = useState<Life>();
   if (
     life !== undefined &&
     life !== whole &&
-    (!looking || whole?.id !== life.id || life.stages.length > whole.stages.length)
+    (!isRewound || whole?.id !== life.id || life.stages.length > whole.stages.length)
   )
     setWhole(life);
-  return looking && id !== undefined && whole?.id === id ? whole : life;
+  return isRewound && id !== undefined && whole?.id === id ? whole : life;
 }
 
 /**

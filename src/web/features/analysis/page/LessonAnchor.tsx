@@ -14,7 +14,7 @@ export function LessonAnchor({ name, children }: LessonAnchorProps): JSX.Element
   const { openLesson } = useActions();
   return (
     <a
-      href={formatRoute(location.search, PLAYGROUND_ROUTE, { name, beat: 0 })}
+      href={formatRoute(location.search, PLAYGROUND_ROUTE, { name, stepIndex: 0 })}
       onClick={(event) => {
         if (!isPlainClick(event)) return;
         event.preventDefault();

@@ -32,8 +32,8 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
   const { nextStep, skipStep, revealAnswer } = useActions();
   const { hasAudience } = useLayout();
   const isOpening = useAppState((state) => state.lessonOpening !== undefined);
-  const { name, beat, beats } = lesson;
-  const isLast = beat + 1 === beats;
+  const { name, stepIndex, stepCount } = lesson;
+  const isLast = stepIndex + 1 === stepCount;
   const next = useNextLesson(name, isLast);
   const hasMore = useMedia(NARROW) && below.hasEssentials;
   const forward = forwardOf(lesson, { hasAudience, hasMore });
@@ -79,14 +79,16 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
 export function CardFooter({ lesson, below }: Props): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { goToStep, navigate } = useActions();
-  const { name, beat, phase } = lesson;
+  const { name, stepIndex, phase } = lesson;
   const isRetry = useMedia(NARROW) && phase === 'mistake';
   return (
     <footer>
-      <Button onClick={() => (beat === 0 ? navigate(listRouteOf(name)) : goToStep(beat - 1))}>
+      <Button
+        onClick={() => (stepIndex === 0 ? navigate(listRouteOf(name)) : goToStep(stepIndex - 1))}
+      >
         {messages.back}
       </Button>
-      <Button variant={isRetry ? 'primary' : 'outline'} onClick={() => goToStep(beat)}>
+      <Button variant={isRetry ? 'primary' : 'outline'} onClick={() => goToStep(stepIndex)}>
         {isRetry ? messages.tryAgain : messages.replay}
       </Button>
       <ForwardButton lesson={lesson} below={below} />

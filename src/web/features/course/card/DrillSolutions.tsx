@@ -15,12 +15,12 @@ export function DrillLoss({ lesson }: { readonly lesson: LessonView }): JSX.Elem
   const messages = useMessages(englishPlayer);
   const { names } = useMessages();
   const { goToStep } = useActions();
-  const { lost, beat, phase } = lesson;
+  const { lost, stepIndex, phase } = lesson;
   if (lost.length === 0 || phase === 'standing') return undefined;
   return (
     <div className="lesson-loss" role="alert">
       <p>{messages.lost(names(lost))}</p>
-      <Button onClick={() => goToStep(beat)}>{messages.tryAgain}</Button>
+      <Button onClick={() => goToStep(stepIndex)}>{messages.tryAgain}</Button>
     </div>
   );
 }

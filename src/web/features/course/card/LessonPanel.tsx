@@ -32,8 +32,8 @@ const Turn = lazy(async () => ({
   default: (await import('#web/features/takeover/Turn.tsx')).Turn,
 }));
 
-const isFinished = ({ beat, beats, phase }: LessonView): boolean =>
-  beat + 1 === beats && phase === 'standing';
+const isFinished = ({ stepIndex, stepCount, phase }: LessonView): boolean =>
+  stepIndex + 1 === stepCount && phase === 'standing';
 
 /** Shows the takeover controls if the lesson lets the user control a member. */
 function Takeover(): JSX.Element | undefined {
@@ -67,11 +67,11 @@ function PhoneTranscript({
 function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { hasAudience } = useLayout();
-  const { beat, beats, type, text, guided } = lesson;
+  const { stepIndex, stepCount, type, text, guided } = lesson;
   return (
     <>
       <div className="lesson-text" tabIndex={-1}>
-        <span className="visually-hidden">{messages.spokenPosition(beat + 1, beats)}</span>
+        <span className="visually-hidden">{messages.spokenPosition(stepIndex + 1, stepCount)}</span>
         {type === 'understand' && guided?.sampleAnswer === undefined && (
           <p className="lesson-label">{messages.kinds.understand}</p>
         )}
@@ -107,7 +107,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
   const isNarrow = useMedia(NARROW);
   const card = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
-  const { name, beat, phase, guided } = lesson;
+  const { name, stepIndex, phase, guided } = lesson;
   useStepFocus(lesson, card, body);
   const below = useBelowFold(body);
   return (
@@ -122,7 +122,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
       {/* On a phone, the layout of a guided lesson has the header at the top of the page. */}
       {!(isNarrow && guided) && <LessonHeader lesson={lesson} isCompact={isNarrow} />}
       <div className="lesson-body" ref={body} aria-busy={isOpening}>
-        <Step key={`${name} ${beat}`} lesson={lesson} />
+        <Step key={`${name} ${stepIndex}`} lesson={lesson} />
         {isFinished(lesson) ? (
           <LessonEnd name={name} />
         ) : (

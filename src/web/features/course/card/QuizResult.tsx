@@ -19,7 +19,7 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
   const named = asked.flatMap(({ again }) => again.map(currentLessonName));
   const heads = useLessonSummaries([...new Set(named)]);
   const of = (right: boolean | undefined): readonly QuizQuestion[] =>
-    asked.filter(({ beat }) => answers[beat] === right);
+    asked.filter(({ stepIndex }) => answers[stepIndex] === right);
   const answered = asked.length - of(undefined).length;
   const groups = [
     { title: messages.lookAgain, questions: of(false) },
@@ -35,10 +35,10 @@ export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
           <section key={title}>
             <h3>{title}</h3>
             <ul>
-              {questions.map(({ beat, text, again }) => (
-                <li key={beat}>
+              {questions.map(({ stepIndex, text, again }) => (
+                <li key={stepIndex}>
                   <Sentence text={text} />
-                  {answers[beat] !== true &&
+                  {answers[stepIndex] !== true &&
                     heads
                       ?.filter(({ name }) => again.map(currentLessonName).includes(name))
                       .map((head) => (

@@ -75,7 +75,7 @@ export function TaskFeedback({ lesson }: Props): JSX.Element | undefined {
         ) : (
           <Prose text={text} />
         )}
-        <Button variant="primary" onClick={() => goToStep(lesson.beat)}>
+        <Button variant="primary" onClick={() => goToStep(lesson.stepIndex)}>
           {messages.tryAgain}
         </Button>
       </div>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { forwardOf, isWaiting } from '#web/features/course/card/forward-state.ts';
 
-const STEP = { name: 'quorum', beat: 2, phase: 'standing' } as const;
+const STEP = { name: 'quorum', stepIndex: 2, phase: 'standing' } as const;
 const ALONE = { hasAudience: false, hasMore: false };
 const NEXT = forwardOf(STEP, ALONE);
 
@@ -9,7 +9,7 @@ it('dims Next from a press until the step changes', () => {
   expect(NEXT.move).toBe('next');
   expect(isWaiting(undefined, NEXT)).toBe(false);
   expect(isWaiting(NEXT, forwardOf(STEP, ALONE))).toBe(true);
-  expect(isWaiting(NEXT, forwardOf({ ...STEP, beat: 3 }, ALONE))).toBe(false);
+  expect(isWaiting(NEXT, forwardOf({ ...STEP, stepIndex: 3 }, ALONE))).toBe(false);
   expect(isWaiting(NEXT, forwardOf({ ...STEP, name: 'prevote' }, ALONE))).toBe(false);
 });
 

@@ -11,13 +11,13 @@ export interface Forward {
 }
 
 export function forwardOf(
-  { name, beat, phase }: Pick<LessonView, 'name' | 'beat' | 'phase'>,
+  { name, stepIndex, phase }: Pick<LessonView, 'name' | 'stepIndex' | 'phase'>,
   { hasAudience, hasMore }: { readonly hasAudience: boolean; readonly hasMore: boolean },
 ): Forward {
   const stepMove =
     phase === 'standing' ? 'next' : phase === 'asking' && hasAudience ? 'reveal' : 'skip';
   const move = hasMore ? 'more' : stepMove;
-  return { move, meaning: `${name} ${beat} ${move}`, isSkip: stepMove === 'skip' };
+  return { move, meaning: `${name} ${stepIndex} ${move}`, isSkip: stepMove === 'skip' };
 }
 
 /**

@@ -59,7 +59,7 @@ export function useStepFocus(lesson: LessonView, card: ElementRef, body: Element
     const [before, scroller] = [previous.current, body.current];
     previous.current = lesson;
     if (scroller === null) return;
-    const isSameStep = before?.name === lesson.name && before.beat === lesson.beat;
+    const isSameStep = before?.name === lesson.name && before.stepIndex === lesson.stepIndex;
     if (!isSameStep || (isOver(before) && !isOver(lesson))) {
       scroller.scrollTo({ top: 0 });
       if (mayTakeFocus())

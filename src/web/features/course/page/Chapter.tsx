@@ -20,14 +20,14 @@ interface LessonRowProps {
 function LessonRow({ lesson, number, isNext }: LessonRowProps): JSX.Element {
   const messages = useMessages(englishCourse);
   const { opening } = useMessages().lesson;
-  const { name, title, beats, minutes } = lesson;
-  const beat = useAppState(({ course }) => savedStepOf(lesson, course));
+  const { name, title, stepCount, minutes } = lesson;
+  const stepIndex = useAppState(({ course }) => savedStepOf(lesson, course));
   const saved = useAppState(({ course }) => course.lessons[name]);
   const isOpening = useAppState((state) => state.lessonOpening === name);
   const isDone = saved?.done === true;
   const status = (): string => {
     if (isOpening) return opening;
-    if (beat > 0) return messages.atStep(beat + 1, beats);
+    if (stepIndex > 0) return messages.atStep(stepIndex + 1, stepCount);
     if (saved === undefined) return messages.duration(minutes);
     return isDone ? messages.done : messages.started;
   };
@@ -35,7 +35,7 @@ function LessonRow({ lesson, number, isNext }: LessonRowProps): JSX.Element {
     <li data-on-path={number > 0}>
       <OpenLessonLink
         name={name}
-        beat={beat}
+        stepIndex={stepIndex}
         className="course-lesson"
         aria-current={isNext && 'step'}
       >

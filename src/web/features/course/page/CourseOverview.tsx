@@ -54,7 +54,7 @@ export function CourseOverview(): JSX.Element {
         {next !== undefined && (
           <OpenLessonLink
             name={next.lesson.name}
-            beat={savedStepOf(next.lesson, progress)}
+            stepIndex={savedStepOf(next.lesson, progress)}
             className={`${buttonClass('primary')} course-next`}
           >
             {messages[next.action](localize(next.lesson.title)[1])} <span aria-hidden>→</span>

@@ -26,7 +26,7 @@ function Suggestion({ group, path }: SuggestionProps): JSX.Element | undefined {
   const [first] = lessonsNamed(left);
   if (first === undefined) return undefined;
   return (
-    <OpenLessonLink name={first.name} beat={savedStepOf(first, progress)} path={path}>
+    <OpenLessonLink name={first.name} stepIndex={savedStepOf(first, progress)} path={path}>
       <strong>
         <Sentence text={group.title} />
       </strong>{' '}

@@ -7,8 +7,8 @@ export interface NextLesson {
 }
 
 /** Returns the saved step of a lesson. The lesson may have become shorter since. */
-export const savedStepOf = ({ name, beats }: CourseLesson, progress: CourseProgress): number =>
-  Math.min(progress.lessons[name]?.beat ?? 0, beats - 1);
+export const savedStepOf = ({ name, stepCount }: CourseLesson, progress: CourseProgress): number =>
+  Math.min(progress.lessons[name]?.stepIndex ?? 0, stepCount - 1);
 
 /**
  * Suggests the lesson in progress, or else the first unfinished one. After a shorter path, that is

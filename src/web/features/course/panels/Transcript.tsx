@@ -84,7 +84,7 @@ function Command({ entry, isLatest }: CommandProps): JSX.Element {
 export function Transcript({ guided }: { readonly guided: GuidedView }): JSX.Element | undefined {
   const messages = useMessages(englishLessonPanels).transcript;
   const changedAt = useAppState(({ frame }) => lastChange(guided.transcript, frame?.now ?? 0));
-  const step = useAppState(({ lesson }) => `${lesson?.name} ${lesson?.beat}`);
+  const step = useAppState(({ lesson }) => `${lesson?.name} ${lesson?.stepIndex}`);
   const isPlaying = useAppState(({ lesson }) => lesson?.phase === 'playing');
   const [expandedStep, setExpandedStep] = useState<string>();
   const isExpanded = expandedStep === step;

@@ -6,7 +6,7 @@ import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
 
 const versionOf = ({ frame, lesson, branches }: PlaygroundState): string =>
   JSON.stringify([
-    lesson?.beat,
+    lesson?.stepIndex,
     lesson?.phase,
     frame?.run.generation,
     branches.find(({ current }) => current)?.id,

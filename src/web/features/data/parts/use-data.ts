@@ -56,7 +56,7 @@ export function useLive<T>(
       typeof follows === 'number'
         ? follows
         : frame.members.map((m) => `${m.revision}.${m.role}`).join(' ');
-    return `${frame.run.generation} ${frame.looking} ${members} ${changes} ${follows === 'time' ? frame.now : ''}`;
+    return `${frame.run.generation} ${frame.isRewound} ${members} ${changes} ${follows === 'time' ? frame.now : ''}`;
   });
   const latest = useRef({ id, read, wanted: '', busy: false, askedAt: 0 });
   useEffect(() => {

@@ -36,11 +36,11 @@ function WatcherEvents({ watcher }: { readonly watcher: WatcherView }): JSX.Elem
     before: nextRevision,
     limit: EVENTS_MAX,
   });
-  const told = (answer?.changes ?? []).filter(({ modRevision }) => modRevision >= since);
-  if (told.length === 0) return <p className="empty">{messages.watchers.noEvents}</p>;
+  const delivered = (answer?.changes ?? []).filter(({ modRevision }) => modRevision >= since);
+  if (delivered.length === 0) return <p className="empty">{messages.watchers.noEvents}</p>;
   return (
     <Stack as="ol" className="changes" aria-label={messages.watchers.events}>
-      {told.map((change) => (
+      {delivered.map((change) => (
         <li key={`${change.modRevision} ${byteId(change.key)}`}>
           <span className="mono quiet">{change.modRevision}</span>
           <span className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}>

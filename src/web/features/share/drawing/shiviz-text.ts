@@ -86,10 +86,10 @@ export function formatShiviz(history: SpaceTimeData, messages: LocaleMessages): 
       for (const [other, count] of carried.get(flight) ?? [])
         clock.set(other, Math.max(clock.get(other) ?? 0, count));
     if (flight !== undefined && end === 'sent') carried.set(flight, new Map(clock));
-    const told = Object.fromEntries([...clock].map(([name, count]) => [host(name), count]));
+    const hostClock = Object.fromEntries([...clock].map(([name, count]) => [host(name), count]));
     lines.push(
       oneLine(`${messages.transport.now(at)} ${text}`),
-      `${host(lane)} ${JSON.stringify(told)}`,
+      `${host(lane)} ${JSON.stringify(hostClock)}`,
     );
   }
   return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
