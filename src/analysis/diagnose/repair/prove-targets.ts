@@ -86,13 +86,14 @@ function onHost(
 ): string | undefined {
   if (path === undefined || !/^\/[^/]/.test(path)) return undefined;
   const container = facts.configured.find(({ name }) => name === member.name)?.process.container;
-  const isContained =
+  // A plain log looks the same from inside a container, so only systemd shows a path on the host.
+  const mayBeContained =
     container !== undefined ||
     IMAGE_DIRECTORY.test(path) ||
-    !['systemd', 'unknown'].includes(setup.platform) ||
+    setup.platform !== 'systemd' ||
     hasFormat(facts, 'CRI', 'kubectl', 'Docker json-file', 'Docker Compose', 'Bitnami script');
   const directory = path.replace(/\/$/, '');
-  if (!isContained) return directory;
+  if (!mayBeContained) return directory;
   const [mount] = [...(container?.mounts ?? [])]
     .filter(([target]) => `${directory}/`.startsWith(`${target}/`))
     .toSorted(([a], [b]) => b.length - a.length);

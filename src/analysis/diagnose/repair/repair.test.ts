@@ -64,16 +64,19 @@ const cluster = (first = lines(start(1, 1), damage(2)), others: object = {}) => 
   'c.log': lines(start(1, 3, others), serving(2)),
 });
 
+const UNIT_FAILED = journal(3, 'systemd[1]', 'etcd.service: Failed.');
+const onSystemd = (first?: string) => ({ ...cluster(first), 'journal.txt': UNIT_FAILED });
+
 describe('a damaged member', () => {
   it('is filled in if its own log proves the damage', () => {
-    const commands = commandsOf(firstOf(cluster()));
+    const commands = commandsOf(firstOf(onSystemd()));
     expect(commands).toContain(`--endpoints=http://10.0.0.2:2379 member remove ${idOf(1)}`);
     expect(commands).toContain('member add m1 --peer-urls=http://10.0.0.1:2380 --learner');
     expect(commands).toContain('mv /srv/etcd/member /srv/etcd/member.old');
   });
 
   it('is not filled into a restore, which runs on every member', () => {
-    const restores = describeIt(firstOf(cluster())).procedures.slice(1);
+    const restores = describeIt(firstOf(onSystemd())).procedures.slice(1);
     expect(restores.map(({ id }) => id)).toEqual(['rebuild-from-member', 'restore-backup']);
     expect(JSON.stringify(restores)).not.toMatch(/m1|\/srv/);
   });
@@ -110,8 +113,9 @@ describe('a damaged member', () => {
     [
       'a relative data directory',
       'memberDataDir',
-      cluster(lines(start(1, 1, { 'data-dir': 'm1.etcd' }), damage(2))),
+      onSystemd(lines(start(1, 1, { 'data-dir': 'm1.etcd' }), damage(2))),
     ],
+    ['a path that may be inside a container', 'memberDataDir', cluster()],
     [
       'a path inside a container',
       'memberDataDir',
@@ -120,7 +124,7 @@ describe('a damaged member', () => {
     [
       'the path of Bitnami’s image',
       'memberDataDir',
-      cluster(lines(start(1, 1, { 'data-dir': '/bitnami/etcd/data' }), damage(2))),
+      onSystemd(lines(start(1, 1, { 'data-dir': '/bitnami/etcd/data' }), damage(2))),
     ],
     [
       'one of several IDs',

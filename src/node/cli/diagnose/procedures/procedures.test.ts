@@ -166,7 +166,7 @@ describe.concurrent('a printed procedure', () => {
     const site = await startSite(context, { platform: 'unknown', hasWalDir: true }, OLD);
     await damageDatabase(site.machine(3));
     const found = await site.diagnose('db-header');
-    expect(found.targets.memberDataDir).toBe(site.machine(3).dataDir);
+    expect(found.targets).toMatchObject({ memberName: 'cp3', memberDataDir: undefined });
     // No 3.3 is installed, but 3.4 accepts the same commands.
     const finding = { ...found, setup: { ...found.setup, version: '3.3.27' } };
     await repair(site, procedureOf(finding, 'replace-member'), {
