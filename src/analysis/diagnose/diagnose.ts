@@ -3,9 +3,9 @@
 import { applyRules } from '#analysis/diagnose/apply-rules.ts';
 import { readConfiguration } from '#analysis/diagnose/config/read-config.ts';
 import { configurationToScenario } from '#analysis/diagnose/config/to-scenario.ts';
-import { OccurrenceCollector } from '#analysis/diagnose/facts/collect-occurrences.ts';
+import { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurrences.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { IDENTIFYING_MESSAGES, identifyMembers } from '#analysis/diagnose/facts/members.ts';
+import { identifyMembers } from '#analysis/diagnose/facts/members.ts';
 import { readInput } from '#analysis/diagnose/read-input.ts';
 import { RULES } from '#analysis/diagnose/rules/table.ts';
 import { readStatus } from '#analysis/diagnose/status/read-status.ts';
@@ -14,6 +14,7 @@ import { buildIncident } from '#analysis/incident/analyze.ts';
 import { quoteLines } from '#analysis/incident/log/quote-lines.ts';
 import { combineFiles, type ObservedFile } from '#analysis/incident/log/read-logs.ts';
 import type { LogFile, ReadingProgress } from '#analysis/logs/log-file.ts';
+import { attributeLines, type Attribution } from '#analysis/logs/members/attribution.ts';
 import { assertDefined } from '#base/assert.ts';
 
 /** Repeats the furthest position while a file is read again, so that progress never goes back. */
@@ -30,11 +31,11 @@ function* monotone<T>(steps: Generator<ReadingProgress, T>): Generator<ReadingPr
 function* timelineOf(
   given: readonly LogFile[],
   observed: readonly ObservedFile[],
+  attribution: Attribution,
   year: number,
 ): Generator<ReadingProgress, Diagnosis['timeline']> {
-  const read = combineFiles(observed, year);
-  if (read.parts.length === 0) return undefined;
-  const incident = buildIncident(read);
+  const incident = buildIncident(combineFiles(observed, year), attribution);
+  if (incident.lanes.length === 0) return undefined;
   return { incident, quotes: yield* quoteLines(given, incident) };
 }
 
@@ -51,36 +52,32 @@ function* diagnoseFiles(
   given: readonly LogFile[],
   year: number,
 ): Generator<ReadingProgress, DiagnosisResult> {
-  const collector = new OccurrenceCollector([
-    ...IDENTIFYING_MESSAGES,
-    ...RULES.flatMap(({ messages }) => messages),
-  ]);
-  const input = yield* readInput(given, year, (record) => collector.add(record));
+  const collector = new OccurrenceCollector(RULES.flatMap(({ messages }) => messages));
+  const input = yield* readInput(given, year, collector);
   if (input.type === 'error') return input;
   const { files, observed, configs, statuses } = input;
-  const timeline = yield* timelineOf(given, observed, year);
-  const known = {
-    incident: timeline?.incident,
-    configured: readConfiguration(configs),
-    status: readStatus(statuses),
-  };
+  const [configured, status] = [readConfiguration(configs), readStatus(statuses)];
+  const attribution = attributeLines(collector, given, { configured, listed: status.members });
+  const timeline = yield* timelineOf(given, observed, attribution, year);
+  const known = { incident: timeline?.incident, configured, status };
+  const members = identifyMembers(attribution, known);
   const { found } = collector;
-  const fileNames = given.map(({ name }) => name);
-  const { members, writerOf, isWriterCertain } = identifyMembers({ ...known, found, fileNames });
+  const { writerOf } = attribution;
   const facts: Facts = {
     ...known,
     logEntries: input.logEntries,
     files,
     signs: input.signs,
     members,
-    isWriterCertain,
+    isWriterCertain: ({ origin }) => writerOf(origin).confidence === 'certain',
     occurrences: (...messages) =>
       messages
+        .flat()
         .flatMap((message) => assertDefined(found.get(message), `${message.pattern} in a rule`))
-        .map((occurrence) => ({ ...occurrence, member: writerOf(occurrence) }))
+        .map((occurrence) => ({ ...occurrence, member: writerOf(occurrence.origin).member }))
         .toSorted((a, b) => a.file - b.file || a.line - b.line),
   };
   const findings = applyRules(RULES, facts);
-  const configuredCluster = configurationToScenario(known.configured);
+  const configuredCluster = configurationToScenario(configured);
   return { type: 'ok', diagnosis: { files, members, findings, timeline, configuredCluster } };
 }

@@ -14,6 +14,7 @@ import {
   type LogReadError,
   type ReadingProgress,
 } from '#analysis/logs/log-file.ts';
+import type { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurrences.ts';
 import { RecordReader } from '#analysis/logs/reader/read-records.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { detectFileType, type UnsupportedFileType } from '#base/files/file-type.ts';
@@ -29,9 +30,6 @@ export interface Input {
   readonly statuses: readonly Section[];
   readonly signs: PlatformSigns;
 }
-
-/** Returns whether a rule knows the record's message. */
-type RecordMatcher = (record: LogRecord) => boolean;
 
 /** Longer files are read as logs only. In characters. */
 const MIXED_FILE_MAX = 2 * 1024 * 1024;
@@ -75,12 +73,13 @@ function* readFile(
   given: LogFile,
   file: number,
   year: number,
-  match: RecordMatcher,
+  collector: OccurrenceCollector,
 ): Generator<ReadingProgress, OneFile | LogReadError> {
   const [tally, observer] = [new LogTally(), new FileObserver(given, file, year)];
   const take = (record: LogRecord): void => {
-    tally.add(record, match(record));
-    observer.add(record);
+    const matched = collector.add(record);
+    tally.add(matched);
+    observer.add(matched);
   };
   // A short file's records wait until it is known which of its lines are configuration.
   const waiting: LogRecord[] = [];
@@ -106,7 +105,10 @@ function* readFile(
     if (ofStatus.has(line)) continue;
     const around = sections.filter((one) => one.section.firstLine <= line && line <= one.lastLine);
     if (!isGuess || format !== 'plain text' || around.length === 0) take(record);
-    else if (around.some(({ hasOutput }) => hasOutput) && match(record)) tally.add(record, true);
+    else if (around.some(({ hasOutput }) => hasOutput)) {
+      const matched = collector.add(record);
+      if (matched.matches.length > 0) tally.add(matched);
+    }
   }
   const isLog = tally.isLog || observer.isLog;
   // A log may contain a run of zeros where its machine lost power.
@@ -139,11 +141,11 @@ function* readFile(
 export function* readInput(
   given: readonly LogFile[],
   year: number,
-  match: RecordMatcher,
+  collector: OccurrenceCollector,
 ): Generator<ReadingProgress, Input | Extract<DiagnosisResult, { readonly type: 'error' }>> {
   const all: OneFile[] = [];
   for (const [file, one] of given.entries()) {
-    const read = yield* readFile(one, file, year, match);
+    const read = yield* readFile(one, file, year, collector);
     if ('type' in read) return { type: 'error', file: one.name, problem: read };
     all.push(read);
   }

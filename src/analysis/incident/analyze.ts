@@ -14,6 +14,8 @@ import { eventOf, ObservationIndex } from '#analysis/incident/observation-index.
 import { findStalls } from '#analysis/incident/stalls.ts';
 import { findUnreachable } from '#analysis/incident/unreachable.ts';
 import type { LogFile, ReadingProgress } from '#analysis/logs/log-file.ts';
+import { attributeLines, type Attribution } from '#analysis/logs/members/attribution.ts';
+import { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurrences.ts';
 
 /** etcd's default, in milliseconds. */
 const ELECTION_TIMEOUT = 1000;
@@ -30,15 +32,20 @@ export function* analyzeIncident(
   given: readonly LogFile[],
   year: number,
 ): Generator<ReadingProgress, IncidentAnalysis> {
-  const read = yield* readLogs(given, year);
-  return read.type === 'error' ? read : { type: 'ok', incident: buildIncident(read) };
+  const collector = new OccurrenceCollector();
+  const read = yield* readLogs(given, year, collector);
+  if (read.type === 'error') return read;
+  return { type: 'ok', incident: buildIncident(read, attributeLines(collector, given)) };
 }
 
 const byTime = (a: IncidentEvent, b: IncidentEvent): number => a.at - b.at;
 
 /** Reconstructs the incident from the observations in all files. */
-export function buildIncident(read: Extract<ReadLogsResult, { readonly type: 'ok' }>): Incident {
-  const speakers = attributeLogs(read);
+export function buildIncident(
+  read: Extract<ReadLogsResult, { readonly type: 'ok' }>,
+  attribution: Attribution,
+): Incident {
+  const speakers = attributeLogs(read, attribution);
   const clocks = compareClocks(speakers.signs);
   const signs = alignClocks(speakers.signs, clocks);
   const starts = signs.flatMap(({ told }) => (told.type === 'start' ? [told] : []));

@@ -7,6 +7,7 @@ import { elementAt } from '#base/assert.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import { eventOf, type ObservationIndex } from '#analysis/incident/observation-index.ts';
+import { HEARTBEAT_ROUND } from '#analysis/logs/messages/server.ts';
 
 /** A period in which a heartbeat or fsync was delayed. */
 interface Delay {
@@ -20,8 +21,6 @@ interface Delay {
  * already long.
  */
 const APART = 2500;
-/** The lines for one late heartbeat, one per follower, fall within this many milliseconds. */
-const BATCH = 300;
 
 function delaysOf(record: ObservationIndex, member: string): readonly Delay[] {
   const heartbeat = record.electionTimeout / 10;
@@ -61,7 +60,7 @@ function stallsOf(record: ObservationIndex, member: string): readonly IncidentEv
     const signs = delays.map(({ sign }) => sign);
     const [at, until] = [first.from, Math.max(...delays.map(({ to }) => to))];
     const batches = delays.filter(
-      ({ to }, i) => i === 0 || to > elementAt(delays, i - 1).to + BATCH,
+      ({ to }, i) => i === 0 || to > elementAt(delays, i - 1).to + HEARTBEAT_ROUND,
     ).length;
     const slow = (isSuggested: boolean): IncidentEvent =>
       eventOf('disk-slow', member, signs, { at, from: at, to: at, until, isSuggested });

@@ -13,13 +13,10 @@ import {
   within,
   type ObservationIndex,
 } from '#analysis/incident/observation-index.ts';
+import { STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
 
-/**
- * etcd's read timeout for an idle connection, and the interval between messages on a healthy one,
- * in milliseconds.
- */
-const READ_TIMEOUT = 5000;
-const READ_PAUSE = READ_TIMEOUT / 3;
+/** The interval between messages on a healthy stream, in milliseconds. */
+const READ_PAUSE = STREAM_TIMEOUT / 3;
 
 /** A loss of contact with a member, starting between `from` and `to`. */
 interface Loss {
@@ -91,8 +88,8 @@ function lossesOf(
     gone.add(pair);
     losses.push({
       member: sign.about,
-      from: sign.from - READ_TIMEOUT,
-      to: sign.to - READ_TIMEOUT + READ_PAUSE,
+      from: sign.from - STREAM_TIMEOUT,
+      to: sign.to - STREAM_TIMEOUT + READ_PAUSE,
       signs: [sign],
     });
   }
@@ -135,7 +132,7 @@ export function findUnreachable(
     const isStill =
       spoke !== undefined ||
       within(record.all('unreachable'), at, back?.at ?? Infinity).some(
-        ({ about, told }) => about === member && told.why === 'no-answer',
+        ({ about, told }) => about === member && told.isUnanswered,
       );
     found.push(
       eventOf(isStill ? 'freeze' : 'cut', member, signs, {

@@ -1,7 +1,7 @@
 /** Everything that the rules know about the input. */
 
 import type { ConfiguredMember } from '#analysis/diagnose/config/configured-member.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import type { PlatformSigns } from '#analysis/diagnose/input/platform-signs.ts';
 import type { StatusReport } from '#analysis/diagnose/status/status-report.ts';
 import type { FileSummary, KnownMember } from '#analysis/findings/diagnosis.ts';
@@ -9,7 +9,7 @@ import type { Incident } from '#analysis/incident/incident.ts';
 
 export interface Facts {
   /** Returns the occurrences of any of the messages, in the order of the input. */
-  occurrences(...messages: readonly LogMessage[]): readonly Occurrence[];
+  occurrences(...messages: readonly MessageKind[]): readonly Occurrence[];
   /** Returns whether the line names its writer, or comes from a log that only one member wrote. */
   isWriterCertain(occurrence: Occurrence): boolean;
   readonly files: readonly FileSummary[];

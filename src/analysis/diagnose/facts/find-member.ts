@@ -40,10 +40,3 @@ export function findMemberAt(
   const isLoopback = /^(?:127\.0\.0\.1|::1|localhost)$/.test(hostOf(url));
   return only(addressOf) ?? (isLoopback ? undefined : only(hostOf));
 }
-
-/** Returns the names and URLs in the value of `--initial-cluster`. */
-export const parseInitialCluster = (text: string | undefined): { name: string; url: string }[] =>
-  (text ?? '').split(',').flatMap((entry) => {
-    const [name, url] = entry.trim().split('=');
-    return name === undefined || url === undefined ? [] : [{ name, url }];
-  });

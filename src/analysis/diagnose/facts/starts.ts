@@ -1,14 +1,16 @@
 /** Tells whether each start of a member kept its data, joined a cluster or created one. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { parseInitialCluster } from '#analysis/diagnose/facts/find-member.ts';
-import { MEMBER_START, SERVER_SETTINGS } from '#analysis/diagnose/facts/identifying-messages.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import {
+  MEMBER_START,
+  SERVER_SETTINGS,
+  parseInitialCluster,
+  PUBLISHED,
+} from '#analysis/logs/messages/identity.ts';
+import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 
 /** embed/serve.go and etcdserver/server.go. A member logs these once it has joined a quorum. */
-export const SERVING: LogMessage = {
-  pattern: /^(?:ready to serve client requests|published (?:local member|\{Name:))/,
-};
+export const SERVING: MessageKind = [{ pattern: /^ready to serve client requests/ }, PUBLISHED];
 
 /** etcdserver/server.go */
 export const STARTED_ALONE: LogMessage = {
@@ -43,20 +45,18 @@ export interface Start {
 /** Only the latest starts are examined, which keeps the logs of crash loops fast. */
 const EMPTY_STARTS_MAX = 20;
 
-const idOf = ({ writerId, values }: Occurrence): string | undefined => writerId ?? values.selfId;
-
 /** Returns the settings of the last start if they show no data, and the start's own line is cut. */
-function cutEmptyStart(own: (message: LogMessage) => Occurrence[]): Occurrence[] {
+function cutEmptyStart(own: (message: MessageKind) => Occurrence[]): Occurrence[] {
   const settings = latest(own(SERVER_SETTINGS));
   if (settings?.values['hasData'] !== 'false') return [];
-  const isFollowedBy = (message: LogMessage): boolean =>
+  const isFollowedBy = (message: MessageKind): boolean =>
     own(message).some((one) => isAfter(one, settings));
   return isFollowedBy(SERVING) && !isFollowedBy(MEMBER_START) ? [settings] : [];
 }
 
 /** Returns a member's starts, oldest first. */
 export function startsOf(facts: Facts, member: string | undefined): Start[] {
-  const own = (message: LogMessage): Occurrence[] =>
+  const own = (message: MessageKind): Occurrence[] =>
     facts.occurrences(message).filter((one) => one.member === member);
   const cut = cutEmptyStart(own);
   const lines = [...own(MEMBER_START), ...cut].toSorted(
@@ -86,7 +86,8 @@ export function startsOf(facts: Facts, member: string | undefined): Start[] {
     if (previous === undefined) return { line, kind: 'empty', isAlone };
     // A member that joins gets a new ID in the same cluster.
     const isJoin =
-      idOf(previous) !== idOf(line) && previous.values.clusterId === line.values.clusterId;
+      previous.origin.writerId !== line.origin.writerId &&
+      previous.values.clusterId === line.values.clusterId;
     return { line, kind: isJoin ? 'join' : 'bootstrap', isAlone };
   });
 }

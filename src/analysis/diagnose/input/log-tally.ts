@@ -1,7 +1,8 @@
 /** Counts how much of a file was understood, and notes its formats. */
 
-import { detach, field } from '#analysis/logs/fields.ts';
 import type { LogRecord } from '#analysis/logs/log-record.ts';
+import { IDENTIFYING_MESSAGES } from '#analysis/logs/messages/identity.ts';
+import type { Match, MatchedRecord } from '#analysis/logs/occurrences/match-messages.ts';
 
 /** Lines of clients, systemd and the kernel that show that a log is about etcd. */
 const ABOUT_ETCD =
@@ -28,12 +29,12 @@ export class LogTally {
     return [...this.wrappers, ...formats];
   }
 
-  /** @param isMatched whether a rule knows the record's message */
-  add(record: LogRecord, isMatched: boolean): void {
+  add({ record, matches }: MatchedRecord): void {
+    const isMatched = matches.length > 0;
     const { speaker, isGuess, format, message, lines } = record;
     this.entries++;
     const isEtcd = speaker === 'etcd' && (isMatched || !isGuess);
-    if (isEtcd) this.version ??= versionOf(record);
+    if (isEtcd) this.version ??= versionOf(matches);
     else if (!isGuess || format === 'bracketed log') this.otherPrograms += lines;
     else this.notUnderstood += lines;
     // The kernel's complaints about a disk do not make a file an etcd log.
@@ -45,11 +46,5 @@ export class LogTally {
   }
 }
 
-function versionOf({ message, fields }: LogRecord): string | undefined {
-  if (message === 'starting an etcd server') return field(fields, 'etcd-version');
-  if (message === 'starting etcd server') return field(fields, 'local-server-version');
-  const version = /^(?:etcd Version|starting server\.\.\. \[version): (\d[\w.-]*)/.exec(
-    message,
-  )?.[1];
-  return version === undefined ? undefined : detach(version);
-}
+const versionOf = (matches: readonly Match[]): string | undefined =>
+  matches.find(({ message }) => IDENTIFYING_MESSAGES.includes(message))?.values.version;

@@ -1,7 +1,7 @@
 /** The shape of a rule, and helpers for the common kinds. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
 import type { Evidence, Values } from '#analysis/findings/diagnosis.ts';
 
@@ -34,7 +34,7 @@ export interface Rule {
   readonly id: string;
   readonly cause: Cause;
   /** The messages that `detect` asks for. Only these are collected from the logs. */
-  readonly messages: readonly LogMessage[];
+  readonly messages: readonly MessageKind[];
   readonly detect: (facts: Facts) => readonly Detection[];
   /** Causes that, found for the same member, account for this rule's evidence and replace it. */
   readonly unless?: readonly Cause[];

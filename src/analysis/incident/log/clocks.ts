@@ -118,8 +118,10 @@ function compare(signs: readonly LogObservation[]): Comparison {
     if (first !== undefined && first.member !== sign.member) comparison.order(first, sign);
   }
   const joined = new Map<string, LogObservation>();
+  // A wrong guess would pair the ends of different connections.
   for (const sign of signs)
-    if (sign.told.type === 'stream-up') joined.set(`${sign.member}\n${sign.about}`, sign);
+    if (sign.told.type === 'stream-up' && !sign.isGuess)
+      joined.set(`${sign.member}\n${sign.about}`, sign);
   for (const sign of joined.values()) {
     const other = joined.get(`${sign.about}\n${sign.member}`);
     if (other !== undefined) comparison.together(sign, other);

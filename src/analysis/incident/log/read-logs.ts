@@ -4,15 +4,23 @@
  */
 
 import { detectFileType, type UnsupportedFileType } from '#base/files/file-type.ts';
-import { detach } from '#analysis/logs/fields.ts';
 import type { LogRecord } from '#analysis/logs/log-record.ts';
-import { parseLogEvent, type LogEvent } from '#analysis/incident/log/log-event.ts';
+import { logEventOf, type LogEvent } from '#analysis/incident/log/log-event.ts';
 import {
   readChunks,
   type LogFile,
   type LogReadError,
   type ReadingProgress,
 } from '#analysis/logs/log-file.ts';
+import { JUMP_BACK } from '#analysis/logs/occurrences/log-streams.ts';
+import type { LineOrigin } from '#analysis/logs/messages/log-message.ts';
+import { ABOUT_ETCD_PROCESS } from '#analysis/logs/messages/server.ts';
+import type { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurrences.ts';
+import {
+  LOG_MESSAGES,
+  MessageMatcher,
+  type MatchedRecord,
+} from '#analysis/logs/occurrences/match-messages.ts';
 import { RecordReader } from '#analysis/logs/reader/read-records.ts';
 import { inYear, lacksYear, NO_YEAR, yearOf, type LogTimestamp } from '#analysis/logs/time.ts';
 import { utf8 } from '#base/bytes.ts';
@@ -20,20 +28,16 @@ import { utf8 } from '#base/bytes.ts';
 /**
  * An event parsed from one line. It happened between `from` and `to`, on the writer's own clock.
  */
-export interface RawObservation {
+interface RawObservation {
   readonly told: LogEvent;
-  readonly id: string | undefined;
-  readonly name: string | undefined;
-  /** 1-based line number. */
-  readonly line: number;
+  readonly origin: LineOrigin;
   from: number;
   to: number;
 }
 
 /** Lines from one source, in time order. */
-export interface LogPart {
+interface LogPart {
   readonly file: number;
-  readonly source: string;
   readonly signs: RawObservation[];
 }
 
@@ -52,10 +56,6 @@ export type ReadLogsResult =
     }
   | { readonly type: 'error'; readonly file: string; readonly problem: LogReadError };
 
-/**
- * A timestamp that jumps back by more than this many milliseconds starts another, concatenated log.
- */
-const BACK = 1000;
 /**
  * Minimum gap that counts as silence, in ms. Startup lines are closer together, while a killed
  * process is silent before it restarts.
@@ -83,31 +83,27 @@ class Source {
   }
 
   private begin(): LogPart {
-    const part: LogPart = { file: this.file, source: this.name, signs: [] };
+    const part: LogPart = { file: this.file, signs: [] };
     this.parts.push(part);
     return part;
   }
 
-  take(line: LogRecord): void {
+  take({ record: line, origin }: MatchedRecord, told: LogEvent | undefined): void {
     const number = line.line;
     // A panic has only its wrapper's time, which may be in another zone than etcd's own.
     const stamp = line.format === 'Go panic' ? undefined : this.dated(line.stamp);
     if (stamp !== undefined) this.goOn(stamp, number);
-    const reading = parseLogEvent(line);
-    if (reading === undefined || (this.last === undefined && stamp === undefined)) return;
-    const { told, id, name } = reading;
+    if (told === undefined || (this.last === undefined && stamp === undefined)) return;
     if (told.type === 'boot')
       this.note(
-        this.quiet !== undefined && this.stamp.at - this.quiet[1] < BACK
+        this.quiet !== undefined && this.stamp.at - this.quiet[1] < JUMP_BACK
           ? this.quiet[0]
           : undefined,
         number,
       );
     this.part.signs.push({
       told,
-      id,
-      name,
-      line: number,
+      origin,
       from: this.stamp.at,
       to: this.stamp.at + this.stamp.open,
     });
@@ -134,9 +130,7 @@ class Source {
     if (at !== undefined)
       this.part.signs.push({
         told: { type: 'line' },
-        id: undefined,
-        name: undefined,
-        line,
+        origin: { file: this.file, source: this.name, line },
         from: at,
         to: at,
       });
@@ -149,13 +143,13 @@ class Source {
     if (last !== undefined)
       this.forward += Number(stamp.at >= spoken) - Number(stamp.at + stamp.open <= this.stamp.at);
     this.stamp = stamp;
-    if (last !== undefined && stamp.at + stamp.open < last - BACK) {
+    if (last !== undefined && stamp.at + stamp.open < last - JUMP_BACK) {
       this.note(last, this.line);
       this.part = this.begin();
       this.quiet = undefined;
     } else if (last !== undefined && stamp.at > Math.max(last, spoken) + QUIET)
       this.quiet = [last, stamp.at];
-    this.last = stamp.open < BACK || last === undefined ? stamp.at : Math.max(last, stamp.at);
+    this.last = stamp.open < JUMP_BACK || last === undefined ? stamp.at : Math.max(last, stamp.at);
     this.line = line;
   }
 
@@ -178,6 +172,11 @@ function narrow(part: LogPart): void {
     if (most > sign.from) sign.to = Math.min(sign.to, most);
     most = Math.min(most, sign.to);
   }
+  // The last line must not sort before a start in the same second, which would suggest a kill.
+  const last = part.signs.at(-1);
+  const start = part.signs.findLast(({ told }) => told.type === 'start' || told.type === 'boot');
+  if (last?.told.type === 'line' && start !== undefined && last.to < start.to)
+    [last.from, last.to] = [start.from, start.to];
 }
 
 /**
@@ -210,13 +209,11 @@ class Sources {
 
   constructor(private readonly file: number) {}
 
-  take(record: LogRecord): void {
-    let source = this.byName.get(record.source);
-    if (source === undefined) {
-      const name = detach(record.source);
-      this.byName.set(name, (source = new Source(this.file, name)));
-    }
-    source.take(record);
+  take(matched: MatchedRecord, event: LogEvent | undefined): void {
+    const name = matched.origin.source;
+    let source = this.byName.get(name);
+    if (source === undefined) this.byName.set(name, (source = new Source(this.file, name)));
+    source.take(matched, event);
   }
 
   /** Whether the lines are in reverse order, as from `journalctl -r` or a collector's export. */
@@ -231,23 +228,22 @@ class Sources {
 }
 
 /** Returns whether the incident analysis reads a record. */
-function isRelevant(record: LogRecord): boolean {
+function isRelevant(record: LogRecord, event: LogEvent | undefined): boolean {
   const { speaker, message, format } = record;
   // The last line of an excerpt may be truncated, losing digits of a term.
   if (speaker === 'other' || record.isUnterminated) return false;
-  if (speaker === 'system') return /^etcd[\w.@-]*: |\(etcd\)/.test(message);
+  if (speaker === 'system') return ABOUT_ETCD_PROCESS.test(message);
   if (format === 'Go panic') return /^(?:panic|fatal error): /.test(message);
-  return !record.isGuess || format === 'zap JSON' || parseLogEvent(record) !== undefined;
+  return !record.isGuess || format === 'zap JSON' || event !== undefined;
 }
 
 /**
  * Returns whether a record is specific to etcd. Panics do not count, since all Go programs print
  * them the same way.
  */
-function provesEtcd(record: LogRecord): boolean {
+function provesEtcd(record: LogRecord, told: LogEvent | undefined): boolean {
   const { speaker, isGuess, format } = record;
   if (speaker === 'etcd' && !isGuess && /^(?:zap|capnslog)/.test(format)) return true;
-  const told = parseLogEvent(record)?.told;
   return told !== undefined && !(told.type === 'ending' && told.how === 'panic');
 }
 
@@ -266,11 +262,13 @@ export class FileObserver {
     this.sources = new Sources(file);
   }
 
-  add(record: LogRecord): void {
-    if (!isRelevant(record)) return;
-    this.isLog ||= provesEtcd(record);
+  add(matched: MatchedRecord): void {
+    const { record } = matched;
+    const event = logEventOf(matched);
+    if (!isRelevant(record, event)) return;
+    this.isLog ||= provesEtcd(record, event);
     this.linesRead += record.lines;
-    this.sources.take(record);
+    this.sources.take(matched, event);
   }
 
   /** Returns the observations. A file with its newest line first is read once more. */
@@ -284,8 +282,12 @@ export class FileObserver {
     yield* readChunks(given, file, (chunk) => reader.add(chunk));
     reader.end();
     const turned = new Sources(file);
-    for (const record of records.filter(isRelevant).toSorted((a, b) => b.line - a.line))
-      turned.take(record);
+    const matcher = new MessageMatcher(LOG_MESSAGES);
+    for (const record of records.toSorted((a, b) => b.line - a.line)) {
+      const matched = matcher.match(record);
+      const event = logEventOf(matched);
+      if (isRelevant(record, event)) turned.take(matched, event);
+    }
     return { count, parts: turned.end() };
   }
 }
@@ -294,9 +296,10 @@ function* readFile(
   given: LogFile,
   file: number,
   year: number,
+  collector: OccurrenceCollector,
 ): Generator<ReadingProgress, ObservedFile | LogReadError> {
   const observer = new FileObserver(given, file, year);
-  const reader = new RecordReader(file, year, (record) => observer.add(record));
+  const reader = new RecordReader(file, year, (record) => observer.add(collector.add(record)));
   let head = '';
   const problem = yield* readChunks(given, file, (chunk) => {
     head ||= chunk.slice(0, 64 * 1024);
@@ -338,10 +341,11 @@ export function combineFiles(
 export function* readLogs(
   given: readonly LogFile[],
   year: number,
+  collector: OccurrenceCollector,
 ): Generator<ReadingProgress, ReadLogsResult> {
   const observed: ObservedFile[] = [];
   for (const [file, one] of given.entries()) {
-    const read = yield* readFile(one, file, year);
+    const read = yield* readFile(one, file, year, collector);
     if ('type' in read) return { type: 'error', file: one.name, problem: read };
     observed.push(read);
   }

@@ -5,9 +5,13 @@ import { PROMPT } from '#analysis/logs/reader/line-kinds.ts';
 const GENERIC_NAME =
   /^(?:etcd|logs?|out(?:put)?|std(?:out|err)|journal|messages|syslog|pasted|\(\d+\)|[-_. ])*$/i;
 
-/** Returns a file's name without folders and extensions, unless any log could have that name. */
+/** Returns a file's name without folders and extensions. */
+export const fileStem = (path: string): string =>
+  (path.split(/[/\\]/).at(-1) ?? path).replaceAll(/\.(?:gz|log|txt|json)\b/g, '');
+
+/** Returns a file's stem, unless any log could have that name. */
 export function labelOfFile(path: string): string | undefined {
-  const stem = (path.split(/[/\\]/).at(-1) ?? path).replaceAll(/\.(?:gz|log|txt|json)\b/g, '');
+  const stem = fileStem(path);
   return GENERIC_NAME.test(stem) ? undefined : stem;
 }
 

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { recordsOf } from '#analysis/logs/testing/records-of.ts';
-import { parseLogEvent } from '#analysis/incident/log/log-event.ts';
+import { logEventOf } from '#analysis/incident/log/log-event.ts';
+import { LOG_MESSAGES, MessageMatcher } from '#analysis/logs/occurrences/match-messages.ts';
 import { utf8 } from '#base/bytes.ts';
 import { inYear, NO_YEAR, parseLogTimestamp, formatLogTime } from '#analysis/logs/time.ts';
+
+const matcher = new MessageMatcher(LOG_MESSAGES);
 
 const TIME = '2024-05-06T07:08:09.101112Z';
 const LEADS = '8e9e05c52164694d became leader at term 7';
@@ -90,17 +93,16 @@ describe('a log line', () => {
     if (line === undefined) throw new Error('no line of a log');
     expect(line.source).toBe(source);
     expect(formatLogTime(line.time ?? 0).slice(11, 23)).toBe(time);
-    expect(parseLogEvent(line)).toEqual({
-      told: { type: 'role', role: 'leader', term: 7 },
-      id: '8e9e05c52164694d',
-    });
+    const matched = matcher.match(line);
+    expect(logEventOf(matched)).toEqual({ type: 'role', role: 'leader', term: 7 });
+    expect(matched.origin.writerId).toBe('8e9e05c52164694d');
   });
 
   it('does not misread a number in a truncated line', () => {
     const [line] = recordsOf(
       `{"level":"info","ts":"${TIME}","msg":"8e9e05c52164694d became leader at term 1`,
     );
-    expect(line !== undefined && parseLogEvent(line)).toBe(undefined);
+    expect(line !== undefined && logEventOf(matcher.match(line))).toBe(undefined);
   });
 
   it.each([
@@ -134,9 +136,28 @@ describe('a log line', () => {
       `{"level":"info","ts":"${TIME}","msg":"ab12 switched to configuration voters=(43794) learners=(17 16)"}`,
       { type: 'configuration', voters: ['ab12'], learners: ['11', '10'] },
     ],
+    [
+      '2024-05-06 07:08:09.123456 I | etcdserver: alarm disarmed action:DEACTIVATE memberID:43794 alarm:NOSPACE ',
+      { type: 'alarm', peer: 'ab12', alarm: 'NOSPACE', state: 'disarmed' },
+    ],
+    [
+      '2024-05-06 07:08:09.123456 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 2s)',
+      { type: 'heartbeat-late', peer: '', over: 2000 },
+    ],
+    [
+      '2024-05-06 07:08:09.123456 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 12.5m',
+      { type: 'heartbeat-late', peer: '', over: 0 },
+    ],
+    [
+      '2024-05-06 07:08:09.123456 E | rafthttp: failed to read ab12 on stream Message (read: connection timed out)',
+      { type: 'stream-lost', peer: 'ab12', loss: 'silent', isGone: false },
+    ],
+    [`{"level":"info","ts":"${TIME}","msg":"removed member","cluster-id":"e8`, undefined],
+    [`{"level":"warn","ts":"${TIME}","msg":"alarm raised","alarm":"NOS`, undefined],
+    ['We never saw slow fdatasync.', undefined],
   ])('extracts the event from: %s', (text, told) => {
     const [line] = recordsOf(text);
-    expect(line === undefined ? undefined : parseLogEvent(line)?.told).toEqual(told);
+    expect(line === undefined ? undefined : logEventOf(matcher.match(line))).toEqual(told);
   });
 });
 

@@ -2,8 +2,8 @@
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
-import { MEMBER_START, SERVER_SETTINGS } from '#analysis/diagnose/facts/identifying-messages.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import { MEMBER_START, SERVER_SETTINGS } from '#analysis/logs/messages/identity.ts';
+import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { groupBy } from '#analysis/diagnose/rules/rule.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
@@ -12,7 +12,7 @@ import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 
 export interface Entry extends Occurrence {
-  readonly message: LogMessage;
+  readonly message: MessageKind;
   /** Its time on the clock that the incident uses for all members. */
   readonly at: number | undefined;
   /** The name of the member that it is about. */

@@ -8,53 +8,44 @@ import {
   type Entry,
 } from '#analysis/diagnose/rules/peers/activity.ts';
 import {
-  BUFFER_FULL,
   LINK_FAILURES,
   PEER_ACTIVE,
   PEER_ADDED,
   PEER_INACTIVE,
   PEER_REMOVED,
-  PROBE_FAILED,
   SHUTDOWN,
   VERSION_REQUEST_FAILED,
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import { groupBy } from '#analysis/diagnose/rules/rule.ts';
-
-/** Go's network errors, the most telling first. */
-const SYMPTOMS = [
-  [
-    'dns',
-    /lookup \S+.{0,200}(?:no such host|server misbehaving|timeout|refused|[Tt]emporary failure|[Tt]ry again|not known)/,
-  ],
-  ['no-route', /no route to host|network is unreachable|host is down|unreachable (?:host|network)/],
-  ['dial-timeout', /dial tcp.{0,300}(?:timeout|timed out)/],
-  ['refused', /connection refused|actively refused/],
-  ['silent', /timeout|timed out|deadline exceeded/i],
-] as const;
+import { BUFFER_FULL, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
+import { findNetworkError, type NetworkError } from '#analysis/logs/messages/network-error.ts';
 
 /**
  * `closed` is a new connection that is accepted and then closed, as by a proxy without a backend.
  * `dropped` is a working connection that breaks.
  */
-export type Symptom = (typeof SYMPTOMS)[number][0] | 'closed' | 'overloaded' | 'dropped';
+export type Symptom = NonNullable<NetworkError['symptom']> | 'closed' | 'overloaded' | 'dropped';
 
+/** The most telling first. */
 const PRECEDENCE: readonly Symptom[] = [
-  ...SYMPTOMS.map(([name]) => name),
+  'dns',
+  'no-route',
+  'dial-timeout',
+  'refused',
+  'silent',
   'closed',
   'overloaded',
   'dropped',
 ];
 
 export const symptomOfError = (text: string): Symptom | undefined =>
-  SYMPTOMS.find(([, pattern]) => pattern.test(text))?.[0];
-
-const CLOSED = /EOF|connection reset|broken pipe/;
+  findNetworkError(text)?.symptom;
 
 function symptomOf({ message, text }: Entry): Symptom | undefined {
   if (message === BUFFER_FULL) return 'overloaded';
   if (/x509: |tls: /.test(text)) return undefined;
-  const symptom = symptomOfError(text);
-  if (symptom !== undefined || !CLOSED.test(text)) return symptom;
+  const error = findNetworkError(text);
+  if (error?.isClosed !== true) return error?.symptom;
   if (message === PROBE_FAILED || message === VERSION_REQUEST_FAILED) return 'closed';
   return message === PEER_INACTIVE ? 'dropped' : undefined;
 }
@@ -123,7 +114,9 @@ function isRoutine({ lines, end, isFirstContact }: Outage, symptom: Symptom): bo
   if (end?.message === PEER_REMOVED) return true;
   if (end === undefined || elapsed(lines[0], end) > GRACE) return false;
   // A process that exits closes its connections, while a partition leaves them to time out.
-  const hasExited = lines.some(({ message, text }) => message !== BUFFER_FULL && CLOSED.test(text));
+  const hasExited = lines.some(
+    ({ message, text }) => message !== BUFFER_FULL && findNetworkError(text)?.isClosed === true,
+  );
   return isFirstContact || hasExited || ['refused', 'dns', 'closed'].includes(symptom);
 }
 

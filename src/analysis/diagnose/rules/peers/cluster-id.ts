@@ -2,8 +2,8 @@
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
-import { DEFAULT_MEMBER_ID, MEMBER_START } from '#analysis/diagnose/facts/identifying-messages.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import { DEFAULT_MEMBER_ID, MEMBER_START } from '#analysis/logs/messages/identity.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import {
   emptyStartOf,
   isAfter,
@@ -21,6 +21,7 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import type { Values } from '#analysis/findings/diagnosis.ts';
+import { BECAME_LEADER } from '#analysis/logs/messages/raft.ts';
 
 const MISMATCH_FIELDS = {
   peerId: ['remote-peer-id', 'remote-peer-server-name'],
@@ -145,15 +146,12 @@ function detectMismatch(facts: Facts): Detection[] {
   ];
 }
 
-/** raft.go in the Raft library. */
-const BECAME_LEADER: LogMessage = { pattern: /^(?<selfId>[0-9a-f]+) became leader at term/ };
-
 /**
  * Members that first start without cluster settings all get the same IDs, and keep them when they
  * are configured later. Only their hosts, containers or names tell them apart.
  */
 function defaultClusters(facts: Facts, latestStart: number): Detection[] {
-  // The incident merges members that share an ID, so `wasDown` does not apply.
+  // The incident may merge members that share an ID, so `wasDown` does not apply.
   const hasStopped = (member: string | undefined): boolean => {
     const last = activityOf(facts).entries.get(member)?.at(-1);
     return last?.message === SHUTDOWN && (last.at ?? Infinity) <= latestStart;
@@ -161,7 +159,7 @@ function defaultClusters(facts: Facts, latestStart: number): Detection[] {
   const isOneMember = facts.members.length === 1;
   const withDefaultId = facts
     .occurrences(MEMBER_START, BECAME_LEADER)
-    .filter(({ writerId, values }) => (writerId ?? values.selfId) === DEFAULT_MEMBER_ID)
+    .filter(({ origin }) => origin.writerId === DEFAULT_MEMBER_ID)
     .filter(({ member }) => isOneMember || !hasStopped(member));
   const signs = [...(isOneMember ? facts.occurrences(STARTED_ALONE) : []), ...withDefaultId];
   // Several names in one file without sources belong to a member that was renamed.

@@ -7,8 +7,8 @@ import {
   hostOf,
   nameOfMember,
 } from '#analysis/diagnose/facts/find-member.ts';
-import { MEMBER_START } from '#analysis/diagnose/facts/identifying-messages.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
+import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import {
   activityOf,
@@ -23,11 +23,7 @@ import {
   type BrokenLink,
   type Symptom,
 } from '#analysis/diagnose/rules/peers/broken-links.ts';
-import {
-  ELECTION_STARTED,
-  PEER_MESSAGES,
-  STEPPED_DOWN,
-} from '#analysis/diagnose/rules/peers/messages.ts';
+import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import {
   countOf,
   groupBy,
@@ -36,6 +32,7 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, type Cause } from '#analysis/findings/cause.ts';
+import { ELECTION_STARTED, STEPPED_DOWN } from '#analysis/logs/messages/raft.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 
@@ -239,7 +236,7 @@ function detectHighLatency(facts: Facts): Detection[] {
   });
 }
 
-const rule = (id: string, messages: readonly LogMessage[], detect: Rule['detect']): Rule => ({
+const rule = (id: string, messages: readonly MessageKind[], detect: Rule['detect']): Rule => ({
   id,
   cause: 'network',
   messages,

@@ -1,11 +1,7 @@
 /** The rule for a cluster that cannot elect a leader. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import {
-  findMember,
-  nameOfMember,
-  parseInitialCluster,
-} from '#analysis/diagnose/facts/find-member.ts';
+import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import {
   activityOf,
@@ -18,8 +14,6 @@ import {
 } from '#analysis/diagnose/rules/peers/activity.ts';
 import { GRACE, symptomOfError } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import {
-  BECAME_CANDIDATE,
-  ELECTION_STARTED,
   LEADER_KNOWN,
   LINK_FAILURES,
   NO_LEADER,
@@ -27,13 +21,18 @@ import {
   PEER_MESSAGES,
   PUBLISH_FAILED,
   SHUTDOWN,
-  STEPPED_DOWN,
-  VOTE_ANSWERED,
-  VOTE_REQUESTED,
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import { fillsExcerpt } from '#analysis/diagnose/rules/performance/timing.ts';
 import { countOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
-import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
+import { parseInitialCluster } from '#analysis/logs/messages/identity.ts';
+import type { LogMessage, MessageKind } from '#analysis/logs/messages/log-message.ts';
+import {
+  BECAME_CANDIDATE,
+  ELECTION_STARTED,
+  STEPPED_DOWN,
+  VOTE_ANSWERED,
+  VOTE_REQUESTED,
+} from '#analysis/logs/messages/raft.ts';
 import { majorityOf } from '#base/majority.ts';
 
 /** A period in which a member ran without a leader. */
@@ -50,7 +49,7 @@ interface Spell {
   readonly isAfterStart: boolean;
 }
 
-const LEADERLESS = new Set([
+const LEADERLESS: ReadonlySet<MessageKind> = new Set([
   ELECTION_STARTED,
   BECAME_CANDIDATE,
   VOTE_REQUESTED,
@@ -91,7 +90,7 @@ function spellsOf(own: readonly Entry[]): Spell[] {
   return spells;
 }
 
-const linesOf = ({ lines }: Spell, ...messages: readonly LogMessage[]): Entry[] =>
+const linesOf = ({ lines }: Spell, ...messages: readonly MessageKind[]): Entry[] =>
   lines.filter(({ message }) => messages.includes(message));
 
 const attemptsOf = (spell: Spell): Entry[] => {

@@ -7,7 +7,7 @@ import {
   hostOf,
   nameOfMember,
 } from '#analysis/diagnose/facts/find-member.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import {
   countOf,
   groupBy,

@@ -1,7 +1,7 @@
 /** Finds the member that lines refer to. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 
 /** Returns the member's name, or its ID if the input does not name it. */
 export const nameOfId = ({ members }: Facts, id: string | undefined): string | undefined =>

@@ -5,10 +5,9 @@
  */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { nameOfId } from '#analysis/diagnose/rules/performance/attribution.ts';
-import { DELAY_MESSAGES } from '#analysis/diagnose/rules/performance/delay-messages.ts';
-import { findDelays } from '#analysis/diagnose/rules/performance/delays.ts';
+import { findDelays, DELAY_MESSAGES } from '#analysis/diagnose/rules/performance/delays.ts';
 import {
   isExcerpt,
   isNear,
@@ -18,10 +17,10 @@ import {
   quoteLongest,
   roundedDuration,
   SECOND,
-  toMillis,
-  tookMillis,
 } from '#analysis/diagnose/rules/performance/timing.ts';
 import { countOf, type Detection, groupBy, type Rule } from '#analysis/diagnose/rules/rule.ts';
+import { tookMillis } from '#analysis/logs/messages/server.ts';
+import { goMillis } from '#analysis/logs/time.ts';
 
 // rafthttp/probing_status.go, every 30 s. capnslog's wording has no round-trip time.
 const DRIFT: LogMessage = {
@@ -33,7 +32,7 @@ const DRIFT: LogMessage = {
 /** One slow probe raises the smoothed round-trip time by an eighth of its duration. */
 const RTT_SMOOTHING = 8;
 
-const rttMillis = ({ values }: Occurrence): number => toMillis(values['rtt']);
+const rttMillis = ({ values }: Occurrence): number => goMillis(values['rtt'] ?? '');
 
 /** The warnings of one member about one peer. */
 interface Offset {

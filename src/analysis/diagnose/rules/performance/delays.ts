@@ -5,18 +5,7 @@
  */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
-import {
-  BLOCKED_ON_IO,
-  DELAY_MESSAGES,
-  GAVE_UP_LEADERSHIP,
-  LATE_HEARTBEAT,
-  LEADER_CHANGED,
-  MACHINE_PAUSED,
-  PEER_ACTIVE,
-  SLOW_SYNC,
-  STREAM_TIMED_OUT,
-} from '#analysis/diagnose/rules/performance/delay-messages.ts';
+import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import {
   clockTime,
   isExcerpt,
@@ -24,13 +13,57 @@ import {
   MINUTE,
   overlapsAny,
   SECOND,
-  tookMillis,
 } from '#analysis/diagnose/rules/performance/timing.ts';
 import { groupBy, quote } from '#analysis/diagnose/rules/rule.ts';
 import type { Evidence, Values } from '#analysis/findings/diagnosis.ts';
+import {
+  CONNECTION_FAILED,
+  PEER_ACTIVATED,
+  PEER_DEACTIVATED,
+  STREAM_LOST,
+  STREAM_TIMEOUT,
+} from '#analysis/logs/messages/links.ts';
+import { findNetworkError } from '#analysis/logs/messages/network-error.ts';
+import {
+  LEADER_CHANGED,
+  LEADER_LOST,
+  STEPPED_DOWN,
+  TRANSFER_STARTED,
+} from '#analysis/logs/messages/raft.ts';
+import { tookMillis, LATE_HEARTBEAT, SLOW_SYNC } from '#analysis/logs/messages/server.ts';
 
-/** A stream times out after 5 s, and may have been idle for a third of that before a pause. */
-const STREAM_SILENCE_MIN = 3 * SECOND;
+// Linux: kernel/time/hrtimer.c and kernel/watchdog.c.
+const MACHINE_PAUSED: LogMessage = {
+  pattern:
+    /hrtimer: interrupt took (?<nanos>\d{10,}) ns|soft lockup - CPU#\d+ stuck for (?<took>\d+s)/,
+  speakers: ['system', 'other'],
+};
+// Linux: kernel/hung_task.c, about a thread in uninterruptible sleep.
+const BLOCKED_ON_IO: LogMessage = {
+  pattern: /task etcd:\d+ blocked for more than (?<seconds>\d+) seconds/,
+  speakers: ['system', 'other'],
+};
+const STREAM_FAILED = [STREAM_LOST, PEER_DEACTIVATED, CONNECTION_FAILED];
+const LEADER_GONE = [LEADER_CHANGED, LEADER_LOST];
+const GAVE_UP_LEADERSHIP = [STEPPED_DOWN, TRANSFER_STARTED];
+
+export const DELAY_MESSAGES: readonly MessageKind[] = [
+  SLOW_SYNC,
+  LATE_HEARTBEAT,
+  MACHINE_PAUSED,
+  BLOCKED_ON_IO,
+  STREAM_FAILED,
+  PEER_ACTIVATED,
+  LEADER_GONE,
+  GAVE_UP_LEADERSHIP,
+];
+
+/** A stream may have been idle for a third of its timeout before a pause. */
+const STREAM_SILENCE_MIN = 0.6 * STREAM_TIMEOUT;
+
+/** Streams carry keepalives that never wait for the disk. Dials and writes can fail at any time. */
+const isStreamTimeout = ({ text }: Occurrence): boolean =>
+  findNetworkError(text)?.symptom === 'silent' && /^lost |failed to read /.test(text);
 
 /** The signs of delay in one member's log. */
 export interface Delays {
@@ -89,14 +122,14 @@ function findMissedElections(facts: Facts, stepDowns: readonly Occurrence[]): Oc
   const gapMin = 1.5 * (facts.incident?.electionTimeout ?? SECOND);
   const silent = stepDowns.filter(({ silenceBefore }) => (silenceBefore ?? 0) >= gapMin);
   if (silent.length === 0) return [];
-  const changes = facts.occurrences(LEADER_CHANGED);
+  const changes = facts.occurrences(LEADER_GONE);
   const gaveUp = facts.occurrences(GAVE_UP_LEADERSHIP);
   return silent.flatMap((one) => {
     const { time, silenceBefore = 0, values, member } = one;
     if (time === undefined) return [];
     if (gaveUp.some((other) => other.member === member && isNear(one, other, SECOND))) return [];
     const gap = changes
-      .filter((other) => other.values['from'] === values['self'])
+      .filter((other) => other.values.formerId === values.selfId)
       .map((other) => time - (other.time ?? time))
       .filter((millis) => millis >= gapMin && millis <= silenceBefore)
       .toSorted((a, b) => a - b)[0];
@@ -107,11 +140,11 @@ function findMissedElections(facts: Facts, stepDowns: readonly Occurrence[]): Oc
 function classify(
   facts: Facts,
   member: string | undefined,
-  own: (message: LogMessage) => readonly Occurrence[],
+  own: (message: MessageKind) => readonly Occurrence[],
 ): Delays {
   const machinePauses = own(MACHINE_PAUSED);
-  const wakeUps = findWakeUps(own(STREAM_TIMED_OUT), own(PEER_ACTIVE));
-  const stepDowns = own(LEADER_CHANGED).filter(({ values }) => values['self'] === values['from']);
+  const wakeUps = findWakeUps(own(STREAM_FAILED).filter(isStreamTimeout), own(PEER_ACTIVATED));
+  const stepDowns = own(LEADER_GONE).filter(({ values }) => values.selfId === values.formerId);
   // A pause can interrupt one sync. An excerpt may have left out the other slow ones.
   const mayBeInterrupted = own(SLOW_SYNC).length === 1 && !isExcerpt(facts);
   const isNearAnySync = overlapsAny(own(SLOW_SYNC), MINUTE);

@@ -1,10 +1,10 @@
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { Occurrence } from '#analysis/diagnose/facts/log-message.ts';
-import { DELAY_MESSAGES } from '#analysis/diagnose/rules/performance/delay-messages.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import {
   distinctHeartbeats,
   findDelays,
   leadershipCost,
+  DELAY_MESSAGES,
 } from '#analysis/diagnose/rules/performance/delays.ts';
 import {
   fillsExcerpt,

@@ -1,8 +1,8 @@
-import { DELAY_MESSAGES } from '#analysis/diagnose/rules/performance/delay-messages.ts';
 import {
   distinctHeartbeats,
   findDelays,
   leadershipCost,
+  DELAY_MESSAGES,
 } from '#analysis/diagnose/rules/performance/delays.ts';
 import {
   clockTime,

@@ -1,11 +1,12 @@
 /** Durations, and how the lines of a log relate to each other in time. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { quote } from '#analysis/diagnose/rules/rule.ts';
 import type { Evidence } from '#analysis/findings/diagnosis.ts';
+import { tookMillis } from '#analysis/logs/messages/server.ts';
+import { goMillis } from '#analysis/logs/time.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
-import { parseDuration } from '#terminal/text/duration.ts';
 
 export const SECOND = 1000;
 export const MINUTE = 60 * SECOND;
@@ -15,15 +16,6 @@ const EXCERPT_LINES_MAX = 50;
 const NEARBY_LINES = 10;
 /** The most that `thinOut` keeps of consecutive occurrences. */
 const SAMPLES_PER_RUN = 4;
-
-/** Converts a Go duration to milliseconds. A missing or cut-off one counts as 0. */
-export function toMillis(duration: string | undefined): number {
-  const parsed = parseDuration(duration ?? '0');
-  return parsed.type === 'ok' ? parsed.nanos / 1e6 : 0;
-}
-
-/** Returns the milliseconds that a line reports in its `took` value. */
-export const tookMillis = ({ values }: Occurrence): number => toMillis(values['took']);
 
 /** Formats milliseconds as a Go duration with two significant digits, or whole seconds. */
 export function roundedDuration(millis: number): string | undefined {
@@ -44,7 +36,7 @@ export function longest(all: readonly Occurrence[]): Occurrence | undefined {
 }
 
 export const longestMillis = (all: readonly Occurrence[]): number =>
-  toMillis(longest(all)?.values['took']);
+  goMillis(longest(all)?.values['took'] ?? '');
 
 export const quoteLongest = (all: readonly Occurrence[]): Evidence[] => quote(all, longest(all));
 

@@ -1,7 +1,7 @@
 /** The server words these errors with `auth:` (auth/store.go), and clients get `etcdserver:`. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { soleWriter } from '#analysis/diagnose/rules/performance/attribution.ts';
 import { hasBurst, isExcerpt, MINUTE } from '#analysis/diagnose/rules/performance/timing.ts';
 import { countOf, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';

@@ -1,5 +1,5 @@
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import { nameOfId } from '#analysis/diagnose/rules/performance/attribution.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import {
@@ -10,20 +10,12 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { releaseOrder } from '#analysis/findings/setup.ts';
+import { ALARM_DISARMED, ALARM_RAISED } from '#analysis/logs/messages/server.ts';
 
 // etcdserver/server.go
 const EXCEEDED: LogMessage = {
   pattern: /message exceeded backend quota/,
   fields: { quota: 'quota-size' },
-};
-// etcdserver/apply.go. The same messages are used for the CORRUPT alarm. 3.6 logs neither.
-const RAISED: LogMessage = {
-  pattern: /alarm raised|alarm (?<alarm>NOSPACE) raised by peer (?<from>[\da-f]+)/,
-  fields: { alarm: 'alarm', from: 'from' },
-};
-const DISARMED: LogMessage = {
-  pattern: /alarm disarmed(?: .{0,80}alarm:(?<alarm>\w+))?/,
-  fields: { alarm: 'alarm' },
 };
 // etcdhttp/health.go (metrics.go before 3.5). It also shows alarms that are older than the log.
 const UNHEALTHY: LogMessage = {
@@ -49,12 +41,12 @@ const QUOTA_SETTING: LogMessage = {
 function detect(facts: Facts): Detection[] {
   const aboutSpace = (message: LogMessage) =>
     facts.occurrences(message).filter(({ values }) => values['alarm']?.includes('NOSPACE'));
-  const raised = aboutSpace(RAISED);
+  const raised = aboutSpace(ALARM_RAISED);
   const exceeded = facts.occurrences(EXCEEDED);
   const rejected = facts.occurrences(REJECTED);
   const signs = [exceeded, raised, rejected, aboutSpace(UNHEALTHY), facts.occurrences(REPORTED)];
   if (signs.every((lines) => lines.length === 0)) return [];
-  const disarmed = aboutSpace(DISARMED).at(-1);
+  const disarmed = aboutSpace(ALARM_DISARMED).at(-1);
   const clearedAt = disarmed?.time;
   const isCleared =
     clearedAt !== undefined && signs.flat().every(({ time }) => (time ?? Infinity) <= clearedAt);
@@ -83,7 +75,15 @@ export const QUOTA_RULES: readonly Rule[] = [
   {
     id: 'quota-exceeded',
     cause: 'quota-full',
-    messages: [EXCEEDED, RAISED, DISARMED, UNHEALTHY, REJECTED, REPORTED, QUOTA_SETTING],
+    messages: [
+      EXCEEDED,
+      ALARM_RAISED,
+      ALARM_DISARMED,
+      UNHEALTHY,
+      REJECTED,
+      REPORTED,
+      QUOTA_SETTING,
+    ],
     detect,
   },
 ];

@@ -1,7 +1,7 @@
 /** Collects the slow requests in the logs, and decides whether they are worth reporting. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import {
   fillsExcerpt,
   hasBurst,
@@ -10,9 +10,10 @@ import {
   MINUTE,
   overlapsAny,
   SECOND,
-  tookMillis,
 } from '#analysis/diagnose/rules/performance/timing.ts';
 import { countOf, groupBy } from '#analysis/diagnose/rules/rule.ts';
+import { LEADER_CHANGED, LEADER_ELECTED, LEADER_LOST } from '#analysis/logs/messages/raft.ts';
+import { tookMillis } from '#analysis/logs/messages/server.ts';
 
 // etcdserver/util.go. capnslog puts the duration last, where a pager may cut it off.
 const SLOW_APPLY: LogMessage = {
@@ -40,7 +41,7 @@ const TIMED_OUT: LogMessage = {
   speakers: ['etcd', 'other'],
 };
 // raft/node.go
-const ELECTION: LogMessage = { pattern: /raft\.node: [\da-f]+ (?:elected|changed|lost) leader/ };
+const ELECTION = [LEADER_ELECTED, LEADER_CHANGED, LEADER_LOST];
 
 const KINDS = [SLOW_APPLY, SLOW_TRACE, SLOW_CALL, READ_INDEX, TIMED_OUT];
 export const SLOW_REQUEST_MESSAGES = [...KINDS, ELECTION];

@@ -1,15 +1,13 @@
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { soleWriter } from '#analysis/diagnose/rules/performance/attribution.ts';
-import { DELAY_MESSAGES } from '#analysis/diagnose/rules/performance/delay-messages.ts';
-import { findDelays } from '#analysis/diagnose/rules/performance/delays.ts';
+import { findDelays, DELAY_MESSAGES } from '#analysis/diagnose/rules/performance/delays.ts';
 import {
   longestMillis,
   overlapsAny,
   quoteLongest,
   roundedDuration,
   SECOND,
-  tookMillis,
 } from '#analysis/diagnose/rules/performance/timing.ts';
 import {
   findSlowRequests,
@@ -19,6 +17,7 @@ import {
 } from '#analysis/diagnose/rules/requests/slow-requests.ts';
 import { countOf, type Detection, quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Values } from '#analysis/findings/diagnosis.ts';
+import { tookMillis } from '#analysis/logs/messages/server.ts';
 
 // backend/backend.go, and v3rpc/maintenance.go for capnslog, which gives no duration.
 const DEFRAGMENTED: LogMessage = {

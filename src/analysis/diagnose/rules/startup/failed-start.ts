@@ -1,8 +1,8 @@
 /** Helpers for the rules about errors that stop a member. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { TEMPORARY_DIRECTORY } from '#analysis/diagnose/facts/identifying-messages.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import { TEMPORARY_DIRECTORY } from '#analysis/logs/messages/identity.ts';
+import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import {
   emptyStartOf,
   isAfter,
@@ -81,7 +81,7 @@ export function reportErrors(facts: Facts, errors: readonly Occurrence[], cause:
 }
 
 /** Returns the occurrences of the messages in one list for each member that logged any. */
-export const byMember = (facts: Facts, ...messages: readonly LogMessage[]): Occurrence[][] => [
+export const byMember = (facts: Facts, ...messages: readonly MessageKind[]): Occurrence[][] => [
   ...groupBy(facts.occurrences(...messages), ({ member }) => member).values(),
 ];
 

@@ -1,7 +1,7 @@
 /** Addresses, directories and platforms that the host cannot provide as configured. */
 
-import { MEMBER_START } from '#analysis/diagnose/facts/identifying-messages.ts';
-import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
+import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
+import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {

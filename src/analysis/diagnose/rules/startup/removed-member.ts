@@ -5,8 +5,8 @@
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
-import { MEMBER_START } from '#analysis/diagnose/facts/identifying-messages.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
+import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import {
   countOf,
@@ -21,21 +21,16 @@ import {
   firstThatApplies,
   reportErrors,
 } from '#analysis/diagnose/rules/startup/failed-start.ts';
+import { MEMBER_REMOVED } from '#analysis/logs/messages/server.ts';
 
 /** etcdserver/server.go. A process logs this once, and exits. */
 const EXIT: LogMessage = { pattern: /^(?:the )?data-dir used by this member must be removed/ };
 
-/** rafthttp/util.go and etcdserver/server.go. */
+/** rafthttp/util.go. The error that `SELF_REMOVED` and failed connections report. */
 const REMOVED: LogMessage = { pattern: /the member has been permanently removed/ };
 
 /** etcdserver/server.go. Only a member that has not finished starting is still publishing. */
 const START_ABORTED: LogMessage = { pattern: /^(?:stopped|aborting) publish because server is/ };
-
-/** membership/cluster.go, on every member that applies the removal. */
-const REMOVAL: LogMessage = {
-  pattern: /^removed member(?: (?<id>[0-9a-f]+) from cluster|$)/,
-  fields: { id: 'removed-remote-peer-id' },
-};
 
 /** rafthttp/http.go and etcdserver/server.go, on the remaining members. */
 const REJECTIONS: readonly LogMessage[] = [
@@ -62,21 +57,21 @@ const SHUTDOWN_MILLIS = 10_000;
 
 function detectRestart(facts: Facts, errors: readonly Occurrence[]): Detection[] {
   const last = errors.reduce((latest, one) => (isAfter(one, latest) ? one : latest));
-  const own = (message: LogMessage) =>
+  const own = (message: MessageKind) =>
     facts.occurrences(message).filter(({ member }) => member === last.member);
-  const lastBefore = (message: LogMessage) => own(message).findLast((one) => isAfter(last, one));
+  const lastBefore = (message: MessageKind) => own(message).findLast((one) => isAfter(last, one));
   const [start, serving] = [lastBefore(MEMBER_START), lastBefore(SERVING)];
   const wasServing = serving !== undefined && (start === undefined || isAfter(serving, start));
   const isRestart =
     countOf(own(EXIT)) > 1 ||
     own(START_ABORTED).some((one) => isAfter(one, serving ?? start ?? errors[0] ?? last)) ||
     (start !== undefined && !wasServing);
-  if (!isRestart && (wasServing || facts.occurrences(REMOVAL).length > 0)) return [];
+  if (!isRestart && (wasServing || facts.occurrences(MEMBER_REMOVED).length > 0)) return [];
   return [{ ...reportErrors(facts, errors, 'member-removed'), isCertain: isRestart }];
 }
 
 function detectRejections(facts: Facts): Detection[] {
-  const removals = groupBy(facts.occurrences(REMOVAL), ({ values }) => values.id);
+  const removals = groupBy(facts.occurrences(MEMBER_REMOVED), ({ values }) => values.peerId);
   const byId = groupBy(facts.occurrences(...REJECTIONS), ({ values }) => values.id);
   return [...byId].flatMap(([id, rejections]) => {
     if (id === undefined) return [];
@@ -94,14 +89,14 @@ export const REMOVED_MEMBER_RULES: readonly Rule[] = firstThatApplies([
   {
     id: 'removed-member-started',
     cause: 'member-removed',
-    messages: [EXIT, REMOVED, START_ABORTED, REMOVAL, MEMBER_START, SERVING],
+    messages: [EXIT, REMOVED, START_ABORTED, MEMBER_REMOVED, MEMBER_START, SERVING],
     detect: (facts) =>
       byMember(facts, REMOVED, EXIT).flatMap((errors) => detectRestart(facts, errors)),
   },
   {
     id: 'removed-member-rejected',
     cause: 'member-removed',
-    messages: [...REJECTIONS, REMOVAL],
+    messages: [...REJECTIONS, MEMBER_REMOVED],
     detect: detectRejections,
   },
   {

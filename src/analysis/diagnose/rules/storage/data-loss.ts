@@ -1,6 +1,6 @@
 /** Members that came back with less data than they had. */
 
-import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,

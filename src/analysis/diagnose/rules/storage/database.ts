@@ -1,6 +1,6 @@
 /** Damage to the bbolt file, `member/snap/db`. */
 
-import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,

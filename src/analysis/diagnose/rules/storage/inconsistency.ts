@@ -2,13 +2,14 @@
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { groupBy, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   asFallback,
   failure,
 } from '#analysis/diagnose/rules/startup/failed-start.ts';
+import { ALARM_RAISED } from '#analysis/logs/messages/server.ts';
 
 const AT_START = failure({
   id: 'inconsistent-at-start',
@@ -28,9 +29,7 @@ const MISMATCHES: readonly LogMessage[] = [
   { pattern: /^Detected compaction hash mismatch/, fields: FOLLOWER },
   { pattern: /^(?:hash \d+ at |compact )?revision \d+ from member (?<suspect>\w+), expected/ },
   { pattern: /^found hash mismatch|^mismatched hashes \d+ and/ },
-  // etcdserver/apply.go
-  { pattern: /^alarm CORRUPT raised by peer (?<suspect>\w+)/ },
-  { pattern: /^alarm raised/, fields: { alarm: 'alarm', suspect: 'from' } },
+  ALARM_RAISED,
   // etcdserver/api/etcdhttp
   { pattern: /^serving \/health false due to an alarm/, fields: { alarm: 'alarm' } },
   { pattern: /^\/health error.*CORRUPT/ },
@@ -38,7 +37,7 @@ const MISMATCHES: readonly LogMessage[] = [
 ];
 
 /** Returns the ID of the one member that a line blames. etcd uses 0 for the whole cluster. */
-const suspectOf = ({ values: { suspect = '' } }: Occurrence): string | undefined =>
+const suspectOf = ({ values: { from = '', suspect = from } }: Occurrence): string | undefined =>
   /^[0-9a-f]{2,}$/.test(suspect) ? suspect : undefined;
 
 /**

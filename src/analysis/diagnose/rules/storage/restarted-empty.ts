@@ -1,8 +1,8 @@
 /** Members that had data, and then created a new cluster. etcd logs no error for this. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { MEMBER_ADDED } from '#analysis/diagnose/facts/identifying-messages.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import { MEMBER_ADDED } from '#analysis/logs/messages/identity.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import {
   emptyStartOf,
   isAfter,
@@ -23,7 +23,7 @@ const UNKNOWN_PEER: LogMessage = {
 
 /** Returns the lines with which the writer of a start records other members. */
 function peersOf(facts: Facts, start: Occurrence): Occurrence[] {
-  const id = start.writerId ?? start.values.selfId;
+  const id = start.origin.writerId;
   return facts
     .occurrences(MEMBER_ADDED)
     .filter(({ member, values }) => member === start.member && (values.peerId ?? id) !== id);

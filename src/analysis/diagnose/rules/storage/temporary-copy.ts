@@ -1,11 +1,8 @@
 /** k3s and RKE2 first run etcd on a copy of its data. A crash there proves little. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import {
-  SERVER_SETTINGS,
-  TEMPORARY_DIRECTORY,
-} from '#analysis/diagnose/facts/identifying-messages.ts';
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import { SERVER_SETTINGS, TEMPORARY_DIRECTORY } from '#analysis/logs/messages/identity.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { isAfter, latest } from '#analysis/diagnose/facts/starts.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import { ANY_PROGRAM, asFallback } from '#analysis/diagnose/rules/startup/failed-start.ts';

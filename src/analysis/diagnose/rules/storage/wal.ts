@@ -3,7 +3,7 @@
  * normal after a crash: etcd cuts it off and starts.
  */
 
-import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
@@ -88,7 +88,7 @@ export const WAL_RULES: readonly Rule[] = firstThatApplies([
       byMember(facts, COMMIT_BEYOND_LOG).flatMap((panics) => {
         const [panic] = panics;
         if (panic === undefined) return [];
-        const before = (message: LogMessage) =>
+        const before = (message: MessageKind) =>
           facts
             .occurrences(message)
             .findLast((one) => one.member === panic.member && isAfter(panic, one));

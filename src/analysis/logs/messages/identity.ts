@@ -1,9 +1,6 @@
-/**
- * The messages that reveal members' names, IDs and settings. `selfName` and `selfId` identify the
- * writer, and `peerId` and `peerUrls` describe any member.
- */
+/** The messages that reveal members' names, IDs and settings. */
 
-import type { LogMessage, Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 
 /** The ID of every member that starts with etcd's default peer URL and token. */
@@ -70,10 +67,10 @@ export const SERVER_SETTINGS: LogMessage = {
 };
 
 /** etcdmain/etcd.go, with capnslog. */
-export const VERSION: LogMessage = { pattern: /^etcd Version: (?<version>\S+)/ };
+export const VERSION: LogMessage = { pattern: /^etcd Version: (?<version>\d[\w.+-]*)/ };
 
 /** pkg/flags/flag.go. */
-export const VARIABLE: LogMessage = {
+const VARIABLE: LogMessage = {
   pattern: /^recognized and used environment variable(?: (?<variable>ETCD_\w+)=(?<value>.*))?/,
   fields: { variable: 'variable-name', value: 'variable-value' },
 };
@@ -84,14 +81,14 @@ export const NAME: LogMessage = { pattern: /^name = (?<selfName>\S+)$/ };
 /** etcdserver/raft.go, and bootstrap.go in 3.6. */
 export const MEMBER_START: LogMessage = {
   pattern:
-    /^(?:(?:re)?starting|forcing restart(?: of)?) (?:local )?member(?: (?<selfId>[0-9a-f]+) in cluster (?<clusterId>[0-9a-f]+)|$)/,
+    /^(?:(?:re)?starting|(?<forced>forcing) restart(?: of)?) (?:local )?member(?: (?<selfId>[0-9a-f]+) in cluster (?<clusterId>[0-9a-f]+)|$)/,
   fields: { clusterId: 'cluster-id' },
 };
 
 /** membership/cluster.go, when it applies the first entries, a later change or a snapshot. */
 export const MEMBER_ADDED: LogMessage = {
   pattern:
-    /^(?:recovered\/)?added member(?: (?<peerId>[0-9a-f]+) \[(?<peerUrls>[^\]]*)\] to cluster (?<clusterId>[0-9a-f]+))?/,
+    /^(?<recovered>recovered\/)?added member(?: (?<peerId>[0-9a-f]+) \[(?<peerUrls>[^\]]*)\] to cluster (?<clusterId>[0-9a-f]+))?/,
   fields: {
     peerId: ['added-peer-id', 'recovered-remote-peer-id'],
     peerUrls: ['added-peer-peer-urls', 'recovered-remote-peer-urls'],
@@ -99,47 +96,65 @@ export const MEMBER_ADDED: LogMessage = {
   },
 };
 
-export const OTHER_IDENTIFYING_MESSAGES: readonly LogMessage[] = [
-  {
-    pattern:
-      /^(?<label>data dir|dedicated WAL dir|heartbeat|election|snapshot count|advertise client URLs|initial advertise peer URLs|initial cluster) = (?<value>\S+)$/,
-  },
+/** etcdserver/config.go in 3.3, embed/etcd.go in 3.4. */
+export const SETTING: LogMessage = {
+  pattern:
+    /^(?<label>data dir|dedicated WAL dir|heartbeat|election|snapshot count|advertise client URLs|initial advertise peer URLs|initial cluster) = (?<value>\S+)$/,
+};
+
+const ATTRIBUTES = { attributes: 'local-member-attributes', clusterId: 'cluster-id' };
+
+/** etcdserver/server.go. A starting member's first proposal was committed. */
+export const PUBLISHED: LogMessage = {
+  pattern:
+    /^published (?:local member|\{Name:(?:(?<selfName>\S+) (?:ClientURLs:\[(?<clientUrls>[^\]]*)\]\}(?: to cluster (?<clusterId>[0-9a-f]+))?)?)?)/,
+  unquotedFields: ATTRIBUTES,
+};
+
+const CLOSING_FIELDS = {
+  selfName: 'name',
+  'data-dir': 'data-dir',
+  'initial-advertise-peer-urls': 'advertise-peer-urls',
+  'advertise-client-urls': 'advertise-client-urls',
+};
+
+/** embed/etcd.go */
+export const SERVER_CLOSING: LogMessage = {
+  pattern: /^closing etcd server/,
+  unquotedFields: CLOSING_FIELDS,
+};
+
+/** rafthttp/transport.go, with zap. */
+export const REMOTE_PEER_ADDED: LogMessage = {
+  pattern: /^added remote peer/,
+  fields: { peerId: 'remote-peer-id' },
+  unquotedFields: { peerUrls: 'remote-peer-urls' },
+};
+
+/** The messages that a process logs before its name. */
+export const BEFORE_NAME: readonly LogMessage[] = [COMMAND_LINE, VERSION, VARIABLE];
+
+export const IDENTIFYING_MESSAGES: readonly LogMessage[] = [
+  ...BEFORE_NAME,
+  SERVER_SETTINGS,
+  NAME,
+  SETTING,
+  MEMBER_START,
+  MEMBER_ADDED,
+  PUBLISHED,
+  SERVER_CLOSING,
+  REMOTE_PEER_ADDED,
   // etcdserver/server.go
-  {
-    pattern:
-      /^published \{Name:(?<selfName>\S+) ClientURLs:\[(?<clientUrls>[^\]]*)\]\}(?: to cluster (?<clusterId>[0-9a-f]+))?/,
-  },
-  {
-    pattern: /^(?:published|failed to publish|stopped publish) /,
-    fields: { attributes: 'local-member-attributes', clusterId: 'cluster-id' },
-  },
-  { pattern: /^starting server\.\.\. \[version: (?<version>[^,]+)/ },
+  { pattern: /^(?:failed to|stopped) publish /, fields: ATTRIBUTES },
+  { pattern: /^starting server\.\.\. \[version: (?<version>\d[\w.+-]*)/ },
   {
     pattern: /^starting etcd server$/,
     fields: { version: 'local-server-version', clusterId: 'cluster-id' },
   },
   // embed/etcd.go
-  {
-    pattern: /^clos(?:ing|ed) etcd server/,
-    fields: {
-      selfName: 'name',
-      'data-dir': 'data-dir',
-      'initial-advertise-peer-urls': 'advertise-peer-urls',
-      'advertise-client-urls': 'advertise-client-urls',
-    },
-  },
+  { pattern: /^closed etcd server/, fields: CLOSING_FIELDS },
   { pattern: /^starting with client TLS/, fields: { clientTls: 'tls-info' } },
   { pattern: /^ClientTLS: (?<clientTls>cert = .*)/ },
-  // rafthttp/transport.go
-  {
-    pattern: /^added remote peer/,
-    fields: { peerId: 'remote-peer-id', peerUrls: 'remote-peer-urls' },
-  },
-  // raft.go and node.go in the Raft library
-  {
-    pattern:
-      /^(?:raft\.node: )?(?<selfId>[0-9a-f]{1,16}) (?:became|elected|changed|lost|is starting|\[|received|stepped|switched|no leader)/,
-  },
 ];
 
 const flagOfVariable = (variable: string): string =>
@@ -162,7 +177,7 @@ const inFlagSyntax = (flag: string, value: string): string =>
     : value;
 
 /** Returns the settings that an identifying message reveals about its writer, including `name`. */
-export function flagsOf({ values }: Occurrence): Record<string, string> {
+export function flagsOf({ values }: Pick<Occurrence, 'values'>): Record<string, string> {
   const { args, variable, label, value, attributes, clientTls = '' } = values;
   const published = /^\{Name:(\S+) ClientURLs:\[([^\]]*)/.exec(attributes ?? '');
   const pairs: (readonly [string | undefined, string | undefined])[] = [
@@ -184,3 +199,13 @@ export function flagsOf({ values }: Occurrence): Record<string, string> {
     ),
   );
 }
+
+/** Returns the names and URLs in the value of `--initial-cluster`. */
+export const parseInitialCluster = (text: string | undefined): { name: string; url: string }[] =>
+  (text ?? '').split(',').flatMap((entry) => {
+    const [name, url] = entry.trim().split('=');
+    return name === undefined || url === undefined ? [] : [{ name, url }];
+  });
+
+/** Splits a list of URLs, as in a flag or a logged value. */
+export const urlsIn = (text: string | undefined): string[] => text?.match(/[^, ]+/g) ?? [];

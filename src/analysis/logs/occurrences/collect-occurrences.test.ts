@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { OccurrenceCollector } from '#analysis/diagnose/facts/collect-occurrences.ts';
-import type { LogMessage } from '#analysis/diagnose/facts/log-message.ts';
-import { countOf } from '#analysis/diagnose/rules/rule.ts';
+import { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurrences.ts';
+import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import { recordsOf } from '#analysis/logs/testing/records-of.ts';
 
 function collect(message: LogMessage, lines: readonly string[]) {
@@ -57,7 +56,7 @@ describe('OccurrenceCollector', () => {
     );
     const found = collect({ pattern: /slow/, fields: { took: 'took', peer: 'to' } }, lines);
     expect(found.length).toBeLessThanOrEqual(4000);
-    expect(countOf(found)).toBe(9000);
+    expect(found.reduce((sum, { count }) => sum + count, 0)).toBe(9000);
     expect(found.map(({ line }) => line)).toEqual(expect.arrayContaining([1, 1235, 2346, 9000]));
   });
 });

@@ -1,6 +1,6 @@
 /** Reduces a very frequent message to samples, so that memory does not grow with the log. */
 
-import type { Occurrence } from '#analysis/diagnose/facts/log-message.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 
 /** A value with at most this many variants, such as a peer's ID, keeps occurrences apart. */
@@ -50,7 +50,7 @@ export function thinOut(all: readonly Occurrence[]): Occurrence[] {
   const open = new Map<string, { readonly run: Occurrence[]; count: number }>();
   const runs: Occurrence[][] = [];
   for (const one of all) {
-    let key = `${one.file} ${one.source} ${one.writerId} ${one.level}`;
+    let key = `${one.file} ${one.source} ${one.origin.writerId} ${one.level}`;
     for (const name of names) key += ` ${one.values[name]}`;
     let current = open.get(key);
     if (current === undefined || current.count >= runCount) {

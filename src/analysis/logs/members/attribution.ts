@@ -1,0 +1,68 @@
+/** Attributes log lines to members, for both the diagnosis and the incident analysis. */
+
+import {
+  nameIds,
+  statementsOf,
+  type OtherSources,
+  type Statement,
+} from '#analysis/logs/members/name-ids.ts';
+import { StreamWriters, type Writer } from '#analysis/logs/members/stream-writers.ts';
+import type { LineOrigin } from '#analysis/logs/messages/log-message.ts';
+import type { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurrences.ts';
+import { labelOfFile } from '#analysis/logs/reader/headings.ts';
+import { elementAt } from '#base/assert.ts';
+
+export interface Attribution {
+  readonly streams: readonly StreamWriters[];
+  /** In the order of the input. */
+  readonly statements: readonly Statement[];
+  /** Returns the name of a member, as the given line means it, or its ID if nothing names it. */
+  readonly nameOf: (id: string, origin?: LineOrigin) => string;
+  readonly writerOf: (origin: LineOrigin) => Writer;
+}
+
+/** Sorts etcd-2 before etcd-10. */
+export const compareNames = (a: string, b: string): number =>
+  a.length - b.length || (a < b ? -1 : 1);
+
+/** Call it after the collector has seen all files. */
+export function attributeLines(
+  { found, streams }: OccurrenceCollector,
+  files: readonly { readonly name: string }[],
+  others: OtherSources = { configured: [], listed: [] },
+): Attribution {
+  const logs = new Set(streams.all.filter(({ isLog }) => isLog).map(({ file }) => file));
+  const labelOf = ({ file, source }: Pick<LineOrigin, 'file' | 'source'>): string | undefined => {
+    if (source !== '') return source;
+    // The name of a single file need not be a member's.
+    return logs.size > 1 ? labelOfFile(elementAt(files, file).name) : undefined;
+  };
+  const labels = new Map(streams.all.map((stream) => [stream, labelOf(stream)]));
+  const statements = statementsOf(found);
+  const names = nameIds(labels, statements, others);
+  const writers = new Map(
+    [...labels].map(([stream, label]) => [stream, new StreamWriters(stream, label, names)]),
+  );
+
+  // A stream that states no writer belongs to the member whose other log has the same label.
+  const byLabel = new Map<string | undefined, string>(names);
+  for (const { label, members } of writers.values())
+    for (const member of members) {
+      byLabel.set(member, member);
+      if (label !== undefined && members.size === 1 && !byLabel.has(label))
+        byLabel.set(label, member);
+    }
+
+  return {
+    streams: [...writers.values()],
+    statements,
+    nameOf: (id, origin) =>
+      (origin && writers.get(streams.of(origin))?.nameOf(id)) ?? names.get(id) ?? id,
+    writerOf: (origin) => {
+      const writer = writers.get(streams.of(origin))?.writerOf(origin);
+      if (writer !== undefined) return writer;
+      const label = labelOf(origin);
+      return { member: byLabel.get(label) ?? label, confidence: 'likely' };
+    },
+  };
+}

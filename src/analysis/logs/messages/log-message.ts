@@ -1,0 +1,57 @@
+/** The definition of a log message, and of its occurrences in the input. */
+
+import type { LineRef } from '#analysis/logs/log-file.ts';
+import type { LogRecord } from '#analysis/logs/log-record.ts';
+
+type FieldNames = Readonly<Record<string, string | readonly string[]>>;
+
+/** A message that etcd logs, in the wording of each version. It is referred to by identity. */
+export interface LogMessage {
+  /**
+   * Matched against the message followed by `: ` and its `error` field, if it has one. This is how
+   * etcd 3.3 words most messages, so one pattern often covers all versions. Named groups become
+   * values. `selfId` and `selfName` identify the writer, and `peerId` the member that it is about.
+   */
+  readonly pattern: RegExp;
+  /** Also required of the stack trace, for panics that only their origin identifies. */
+  readonly stack?: RegExp;
+  /** Also required of the record, for messages that their text does not identify. */
+  readonly when?: (record: LogRecord) => boolean;
+  /** zap fields to keep, by value name: `{ peerId: 'remote-peer-id' }`. The first present wins. */
+  readonly fields?: FieldNames;
+  /** Like `fields`, but left out when the line is quoted. */
+  readonly unquotedFields?: FieldNames;
+  /** Whose lines count. The default is etcd's own. */
+  readonly speakers?: readonly LogRecord['speaker'][];
+}
+
+/** A message, or several that a rule treats as one. No line may match two of them. */
+export type MessageKind = LogMessage | readonly LogMessage[];
+
+/** The clues that a line gives about its writer. All occurrences in the line share this object. */
+export interface LineOrigin extends LineRef {
+  readonly source: string;
+  readonly writerId?: string | undefined;
+  readonly writerName?: string | undefined;
+  /** A member that the line refers to as a peer, which therefore did not write it. */
+  readonly peerId?: string | undefined;
+  /** Whether a starting process logs the line before its name. */
+  readonly isBeforeName?: boolean;
+}
+
+/** An occurrence of a message. In very long logs, one may stand for `count` similar neighbors. */
+export interface Occurrence extends LineRef {
+  /** Unix milliseconds. */
+  readonly time: number | undefined;
+  /** The message and its relevant fields, without wrappers. */
+  readonly text: string;
+  readonly count: number;
+  readonly origin: LineOrigin;
+  /** The member that logged it. It is set after attribution, if the input reveals it. */
+  readonly member: string | undefined;
+  readonly source: string;
+  readonly level: LogRecord['level'];
+  readonly values: Readonly<Record<string, string | undefined>>;
+  /** Milliseconds for which this etcd logged nothing before the burst that includes the line. */
+  readonly silenceBefore: number | undefined;
+}
