@@ -1,11 +1,48 @@
-import type { Rule } from '#analysis/diagnose/rules/rule.ts';
-import { STORAGE_RULES } from '#analysis/diagnose/rules/storage.ts';
-import { STARTUP_RULES } from '#analysis/diagnose/rules/startup.ts';
-import { PEERS_RULES } from '#analysis/diagnose/rules/peers.ts';
+import { CHECKS, findProblems } from '#analysis/diagnose/config/checks/table.ts';
+import { CLUSTER_ID_RULES } from '#analysis/diagnose/rules/peers/cluster-id.ts';
+import { NETWORK_RULES } from '#analysis/diagnose/rules/peers/network.ts';
+import { QUORUM_RULES } from '#analysis/diagnose/rules/peers/quorum.ts';
+import { TLS_RULES } from '#analysis/diagnose/rules/peers/tls.ts';
 import { PERFORMANCE_RULES } from '#analysis/diagnose/rules/performance.ts';
 import { REQUESTS_RULES } from '#analysis/diagnose/rules/requests.ts';
-import { STATUS_RULES } from '#analysis/diagnose/rules/status.ts';
-import { CONFIG_RULES } from '#analysis/diagnose/rules/config.ts';
+import type { Rule } from '#analysis/diagnose/rules/rule.ts';
+import { STARTUP_RULES } from '#analysis/diagnose/rules/startup.ts';
+import { AVAILABILITY_RULES } from '#analysis/diagnose/rules/status/availability.ts';
+import { DATABASE_RULES } from '#analysis/diagnose/rules/status/database.ts';
+import { PROGRESS_RULES } from '#analysis/diagnose/rules/status/progress.ts';
+import { SEPARATE_CLUSTER_RULES } from '#analysis/diagnose/rules/status/separate-clusters.ts';
+import { STORAGE_RULES } from '#analysis/diagnose/rules/storage.ts';
+
+const PEERS_RULES: readonly Rule[] = [
+  ...TLS_RULES,
+  ...CLUSTER_ID_RULES,
+  ...NETWORK_RULES,
+  ...QUORUM_RULES,
+];
+
+/** Rules for the output of etcdctl and `/metrics`. */
+const STATUS_RULES: readonly Rule[] = [
+  ...DATABASE_RULES,
+  ...SEPARATE_CLUSTER_RULES,
+  ...AVAILABILITY_RULES,
+  ...PROGRESS_RULES,
+].map((rule) => ({ ...rule, messages: [] }));
+
+/** Rules for configuration files: one for each check in `config/checks`. */
+const CONFIG_RULES: readonly Rule[] = CHECKS.map(([id, cause]) => ({
+  id,
+  cause,
+  messages: [],
+  detect: ({ configured }) =>
+    findProblems(configured)
+      .filter((problem) => problem.id === id)
+      .map(({ member, evidence, values, isCertain = true }) => ({
+        member: member?.name,
+        evidence,
+        values,
+        isCertain,
+      })),
+}));
 
 /** Among rules for the same cause, the more specific comes first. */
 export const RULES: readonly Rule[] = [
