@@ -20,6 +20,8 @@ export interface Setup {
   readonly hasWalDir: boolean;
   /** Whether a member list shows a cluster of one. `--initial-cluster` does not prove this. */
   readonly isOnlyMember: boolean;
+  /** Whether the cluster last had two voters and no learner, so that a quorum needs both. */
+  readonly isPair: boolean;
 }
 
 export const isManaged = (platform: Platform): platform is ManagedPlatform =>

@@ -1,8 +1,11 @@
 /** Works out how the cluster is run. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { latest } from '#analysis/diagnose/facts/starts.ts';
 import type { KnownMember, Values } from '#analysis/findings/diagnosis.ts';
 import { isManaged, releaseOrder, type Platform, type Setup } from '#analysis/findings/setup.ts';
+import { parseInitialCluster } from '#analysis/logs/messages/identity.ts';
+import { CONFIGURATION_SWITCHED } from '#analysis/logs/messages/raft.ts';
 
 /** The address of a pod behind a headless Service. */
 const POD_ADDRESS = /\.svc[.:]|-headless[.:]/;
@@ -44,6 +47,19 @@ export function separateWalDir({ flags }: KnownMember): string | undefined {
   return path === '' || path?.endsWith('/member/wal') === true ? undefined : path;
 }
 
+function isPair(facts: Facts): boolean {
+  const { members, status } = facts;
+  const listed = status.memberLists.at(-1);
+  if (listed !== undefined) return listed.length === 2 && !listed.some((one) => one.isLearner);
+  if (members.length > 2) return false;
+  const { voters, learners } = latest(facts.occurrences(CONFIGURATION_SWITCHED))?.values ?? {};
+  if (voters !== undefined) return voters.split(' ').length === 2 && learners === undefined;
+  // Both must agree, because the second member to join a larger cluster also lists two.
+  const listsTwo = ({ flags }: KnownMember): boolean =>
+    parseInitialCluster(flags['initial-cluster']).length === 2;
+  return members.filter(listsTwo).length === 2;
+}
+
 export function detectSetup(facts: Facts): Setup {
   const { members, files, configured, status } = facts;
   const platform = detectPlatform(facts);
@@ -56,6 +72,7 @@ export function detectSetup(facts: Facts): Setup {
     tls: detectTls(facts, platform),
     hasWalDir: members.some((member) => separateWalDir(member) !== undefined),
     isOnlyMember: members.length === 1 && status.memberLists.at(-1)?.length === 1,
+    isPair: isPair(facts),
   };
 }
 

@@ -150,6 +150,34 @@ describe('a damaged member', () => {
   });
 });
 
+describe('replacing a member', () => {
+  const TWO = { 'initial-cluster': PEERS.replace(/,m3.*/, '') };
+  const decimal = (...all: number[]) => all.map((n) => BigInt(`0x${idOf(n)}`)).join(' ');
+  const switched = (at: number, ...voters: number[]) =>
+    zap(at, `${idOf(1)} switched to configuration voters=(${decimal(...voters)})`);
+  const row = (n: number, isLearner = false) =>
+    `${idOf(n)}, started, m${n}, http://10.0.0.${n}:2380, http://10.0.0.${n}:2379, ${isLearner}`;
+  const damaged = (...before: string[]) => lines(start(1, 1, TWO), before, damage(5));
+  const offers = (own: string, other: string) =>
+    describeIt(firstOf({ 'a.log': own, 'b.txt': other })).procedures.map(({ id }) => id);
+
+  it.each([
+    ['a member list', damaged(), lines(row(1), row(2))],
+    ['the Raft configuration', damaged(switched(2, 1, 2)), ''],
+    ['the flags of both', damaged(), lines(start(1, 2, TWO))],
+  ])('comes last for two members, according to %s', (_, own, other) => {
+    expect(offers(own, other)).toEqual(['rebuild-from-member', 'restore-backup', 'replace-member']);
+  });
+
+  it.each([
+    ['it is a learner', damaged(), lines(row(1, true), row(2))],
+    ['a third member has joined', damaged(switched(2, 1, 2), switched(3, 1, 2, 3)), ''],
+    ['only its own flags list two members', damaged(), lines(start(1, 2))],
+  ])('comes first if %s', (_, own, other) => {
+    expect(offers(own, other)[0]).toBe('replace-member');
+  });
+});
+
 describe('members with different data', () => {
   it('suspects a leader that differs from both followers, and fills in no member', () => {
     const findings = findingsOf(logsIn('corrupt-leader'));

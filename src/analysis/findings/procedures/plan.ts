@@ -82,5 +82,8 @@ function planOf(id: ProcedureId, { setup, targets: all }: Finding): Plan[] {
 export function planProcedures(offered: readonly ProcedureId[], finding: Finding): Plan[] {
   // A cluster that has regained its quorum must not be rolled back.
   if (finding.values['recovered'] !== undefined) return [];
-  return offered.flatMap((id) => planOf(id, finding));
+  // One of two members has no quorum to remove the other. The procedure stays as the last
+  // alternative, because the cluster may have grown since the input was written.
+  const rank = (id: ProcedureId): number => Number(finding.setup.isPair && id === 'replace-member');
+  return offered.toSorted((a, b) => rank(a) - rank(b)).flatMap((id) => planOf(id, finding));
 }

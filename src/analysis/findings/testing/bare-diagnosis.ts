@@ -10,6 +10,7 @@ export const BARE_SETUP: Setup = {
   tls: 'none',
   hasWalDir: false,
   isOnlyMember: false,
+  isPair: false,
 };
 
 export const bareFinding = (cause: Cause, parts: Partial<Finding> = {}): Finding => ({
