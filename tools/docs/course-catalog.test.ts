@@ -30,9 +30,13 @@ describe('the course outline', () => {
   });
 
   it.each(chapters)('agrees with the chapter lines of $title.en', ({ title, lessons }) => {
-    expect(lessons.map((name) => [name, readCourseLesson(name)?.chapter])).toEqual(
-      lessons.map((name) => [name, title]),
-    );
+    for (const name of lessons) {
+      const chapter = readCourseLesson(name)?.chapter ?? {};
+      // A partial translation may have the title in only one of the two places.
+      const shared = Object.keys(chapter).filter((tag) => tag in title);
+      for (const tag of new Set(['en', 'zh-CN', ...shared]))
+        expect(chapter[tag], name).toBe(title[tag]);
+    }
   });
 
   it('has a full path, and keeps the course order on every path', () => {

@@ -26,7 +26,7 @@ export const translationFiles = (name: string): readonly string[] =>
 export function readOutline(translations: readonly string[]): CourseOutline {
   const translationsOf = translationsIn(translations);
   const translate = (_key: string, value: unknown): unknown =>
-    value instanceof Object && 'en' in value && typeof value.en === 'string'
+    typeof value === 'object' && value !== null && 'en' in value && typeof value.en === 'string'
       ? { ...value, ...Object.fromEntries(translationsOf(value.en)), ...value }
       : value;
   const json = readFileSync(new URL('../course.json', LESSONS), 'utf8');

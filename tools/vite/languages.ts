@@ -12,7 +12,9 @@ const LOCALE_FILE = v.strictObject({
   notices: v.optional(v.record(v.string(), v.string()), {}),
 });
 
-/** Every language other than English, ordered by tag. */
+const fileCount = (tag: string): number => readdirSync(new URL(tag, I18N)).length;
+
+/** Every language other than English. The language button offers the most complete one first. */
 export const TRANSLATED_LOCALES = readdirSync(I18N)
   .toSorted()
   .flatMap((tag) => {
@@ -20,7 +22,8 @@ export const TRANSLATED_LOCALES = readdirSync(I18N)
     if (!existsSync(file)) return [];
     const { id = tag, ...locale } = v.parse(LOCALE_FILE, JSON.parse(readFileSync(file, 'utf8')));
     return [{ id, tag, ...locale }];
-  });
+  })
+  .toSorted((a, b) => fileCount(b.tag) - fileCount(a.tag));
 
 /** Replaces `{{name}}` in the HTML files with all translations of that notice. */
 export const translatedNotices = (): Plugin => ({

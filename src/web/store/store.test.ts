@@ -337,8 +337,8 @@ describe('preferences', () => {
   });
 
   it('use the first supported language', () => {
-    expect(languageFor(['fr', 'zh-TW', 'en'])).toBe('zh');
-    expect(languageFor(['de'])).toBe('en');
+    expect(languageFor(['qzz', 'zh-TW', 'en'])).toBe('zh');
+    expect(languageFor(['qzz'])).toBe('en');
     expect(languageFor(['en-GB', 'zh'])).toBe('en');
   });
 });
