@@ -2,7 +2,7 @@
 
 import { useEffect, type JSX, type KeyboardEvent, type ReactNode, type RefObject } from 'react';
 
-const OPEN_TRIGGER = '.button-menu[aria-haspopup="menu"][aria-expanded="true"]';
+const OPEN_TRIGGER = '[aria-haspopup="menu"][aria-expanded="true"]';
 const ITEMS = '[role^="menuitem"]';
 const MOVES: Readonly<Record<string, (at: number, length: number) => number>> = {
   Home: () => 0,
