@@ -1,9 +1,7 @@
-/**
- * Checks that each lazily loaded component imports the stylesheets it uses, instead of relying on
- * another dialog having been opened first.
- */
+/** Checks that stylesheets are imported where they are needed, and keep to the design scales. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { BREAKPOINTS } from '#web/shared/styles/breakpoints.ts';
 
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .map((path) => `src/${path.replaceAll('\\', '/')}`)
@@ -35,6 +33,7 @@ const loadedLater = [
   ...new Set(files.flatMap((path) => found(path, /import\('#([^']+\.tsx)'\)/g))),
 ].map((name) => `src/${name}`);
 
+// A component must not rely on another one having been opened first.
 describe('lazily loaded components', () => {
   it.each(loadedLater)('%s imports its stylesheets', (path) => {
     const parts = withImports(path);
@@ -55,4 +54,89 @@ it("no feature imports another feature's stylesheet", () => {
     .filter(({ sheet }) => sheet.endsWith('.css') && featureOf(sheet) !== undefined);
   expect(sheets.length).toBeGreaterThan(0);
   expect(sheets.filter(({ path, sheet }) => featureOf(path) !== featureOf(sheet))).toEqual([]);
+});
+
+const TOKENS = new Set(found('src/web/shared/styles/tokens.css', /(--[st]\d+):/g));
+const SPACING = /^(?:[a-z-]*gap|padding[a-z-]*|margin[a-z-]*|--pad|--edge)$/;
+const TYPE = /^(?:font|font-size|--headline)$/;
+/** A larger length reserves room for another element. */
+const LARGEST_SPACE = 48;
+
+/** Returns the declarations that bypass the type or spacing scale. */
+function offScale(css: string): readonly string[] {
+  return [...css.matchAll(/([\w-]+):([^;{}]+);(?! \/\* geometry \*\/)/g)]
+    .filter(([, property = '', value = '']) => {
+      if (value.match(/--[st]\d+/g)?.some((token) => !TOKENS.has(token))) return true;
+      // The line height, which follows a slash, has no scale.
+      if (TYPE.test(property)) return /^[^/]*(?:\d(?:px|pt|rem)|--s\d)/.test(value);
+      const lengths = (value.match(/[\d.]+(?=px)/g) ?? []).map(Number);
+      return (
+        SPACING.test(property) &&
+        (/\drem|--t\d/.test(value) || lengths.some((px) => px > 1 && px <= LARGEST_SPACE))
+      );
+    })
+    .map(([declaration]) => declaration);
+}
+
+/** Only `<=` and `>` are allowed, so that every window is on exactly one side of a breakpoint. */
+const CONDITIONS = new Set(
+  Object.entries(BREAKPOINTS).flatMap(([axis, sizes]) =>
+    Object.values(sizes).flatMap((px) => [`(${axis} <= ${px}px)`, `(${axis} > ${px}px)`]),
+  ),
+);
+
+const offBreakpoints = (css: string): readonly string[] =>
+  (css.match(/@media[^{]+/g) ?? [])
+    .flatMap((query) => query.match(/\([^()]*(?:width|height)[^()]*\)/g) ?? [])
+    .filter((condition) => !CONDITIONS.has(condition));
+
+const literalQueries = (code: string): readonly string[] =>
+  code.match(/\((?:min-|max-)?(?:width|height)[ :<=>]+\d+px\)/g) ?? [];
+
+const BUTTON_CLASSES = new Set(
+  found('src/web/shared/styles/buttons.css', /\.([\w-]*button[\w-]*)/g),
+);
+
+const buttonClasses = (code: string): readonly string[] =>
+  (code.match(/className=(?:"[^"]*"|\{.*\})/g) ?? [])
+    .flatMap((attribute) => attribute.split(/["'` $]/))
+    .filter((name) => BUTTON_CLASSES.has(name));
+
+describe.each([
+  {
+    rule: 'sizes come from the type and spacing scales',
+    paths: /\.css$/,
+    check: offScale,
+    bad: ['gap: 10px;', 'margin: 0 -8px;', 'padding: var(--s5);', 'font: 600 13px var(--mono);'],
+  },
+  {
+    rule: 'stylesheets use only the breakpoints',
+    paths: /\.css$/,
+    check: offBreakpoints,
+    bad: ['@media (width <= 700px) {', '@media print, (min-width: 760px) {'],
+  },
+  {
+    rule: 'scripts import the breakpoints',
+    paths: /^src\/web\/.*\.tsx?$/,
+    check: literalQueries,
+    bad: ["useMedia('(max-width: 720px)')"],
+  },
+  {
+    rule: 'buttons use variants instead of class names',
+    paths: /(?<!\/Button)\.tsx$/,
+    check: buttonClasses,
+    bad: ['className="wide text-button"', "className={isMain ? 'button-strong' : ''}"],
+  },
+])('$rule', ({ paths, check, bad }) => {
+  it('holds in every file', () => {
+    const checked = files.filter((path) => paths.test(path));
+    expect(checked.length).toBeGreaterThan(0);
+    expect(
+      checked.flatMap((path) => check(textOf(path)).map((text) => `${path}: ${text}`)),
+    ).toEqual([]);
+  });
+
+  it.each(bad)('rejects %s', (text) => {
+    expect(check(text)).toHaveLength(1);
+  });
 });

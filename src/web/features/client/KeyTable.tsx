@@ -136,7 +136,7 @@ export function KeyTable(): JSX.Element | undefined {
           {client.copies[hasReadable ? 'readHint' : hasOutdated ? 'legend' : caption]}
         </p>
         {rows.length === COPIED_KEYS_MAX && (
-          <Button variant="link" onClick={() => showData('keys')}>
+          <Button variant="link" size="inline" onClick={() => showData('keys')}>
             {client.copies.more}
           </Button>
         )}

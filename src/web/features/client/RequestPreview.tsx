@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -21,7 +22,7 @@ export function RequestPreview(): JSX.Element {
   );
   const warning = advice ?? (member && problem && client.warnings[problem](member));
   return (
-    <div className="request-preview">
+    <Stack gap={2} className="request-preview">
       <code className="request-command">
         <CommandLine line={line} />
       </code>
@@ -35,6 +36,6 @@ export function RequestPreview(): JSX.Element {
           <JargonText text={warning} />
         </p>
       )}
-    </div>
+    </Stack>
   );
 }

@@ -5,7 +5,8 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import type { RequestState } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { PausedNote, Progress, Result } from '#web/features/client/RequestStatus.tsx';
 import { shortened } from '#web/features/client/request-result.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
@@ -29,7 +30,7 @@ function Response({ request }: { readonly request: RequestState }): JSX.Element 
         {output.busy ? <Progress request={request} /> : <Result request={request} />}
       </div>
       {output.busy && !isReplayed && (
-        <Button variant="link" onClick={() => stopRequest(id)}>
+        <Button variant="link" size="inline" onClick={() => stopRequest(id)}>
           {client.stop}
         </Button>
       )}
@@ -62,6 +63,7 @@ export function Responses(): JSX.Element {
         {current.length < requests.length && (showsAll || !isBusy) && (
           <Button
             variant="link"
+            size="inline"
             hasArrow
             aria-expanded={showsAll}
             onClick={() => setShowsAll(!showsAll)}

@@ -48,6 +48,7 @@ function Events({ watch }: Props): JSX.Element {
         {events.length > 1 && (
           <Button
             variant="link"
+            size="inline"
             hasArrow
             aria-expanded={showsAll}
             onClick={() => setShowsAll(!showsAll)}
@@ -87,11 +88,11 @@ function Watch({ watch }: Props): JSX.Element {
           {output.busy && endpoint !== undefined && <span className="quiet"> · {endpoint}</span>}
         </div>
         {!output.busy && (
-          <Button variant="link" onClick={restart}>
+          <Button variant="link" size="inline" onClick={restart}>
             {client.watchAgain}
           </Button>
         )}
-        <Button variant="link" onClick={() => stopRequest(id)}>
+        <Button variant="link" size="inline" onClick={() => stopRequest(id)}>
           {output.busy ? client.stop : client.dismiss}
         </Button>
       </Row>

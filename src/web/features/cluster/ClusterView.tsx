@@ -19,7 +19,8 @@ import { ClusterViewMembers } from '#web/features/cluster/ClusterViewMembers.tsx
 import { ClusterViewMessages, MessageLabels } from '#web/features/cluster/ClusterViewMessages.tsx';
 import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
-import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { TOUCH } from '#web/shared/styles/breakpoints.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 
 /** The user's client, which is shown even before the first request. */
@@ -32,7 +33,7 @@ export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
   const links = useAppState((state) => state.frame?.links);
   const partition = useAppState((state) => state.frame?.partition);
   const { largeText } = useLayout();
-  const touch = useMedia(`${NARROW}, (pointer: coarse)`);
+  const touch = useMedia(TOUCH);
   const cutLabel = useMessages().stage.cut;
   const keep = useKeepUnchanged<ClusterViewScene>();
   return useMemo(() => {

@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import type { MessageView } from '#protocol/frame.ts';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { messageForm } from '#web/features/cluster/drawing/message-place.ts';
 import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -21,7 +22,15 @@ const KINDS: readonly MessageView['kind'][] = [
 export function Legend(): JSX.Element {
   const messages = useMessages();
   return (
-    <ul className="legend" aria-label={messages.legend.title}>
+    <Row
+      as="ul"
+      gap={12}
+      lineGap={4}
+      align="stretch"
+      wrap
+      className="legend"
+      aria-label={messages.legend.title}
+    >
       {KINDS.map((kind) => (
         <li key={kind}>
           <svg width={20} height={20} viewBox="-10 -10 20 20" aria-hidden>
@@ -36,6 +45,6 @@ export function Legend(): JSX.Element {
         </svg>
         {messages.legend.lost}
       </li>
-    </ul>
+    </Row>
   );
 }

@@ -9,6 +9,8 @@ import { majorityOf } from '#base/majority.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { useViewCommands } from '#web/features/data/parts/use-data.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -34,11 +36,18 @@ export function AddMember({ voters }: { readonly voters: number }): JSX.Element 
     run(line(...(isVoter(event.nativeEvent) ? [] : ['--learner'])));
   };
   return (
-    <form className="wizard" onSubmit={submit} aria-label={messages.steps}>
-      <div className="fields fields-wrap">
+    <Card
+      as="form"
+      padding="compact"
+      gap={6}
+      className="wizard"
+      onSubmit={submit}
+      aria-label={messages.steps}
+    >
+      <Row wrap align="end" className="fields">
         <TextField label={messages.newName} value={name} onChange={setName} required />
         <TextField label={messages.newPeer} value={url} onChange={setUrl} required />
-      </div>
+      </Row>
       <p className="quiet">{messages.addExplained}</p>
       <Button type="submit" variant="primary" value="learner">
         {messages.asLearner}
@@ -47,6 +56,6 @@ export function AddMember({ voters }: { readonly voters: number }): JSX.Element 
       <Button type="submit" value="voter">
         {messages.asVoter}
       </Button>
-    </form>
+    </Card>
   );
 }

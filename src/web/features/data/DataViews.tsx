@@ -90,7 +90,7 @@ export function DataViews(): JSX.Element {
         {shown.map((each) => (
           <Button
             key={each}
-            variant="plain"
+            variant="pill"
             aria-current={each === view ? 'page' : undefined}
             onClick={() => {
               showData(each);
@@ -101,7 +101,7 @@ export function DataViews(): JSX.Element {
         ))}
         {shown.length < able.length && (
           <Button
-            variant="plain"
+            variant="pill"
             onClick={() => {
               setAll(true);
             }}

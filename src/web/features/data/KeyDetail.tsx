@@ -7,6 +7,7 @@ import type { StoredKey } from '#protocol/data/data.ts';
 import { deleteLine, watchLine } from '#protocol/data/key-commands.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { KeyHistory } from '#web/features/data/KeyHistory.tsx';
 import { readEnvelope, titleOf } from '#web/features/data/kubernetes/envelope.ts';
 import { useJsonText } from '#web/features/data/kubernetes/use-json-text.ts';
@@ -56,15 +57,19 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
     setPart(part === which ? 'value' : which);
   };
   return (
-    <section ref={section} className="key-detail" aria-label={name}>
+    <Card ref={section} as="section" padding="compact" gap={8} aria-label={name}>
       <Row lineGap={4} wrap className="key-detail-head">
         <h3 className="mono">{name}</h3>
         <Button variant="icon" aria-label={messages.close} onClick={onClose}>
           ×
         </Button>
       </Row>
-      {isGone && <p className="data-note">{messages.keys.gone}</p>}
-      <Row gap={6} wrap className="choice">
+      {isGone && (
+        <Card as="p" padding="compact" tone="muted" gap={6} className="data-note">
+          {messages.keys.gone}
+        </Card>
+      )}
+      <Row gap={6} wrap>
         {writes && (
           <Button
             aria-pressed={part === 'edit'}
@@ -124,9 +129,8 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
             <span className="quiet">{messages.keys.bytes(whole.size)}</span>
             <Row
               gap={6}
-
               wrap
-              className="choice"
+
               role="group"
               aria-label={messages.keys.show}
             >
@@ -155,6 +159,6 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
           <DescriptionList facts={facts} tight />
         </>
       )}
-    </section>
+    </Card>
   );
 }

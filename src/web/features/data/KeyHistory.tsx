@@ -10,6 +10,7 @@ import { putLine } from '#protocol/data/key-commands.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import {
   useData,
@@ -92,7 +93,9 @@ export function KeyHistory({
         next={answer.more ? answer.changes.at(-1)?.modRevision : undefined}
       />
       {answer.compactRevision > 0 && (
-        <p className="data-note quiet">{messages.history.compacted(answer.compactRevision)}</p>
+        <Card as="p" padding="compact" tone="muted" gap={6} className="data-note quiet">
+          {messages.history.compacted(answer.compactRevision)}
+        </Card>
       )}
     </>
   );

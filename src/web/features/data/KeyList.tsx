@@ -20,6 +20,7 @@ import { placeBelow } from '#web/shared/hooks/pointer-position.ts';
 import { isMenuKey, useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { TOUCH } from '#web/shared/styles/breakpoints.ts';
 
 const ROW_PX = 28;
 /** Row height for touch targets. */
@@ -141,7 +142,7 @@ export function KeyList({
   const { writes } = useFlags();
   const { openMenu } = useActions();
   const scroller = useRef<HTMLDivElement>(null);
-  const height = useMedia('(pointer: coarse), (max-width: 720px)') ? TOUCH_ROW_PX : ROW_PX;
+  const height = useMedia(TOUCH) ? TOUCH_ROW_PX : ROW_PX;
   const [view, setView] = useState({ top: 0, room: 300 });
   const [active, setActive] = useState(0);
   useEffect(() => {

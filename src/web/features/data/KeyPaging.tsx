@@ -10,6 +10,7 @@ import type { KeyPage } from '#protocol/data/key-pages.ts';
 import { foldersOf, isOpenEnd } from '#protocol/data/key-range.ts';
 import { englishData, type DataMessages } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { Pager } from '#web/features/data/parts/Pager.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import type { KeyPages, Scanner } from '#web/features/data/parts/use-keys.ts';
@@ -66,15 +67,17 @@ export function Permissions({ page }: { readonly page: KeyPage | undefined }): J
   const messages = useMessages(englishData);
   if (page?.readable === undefined)
     return page?.error?.includes('permission denied') === true ? (
-      <p className="data-note">{messages.keys.enterPrefix}</p>
+      <Card as="p" padding="compact" tone="muted" gap={6} className="data-note">
+        {messages.keys.enterPrefix}
+      </Card>
     ) : null;
   const ranges = new Set(
     page.readable.map(({ key, rangeEnd }) => formatKeyRange(key, rangeEnd, messages)),
   );
   return (
-    <p className="data-note key-permissions">
+    <Card as="p" padding="compact" tone="muted" gap={6} className="data-note key-permissions">
       {ranges.size === 0 ? messages.keys.noneReadable : messages.keys.readable([...ranges])}
-    </p>
+    </Card>
   );
 }
 
@@ -90,7 +93,7 @@ export function ScanControls({
   const idle =
     scan === undefined ? keys.scan(text) : scan.next === undefined ? keys.scanAgain : keys.scanMore;
   return (
-    <div className="data-note">
+    <Card padding="compact" tone="muted" gap={6} className="data-note">
       <p role="status">
         {scan === undefined
           ? keys.byPrefix
@@ -100,6 +103,6 @@ export function ScanControls({
       <Button variant="link" onClick={isRunning ? pause : resume}>
         {isRunning ? keys.scanPause : idle}
       </Button>
-    </div>
+    </Card>
   );
 }

@@ -4,6 +4,7 @@ import type { JSX, SubmitEvent } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -62,12 +63,18 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
   const messages = useMessages(englishData);
   const members = useAppState((state) => state.frame?.members) ?? [];
   return (
-    <form className="data-form" id="load-form" onSubmit={onSubmit} aria-label={messages.views.load}>
+    <Card
+      as="form"
+      padding="compact"
+      gap={8}
+      id="load-form"
+      onSubmit={onSubmit}
+      aria-label={messages.views.load}
+    >
       <Row
         gap={6}
-
         wrap
-        className="choice"
+
         role="group"
         aria-label={messages.load.preset}
       >
@@ -82,7 +89,7 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           </Button>
         ))}
       </Row>
-      <div className="fields fields-wrap">
+      <Row wrap align="end" className="fields">
         <TextField
           label={messages.load.clients}
           value={settings.clients}
@@ -142,10 +149,10 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           }}
           required
         />
-      </div>
+      </Row>
       <code className="line-preview">
         <CommandLine line={loadLine(settings)} />
       </code>
-    </form>
+    </Card>
   );
 }

@@ -5,6 +5,7 @@ import { englishData } from '#i18n/en/data.ts';
 import type { Txn, TxnOp, TxnResult } from '#protocol/data/txn-text.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { ChoiceField } from '#web/shared/components/TextField.tsx';
 import { TxnCompareRow } from '#web/features/data/TxnCompareRow.tsx';
 import { asKind, EMPTY_OP, SimpleFields } from '#web/features/data/TxnOpFields.tsx';
@@ -77,8 +78,11 @@ function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JS
   }, [taken]);
   const mark = taken === undefined ? '' : taken ? messages.txn.taken : messages.txn.notTaken;
   return (
-    <section
+    <Card
       ref={section}
+      as="section"
+      padding="compact"
+      gap={6}
       className={`txn-branch${taken === true ? ' txn-taken' : taken === false ? ' txn-not-taken' : ''}`}
       aria-label={mark === '' ? title : `${title}, ${mark}`}
     >
@@ -120,7 +124,7 @@ function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JS
         ))}
       </ol>
       {taken === true && answer !== '' && <pre className="value">{answer}</pre>}
-    </section>
+    </Card>
   );
 }
 
@@ -138,7 +142,13 @@ export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.E
   const messages = useMessages(englishData);
   return (
     <>
-      <section className="txn-branch" aria-label={messages.txn.ifTitle}>
+      <Card
+        as="section"
+        padding="compact"
+        gap={6}
+        className="txn-branch"
+        aria-label={messages.txn.ifTitle}
+      >
         <Row lineGap={4} wrap className="watcher-head">
           <h3>{messages.txn.ifTitle}</h3>
           <Button
@@ -172,7 +182,7 @@ export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.E
             />
           ))}
         </ol>
-      </section>
+      </Card>
       <Branch
         title={messages.txn.thenTitle}
         depth={depth}

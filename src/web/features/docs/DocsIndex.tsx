@@ -1,5 +1,6 @@
 import type { JSX } from 'react';
 import { groups } from 'virtual:docs';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { DocumentNodes } from '#web/features/docs/DocumentNodes.tsx';
 import { useReadingPosition } from '#web/features/docs/use-reading-position.ts';
@@ -7,7 +8,7 @@ import { useReadingPosition } from '#web/features/docs/use-reading-position.ts';
 /** Lists all documents with their descriptions. */
 export function DocsIndex(): JSX.Element {
   return (
-    <div className="docs-index" lang="en" ref={useReadingPosition<HTMLDivElement>()}>
+    <Stack gap={32} className="docs-index" lang="en" ref={useReadingPosition<HTMLDivElement>()}>
       {groups.map((group) => (
         <section key={group.title}>
           <h2>{group.title}</h2>
@@ -23,6 +24,6 @@ export function DocsIndex(): JSX.Element {
           </ul>
         </section>
       ))}
-    </div>
+    </Stack>
   );
 }

@@ -4,6 +4,7 @@ import '#web/features/docs/docs.css';
 import type { JSX } from 'react';
 import { groups } from 'virtual:docs';
 import { englishDocs } from '#i18n/en/docs.ts';
+import { Card } from '#web/shared/components/Card.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -19,7 +20,11 @@ export function DocsPage(): JSX.Element {
   const path = useAppState((state) => state.route.path);
   const isEnglish = useAppState((state) => state.language === 'en');
   const entry = DOCUMENTS.find((each) => each.path === path);
-  const languageNote = !isEnglish && <p className="docs-language">{messages.englishOnly}</p>;
+  const languageNote = !isEnglish && (
+    <Card as="p" padding="compact" tone="muted" className="docs-language">
+      {messages.englishOnly}
+    </Card>
+  );
   if (entry === undefined) {
     return (
       <>

@@ -9,6 +9,7 @@ import { formatTime } from '#i18n/measure.ts';
 import { englishInspect, formatBinaryBytes } from '#i18n/en/inspect.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
@@ -138,7 +139,13 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
         />
       </div>
       {lines?.length === 0 && <p className="empty">{messages.noLines}</p>}
-      <ol className="log-lines mono" aria-label={messages.log} tabIndex={0}>
+      <Card
+        as="ol"
+        padding="compact"
+        className="log-lines mono"
+        aria-label={messages.log}
+        tabIndex={0}
+      >
         {lines?.toReversed().map((line) => (
           <li key={`${line.event} ${line.text}`} className={`log-line log-line-${line.level}`}>
             <Button
@@ -155,7 +162,7 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
             {line.text}
           </li>
         ))}
-      </ol>
+      </Card>
     </div>
   );
 }
@@ -191,9 +198,16 @@ function Metrics({ name }: { readonly name: string }): JSX.Element {
       <DescriptionList facts={first} />
       <details className="inspector-section">
         <summary>{messages.allMetrics}</summary>
-        <pre className="metrics" tabIndex={0} role="region" aria-label={messages.allMetrics}>
+        <Card
+          as="pre"
+          padding="compact"
+          className="metrics"
+          tabIndex={0}
+          role="region"
+          aria-label={messages.allMetrics}
+        >
           {text}
-        </pre>
+        </Card>
       </details>
     </>
   );

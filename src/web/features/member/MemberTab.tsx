@@ -6,6 +6,7 @@ import type { MemberView } from '#protocol/frame.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { MemberInspector } from '#web/features/member/MemberInspector.tsx';
@@ -114,9 +115,8 @@ export function MemberChoice({
   return (
     <Row
       gap={6}
-
       wrap
-      className="choice"
+
       role="group"
       aria-label={messages.panels.member}
     >
@@ -153,7 +153,7 @@ export function MemberTab(): JSX.Element {
         <p className="empty">{messages.member.choose}</p>
       ) : (
         <>
-          <h2 className="member-heading">
+          <Row as="h2" align="baseline" className="member-heading">
             <span
               className={`chip chip-large ${termClass(member.life === 'up' || member.life === 'frozen' ? member.term : 0)}`}
             >
@@ -164,11 +164,11 @@ export function MemberTab(): JSX.Element {
               {memberStatus(member, messages)}
               {member.saving && ` · ${messages.member.saving}`}
             </span>
-          </h2>
+          </Row>
           {member.crash !== undefined && (
-            <p className="crash">
+            <Card as="p" padding="compact" tone="danger" className="crash">
               <strong>{messages.member.crash}</strong> {member.crash}
-            </p>
+            </Card>
           )}
           <MemberActions member={member} />
           <MemberFacts member={member} messages={messages} />

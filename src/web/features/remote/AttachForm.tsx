@@ -4,6 +4,7 @@ import { useState, type JSX, type SubmitEvent } from 'react';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import '#web/features/remote/remote.css';
 
@@ -44,7 +45,7 @@ export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX
       />
       <details>
         <summary>{hasFiles ? messages.more : messages.user}</summary>
-        <div className="fields fields-wrap">
+        <Row wrap align="end" className="fields">
           <TextField
             label={messages.user}
             value={query.user}
@@ -60,7 +61,7 @@ export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX
               onChange={({ target }) => set({ password: target.value })}
             />
           </label>
-        </div>
+        </Row>
         {hasFiles &&
           FILES.map((name) => (
             <label key={name} className="field">

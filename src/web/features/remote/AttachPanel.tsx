@@ -31,7 +31,7 @@ function Sample({ sample }: Pick<RemoteMessages['attach'], 'sample'>): JSX.Eleme
   const { copy } = useActions();
   const [copied, setCopied] = useState('');
   return (
-    <Card as="section" padding="normal" className="attach-card">
+    <Card as="section" padding="normal" gap={12} className="attach-card">
       <h2>{sample.title}</h2>
       {SAMPLE_COMMANDS.map(([step, line]) => (
         <div key={step}>
@@ -66,7 +66,7 @@ export function AttachPanel(): JSX.Element {
   const { attach } = useActions();
   return (
     <>
-      <Card padding="normal" className="attach-card">
+      <Card padding="normal" gap={12} className="attach-card">
         {attach === undefined ? (
           <>
             <p>{messages.elsewhere}</p>

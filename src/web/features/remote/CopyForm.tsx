@@ -7,6 +7,7 @@ import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
 import type { RemoteMessages } from '#i18n/en/remote.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { useDataMember } from '#web/features/data/parts/use-data.ts';
@@ -52,6 +53,7 @@ export function CopyForm({
     <Card
       as="form"
       padding="normal"
+      gap={8}
       className="attached-copy"
       onSubmit={submit}
       aria-label={messages.copy.title}
@@ -60,12 +62,12 @@ export function CopyForm({
       <p className="quiet">
         {messages.copy.explained(COPY_KEYS_MAX, formatByteSize(COPY_BYTES_MAX))}
       </p>
-      <div className="fields">
+      <Row align="end" className="fields">
         <TextField label={messages.copy.prefix} value={prefix} onChange={setPrefix} />
         <Button type="submit" variant="primary" disabled={isBusy || member === undefined}>
           {messages.copy.take}
         </Button>
-      </div>
+      </Row>
       {answer !== undefined && (
         <p role="status">
           {messages.copy.cut(answer.copied, answer.count)}{' '}

@@ -5,6 +5,7 @@ import type { RemoteClusterView } from '#protocol/remote.ts';
 import type { DataSource } from '#protocol/data/data.ts';
 import { englishRemote } from '#i18n/en/remote.ts';
 import { Card } from '#web/shared/components/Card.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { ConfirmCommand, type PendingConfirmations } from '#web/features/remote/ConfirmCommand.tsx';
 import { CopyForm, type CopyActions } from '#web/features/remote/CopyForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
@@ -161,7 +162,7 @@ export function RemoteClusterPage({
         {cluster !== undefined && <Warnings cluster={cluster} messages={messages} />}
         {cluster !== undefined && <EndpointErrors cluster={cluster} messages={messages} />}
         <div className="attached-parts">
-          <div className="attached-data">
+          <Stack gap={12}>
             {cluster !== undefined && cluster.members.length > 0 && (
               <Card padding="normal">
                 <RemoteRing cluster={cluster} messages={messages} />
@@ -174,14 +175,14 @@ export function RemoteClusterPage({
               onShow={setAt}
               messages={messages.timeline}
             />
-          </div>
+          </Stack>
           {past !== undefined && (
             <Card as="p" padding="normal" className="quiet">
               {messages.past}
             </Card>
           )}
           {newest !== undefined && newest.members.length > 0 && (
-            <div className="attached-data" hidden={past !== undefined}>
+            <Stack gap={12} hidden={past !== undefined}>
               <Card
                 as="section"
                 padding="normal"
@@ -193,7 +194,7 @@ export function RemoteClusterPage({
                 </ErrorBoundary>
               </Card>
               <CopyForm {...copying} messages={messages} />
-            </div>
+            </Stack>
           )}
         </div>
       </main>

@@ -57,7 +57,13 @@ export function SampleTimeline({
   const show = (next: number): void => onShow(next >= last ? undefined : samples[next]?.at);
   const place = new Map(samples.map(({ at }, each) => [at, each]));
   return (
-    <Card as="section" padding="normal" className="seen-timeline" aria-label={messages.title}>
+    <Card
+      as="section"
+      padding="normal"
+      gap={6}
+      className="seen-timeline"
+      aria-label={messages.title}
+    >
       <Row lineGap={4} wrap className="watcher-head">
         <h2>{messages.title}</h2>
         <output className="mono">

@@ -1,4 +1,5 @@
 import { useMemo, type JSX } from 'react';
+import { Card } from '#web/shared/components/Card.tsx';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -8,11 +9,11 @@ export function SensitiveWarning({ file }: { readonly file: string }): JSX.Eleme
   const kinds = useMemo(() => sensitiveInRunFile(file), [file]);
   if (kinds.length === 0) return undefined;
   return (
-    <div className="share-warning" role="alert">
+    <Card padding="compact" tone="danger" className="share-warning" role="alert">
       {kinds.map((kind) => (
         <strong key={kind}>{messages.sensitive[kind]} </strong>
       ))}
       {messages.notEncrypted}
-    </div>
+    </Card>
   );
 }

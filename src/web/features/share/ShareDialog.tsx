@@ -4,7 +4,7 @@ import { useEffect, useState, type JSX } from 'react';
 import { errorMessage } from '#base/error-message.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import {
@@ -258,7 +258,7 @@ export function ShareDialog(): JSX.Element {
   }, [sharedRun, generation, playing]);
   return (
     <Dialog title={labels.title}>
-      <div className="share">
+      <Stack gap={16} className="share">
         {shared !== undefined && <SensitiveWarning file={shared.file} />}
         <LessonLink copy={copy} />
         {shared?.address !== undefined && (
@@ -285,7 +285,7 @@ export function ShareDialog(): JSX.Element {
           {said.type === 'working' && labels.working}
           {said.type === 'failed' && labels.failed(said.reason)}
         </p>
-      </div>
+      </Stack>
     </Dialog>
   );
 }

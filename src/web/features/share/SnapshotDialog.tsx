@@ -6,6 +6,7 @@ import { useState, type JSX } from 'react';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX, SNAPSHOT_BYTES_MAX } from '#protocol/data/snapshot.ts';
 import { englishSnapshot } from '#i18n/en/snapshot.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import type { SnapshotState } from '#web/store/state.ts';
 import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
@@ -37,7 +38,9 @@ export function SnapshotDialog({
           <p className="quiet">
             {messages.explained(COPY_KEYS_MAX, formatByteSize(COPY_BYTES_MAX))}
           </p>
-          <form
+          <Row
+            as="form"
+            align="end"
             className="fields"
             onSubmit={(event) => {
               event.preventDefault();
@@ -48,7 +51,7 @@ export function SnapshotDialog({
             <Button type="submit" disabled={typed === prefix}>
               {messages.choose}
             </Button>
-          </form>
+          </Row>
           <div>
             <Button
               variant="primary"

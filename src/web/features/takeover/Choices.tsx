@@ -6,6 +6,7 @@
 import { useState, type JSX } from 'react';
 import { englishTakeover } from '#i18n/en/takeover.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
 
@@ -18,7 +19,8 @@ function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element
   const isPossible =
     text !== '' && Number.isInteger(index) && index >= commit && index <= last.index;
   return (
-    <form
+    <Row
+      as="form"
       className="takeover-index"
       onSubmit={(event) => {
         event.preventDefault();
@@ -39,7 +41,7 @@ function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element
       <Button type="submit" variant="primary" disabled={!isPossible}>
         {messages.decide}
       </Button>
-    </form>
+    </Row>
   );
 }
 

@@ -39,8 +39,8 @@ export function Game(): JSX.Element {
   const { grade, players } = useAppState((state) => state.game);
   const [only] = players;
   return (
-    <div className="takeover-game">
-      <Row gap={6} wrap className="choice" role="group" aria-label={messages.grade}>
+    <Stack gap={12} className="takeover-game">
+      <Row gap={6} wrap role="group" aria-label={messages.grade}>
         {TAKEOVER_DIFFICULTIES.map((each) => (
           <Button key={each} aria-pressed={each === grade} onClick={() => setGrade(each)}>
             {messages.grades[each]}
@@ -61,6 +61,6 @@ export function Game(): JSX.Element {
         )}
       </p>
       {players.length > 1 && <Players />}
-    </div>
+    </Stack>
   );
 }

@@ -9,6 +9,7 @@ import { englishInspect } from '#i18n/en/inspect.ts';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { englishTakeover } from '#i18n/en/takeover.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
 import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -152,7 +153,7 @@ export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Ele
     scrollToNew(ref.current?.closest<HTMLElement>('.lesson-body') ?? null, ref.current);
   }, [asked?.event, answers, isGuided]);
   return (
-    <div className="takeover-turn" data-guided={isGuided} aria-live="polite" ref={ref}>
+    <Stack gap={12} className="takeover-turn" data-guided={isGuided} aria-live="polite" ref={ref}>
       {/* Timed mode does not pause for feedback, so show it alongside the next question. */}
       {last !== undefined && (asked === undefined || grade === 'clock') && <Verdict last={last} />}
       <ViolatedGuarantees />
@@ -160,6 +161,6 @@ export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Ele
       {asked !== undefined && <DecisionPromptView asked={asked} round={answers + 1} />}
       {waits && isGradeShown && <ContinueButton />}
       {asked === undefined && !(waits && isGradeShown) && <Waiting member={member} />}
-    </div>
+    </Stack>
   );
 }

@@ -39,7 +39,7 @@ function Tabs(): JSX.Element {
         {tabs.map(({ name, screen }, at) => (
           <Button
             key={name}
-            variant="plain"
+            variant="pill"
             role="tab"
             aria-selected={name === active}
             tabIndex={name === active ? 0 : -1}

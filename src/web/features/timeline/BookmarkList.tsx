@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import type { BookmarkView } from '#protocol/controller.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { NameField } from '#web/features/timeline/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -19,7 +20,7 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
           {!bookmark.here && ` · ${messages.controls.bookmark.elsewhere}`}
         </span>
       </div>
-      <div className="branch-actions">
+      <Row align="end" wrap className="branch-actions">
         <NameField
           label={messages.controls.bookmark.rename}
           name={bookmark.name}
@@ -46,7 +47,7 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
         >
           {messages.branches.delete}
         </Button>
-      </div>
+      </Row>
     </li>
   );
 }
@@ -58,11 +59,11 @@ export function BookmarkList(): JSX.Element {
     <>
       <h3>{messages.controls.bookmark.title}</h3>
       {bookmarks.length === 0 && <p className="quiet">{messages.controls.bookmark.empty}</p>}
-      <ul className="branch-list" aria-label={messages.controls.bookmark.title}>
+      <Stack as="ul" gap={12} aria-label={messages.controls.bookmark.title}>
         {bookmarks.map((bookmark) => (
           <BookmarkRow key={bookmark.id} bookmark={bookmark} />
         ))}
-      </ul>
+      </Stack>
     </>
   );
 }

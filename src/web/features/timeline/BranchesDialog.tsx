@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { englishCompare } from '#i18n/en/compare.ts';
 import type { BranchView } from '#protocol/controller.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { BookmarkList } from '#web/features/timeline/BookmarkList.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { NameField } from '#web/features/timeline/NameField.tsx';
@@ -42,7 +43,7 @@ function BranchRow({
         <strong>{title}</strong>{' '}
         <span className="quiet">{messages.branches.span(branch.forkedAt, branch.head)}</span>
       </div>
-      <div className="branch-actions">
+      <Row align="end" wrap className="branch-actions">
         <NameField
           label={messages.branches.rename}
           name={branch.name}
@@ -73,7 +74,7 @@ function BranchRow({
             </Button>
           </>
         )}
-      </div>
+      </Row>
     </li>
   );
 }
@@ -84,11 +85,11 @@ export function BranchesDialog(): JSX.Element {
   return (
     <Dialog title={messages.branches.title}>
       <p>{messages.branches.explained}</p>
-      <ul className="branch-list">
+      <Stack as="ul" gap={12}>
         {inTreeOrder(branches).map(({ branch, depth }) => (
           <BranchRow key={branch.id} branch={branch} depth={depth} />
         ))}
-      </ul>
+      </Stack>
       <BookmarkList />
     </Dialog>
   );

@@ -4,7 +4,7 @@ import { useState, type JSX, type SubmitEvent } from 'react';
 import type { BreakpointView } from '#protocol/breakpoint.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -23,7 +23,7 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }):
   const { removeBreakpoint, enableBreakpoint } = useActions();
   const { id, condition, enabled, hits, lastHitAt, problem } = breakpoint;
   return (
-    <li className="breakpoint">
+    <Row as="li" gap={12} lineGap={4} wrap>
       <label className="check">
         <input
           type="checkbox"
@@ -50,7 +50,7 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }):
         {messages.branches.delete}
       </Button>
       {problem !== undefined && <span className="breakpoint-problem">{problem}</span>}
-    </li>
+    </Row>
   );
 }
 
@@ -101,9 +101,8 @@ export function BreakpointsDialog(): JSX.Element {
       <Row
         as="p"
         gap={6}
-
         wrap
-        className="choice"
+
         role="group"
         aria-label={messages.views.ideas}
       >
@@ -120,11 +119,11 @@ export function BreakpointsDialog(): JSX.Element {
         ))}
       </Row>
       {breakpoints.length === 0 && <p className="quiet">{messages.views.noBreakpoints}</p>}
-      <ul className="branch-list" aria-label={messages.views.breakpoints}>
+      <Stack as="ul" gap={12} aria-label={messages.views.breakpoints}>
         {breakpoints.map((breakpoint) => (
           <BreakpointRow key={breakpoint.id} breakpoint={breakpoint} />
         ))}
-      </ul>
+      </Stack>
     </Dialog>
   );
 }

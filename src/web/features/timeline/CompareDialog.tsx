@@ -5,6 +5,7 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import { englishCompare } from '#i18n/en/compare.ts';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import type {
   BranchComparison,
   ComparedMember,
@@ -226,13 +227,13 @@ export function CompareDialog({ branch }: { readonly branch: number }): JSX.Elem
   }, [branch, present, compareBranches]);
   return (
     <Dialog title={comparing.title}>
-      <div className="compare" aria-busy={comparison === 'working'}>
+      <Stack gap={12} aria-busy={comparison === 'working'}>
         {comparison === 'working' && <p role="status">{comparing.working}</p>}
         {comparison === 'gone' && <p role="status">{comparing.gone}</p>}
         {typeof comparison === 'object' && chosen !== undefined && current !== undefined && (
           <ComparisonResult comparison={comparison} pair={[chosen, current]} />
         )}
-      </div>
+      </Stack>
     </Dialog>
   );
 }

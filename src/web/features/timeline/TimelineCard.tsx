@@ -3,7 +3,8 @@
 import type { JSX } from 'react';
 import { Card } from '#web/shared/components/Card.tsx';
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { BREAKPOINTS, TOUCH } from '#web/shared/styles/breakpoints.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { isPast } from '#web/features/timeline/is-past.ts';
@@ -22,7 +23,7 @@ import {
 import '#web/features/timeline/timeline.css';
 
 /** Matches screens on which the less common controls move into a menu. */
-const COMPACT = `${NARROW}, (max-width: 900px), (pointer: coarse)`;
+const COMPACT = `${TOUCH}, (width <= ${BREAKPOINTS.width.tablet}px)`;
 
 function Clock(): JSX.Element {
   const messages = useMessages();

@@ -18,7 +18,7 @@ import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import { english, type LocaleMessages } from '#i18n/en/page.ts';
-import { NARROW } from '#web/shared/hooks/use-media.ts';
+import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { togglePanel } from '#web/shared/commands/panels.ts';
 import { isPanelOpen, layoutOf, layoutOptionsOf } from '#web/store/navigation/layout.ts';
 import type { Panel } from '#web/store/navigation/panel.ts';

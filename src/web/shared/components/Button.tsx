@@ -13,6 +13,8 @@ const VARIANTS = {
   /** A single symbol, which needs an `aria-label`. */
   icon: 'icon-button',
   tab: 'plain-button tab-button',
+  /** A tab inside a panel that is itself a tab. */
+  pill: 'text-button pill-button',
   menuItem: 'plain-button menu-entry',
   /** Clickable content that has its own look, such as a row or a part of a drawing. */
   plain: 'plain-button',
@@ -20,7 +22,8 @@ const VARIANTS = {
 
 interface ButtonLook {
   readonly variant?: keyof typeof VARIANTS;
-  readonly size?: 'square';
+  /** `square` holds an icon, and `inline` is no taller than the text around it. */
+  readonly size?: 'large' | 'square' | 'inline';
   /** Adds an arrow, for a button that opens a menu or a section. */
   readonly hasArrow?: boolean;
   /** Positions the button. To change its look, use a variant. */

@@ -7,6 +7,7 @@ import type { ElementProps, Gap } from '#web/shared/components/Flex.tsx';
 interface CardProps {
   /** Use `compact` inside a panel. Without padding, the content reaches the border. */
   readonly padding?: 'normal' | 'compact';
+  readonly tone?: 'muted' | 'warning' | 'danger';
   /** Stacks the children with this gap. */
   readonly gap?: Gap;
 }
@@ -14,6 +15,7 @@ interface CardProps {
 export function Card({
   as,
   padding,
+  tone,
   gap,
   className,
   ...rest
@@ -22,6 +24,7 @@ export function Card({
     className: classNames(
       'card',
       padding && `card-${padding}`,
+      tone && `card-${tone}`,
       gap !== undefined && `stack gap-${gap}`,
       className,
     ),

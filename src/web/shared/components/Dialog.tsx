@@ -3,7 +3,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Modal } from '#web/shared/components/Modal.tsx';
 import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { PHONE } from '#web/shared/hooks/use-media.ts';
+import { PHONE } from '#web/shared/styles/breakpoints.ts';
 
 const FIRST_FIELD = 'form :is(input:checked, input:not([type=radio]))';
 

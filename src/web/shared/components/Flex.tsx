@@ -20,7 +20,10 @@ type Tag =
   | 'ul'
   | 'ol'
   | 'li'
-  | 'dl';
+  | 'dl'
+  | 'h2'
+  | 'details'
+  | 'pre';
 
 /** The element to render, a `div` by default, and its attributes. */
 export type ElementProps =

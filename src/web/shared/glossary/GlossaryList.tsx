@@ -1,4 +1,5 @@
 import type { JSX } from 'react';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useGlossary } from '#web/shared/glossary/use-glossary.ts';
 
@@ -7,13 +8,13 @@ export function GlossaryList(): JSX.Element {
   const { glossary } = useMessages();
   const { terms } = useGlossary();
   return (
-    <dl className="glossary" aria-label={glossary.title}>
+    <Stack as="dl" className="glossary" aria-label={glossary.title}>
       {terms.map(({ id, label, means }) => (
         <div key={id}>
           <dt>{label}</dt>
           <dd>{means}</dd>
         </div>
       ))}
-    </dl>
+    </Stack>
   );
 }

@@ -6,6 +6,7 @@
 import { useState, type JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
@@ -43,7 +44,7 @@ const SAMPLES: readonly (readonly [SampleName, MemberView])[] = [
 function Samples(): JSX.Element {
   const messages = useMessages();
   return (
-    <ul className="samples">
+    <Row as="ul" gap={16} lineGap={6} align="stretch" wrap className="samples">
       {SAMPLES.map(([name, member]) => (
         <li key={name}>
           <svg width={76} height={94} viewBox="-38 -56 76 94" aria-hidden>
@@ -60,7 +61,7 @@ function Samples(): JSX.Element {
           {messages.legend[name]}
         </li>
       ))}
-    </ul>
+    </Row>
   );
 }
 
@@ -94,17 +95,17 @@ export function HelpDialog(): JSX.Element {
       {messages.help.about.map((paragraph) => (
         <p key={paragraph}>{paragraph}</p>
       ))}
-      <p>
+      <Row wrap>
         <CommandButton id="scenarios" variant="outline">
           {messages.controls.commands.scenarios}
-        </CommandButton>{' '}
+        </CommandButton>
         <CommandButton id="defects" variant="outline">
           {messages.controls.commands.defects}
-        </CommandButton>{' '}
+        </CommandButton>
         <CommandButton id="possible" variant="outline">
           {messages.controls.commands.possible}
         </CommandButton>
-      </p>
+      </Row>
       <h3>{messages.help.legend}</h3>
       <Samples />
       <Legend />

@@ -6,7 +6,7 @@
 import { useState, type SubmitEvent, type JSX } from 'react';
 import { englishNewCluster } from '#i18n/en/new-cluster.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
 import { PROFILES_DEFAULT_FIRST, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { newClusterLine, type NewClusterInput } from '#web/store/command-lines.ts';
@@ -90,7 +90,7 @@ function MoreSettings({ more, change }: MoreProps): JSX.Element {
     ['async', messages.async],
   ];
   return (
-    <details className="new-cluster-more">
+    <Stack as="details" className="new-cluster-more">
       <summary>{messages.more}</summary>
       <Row gap={12} align="stretch" wrap className="new-cluster-fields">
         <label className="field field-small">
@@ -126,7 +126,7 @@ function MoreSettings({ more, change }: MoreProps): JSX.Element {
             <span>{text}</span>
           </label>
         ))}
-    </details>
+    </Stack>
   );
 }
 
@@ -145,7 +145,7 @@ export function NewClusterDialog(): JSX.Element {
   };
   return (
     <Dialog title={messages.header.newCluster}>
-      <form className="new-cluster" onSubmit={submit}>
+      <Stack as="form" gap={12} align="start" className="new-cluster" onSubmit={submit}>
         <p>{messages.actions.newExplained}</p>
         <fieldset>
           <legend>{messages.actions.membersLabel}</legend>
@@ -189,7 +189,7 @@ export function NewClusterDialog(): JSX.Element {
         <CommandButton id="attach" variant="link">
           {messages.controls.commands.attach}
         </CommandButton>
-      </form>
+      </Stack>
     </Dialog>
   );
 }

@@ -1,7 +1,8 @@
 /** The first screen: the cluster, its log, the client and the events, all without a click. */
 
 import type { JSX } from 'react';
-import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { ClusterCard } from '#web/app/layout/parts/ClusterCard.tsx';
 import { Introduction } from '#web/app/layout/parts/Introduction.tsx';

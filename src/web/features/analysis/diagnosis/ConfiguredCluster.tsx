@@ -13,7 +13,7 @@ export function ConfiguredCluster({ diagnosis }: { readonly diagnosis: Diagnosis
   const { playFirst } = useActions();
   const { members, configuredCluster } = diagnosis;
   return (
-    <Card as="section" padding="normal" className="tool-card">
+    <Card as="section" padding="normal" gap={8} className="tool-card">
       <h2>{messages.title(members.length)}</h2>
       <ul className="diagnosis-members">
         {members.map(({ name, peerUrls, clientUrls, flags }, at) => (

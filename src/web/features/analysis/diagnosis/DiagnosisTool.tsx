@@ -30,12 +30,12 @@ function Refusals({ refused, done }: DiagnosisState): JSX.Element {
     return describe(reason.kind === undefined ? reason : { type: 'other', kind: reason.kind });
   };
   return (
-    <div className="diagnosis-alert" role="alert">
+    <Card padding="compact" tone="danger" role="alert">
       {refused.map(({ name, reason }, at) => (
         <p key={at}>{messages.file(name, reasonText(reason))}</p>
       ))}
       {done !== undefined && <p>{messages.kept}</p>}
-    </div>
+    </Card>
   );
 }
 
@@ -52,7 +52,7 @@ function Progress({ files, part, onCancel }: ProgressProps): JSX.Element {
     loadFindings().catch(() => undefined);
   }, []);
   return (
-    <Card padding="normal" className="tool-card diagnosis-progress">
+    <Card padding="normal" gap={8} className="tool-card diagnosis-progress">
       <p>{reading(files)}</p>
       <progress value={part} aria-label={reading(files)} />
       <Button onClick={onCancel}>{cancel}</Button>
@@ -107,7 +107,9 @@ export function DiagnosisTool(): JSX.Element {
         tabIndex={-1}
       >
         {path !== undefined && path !== 'logs' && (
-          <p className="diagnosis-alert">{unknown(path)}</p>
+          <Card as="p" padding="compact" tone="danger">
+            {unknown(path)}
+          </Card>
         )}
         {refused.length > 0 && <Refusals {...diagnosis} />}
         <p className="visually-hidden" role="status">

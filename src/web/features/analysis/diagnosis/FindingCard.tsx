@@ -105,6 +105,7 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
     <Card
       as="section"
       padding="normal"
+      gap={8}
       className={`tool-card finding${isFirst ? ' finding-first' : ''}`}
       aria-label={isFirst ? label : undefined}
     >
@@ -134,7 +135,7 @@ export function ConsequenceCard({ finding, diagnosis }: FindingProps): JSX.Eleme
   const description = describeFinding(finding, useMessages(englishAdvice));
   const [isOpen, setOpen] = useState(false);
   return (
-    <Card as="section" padding="normal" className="tool-card finding finding-consequence">
+    <Card as="section" padding="normal" gap={8} className="tool-card finding finding-consequence">
       <header>
         <h2>
           <strong>{messages.consequence}</strong> <RichTextView spans={description.title} wraps />

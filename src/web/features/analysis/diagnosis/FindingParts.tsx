@@ -1,6 +1,7 @@
 /** The parts of a finding. Text from the input is only ever rendered as text. */
 
 import { Fragment, type JSX } from 'react';
+import { Card } from '#web/shared/components/Card.tsx';
 import type {
   DescribedProcedure,
   DescribedStep,
@@ -64,9 +65,9 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
         </ul>
       )}
       {doubt !== undefined && (
-        <p className="finding-doubt">
+        <Card as="p" padding="compact" tone="warning">
           <strong>{messages.doubt}</strong> <RichTextView spans={doubt} wraps />
-        </p>
+        </Card>
       )}
     </>
   );

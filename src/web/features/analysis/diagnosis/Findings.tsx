@@ -27,7 +27,7 @@ function NoFindings({ diagnosis }: FindingsProps): JSX.Element {
   const notUnderstood = files.reduce((sum, file) => sum + file.notUnderstood, 0);
   const withoutLog = diagnosis.members.filter(({ hasLog }) => !hasLog).map(({ name }) => name);
   return (
-    <Card as="section" padding="normal" className="tool-card finding finding-none">
+    <Card as="section" padding="normal" gap={8} className="tool-card finding finding-none">
       <h2>{healthy.title}</h2>
       <p className="finding-what">{healthy.summary(lines)}</p>
       {withoutLog.length > 0 && <p>{healthy.missingLogs(withoutLog)}</p>}

@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { englishAnalyze } from '#i18n/en/analyze.ts';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { Card } from '#web/shared/components/Card.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { Command } from '#web/features/analysis/diagnosis/Command.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -21,10 +22,10 @@ export function Introduction(): JSX.Element {
   const messages = useMessages(englishDiagnosis).empty;
   const { formats } = useMessages(englishAnalyze);
   return (
-    <Card as="section" padding="normal" className="tool-card">
+    <Card as="section" padding="normal" gap={8} className="tool-card">
       <h2>{messages.title}</h2>
       <p>{messages.summary}</p>
-      <dl className="diagnosis-sources">
+      <Stack as="dl" className="diagnosis-sources">
         {SOURCES.map(([source, line]) => (
           <div key={source}>
             <dt>{messages.sources[source]}</dt>
@@ -33,7 +34,7 @@ export function Introduction(): JSX.Element {
             </dd>
           </div>
         ))}
-      </dl>
+      </Stack>
       <p className="quiet">
         {messages.formats}{' '}
         <PageLink to={{ page: 'docs', path: 'reference/file-formats', section: 'etcd-logs' }}>

@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState, type JSX } from 'react';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { SampleButton } from '#web/features/analysis/page/SampleButton.tsx';
@@ -56,7 +56,7 @@ export function PasteBox(): JSX.Element {
     setDraft('');
   };
   return (
-    <div className="diagnosis-paste">
+    <Stack className="diagnosis-paste">
       <textarea
         ref={box}
         aria-label={messages.label}
@@ -84,6 +84,6 @@ export function PasteBox(): JSX.Element {
         <FileInput input={picker} label={messages.choose} />
         {isEmpty && isBlank(draft) && <SampleButton tool="logs" />}
       </Row>
-    </div>
+    </Stack>
   );
 }

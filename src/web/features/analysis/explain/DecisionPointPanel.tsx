@@ -3,7 +3,7 @@
 import { useEffect, useRef, type JSX } from 'react';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import type {
   QueriedOutcome,
   DecisionPointResult,
@@ -37,10 +37,10 @@ export function DecisionPointButton({
   const messages = useMessages(englishDecisionPoint);
   const { queryDecisionPoint } = useActions();
   return (
-    <div className="ask-decided">
+    <Stack gap={4} align="start" className="ask-decided">
       <Button onClick={() => queryDecisionPoint(asked, at)}>{messages.ask}</Button>
       <p className="quiet">{messages.about}</p>
-    </div>
+    </Stack>
   );
 }
 
@@ -92,7 +92,7 @@ function Curves({ curves, steps }: Pick<Decided, 'curves' | 'steps'>): JSX.Eleme
     <figure ref={ref} className="decided-figure">
       <figcaption>{messages.chart}</figcaption>
       <DecisionChart curves={curves} steps={steps} width={Math.max(CHART_WIDTH_MIN, width)} />
-      <ul className="decided-key">
+      <Row as="ul" gap={12} lineGap={2} align="stretch" wrap className="decided-key">
         {curves.map(({ line }) => (
           <li key={line}>
             <svg width={26} height={8} aria-hidden>
@@ -101,7 +101,7 @@ function Curves({ curves, steps }: Pick<Decided, 'curves' | 'steps'>): JSX.Eleme
             {messages.lines[line]}
           </li>
         ))}
-      </ul>
+      </Row>
       {curves.map(({ line, points }) => (
         <div key={line} className="visually-hidden">
           <table>

@@ -90,7 +90,7 @@ export function HistoryReport({ history }: { readonly history: HistoryState }): 
   const { name, options, answer } = history;
   const { model, initial = '' } = options;
   return (
-    <Card as="section" padding="normal" className="tool-card">
+    <Card as="section" padding="normal" gap={8} className="tool-card">
       <h2>{messages.title(name)}</h2>
       <p role="status" className="tool-verdict">
         {answer === undefined && messages.working}

@@ -61,7 +61,7 @@ function Entry({ event, incident, quotes, messages, isOpen, onToggle }: EntryPro
 
 export function EventList({ chosen, onChoose, ...all }: EventListProps): JSX.Element {
   return (
-    <Card as="section" padding="normal" className="tool-card incident-events">
+    <Card as="section" padding="normal" gap={8} className="tool-card incident-events">
       <h2>{all.messages.page.events}</h2>
       <ol aria-label={all.messages.page.events}>
         {all.incident.events.map((event, at) => (

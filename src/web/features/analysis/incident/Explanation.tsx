@@ -63,7 +63,7 @@ export function Explanation({ incident, quotes, messages }: ExplanationProps): J
     })),
   ].toSorted((a, b) => a.at - b.at);
   return (
-    <Card as="section" padding="normal" className="tool-card incident-why">
+    <Card as="section" padding="normal" gap={8} className="tool-card incident-why">
       <h2>{messages.page.why}</h2>
       <ol>
         {told.map(({ at, head, why, advice, lines }) => (

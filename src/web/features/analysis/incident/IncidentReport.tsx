@@ -140,7 +140,7 @@ export function IncidentReport({
   const isDoubted = incident.events.some(({ isSuggested }) => isSuggested);
   return (
     <>
-      <Card as="section" padding="normal" className="tool-card">
+      <Card as="section" padding="normal" gap={8} className="tool-card">
         <header>
           <h2>{messages.page.title}</h2>
           <p className="quiet">

@@ -54,7 +54,7 @@ export function HistoryTool(): JSX.Element {
   return (
     <ToolLayout tool="history" input={input}>
       {history === undefined ? (
-        <Card as="section" padding="normal" className="tool-card tool-empty">
+        <Card as="section" padding="normal" gap={8} className="tool-card tool-empty">
           <h2>{messages.files.noFile}</h2>
           <p>{messages.history.sample}</p>
           <SampleButton tool="history" />

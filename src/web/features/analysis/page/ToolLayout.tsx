@@ -3,6 +3,7 @@
 import type { JSX, ReactNode } from 'react';
 import { englishAnalyze } from '#i18n/en/analyze.ts';
 import { Card } from '#web/shared/components/Card.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ANALYZE_TOOLS, toolRoute, type AnalyzeTool } from '#web/store/navigation/analyze-route.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
@@ -20,14 +21,20 @@ export function ToolLayout({ tool, input, children }: ToolLayoutProps): JSX.Elem
   const { tools, otherTools, decisionPoint } = useMessages(englishAnalyze);
   return (
     <div className="tool">
-      <div className="tool-input">
+      <Stack gap={12} className="tool-input">
         <PageHeading title={tools[tool].title} summary={tools[tool].summary} />
         {input}
-      </div>
-      <div className="tool-result">
+      </Stack>
+      <Stack gap={12} className="tool-result">
         <LazyPart>{children}</LazyPart>
-      </div>
-      <Card as="nav" padding="normal" className="tool-card tool-others" aria-label={otherTools}>
+      </Stack>
+      <Card
+        as="nav"
+        padding="normal"
+        gap={8}
+        className="tool-card tool-others"
+        aria-label={otherTools}
+      >
         <h2>{otherTools}</h2>
         {ANALYZE_TOOLS.filter((other) => other !== tool).map((other) => (
           <PageLink key={other} to={toolRoute(other)}>

@@ -118,7 +118,7 @@ export function ReachabilityResultView({
     ref.current?.querySelector('[role=status]')?.scrollIntoView({ block: 'nearest' });
   }, [answer]);
   return (
-    <Card ref={ref} as="section" padding="normal" className="tool-card state-answer">
+    <Card ref={ref} as="section" padding="normal" gap={8} className="tool-card state-answer">
       {answer.type === 'possible' && <ReachableResult answer={answer} messages={messages} />}
       {answer.type === 'impossible' && <UnreachableResult answer={answer} messages={messages} />}
       {answer.type === 'not-found' && <p role="status">{messages.notFound(answer.steps)}</p>}

@@ -95,7 +95,7 @@ export function SketchEditor(): JSX.Element {
         : messages.fromCluster(about.leftOut, about.lower);
   return (
     <>
-      <Card as="section" padding="normal" className="tool-card" aria-label={messages.title}>
+      <Card as="section" padding="normal" gap={8} className="tool-card" aria-label={messages.title}>
         <header>
           <h2>{messages.title}</h2>
           <p className="quiet">{messages.about}</p>

@@ -9,6 +9,8 @@ import { englishInspect } from '#i18n/en/inspect.ts';
 import { SAFETY_GROUPS, type SafetyGroup, type SafetyView } from '#protocol/safety.ts';
 import { OPERATIONS_MAX } from '#protocol/explain/operations.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -155,18 +157,22 @@ export function SafetyTab(): JSX.Element {
   const checks = safety.reduce((sum, view) => sum + view.checks, 0);
   return (
     <div className="scroll safety">
-      <p role="status" className={broken.length > 0 ? 'safety-broken' : 'safety-kept'}>
-        <strong>
-          {broken.length > 0 ? messages.broken(broken.length) : messages.kept(checks)}
-        </strong>
-      </p>
+      <div role="status">
+        {broken.length > 0 ? (
+          <Card as="p" padding="compact" tone="danger" className="safety-broken">
+            <strong>{messages.broken(broken.length)}</strong>
+          </Card>
+        ) : (
+          <strong>{messages.kept(checks)}</strong>
+        )}
+      </div>
       <DecisionPointPanel />
       {broken.length > 0 && (
-        <ul className="properties" aria-label={messages.states.violated}>
+        <Stack as="ul" className="properties" aria-label={messages.states.violated}>
           {broken.map((view) => (
             <Property key={view.property} view={view} />
           ))}
-        </ul>
+        </Stack>
       )}
       <History />
       {GROUPS.map((group) => {
@@ -180,11 +186,11 @@ export function SafetyTab(): JSX.Element {
                 {SAFETY_GROUPS[group].length}
               </span>
             </summary>
-            <ul className="properties">
+            <Stack as="ul" className="properties">
               {views.map((view) => (
                 <Property key={view.property} view={view} />
               ))}
-            </ul>
+            </Stack>
           </details>
         );
       })}

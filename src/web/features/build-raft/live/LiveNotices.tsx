@@ -52,7 +52,7 @@ export function RunNotice({
       <p>
         {text}
         {goTo !== undefined && (
-          <Button variant="link" onClick={() => onSelectEvent(goTo.event)}>
+          <Button variant="link" size="inline" onClick={() => onSelectEvent(goTo.event)}>
             {goTo.label}
           </Button>
         )}
@@ -78,7 +78,7 @@ export function FailureNotice({ failure, onLine }: FailureNoticeProps): JSX.Elem
       <p>
         <LongText text={isLoadError ? translate(failure.error.detail) : failure.detail} />
         {line !== undefined && (
-          <Button variant="link" onClick={() => onLine(line)}>
+          <Button variant="link" size="inline" onClick={() => onLine(line)}>
             {text.line(line)}
           </Button>
         )}

@@ -4,6 +4,7 @@ import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { JSX, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { CheckOutcome } from '#protocol/build-raft/job.ts';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import type { CodeProblem, CodeViewHandle } from '#web/features/build-raft/editor/CodeView.tsx';
 import { EditorCard } from '#web/features/build-raft/editor/EditorCard.tsx';
 import { FileMenu } from '#web/features/build-raft/page/FileMenu.tsx';
@@ -97,7 +98,7 @@ export function Workbench({ session, isCopy = false, children }: WorkbenchProps)
   // The lines of an event belong to the version of the code that ran.
   const line = side.type !== 'brief' && side.code === code ? eventLine : undefined;
   return (
-    <div className="raft-workbench">
+    <Stack className="raft-workbench">
       <Toolbar
         session={session}
         onBrief={() => show({ type: 'brief' })}
@@ -112,7 +113,7 @@ export function Workbench({ session, isCopy = false, children }: WorkbenchProps)
         )}
       </div>
       <div className="raft-grid" ref={grid}>
-        <div className="raft-column">
+        <Stack className="raft-column">
           <EditorCard
             ref={editor}
             code={code}
@@ -127,9 +128,9 @@ export function Workbench({ session, isCopy = false, children }: WorkbenchProps)
             onShow={show}
             onGoToLine={(target) => editor.current?.goToLine(target)}
           />
-        </div>
+        </Stack>
         <SidePanel session={session} onLine={setEventLine} />
       </div>
-    </div>
+    </Stack>
   );
 }

@@ -28,7 +28,8 @@ import {
 import { minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
 import { memberLabel, memberRole } from '#i18n/member-status.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
-import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { TOUCH } from '#web/shared/styles/breakpoints.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
 interface RunClusterProps {
@@ -160,7 +161,7 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
   const { position, now, isPlaying } = playback;
   const messages = useMessages();
   const [ref, { width, height }] = useSize<HTMLDivElement>();
-  const touch = useMedia(`${NARROW}, (pointer: coarse)`);
+  const touch = useMedia(TOUCH);
   const cutLabel = messages.stage.cut;
   const scene = useMemo(() => {
     if (width === 0) return undefined;

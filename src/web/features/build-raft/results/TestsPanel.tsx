@@ -8,7 +8,7 @@ import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { TestTally } from '#protocol/build-raft/verdict.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { FailureCard, type ResultActions } from '#web/features/build-raft/results/FailureCard.tsx';
 import { stepOf } from '#web/features/build-raft/saved/saved-work.ts';
 import type { Check, FinishedCheck, Session } from '#web/features/build-raft/saved/session.ts';
@@ -146,13 +146,13 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
           <p className="quiet">{tests.empty(step)}</p>
         )}
         {check.type === 'finished' && passed.length > 0 && (
-          <ul className="raft-passed-tests" aria-label={tests.passedList}>
+          <Stack as="ul" gap={2} className="raft-passed-tests" aria-label={tests.passedList}>
             {passed.map(({ test, passed: runs }) => (
               <li key={test}>
                 {testTitle(test, catalog)} <span className="quiet">{tests.runs(runs)}</span>
               </li>
             ))}
-          </ul>
+          </Stack>
         )}
       </div>
     </Card>

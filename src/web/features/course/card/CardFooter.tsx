@@ -11,7 +11,8 @@ import {
   useLayout,
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
-import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { forwardOf, isWaiting, type Forward } from '#web/features/course/card/forward-state.ts';
 import type { BelowFold } from '#web/features/course/card/use-below-fold.ts';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
@@ -60,6 +61,7 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
   return (
     <Button
       variant={isStrong ? 'primary' : 'outline'}
+      size="large"
       className="lesson-next"
       data-move={move}
       aria-disabled={isBlocked}
@@ -84,11 +86,16 @@ export function CardFooter({ lesson, below }: Props): JSX.Element {
   return (
     <footer>
       <Button
+        size="large"
         onClick={() => (stepIndex === 0 ? navigate(listRouteOf(name)) : goToStep(stepIndex - 1))}
       >
         {messages.back}
       </Button>
-      <Button variant={isRetry ? 'primary' : 'outline'} onClick={() => goToStep(stepIndex)}>
+      <Button
+        size="large"
+        variant={isRetry ? 'primary' : 'outline'}
+        onClick={() => goToStep(stepIndex)}
+      >
         {isRetry ? messages.tryAgain : messages.replay}
       </Button>
       <ForwardButton lesson={lesson} below={below} />

@@ -8,6 +8,7 @@ import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -18,10 +19,10 @@ export function DrillLoss({ lesson }: { readonly lesson: LessonView }): JSX.Elem
   const { lost, stepIndex, phase } = lesson;
   if (lost.length === 0 || phase === 'standing') return undefined;
   return (
-    <div className="lesson-loss" role="alert">
+    <Card padding="compact" tone="danger" gap={8} className="lesson-loss" role="alert">
       <p>{messages.lost(names(lost))}</p>
       <Button onClick={() => goToStep(stepIndex)}>{messages.tryAgain}</Button>
-    </div>
+    </Card>
   );
 }
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
@@ -16,7 +16,7 @@ export function LessonEnd({ name }: { readonly name: string }): JSX.Element {
   const next = useNextLesson(name, true);
   const list = listRouteOf(name);
   return (
-    <div className="lesson-end">
+    <Stack className="lesson-end">
       {next !== undefined && (
         <p>
           {messages.upNext}{' '}
@@ -31,6 +31,6 @@ export function LessonEnd({ name }: { readonly name: string }): JSX.Element {
         </PageLink>
         <Button onClick={continueInPlayground}>{messages.continueInPlayground}</Button>
       </Row>
-    </div>
+    </Stack>
   );
 }

@@ -2,7 +2,8 @@ import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
-import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import type { BelowFold } from '#web/features/course/card/use-below-fold.ts';
 
 /** Shows that the card can be scrolled. On a phone, the footer has the button for that. */

@@ -101,7 +101,7 @@ function Explanation({ lesson }: Props): JSX.Element {
       {(moment !== undefined || source !== undefined) && (
         <p className="lesson-source">
           {moment !== undefined && (
-            <Button variant="link" onClick={() => seek(moment)}>
+            <Button variant="link" size="inline" onClick={() => seek(moment)}>
               {messages.moment(formatTime(moment))}
             </Button>
           )}

@@ -4,7 +4,8 @@ import { useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { distinctCommands } from '#web/features/course/action-command.ts';
@@ -69,16 +70,16 @@ export function TaskFeedback({ lesson }: Props): JSX.Element | undefined {
   if (lesson.phase === 'mistake') {
     const text = feedback?.type === 'mistake' ? feedback.text : undefined;
     return (
-      <div className="lesson-mistake">
+      <Card padding="compact" tone="danger" gap={8} className="lesson-mistake">
         {text === undefined ? (
           <p>{messages.feedback[feedback?.type ?? 'mistake']}</p>
         ) : (
           <Prose text={text} />
         )}
-        <Button variant="primary" onClick={() => goToStep(lesson.stepIndex)}>
+        <Button size="large" variant="primary" onClick={() => goToStep(lesson.stepIndex)}>
           {messages.tryAgain}
         </Button>
-      </div>
+      </Card>
     );
   }
   if (feedback === undefined || lesson.phase !== 'doing') return undefined;
@@ -141,7 +142,7 @@ export function TaskHelp({ lesson }: Props): JSX.Element | undefined {
   const isReady = phase === 'doing';
   if (phase === 'standing' || phase === 'mistake') return undefined;
   return (
-    <div className="lesson-help">
+    <Stack className="lesson-help">
       <Row gap={6} wrap className="lesson-buttons">
         {hint !== undefined && (
           <Button aria-expanded={hasHint} onClick={() => setHasHint(!hasHint)}>
@@ -161,6 +162,6 @@ export function TaskHelp({ lesson }: Props): JSX.Element | undefined {
         {hasHint && hint !== undefined && <Prose text={hint} />}
       </div>
       {hasField && <CommandField isReady={isReady} />}
-    </div>
+    </Stack>
   );
 }

@@ -55,7 +55,7 @@ export function CourseOverview(): JSX.Element {
           <OpenLessonLink
             name={next.lesson.name}
             stepIndex={savedStepOf(next.lesson, progress)}
-            className={`${buttonClass('primary')} course-next`}
+            className={`${buttonClass('primary', 'large')} course-next`}
           >
             {messages[next.action](localize(next.lesson.title)[1])} <span aria-hidden>→</span>
           </OpenLessonLink>

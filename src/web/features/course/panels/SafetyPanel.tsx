@@ -7,7 +7,8 @@ import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { FIGURE_3, otherViolations } from '#web/features/course/panels/safety-properties.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { NARROW } from '#web/shared/styles/breakpoints.ts';
 
 export function SafetyPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
   const messages = useMessages(englishLessonPanels).safety;

@@ -3,6 +3,7 @@
 import { useState, type JSX, type ReactNode } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export interface Cursors<T> {
@@ -56,12 +57,12 @@ export function Pager<T>({
     </Button>
   );
   return (
-    <div className="pager" role="group" aria-label={pages.label}>
+    <Row lineGap={6} wrap className="pager" role="group" aria-label={pages.label}>
       {trail.length > 1 && button(pages.first, [])}
       {button(pages.previous, trail.length === 0 ? undefined : trail.slice(0, -1))}
       <span className="quiet">{pages.number(trail.length + 1)}</span>
       {button(pages.next, next === undefined ? undefined : [...trail, next])}
       {children}
-    </div>
+    </Row>
   );
 }

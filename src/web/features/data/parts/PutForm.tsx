@@ -9,6 +9,8 @@ import { putLine } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
 import {
   useData,
@@ -58,8 +60,10 @@ export function PutForm({
   };
   const known16 = leases.map(({ id }) => id);
   return (
-    <form
-      className="data-form"
+    <Card
+      as="form"
+      padding="compact"
+      gap={8}
       onSubmit={submit}
       aria-label={known === undefined ? messages.keys.newKey : messages.keys.edit}
     >
@@ -79,7 +83,7 @@ export function PutForm({
           }}
         />
       </label>
-      <div className="fields fields-wrap">
+      <Row wrap align="end" className="fields">
         <ChoiceField
           label={messages.keys.lease}
           value={lease}
@@ -106,10 +110,10 @@ export function PutForm({
         <Button type="submit" variant="primary">
           {messages.keys.put}
         </Button>
-      </div>
+      </Row>
       <code className="line-preview">
         <CommandLine line={line} />
       </code>
-    </form>
+    </Card>
   );
 }

@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { englishData } from '#i18n/en/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import type { RunState } from '#web/store/data-state.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -26,7 +26,7 @@ export function RunLine({
   const state = busy ? 'busy' : code === 0 ? 'ok' : 'failed';
   const text = quiet && state === 'ok' ? '' : outputText(run.output).slice(0, SHOWN_MAX);
   return (
-    <section className={`run run-${state}`} aria-label={messages.lastLine}>
+    <Stack as="section" gap={4} className={`run run-${state}`} aria-label={messages.lastLine}>
       <Row lineGap={4} wrap className="run-line">
         <code>
           <CommandLine line={run.line} />
@@ -46,6 +46,6 @@ export function RunLine({
         )}
       </Row>
       {text !== '' && <pre>{text}</pre>}
-    </section>
+    </Stack>
   );
 }

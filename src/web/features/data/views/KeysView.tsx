@@ -5,6 +5,8 @@ import { equalBytes, toHex } from '#base/bytes.ts';
 import { englishData } from '#i18n/en/data.ts';
 import { shellWord, showBytes } from '#protocol/data/byte-text.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { lastShownRun } from '#web/store/data-state.ts';
 import type { KeyRange, StoredKey } from '#protocol/data/data.ts';
@@ -163,7 +165,7 @@ export function KeysView(): JSX.Element {
     isNarrowed && !hasPrevious && !hasNext ? messages.keys.noMatch : messages.keys.emptyPage;
   return (
     <div className="data-view">
-      <div className="fields fields-wrap fields-asked">
+      <Row wrap align="end" className="fields fields-asked">
         <MemberSelect />
         {writes && (
           <ChoiceField
@@ -179,9 +181,9 @@ export function KeysView(): JSX.Element {
             }}
           />
         )}
-      </div>
+      </Row>
       {isQuorum && (
-        <div className="data-note">
+        <Card padding="compact" tone="muted" gap={6} className="data-note">
           <p className="quiet">{messages.keys.linearizableExplained}</p>
           <p role="status">
             {quorumRun?.output.busy === true && messages.keys.quorumWaits}
@@ -195,14 +197,14 @@ export function KeysView(): JSX.Element {
           <Button disabled={quorumRun?.output.busy === true} onClick={askQuorum}>
             {messages.keys.readAgain}
           </Button>
-        </div>
+        </Card>
       )}
       {(!internals || isPartial || typedPrefix !== '') && (
-        <div className="fields">
+        <Row align="end" className="fields">
           <TextField label={messages.keys.prefix} value={typedPrefix} onChange={setPrefix} />
-        </div>
+        </Row>
       )}
-      <div className="fields">
+      <Row align="end" className="fields">
         <TextField label={messages.keys.search} value={typedSearch} onChange={setSearch} />
         <LayoutSwitch isTree={isTree} onChange={setTree} />
         {writes && (
@@ -215,7 +217,7 @@ export function KeysView(): JSX.Element {
             {messages.keys.newKey}
           </Button>
         )}
-      </div>
+      </Row>
       {isNew && (
         <PutForm
           view="keys"

@@ -10,6 +10,7 @@ import { showBytes } from '#protocol/data/byte-text.ts';
 import type { LeaseRow } from '#protocol/data/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
@@ -40,14 +41,14 @@ function Countdown({
       ? messages.leases.due
       : `${messages.leases.left((left / MICROS_PER_SECOND).toFixed(1))} ${messages.leases.ofTtl(lease.ttl)}`;
   return (
-    <div className="countdown">
+    <Row className="countdown">
       <meter
         value={Math.min(left, lease.ttl * MICROS_PER_SECOND)}
         max={lease.ttl * MICROS_PER_SECOND}
         aria-label={`${messages.leases.id} ${lease.id}`}
       />
       <span className="mono">{text}</span>
-    </div>
+    </Row>
   );
 }
 
@@ -78,7 +79,7 @@ function Lease({
     </Button>
   );
   return (
-    <li className="lease">
+    <Card as="li" padding="compact" gap={6} className="lease">
       <Row lineGap={4} wrap className="watcher-head">
         <strong className="mono">{lease.id}</strong>
         <span className="quiet">
@@ -99,7 +100,7 @@ function Lease({
         <p className="quiet">{messages.leases.someKeys(lease.keys.length)}</p>
       )}
       {writes && (
-        <Row gap={6} wrap className="choice">
+        <Row gap={6} wrap>
           {button(messages.leases.once, etcdctl('lease', 'keep-alive', '--once', lease.id))}
           {shell &&
             button(messages.leases.alive, etcdctl('lease', 'keep-alive', lease.id), openInTerminal)}
@@ -113,7 +114,7 @@ function Lease({
           </Button>
         </Row>
       )}
-    </li>
+    </Card>
   );
 }
 
@@ -143,16 +144,16 @@ export function LeasesView(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.leases.explained}</p>
-      <div className="fields">
+      <Row align="end" className="fields">
         <MemberSelect />
-      </div>
+      </Row>
       {answer?.error !== undefined && <p className="data-error">{answer.error}</p>}
       {answer !== undefined && answer.error === undefined && (
-        <p className="data-note">
+        <Card as="p" padding="compact" tone="muted" gap={6} className="data-note">
           {answer.isPrimary
             ? messages.leases.counting(answer.member)
             : messages.leases.notCounting(answer.member, leader === answer.member ? '' : leader)}
-        </p>
+        </Card>
       )}
       {answer?.error === undefined && answer?.count === 0 && (
         <p className="empty">{writes ? messages.leases.none : messages.leases.noneThere}</p>
@@ -197,8 +198,14 @@ export function LeasesView(): JSX.Element {
       )}
       {writes && (
         <Collapsible title={messages.leases.add} open={answer?.leases.length === 0}>
-          <form className="data-form" onSubmit={submit} aria-label={messages.leases.grant}>
-            <div className="fields fields-wrap">
+          <Card
+            as="form"
+            padding="compact"
+            gap={8}
+            onSubmit={submit}
+            aria-label={messages.leases.grant}
+          >
+            <Row wrap align="end" className="fields">
               <TextField
                 label={messages.leases.ttl}
                 value={ttl}
@@ -210,11 +217,11 @@ export function LeasesView(): JSX.Element {
               <Button type="submit" variant="primary">
                 {messages.leases.grant}
               </Button>
-            </div>
+            </Row>
             <code className="line-preview">
               <CommandLine line={line} />
             </code>
-          </form>
+          </Card>
         </Collapsible>
       )}
       <RunLine run={last} />

@@ -32,7 +32,7 @@ export function LoadView(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.load.explained}</p>
-      <Row gap={6} wrap className="choice">
+      <Row gap={6} wrap>
         <Button type="submit" form="load-form" variant="primary">
           {traffic?.state === 'running' ? messages.load.restart : messages.load.start}
         </Button>

@@ -9,6 +9,7 @@ import { englishData } from '#i18n/en/data.ts';
 import type { ClusterQueryResult, ClusterRow } from '#protocol/data/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { AddMember } from '#web/features/data/AddMember.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
@@ -87,7 +88,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
   const quorumWithout = majorityOf(cluster.voters - (row.isLearner ? 0 : 1));
   const isDead = internals && row.isMember && status === undefined && row.name !== '';
   return (
-    <li className="member-row" aria-label={name}>
+    <Card as="li" padding="compact" gap={6} className="member-row" aria-label={name}>
       <Row lineGap={4} wrap className="watcher-head">
         <strong>{name}</strong>
         <Badge row={row} leader={cluster.leader} />
@@ -104,7 +105,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
         {row.clientUrls.length > 0 && ` · ${row.clientUrls.join(',')}`}
       </p>
       {writes && row.isMember && (
-        <Row gap={6} wrap className="choice">
+        <Row gap={6} wrap>
           {!row.isLearner &&
             name !== cluster.leader &&
             status !== undefined &&
@@ -132,7 +133,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
         </Row>
       )}
       {sure && (
-        <div className="data-note">
+        <Card padding="compact" tone="muted" gap={6} className="data-note">
           <p>
             {isDead && `${messages.members.replaceExplained} `}
             {messages.members.removeSure(name)} {messages.members.removeExplained(quorumWithout)}
@@ -146,9 +147,9 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
           >
             {messages.members.removeLabel(name)}
           </Button>
-        </div>
+        </Card>
       )}
-    </li>
+    </Card>
   );
 }
 
@@ -171,7 +172,7 @@ export function AddMemberWizard({
   if (unstarted !== undefined) {
     const name = nameOf(unstarted);
     return (
-      <div className="wizard">
+      <Card padding="compact" gap={6} className="wizard">
         <p className="quiet">{messages.members.startExplained}</p>
         {faults && (
           <Button
@@ -183,14 +184,14 @@ export function AddMemberWizard({
             {messages.members.start(name)}
           </Button>
         )}
-      </div>
+      </Card>
     );
   }
   if (learner !== undefined) {
     const match = learner.match ?? learner.status?.lastIndex ?? 0;
     const isCaughtUp = match >= cluster.lastIndex;
     return (
-      <div className="wizard">
+      <Card padding="compact" gap={6} className="wizard">
         {internals && (
           <>
             <label className="field">
@@ -213,12 +214,12 @@ export function AddMemberWizard({
         >
           {messages.members.promote(nameOf(learner))}
         </Button>
-      </div>
+      </Card>
     );
   }
   if (!faults) return <AddMember voters={cluster.voters} />;
   return (
-    <div className="wizard">
+    <Card padding="compact" gap={6} className="wizard">
       <p className="quiet">{messages.members.addExplained}</p>
       <Button
         variant="primary"
@@ -236,7 +237,7 @@ export function AddMemberWizard({
       >
         {messages.members.addVoter(next)}
       </Button>
-    </div>
+    </Card>
   );
 }
 
@@ -251,9 +252,9 @@ export function MembersView(): JSX.Element {
   );
   return (
     <div className="data-view scroll">
-      <div className="fields">
+      <Row align="end" className="fields">
         <MemberSelect />
-      </div>
+      </Row>
       {cluster?.error !== undefined && <p className="data-error">{cluster.error}</p>}
       {cluster !== undefined && cluster.error === undefined && (
         <>

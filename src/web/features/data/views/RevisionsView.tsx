@@ -5,7 +5,8 @@ import { englishData } from '#i18n/en/data.ts';
 import { byteId, showBytes } from '#protocol/data/byte-text.ts';
 import type { StoredChange } from '#protocol/data/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Stack } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { revisionTrack, type RevisionMark } from '#web/features/data/drawing/revision-track.ts';
 import { RevisionTrackDrawing } from '#web/features/data/drawing/RevisionTrackDrawing.tsx';
 import { ValuePreview } from '#web/features/data/KeyList.tsx';
@@ -153,9 +154,11 @@ export function RevisionsView(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.revisions.explained}</p>
-      <div className="fields">
+      <Row align="end" className="fields">
         <MemberSelect />
-        <form
+        <Row
+          as="form"
+          align="end"
           className="fields"
           onSubmit={(event) => {
             event.preventDefault();
@@ -171,8 +174,8 @@ export function RevisionsView(): JSX.Element {
             small
             placeholder={String(revision)}
           />
-        </form>
-      </div>
+        </Row>
+      </Row>
       <Stack gap={4} className="revision-slider" ref={box}>
         <RevisionTrackDrawing track={track} label={messages.revisions.marks} />
         <input
@@ -186,7 +189,7 @@ export function RevisionsView(): JSX.Element {
             go(Number(event.target.value));
           }}
         />
-        <div className="revision-legend">
+        <Row lineGap={6} wrap>
           <Button
             aria-label={messages.revisions.older}
             disabled={revision <= 1}
@@ -220,19 +223,19 @@ export function RevisionsView(): JSX.Element {
               {messages.revisions.compactedPart(compact)}
             </span>
           )}
-        </div>
+        </Row>
       </Stack>
       {store?.error !== undefined && (
-        <div className="data-note" role="alert">
+        <Card padding="compact" tone="muted" gap={6} className="data-note" role="alert">
           <p className="data-error">{store.error}</p>
           {isGone && <p className="quiet">{messages.revisions.compactedExplained}</p>}
-        </div>
+        </Card>
       )}
       {store !== undefined && store.error === undefined && (
         <>
           <h3>{messages.revisions.changes(revision)}</h3>
           {isCostly && (
-            <div className="data-note">
+            <Card padding="compact" tone="muted" gap={6} className="data-note">
               <p>{messages.revisions.costly}</p>
               <Button
                 onClick={() => {
@@ -241,7 +244,7 @@ export function RevisionsView(): JSX.Element {
               >
                 {messages.revisions.readChanges}
               </Button>
-            </div>
+            </Card>
           )}
           {changed?.error !== undefined && <p className="data-error">{changed.error}</p>}
           {changed !== undefined && changed.error === undefined && here.length === 0 && (

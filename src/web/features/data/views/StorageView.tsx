@@ -9,6 +9,7 @@ import { englishData } from '#i18n/en/data.ts';
 import type { ClusterRow } from '#protocol/data/data.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
@@ -42,17 +43,17 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
   const url = row.clientUrls[0];
   if (status === undefined || url === undefined)
     return (
-      <li className="member-row">
+      <Card as="li" padding="compact" gap={6} className="member-row">
         <strong>{row.name}</strong>{' '}
         <span className="quiet">{internals ? messages.storage.down : messages.members.silent}</span>
-      </li>
+      </Card>
     );
   const { quota = 0 } = status;
   // Scale the bar to the file size unless the quota is close enough to matter.
   const scale = quota > 0 && status.dbSize > quota / 20 ? quota : Math.max(status.dbSize, 1);
   const percent = (bytes: number): string => `${Math.min(100, (100 * bytes) / scale)}%`;
   return (
-    <li className="member-row" aria-label={row.name}>
+    <Card as="li" padding="compact" gap={6} className="member-row" aria-label={row.name}>
       <Row lineGap={4} wrap className="watcher-head">
         <strong>{row.name}</strong>
         {row.alarms.map((alarm) => (
@@ -90,7 +91,7 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
         )}
       </p>
       {status.busyUntil !== undefined && <Busy until={status.busyUntil} />}
-    </li>
+    </Card>
   );
 }
 
@@ -118,9 +119,13 @@ export function StorageView(): JSX.Element {
       <p className="quiet">{messages.storage.explained}</p>
       {cluster?.error !== undefined && <p className="data-error">{cluster.error}</p>}
       {alarms.length === 0 ? (
-        cluster !== undefined && <p className="data-note">{messages.storage.noAlarm}</p>
+        cluster !== undefined && (
+          <Card as="p" padding="compact" tone="muted" gap={6} className="data-note">
+            {messages.storage.noAlarm}
+          </Card>
+        )
       ) : (
-        <div className="alarm" role="alert">
+        <Card padding="compact" tone="danger" gap={6} className="alarm" role="alert">
           <ul>
             {alarms.map(({ alarm, name }) => (
               <li key={`${name} ${alarm}`}>
@@ -142,7 +147,7 @@ export function StorageView(): JSX.Element {
               {messages.storage.disarm}
             </Button>
           )}
-        </div>
+        </Card>
       )}
       <Stack as="ul" aria-label={messages.views.storage}>
         {cluster?.rows
@@ -156,8 +161,14 @@ export function StorageView(): JSX.Element {
         <span className="db-free db-key" aria-hidden="true" /> {messages.storage.free}
       </p>
       {writes && (
-        <form className="data-form" onSubmit={submit} aria-label={messages.storage.compact}>
-          <div className="fields fields-wrap">
+        <Card
+          as="form"
+          padding="compact"
+          gap={8}
+          onSubmit={submit}
+          aria-label={messages.storage.compact}
+        >
+          <Row wrap align="end" className="fields">
             <MemberSelect />
             <TextField
               label={messages.storage.compactTo}
@@ -175,11 +186,11 @@ export function StorageView(): JSX.Element {
             <Button type="submit" variant="primary">
               {messages.storage.compact}
             </Button>
-          </div>
+          </Row>
           <code className="line-preview">
             <CommandLine line={line} />
           </code>
-        </form>
+        </Card>
       )}
       {shell && (
         <div>

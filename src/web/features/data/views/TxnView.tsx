@@ -51,11 +51,11 @@ export function TxnView(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.txn.explained}</p>
-      <div className="fields fields-wrap">
+      <Row wrap align="end" className="fields">
         <MemberSelect />
         <div className="field">
           <span>{messages.txn.presets}</span>
-          <Row gap={6} wrap className="choice">
+          <Row gap={6} wrap>
             {(['create', 'cas', 'guard'] as const).map((preset) => (
               <Button
                 key={preset}
@@ -68,7 +68,7 @@ export function TxnView(): JSX.Element {
             ))}
           </Row>
         </div>
-      </div>
+      </Row>
       <Stack
         as="form"
         aria-label={messages.views.txn}
@@ -78,7 +78,7 @@ export function TxnView(): JSX.Element {
         }}
       >
         <TxnLists txn={txn} result={result} depth={1} onChange={setTxn} />
-        <div className="fields">
+        <Row align="end" className="fields">
           <Button type="submit" variant="primary">
             {messages.txn.run}
           </Button>
@@ -92,7 +92,7 @@ export function TxnView(): JSX.Element {
               </span>
             )}
           </p>
-        </div>
+        </Row>
       </Stack>
       <h3>{throughGateway ? messages.txn.gateway : messages.txn.input}</h3>
       {throughGateway && <p className="quiet">{messages.txn.gatewayExplained}</p>}

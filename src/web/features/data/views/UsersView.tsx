@@ -7,6 +7,7 @@ import type { AuthQueryResult, AuthQuery, RoleView } from '#protocol/data/data.t
 import { utf8 } from '#base/bytes.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
@@ -54,7 +55,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
     );
   };
   return (
-    <li className="member-row" aria-label={role.name}>
+    <Card as="li" padding="compact" gap={6} className="member-row" aria-label={role.name}>
       <Row lineGap={4} wrap className="watcher-head">
         <strong>{role.name}</strong>
         {writes && (
@@ -84,8 +85,11 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
         </Stack>
       )}
       {writes && (
-        <form
-          className="fields fields-wrap"
+        <Row
+          wrap
+          as="form"
+          align="end"
+          className="fields"
           onSubmit={submit}
           aria-label={`${messages.users.grant} ${role.name}`}
         >
@@ -101,9 +105,9 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
           <TextField label={messages.users.key} value={key} onChange={setKey} required />
           <CheckField label={messages.users.prefix} checked={prefix} onChange={setPrefix} />
           <Button type="submit">{messages.users.grant}</Button>
-        </form>
+        </Row>
       )}
-    </li>
+    </Card>
   );
 }
 
@@ -120,7 +124,14 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
       {auth.users.length === 0 && <p className="empty">{messages.users.noUsers}</p>}
       <Stack as="ul" aria-label={messages.users.users}>
         {auth.users.map((user) => (
-          <li key={user.name} className="member-row" aria-label={user.name}>
+          <Card
+            key={user.name}
+            as="li"
+            padding="compact"
+            gap={6}
+            className="member-row"
+            aria-label={user.name}
+          >
             <Row lineGap={4} wrap className="watcher-head">
               <strong>{user.name}</strong>{' '}
               <span className="quiet">{messages.users.rolesOf(user.roles)}</span>
@@ -139,9 +150,8 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
             {writes && (
               <Row
                 gap={6}
-
                 wrap
-                className="choice"
+
                 role="group"
                 aria-label={`${messages.users.giveRole} ${user.name}`}
               >
@@ -165,12 +175,15 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
                   ))}
               </Row>
             )}
-          </li>
+          </Card>
         ))}
       </Stack>
       {writes && (
-        <form
-          className="fields fields-wrap"
+        <Row
+          wrap
+          as="form"
+          align="end"
+          className="fields"
           aria-label={messages.users.addUser}
           onSubmit={(event) => {
             event.preventDefault();
@@ -187,7 +200,7 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
             required
           />
           <Button type="submit">{messages.users.addUser}</Button>
-        </form>
+        </Row>
       )}
       <h3>{messages.users.roles}</h3>
       {auth.roles.length === 0 && <p className="empty">{messages.users.noRoles}</p>}
@@ -197,8 +210,11 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
         ))}
       </Stack>
       {writes && (
-        <form
-          className="fields fields-wrap"
+        <Row
+          wrap
+          as="form"
+          align="end"
+          className="fields"
           aria-label={messages.users.addRole}
           onSubmit={(event) => {
             event.preventDefault();
@@ -208,7 +224,7 @@ function Users({ auth, as }: { readonly auth: AuthQueryResult; readonly as: stri
         >
           <TextField label={messages.users.role} value={role} onChange={setRole} required />
           <Button type="submit">{messages.users.addRole}</Button>
-        </form>
+        </Row>
       )}
     </>
   );
@@ -251,7 +267,7 @@ export function UsersView(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.users.explained}</p>
-      <div className="fields fields-wrap">
+      <Row wrap align="end" className="fields">
         <MemberSelect />
         {shell && (auth?.enabled === true || as !== '') && (
           <TextField
@@ -261,30 +277,32 @@ export function UsersView(): JSX.Element {
             placeholder="root:password"
           />
         )}
-      </div>
+      </Row>
       {query.again !== undefined && (
-        <div className="data-note">
+        <Card padding="compact" tone="muted" gap={6} className="data-note">
           <p>{messages.users.logged}</p>
           <Button onClick={query.again}>
             {auth === undefined ? messages.users.askNow : messages.users.askAgain}
           </Button>
-        </div>
+        </Card>
       )}
       {auth?.error !== undefined && <p className="data-error">{auth.error}</p>}
       {auth !== undefined && auth.error === undefined && (
         <>
-          <Row lineGap={4} wrap className="data-note watcher-head">
-            <strong role="status">{auth.enabled ? messages.users.on : messages.users.off}</strong>
-            {writes && (
-              <Button
-                onClick={() => {
-                  run('auth', auth.enabled ? 'disable' : 'enable');
-                }}
-              >
-                {auth.enabled ? messages.users.disable : messages.users.enable}
-              </Button>
-            )}
-          </Row>
+          <Card padding="compact" tone="muted">
+            <Row lineGap={4} wrap className="watcher-head">
+              <strong role="status">{auth.enabled ? messages.users.on : messages.users.off}</strong>
+              {writes && (
+                <Button
+                  onClick={() => {
+                    run('auth', auth.enabled ? 'disable' : 'enable');
+                  }}
+                >
+                  {auth.enabled ? messages.users.disable : messages.users.enable}
+                </Button>
+              )}
+            </Row>
+          </Card>
           <RunLine run={last} />
           <Pager cursors={cursors} next={auth.next} />
           <Users auth={auth} as={as} />

@@ -7,6 +7,7 @@ import { utf8 } from '#base/bytes.ts';
 import { encodeUriBytes } from '#base/text/byte-escapes.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
@@ -67,19 +68,19 @@ export function V2View(): JSX.Element {
   return (
     <div className="data-view scroll">
       <p className="quiet">{messages.v2.explained}</p>
-      <form className="data-form" onSubmit={submit} aria-label={messages.v2.put}>
-        <div className="fields fields-wrap">
+      <Card as="form" padding="compact" gap={8} onSubmit={submit} aria-label={messages.v2.put}>
+        <Row wrap align="end" className="fields">
           <MemberSelect />
           <TextField label={messages.v2.key} value={path} onChange={setPath} required />
           <TextField label={messages.v2.value} value={value} onChange={setValue} />
           <Button type="submit" variant="primary">
             {messages.v2.put}
           </Button>
-        </div>
+        </Row>
         <code className="line-preview">
           <CommandLine line={line} />
         </code>
-      </form>
+      </Card>
       {answer?.error !== undefined && <p className="data-error">{answer.error}</p>}
       {answer !== undefined && answer.error === undefined && (
         <>

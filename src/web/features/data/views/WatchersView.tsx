@@ -11,6 +11,7 @@ import type { WatcherView } from '#protocol/data/data.ts';
 import { watchLine } from '#protocol/data/key-commands.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { Collapsible } from '#web/features/data/parts/Collapsible.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { formatKeyRange } from '#web/features/data/parts/format-key-range.ts';
@@ -62,7 +63,7 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
   const range = formatKeyRange(watcher.key, watcher.rangeEnd, messages);
   const done = Math.max(0, Math.min(watcher.revision, watcher.nextRevision - 1));
   return (
-    <li className="watcher">
+    <Card as="li" padding="compact" gap={6} className="watcher">
       <Row lineGap={4} wrap className="watcher-head">
         <strong className="mono">{range}</strong>
         <span
@@ -102,7 +103,7 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
         </code>
       )}
       <WatcherEvents watcher={watcher} />
-    </li>
+    </Card>
   );
 }
 
@@ -143,8 +144,14 @@ function WatchForm(): JSX.Element {
     openInTerminal(line);
   };
   return (
-    <form className="data-form" onSubmit={submit} aria-label={messages.watchers.start}>
-      <div className="fields fields-wrap">
+    <Card
+      as="form"
+      padding="compact"
+      gap={8}
+      onSubmit={submit}
+      aria-label={messages.watchers.start}
+    >
+      <Row wrap align="end" className="fields">
         <MemberSelect />
         <TextField label={messages.watchers.key} value={key} onChange={setKey} required={!prefix} />
         <TextField
@@ -155,18 +162,18 @@ function WatchForm(): JSX.Element {
           small
           placeholder={messages.watchers.fromNow}
         />
-      </div>
-      <div className="fields fields-wrap">
+      </Row>
+      <Row wrap align="end" className="fields">
         <CheckField label={messages.watchers.prefix} checked={prefix} onChange={setPrefix} />
         <CheckField label={messages.watchers.prevKv} checked={prevKv} onChange={setPrevKv} />
         <Button type="submit" variant="primary">
           {messages.watchers.start}
         </Button>
-      </div>
+      </Row>
       <code className="line-preview">
         <CommandLine line={line} />
       </code>
-    </form>
+    </Card>
   );
 }
 

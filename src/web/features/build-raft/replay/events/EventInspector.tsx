@@ -53,7 +53,7 @@ function LineButton({
   const text = useMessages(englishRunViewer);
   if (line === undefined) return undefined;
   return (
-    <Button variant="link" onClick={() => onLine(line)}>
+    <Button variant="link" size="inline" onClick={() => onLine(line)}>
       {text.line(line)}
     </Button>
   );
@@ -67,7 +67,7 @@ function Delivery({
   const { received, arrivesAt, content } = flight;
   if (received !== undefined)
     return (
-      <Button variant="link" onClick={() => onPosition(received)}>
+      <Button variant="link" size="inline" onClick={() => onPosition(received)}>
         {delivery.received}
       </Button>
     );
@@ -205,7 +205,7 @@ export const EventInspector = memo(function EventInspector(
       <p>
         {event.type === 'handler' && <code>{handlerCall(event.event)} </code>}
         {cause !== undefined && (
-          <Button variant="link" onClick={() => onPosition(cause)}>
+          <Button variant="link" size="inline" onClick={() => onPosition(cause)}>
             {inspector.cause}
           </Button>
         )}

@@ -12,7 +12,7 @@ const PATH_MAX = 60;
 
 function ShowMore({ onClick }: { readonly onClick: () => void }): JSX.Element {
   return (
-    <Button variant="link" onClick={onClick}>
+    <Button variant="link" size="inline" onClick={onClick}>
       {useMessages(englishRunViewer).showMore}
     </Button>
   );

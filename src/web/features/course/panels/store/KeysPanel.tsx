@@ -18,7 +18,8 @@ import {
 } from '#web/features/course/panels/store/StoreCard.tsx';
 import { usePanelData } from '#web/features/course/panels/use-panel-data.ts';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
-import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { NARROW } from '#web/shared/styles/breakpoints.ts';
 
 const KEYS_MAX = 200;
 /** On a phone, a longer key gets its own line, if there are few enough rows. */

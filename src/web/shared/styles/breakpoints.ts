@@ -1,0 +1,26 @@
+/**
+ * The window sizes at which layouts change, in px. Media queries cannot use CSS variables, so the
+ * stylesheets repeat the numbers, and tools/lint/styles.test.ts rejects any others.
+ */
+export const BREAKPOINTS = {
+  width: { phone: 600, narrow: 760, tablet: 940, laptop: 1240, desktop: 1400 },
+  height: { landscape: 520, short: 660, phone: 740, laptop: 790, desktop: 1000 },
+} as const;
+
+const { width, height } = BREAKPOINTS;
+const TOO_SMALL = [`(width <= ${width.narrow}px)`, `(height <= ${height.landscape}px)`];
+
+/**
+ * Matches screens too narrow or short for columns, such as a phone in landscape. They show one
+ * panel at a time.
+ */
+export const NARROW = TOO_SMALL.join(', ');
+
+/** Matches screens whose controls must be large enough to tap. */
+export const TOUCH = `${NARROW}, (pointer: coarse)`;
+
+/**
+ * Matches narrow touchscreens, where focusing a field opens a keyboard. The condition is repeated
+ * for each query because `and` binds tighter than the comma.
+ */
+export const PHONE = TOO_SMALL.map((query) => `${query} and (pointer: coarse)`).join(', ');
