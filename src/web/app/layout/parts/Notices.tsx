@@ -49,10 +49,7 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
   }, [notice, id, dismissNotice]);
   const grave = isSevere(entry);
   return (
-    <div
-      className={grave ? 'told notice notice-grave' : 'told notice'}
-      role={grave ? 'alert' : 'status'}
-    >
+    <div className={grave ? 'notice notice-grave' : 'notice'} role={grave ? 'alert' : 'status'}>
       <p>{messages.notices.text(notice)}</p>
       {notice.type === 'stored-run-broken' && (
         <Button
@@ -107,7 +104,7 @@ function UpdateBar(): JSX.Element {
   const messages = useMessages();
   const { setUpdateReady } = useActions();
   return (
-    <div className="told notice" role="status">
+    <div className="notice" role="status">
       <p>{messages.notices.update}</p>
       <ReloadButton />
       <Button variant="text" onClick={() => setUpdateReady(false)}>
@@ -121,7 +118,7 @@ function LoadFailureBar(): JSX.Element {
   const messages = useMessages();
   const { setLoadFailed } = useActions();
   return (
-    <div className="told notice notice-grave" role="alert">
+    <div className="notice notice-grave" role="alert">
       <p>{messages.failedPart.notLoaded}</p>
       <ReloadButton />
       <Button variant="text" onClick={() => setLoadFailed(false)}>
@@ -139,7 +136,7 @@ function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
   const { setBadParameter, navigate } = useActions();
   const list = name.endsWith('scenario') ? 'examples' : 'course';
   return (
-    <div className="told notice notice-grave" role="alert">
+    <div className="notice notice-grave" role="alert">
       <p>
         {messages.notices.badParameter[problem](
           name.slice(0, QUOTED_MAX),
@@ -180,7 +177,7 @@ function useLongStart(): boolean {
 function SlowStart(): JSX.Element {
   const messages = useMessages();
   return (
-    <div className="told notice" role="status">
+    <div className="notice" role="status">
       <p>{messages.slowStart}</p>
       <Button onClick={() => window.location.reload()}>{messages.tryAgain}</Button>
     </div>
@@ -191,7 +188,7 @@ function PausedBar(): JSX.Element {
   const { transport } = useMessages();
   const { play } = useActions();
   return (
-    <div className="told notice" role="status">
+    <div className="notice" role="status">
       <p>{transport.needsTime}</p>
       <Button variant="primary" onClick={play}>
         {transport.run}
@@ -222,7 +219,7 @@ export function useNotice(): JSX.Element | undefined {
   const slow = useLongStart();
   if (failure !== undefined)
     return (
-      <div className="told notice notice-grave" role="alert">
+      <div className="notice notice-grave" role="alert">
         <p>{messages.notices.openFailed(failure)}</p>
         <ReloadButton />
         <CopyReport report={failure} />
@@ -231,7 +228,7 @@ export function useNotice(): JSX.Element | undefined {
   if (loadFailed) return <LoadFailureBar />;
   if (unopened !== undefined)
     return (
-      <div className="told notice notice-grave" role="alert">
+      <div className="notice notice-grave" role="alert">
         <p>{messages.files.notOpened(unopened.name, unopened.reason)}</p>
         <Button variant="text" onClick={dismissUnopened}>
           {messages.notices.dismiss}
