@@ -45,7 +45,7 @@ export function AttachForm({ attach, hasFiles, messages }: AttachFormProps): JSX
       />
       <details>
         <summary>{hasFiles ? messages.more : messages.user}</summary>
-        <Row wrap align="end" className="fields">
+        <Row wrap align="end">
           <TextField
             label={messages.user}
             value={query.user}

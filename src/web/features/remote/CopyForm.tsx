@@ -62,7 +62,7 @@ export function CopyForm({
       <p className="quiet">
         {messages.copy.explained(COPY_KEYS_MAX, formatByteSize(COPY_BYTES_MAX))}
       </p>
-      <Row align="end" className="fields">
+      <Row align="end">
         <TextField label={messages.copy.prefix} value={prefix} onChange={setPrefix} />
         <Button type="submit" variant="primary" disabled={isBusy || member === undefined}>
           {messages.copy.take}

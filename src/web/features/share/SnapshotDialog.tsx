@@ -41,7 +41,6 @@ export function SnapshotDialog({
           <Row
             as="form"
             align="end"
-            className="fields"
             onSubmit={(event) => {
               event.preventDefault();
               readSnapshot(typed);
