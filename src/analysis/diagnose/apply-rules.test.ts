@@ -9,7 +9,7 @@ const FACTS: Facts = {
   occurrences: () => [],
   isWriterCertain: () => false,
   files: [],
-  signs: { platforms: [], units: [] },
+  platformSigns: { platforms: [], units: [] },
   logEntries: 0,
   members: [],
   incident: undefined,

@@ -67,7 +67,7 @@ function* diagnoseFiles(
     ...known,
     logEntries: input.logEntries,
     files,
-    signs: input.signs,
+    platformSigns: input.platformSigns,
     members,
     isWriterCertain: ({ origin }) => writerOf(origin).confidence === 'certain',
     occurrences: (...messages) =>

@@ -28,7 +28,7 @@ export interface Input {
   readonly logEntries: number;
   readonly configs: readonly Section[];
   readonly statuses: readonly Section[];
-  readonly signs: PlatformSigns;
+  readonly platformSigns: PlatformSigns;
 }
 
 /** Longer files are read as logs only. In characters. */
@@ -166,6 +166,6 @@ export function* readInput(
     logEntries: all.reduce((sum, { logEntries }) => sum + logEntries, 0),
     configs: sectionsOf('config'),
     statuses: sectionsOf('status'),
-    signs: findPlatformSigns(all.flatMap(({ summary, text }) => [summary.name, text])),
+    platformSigns: findPlatformSigns(all.flatMap(({ summary, text }) => [summary.name, text])),
   };
 }

@@ -25,7 +25,7 @@ const log = (name: string, ...lines: readonly (readonly [number, string])[]) => 
 const named = (name: string, id: string): string =>
   `published local member to cluster through raft\t{"local-member-id": "${id}", "local-member-attributes": "{Name:${name} ClientURLs:[http://10.0.0.1:2379]}"}`;
 
-const told = (...logs: readonly ReturnType<typeof log>[]): readonly string[] =>
+const timeline = (...logs: readonly ReturnType<typeof log>[]): readonly string[] =>
   analyzeAll(logs).events.map((event) => eventLine(event).slice(17));
 
 const lost = (id: string, error: string): string =>
@@ -41,7 +41,9 @@ describe('analyzeIncident', () => {
     ];
     for (const time of ['2024-05-06T07:08:01+0000', 'May  6 07:08:01']) {
       const text = lines.map((line) => `${time} host etcd[8]: ${line}\n`).join('');
-      expect(told({ name: 'etcd.log', bytes: utf8(text) }), time).toEqual(['01.726Z start first']);
+      expect(timeline({ name: 'etcd.log', bytes: utf8(text) }), time).toEqual([
+        '01.726Z start first',
+      ]);
     }
   });
 
@@ -72,7 +74,7 @@ describe('analyzeIncident', () => {
       [2.01, `raft.node: ${B} elected leader ${A} at term 5`],
       [20, lost(A, 'unexpected EOF')],
     );
-    expect(told(first, second)).toEqual(['02.000Z leader first term 5', '20.000Z kill first']);
+    expect(timeline(first, second)).toEqual(['02.000Z leader first term 5', '20.000Z kill first']);
   });
 
   it("only suggests a kill when that member's log is missing", () => {
@@ -82,7 +84,7 @@ describe('analyzeIncident', () => {
       [2, `raft.node: ${B} elected leader ${A} at term 5`],
       [20, lost(A, 'unexpected EOF')],
     );
-    expect(told(second)).toEqual([`02.000Z leader ${A} term 5`, `20.000Z ? kill ${A}`]);
+    expect(timeline(second)).toEqual([`02.000Z leader ${A} term 5`, `20.000Z ? kill ${A}`]);
   });
 
   it('distinguishes a crash from a clean stop, citing both the cause and the election', () => {
@@ -121,13 +123,13 @@ describe('analyzeIncident', () => {
   it('distinguishes a frozen leader from one with a slow disk', () => {
     const late = `leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk\t{"to": "${B}", "exceeded-duration": "4.8s"}`;
     const leader = [1, named('first', A)] as const;
-    expect(told(log('first', leader, [9, late]))).toEqual([
+    expect(timeline(log('first', leader, [9, late]))).toEqual([
       '04.000Z freeze first',
       '09.000Z thaw first',
     ]);
-    expect(told(log('first', leader, [9, late], [9.1, 'slow fdatasync\t{"took": "5s"}']))).toEqual([
-      '04.000Z disk-slow first',
-    ]);
+    expect(
+      timeline(log('first', leader, [9, late], [9.1, 'slow fdatasync\t{"took": "5s"}'])),
+    ).toEqual(['04.000Z disk-slow first']);
   });
 
   it('reports membership changes once and ignores those replayed on startup', () => {
@@ -146,7 +148,7 @@ describe('analyzeIncident', () => {
       [2, named('second', B)],
       [5.01, configuration(B, [A, B, C])],
     );
-    expect(told(first, second)).toEqual([
+    expect(timeline(first, second)).toEqual([
       `05.000Z member-add ${C}`,
       '08.000Z member-remove second',
     ]);
@@ -157,7 +159,7 @@ describe('analyzeIncident', () => {
       [9.2, configuration(C, [A, C])],
       [9.3, named('third', C)],
     );
-    expect(told(third)).toEqual(['09.000Z start third']);
+    expect(timeline(third)).toEqual(['09.000Z start third']);
   });
 
   it('rejects files that are not etcd logs and identifies their kind', () => {

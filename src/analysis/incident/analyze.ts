@@ -46,13 +46,13 @@ export function buildIncident(
   attribution: Attribution,
 ): Incident {
   const speakers = attributeLogs(read, attribution);
-  const clocks = compareClocks(speakers.signs);
-  const signs = alignClocks(speakers.signs, clocks);
-  const starts = signs.flatMap(({ told }) => (told.type === 'start' ? [told] : []));
+  const clocks = compareClocks(speakers.observations);
+  const observations = alignClocks(speakers.observations, clocks);
+  const starts = observations.flatMap(({ logged }) => (logged.type === 'start' ? [logged] : []));
   const electionTimeout =
     starts.find((start) => start.electionTimeout !== undefined)?.electionTimeout ??
     ELECTION_TIMEOUT;
-  const record = new ObservationIndex(signs, speakers, electionTimeout);
+  const record = new ObservationIndex(observations, speakers, electionTimeout);
   const leaderships = findLeaderships(record);
   const changes = findChanges(record);
   const running = [...findProcessEvents(record), ...findStalls(record), ...changes].toSorted(
@@ -62,7 +62,7 @@ export function buildIncident(
     ...running,
     ...findPartitions(record, { leaderships, events: running }),
   ].toSorted(byTime);
-  const leaders = leaderships.map(({ term, leader, at, from, signs: lines }) =>
+  const leaders = leaderships.map(({ term, leader, at, from, observations: lines }) =>
     eventOf('leader', leader, lines, { at, from, term, isSuggested: false }),
   );
   const events = [
@@ -71,7 +71,7 @@ export function buildIncident(
     ...findAlarms(record),
     ...leaders,
   ].toSorted(byTime);
-  const [from, to] = [signs[0]?.at ?? 0, signs.at(-1)?.at ?? 0];
+  const [from, to] = [observations[0]?.at ?? 0, observations.at(-1)?.at ?? 0];
   return {
     files: read.files,
     clocks,
@@ -80,8 +80,8 @@ export function buildIncident(
     elections: findElections(record),
     successions: findLeaderChanges(record, leaderships, events),
     electionTimeout,
-    version: signs.flatMap(({ told }) =>
-      'version' in told && told.version !== undefined ? [told.version] : [],
+    version: observations.flatMap(({ logged }) =>
+      'version' in logged && logged.version !== undefined ? [logged.version] : [],
     )[0],
     initial: firstMembers(record, changes),
     from,

@@ -40,7 +40,7 @@ function causeOf(
   const own = within(events, before.at, leadership.at).filter(({ member }) => member === leader);
   // Raft's log lines in 3.4 have whole-second timestamps, so a transfer may appear to precede the
   // signal that caused it.
-  const latest = leadership.signs[0]?.to ?? leadership.at;
+  const latest = leadership.observations[0]?.to ?? leadership.at;
   const stop = within(events, before.at, latest).findLast(
     ({ what, member }) => what === 'stop' && member === leader,
   );
@@ -76,8 +76,8 @@ function causeOf(
   if (alone !== undefined)
     return { cause: { type: 'no-majority', leader }, isSuggested: false, lines: [alone.ref] };
   const newer = within(record.own(leader), before.at, leadership.at).find(
-    ({ told }) =>
-      told.type === 'higher-term' && told.term > before.term && told.term < leadership.term,
+    ({ logged }) =>
+      logged.type === 'higher-term' && logged.term > before.term && logged.term < leadership.term,
   );
   if (newer !== undefined)
     return {
@@ -92,9 +92,12 @@ function causeOf(
  * Returns whether the logs contain the election itself, rather than only the leader that a joining
  * member found.
  */
-const isElection = (record: ObservationIndex, { leader, term, signs }: Leadership): boolean =>
-  signs.some(({ told }) => told.type === 'role') ||
-  record.all('vote-given').some(({ about, told }) => about === leader && told.term === term);
+const isElection = (
+  record: ObservationIndex,
+  { leader, term, observations }: Leadership,
+): boolean =>
+  observations.some(({ logged }) => logged.type === 'role') ||
+  record.all('vote-given').some(({ about, logged }) => about === leader && logged.term === term);
 
 export function findLeaderChanges(
   record: ObservationIndex,
@@ -106,7 +109,7 @@ export function findLeaderChanges(
       return [];
     const why = causeOf(record, leaderships[index - 1], leadership, events);
     const lines = [
-      ...new Set([...why.lines, ...leadership.signs.slice(0, 1).map(({ ref }) => ref)]),
+      ...new Set([...why.lines, ...leadership.observations.slice(0, 1).map(({ ref }) => ref)]),
     ];
     return [{ term: leadership.term, leader: leadership.leader, at: leadership.at, ...why, lines }];
   });

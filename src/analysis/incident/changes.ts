@@ -19,13 +19,13 @@ interface Change {
   readonly what: 'member-add' | 'member-remove' | 'member-promote';
   readonly member: string;
   readonly isLearner: boolean;
-  readonly sign: LogObservation;
+  readonly observation: LogObservation;
 }
 
 function* differences(
   before: Configuration,
   after: Configuration,
-  sign: LogObservation,
+  observation: LogObservation,
   nameOf: (id: string) => string,
 ): Generator<Change> {
   const change = (what: Change['what'], id: string, isLearner = false): Change => ({
@@ -33,7 +33,7 @@ function* differences(
     what,
     member: nameOf(id),
     isLearner,
-    sign,
+    observation,
   });
   for (const [id, isLearner] of after) {
     const was = before.get(id);
@@ -51,39 +51,39 @@ function* changesOf(record: ObservationIndex, member: string): Generator<Change>
   const { nameOf } = record.speakers;
   const own = record.own(member);
   const settled = own.find(
-    ({ told }) => told.type === 'boot' || told.type === 'start' || told.type === 'ready',
+    ({ logged }) => logged.type === 'boot' || logged.type === 'start' || logged.type === 'ready',
   );
   // A log that opens midway through startup contains only the `ready` line.
-  let isNews = settled?.told.type !== 'ready';
+  let isNews = settled?.logged.type !== 'ready';
   let last: Configuration | undefined;
-  for (const sign of own) {
-    const { told } = sign;
-    if (told.type === 'boot' || told.type === 'start') {
+  for (const observation of own) {
+    const { logged } = observation;
+    if (logged.type === 'boot' || logged.type === 'start') {
       isNews = false;
       last = undefined;
-    } else if (told.type === 'ready') isNews = true;
-    else if (told.type === 'configuration') {
+    } else if (logged.type === 'ready') isNews = true;
+    else if (logged.type === 'configuration') {
       const now = new Map([
-        ...told.voters.map((id) => [id, false] as const),
-        ...told.learners.map((id) => [id, true] as const),
+        ...logged.voters.map((id) => [id, false] as const),
+        ...logged.learners.map((id) => [id, true] as const),
       ]);
-      if (isNews && last !== undefined) yield* differences(last, now, sign, nameOf);
+      if (isNews && last !== undefined) yield* differences(last, now, observation, nameOf);
       last = now;
-    } else if (isNews && told.type === 'member-url' && told.change === 'add')
+    } else if (isNews && logged.type === 'member-url' && logged.change === 'add')
       yield {
-        key: `member-add ${told.peer}`,
+        key: `member-add ${logged.peer}`,
         what: 'member-add',
-        member: sign.about,
+        member: observation.about,
         isLearner: false,
-        sign,
+        observation,
       };
-    else if (isNews && told.type === 'member-removed')
+    else if (isNews && logged.type === 'member-removed')
       yield {
-        key: `member-remove ${told.peer}`,
+        key: `member-remove ${logged.peer}`,
         what: 'member-remove',
-        member: sign.about,
+        member: observation.about,
         isLearner: false,
-        sign,
+        observation,
       };
   }
 }
@@ -94,7 +94,7 @@ export function findChanges(record: ObservationIndex): readonly IncidentEvent[] 
     for (const change of changesOf(record, member))
       byKey.set(change.key, [...(byKey.get(change.key) ?? []), change]);
   return [...byKey.values()].flatMap((changes) => {
-    const sorted = changes.toSorted((a, b) => a.sign.at - b.sign.at);
+    const sorted = changes.toSorted((a, b) => a.observation.at - b.observation.at);
     const first = sorted[0];
     if (first === undefined) return [];
     const isLearner = first.what === 'member-add' && changes.some((change) => change.isLearner);
@@ -102,7 +102,7 @@ export function findChanges(record: ObservationIndex): readonly IncidentEvent[] 
       eventOf(
         first.what,
         first.member,
-        sorted.map(({ sign }) => sign),
+        sorted.map(({ observation }) => observation),
         isLearner ? { isLearner } : {},
       ),
     ];
@@ -114,25 +114,25 @@ export function findAlarms(record: ObservationIndex): readonly IncidentEvent[] {
   const byKey = new Map<string, LogObservation[]>();
   const counts = new Map<string, number>();
   const newest = new Map<string, { readonly state: string; readonly key: string }>();
-  for (const sign of record.all('alarm')) {
-    const { alarm, state } = sign.told;
-    const own = `${sign.member} ${sign.about} ${alarm} ${state}`;
+  for (const observation of record.all('alarm')) {
+    const { alarm, state } = observation.logged;
+    const own = `${observation.member} ${observation.about} ${alarm} ${state}`;
     const count = (counts.get(own) ?? 0) + 1;
     counts.set(own, count);
     // When lines cannot be attributed to a member, an alarm is new only if the previous one was
     // disarmed.
-    const before = newest.get(`${sign.about} ${alarm}`);
+    const before = newest.get(`${observation.about} ${alarm}`);
     const key =
-      sign.isGuess && before?.state === state
+      observation.isGuess && before?.state === state
         ? before.key
-        : `${sign.about} ${alarm} ${state} ${count}`;
-    newest.set(`${sign.about} ${alarm}`, { state, key });
-    byKey.set(key, [...(byKey.get(key) ?? []), sign]);
+        : `${observation.about} ${alarm} ${state} ${count}`;
+    newest.set(`${observation.about} ${alarm}`, { state, key });
+    byKey.set(key, [...(byKey.get(key) ?? []), observation]);
   }
-  return [...byKey.values()].flatMap((signs) => {
-    const { told, about } = elementAt(signs, 0);
-    return told.type === 'alarm'
-      ? [eventOf('alarm', about, signs, { alarm: told.alarm, state: told.state })]
+  return [...byKey.values()].flatMap((observations) => {
+    const { logged, about } = elementAt(observations, 0);
+    return logged.type === 'alarm'
+      ? [eventOf('alarm', about, observations, { alarm: logged.alarm, state: logged.state })]
       : [];
   });
 }
@@ -144,12 +144,14 @@ export function firstMembers(
 ): readonly string[] {
   // A replaced member is removed first, then added under the same name.
   const inOrder = changes.toSorted((a, b) => a.at - b.at);
-  const forced = record.all('start').filter(({ told }) => told.isForced === true);
+  const forced = record.all('start').filter(({ logged }) => logged.isForced === true);
   return record.speakers.members.filter((member) => {
     const first = inOrder.find((change) => change.member === member);
     if (first?.what !== 'member-add') return true;
     // It may also have been dropped by `--force-new-cluster`.
-    const known = record.signs.find((sign) => sign.member === member || sign.about === member);
+    const known = record.observations.find(
+      (observation) => observation.member === member || observation.about === member,
+    );
     return within(forced, known?.at ?? Infinity, first.at).length > 0;
   });
 }

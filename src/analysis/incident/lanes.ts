@@ -27,11 +27,15 @@ function laneOf(
   end: number,
 ): MemberRoleLane {
   const turns: Turn[] = [];
-  for (const sign of record.own(member)) {
-    if (sign.told.type === 'role')
-      turns.push({ at: sign.at, role: sign.told.role, term: sign.told.term });
-    else if (sign.told.type === 'leader' && sign.about !== member)
-      turns.push({ at: sign.at, role: 'follower', term: sign.told.term });
+  for (const observation of record.own(member)) {
+    if (observation.logged.type === 'role')
+      turns.push({
+        at: observation.at,
+        role: observation.logged.role,
+        term: observation.logged.term,
+      });
+    else if (observation.logged.type === 'leader' && observation.about !== member)
+      turns.push({ at: observation.at, role: 'follower', term: observation.logged.term });
   }
   for (const event of events) {
     // Without its own log, infer its role from the other members' logs.

@@ -12,18 +12,18 @@ export interface Leadership {
   readonly at: number;
   /** -Infinity if it was already leader when the logs start. */
   readonly from: number;
-  readonly signs: readonly LogObservation[];
+  readonly observations: readonly LogObservation[];
 }
 
 /** Yields each observation with the member's last logged term. */
 function* termsOf(own: readonly LogObservation[]): Generator<readonly [LogObservation, number]> {
   let term = 0;
-  for (const sign of own) {
-    const { told } = sign;
-    if (told.type === 'higher-term') term = told.left;
-    else if (told.type === 'campaign') term = told.term;
-    yield [sign, term];
-    if (told.type === 'leader') term = told.term;
+  for (const observation of own) {
+    const { logged } = observation;
+    if (logged.type === 'higher-term') term = logged.left;
+    else if (logged.type === 'campaign') term = logged.term;
+    yield [observation, term];
+    if (logged.type === 'leader') term = logged.term;
   }
 }
 
@@ -37,18 +37,18 @@ function termResets(record: ObservationIndex): readonly number[] {
     string,
     { readonly term: number; readonly leader: string; restarted?: number }
   >();
-  for (const { told, member, about, at } of record.signs) {
+  for (const { logged, member, about, at } of record.observations) {
     const last = known.get(member);
-    if (told.type === 'start' && last !== undefined) last.restarted = at;
-    if (told.type !== 'leader' && !(told.type === 'role' && told.role === 'leader')) continue;
-    const leader = told.type === 'leader' ? about : member;
+    if (logged.type === 'start' && last !== undefined) last.restarted = at;
+    if (logged.type !== 'leader' && !(logged.type === 'role' && logged.role === 'leader')) continue;
+    const leader = logged.type === 'leader' ? about : member;
     // A restarted member cannot still be leader in its old term.
-    const isKept = told.term === last?.term && leader === last.leader && leader !== member;
-    if (last?.restarted !== undefined && told.term <= last.term && !isKept) {
+    const isKept = logged.term === last?.term && leader === last.leader && leader !== member;
+    if (last?.restarted !== undefined && logged.term <= last.term && !isKept) {
       starts.push(last.restarted);
       known.clear();
     }
-    known.set(member, { term: told.term, leader });
+    known.set(member, { term: logged.term, leader });
   }
   return starts;
 }
@@ -58,11 +58,13 @@ export function findLeaderships(record: ObservationIndex): readonly Leadership[]
   const begins = [-Infinity, ...termResets(record)];
   if (begins.length === 1) return byTerms(record);
   return begins.flatMap((from, index) => {
-    const signs = record.signs.slice(
-      firstFrom(record.signs, from),
-      firstFrom(record.signs, begins[index + 1] ?? Infinity),
+    const observations = record.observations.slice(
+      firstFrom(record.observations, from),
+      firstFrom(record.observations, begins[index + 1] ?? Infinity),
     );
-    const all = byTerms(new ObservationIndex(signs, record.speakers, record.electionTimeout));
+    const all = byTerms(
+      new ObservationIndex(observations, record.speakers, record.electionTimeout),
+    );
     return all.filter((leadership) => index === 0 || leadership.from !== -Infinity);
   });
 }
@@ -71,31 +73,33 @@ export function findLeaderships(record: ObservationIndex): readonly Leadership[]
 function byTerms(record: ObservationIndex): readonly Leadership[] {
   const byTerm = new Map<number, LogObservation[]>();
   const leaders = new Map<number, string>();
-  const note = (term: number, leader: string, sign: LogObservation): void => {
+  const note = (term: number, leader: string, observation: LogObservation): void => {
     if (leaders.get(term) === undefined) leaders.set(term, leader);
-    byTerm.set(term, [...(byTerm.get(term) ?? []), sign]);
+    byTerm.set(term, [...(byTerm.get(term) ?? []), observation]);
   };
-  for (const sign of record.all('role'))
-    if (sign.told.role === 'leader') note(sign.told.term, sign.member, sign);
-  for (const sign of record.all('leader')) note(sign.told.term, sign.about, sign);
+  for (const observation of record.all('role'))
+    if (observation.logged.role === 'leader')
+      note(observation.logged.term, observation.member, observation);
+  for (const observation of record.all('leader'))
+    note(observation.logged.term, observation.about, observation);
   const seen = new Set(byTerm.keys());
-  const first = record.signs[0]?.at ?? 0;
+  const first = record.observations[0]?.at ?? 0;
   // If a member lost a leader whose election is not logged, that leadership predates the logs.
   for (const member of record.speakers.members)
-    for (const [sign, term] of termsOf(record.own(member)))
-      if (sign.told.type === 'leader-lost' && term > 0 && !seen.has(term))
-        note(term, sign.about, sign);
+    for (const [observation, term] of termsOf(record.own(member)))
+      if (observation.logged.type === 'leader-lost' && term > 0 && !seen.has(term))
+        note(term, observation.about, observation);
   return [...byTerm.entries()]
     .toSorted(([a], [b]) => a - b)
     .map(([term, unsorted]) => {
-      const signs = unsorted.toSorted((a, b) => a.at - b.at);
+      const observations = unsorted.toSorted((a, b) => a.at - b.at);
       const isEarlier = !seen.has(term);
       return {
         term,
         leader: assertDefined(leaders.get(term), 'leader'),
-        at: isEarlier ? first : elementAt(signs, 0).at,
-        from: isEarlier ? -Infinity : elementAt(signs, 0).from,
-        signs,
+        at: isEarlier ? first : elementAt(observations, 0).at,
+        from: isEarlier ? -Infinity : elementAt(observations, 0).from,
+        observations,
       };
     });
 }
@@ -103,30 +107,31 @@ function byTerms(record: ObservationIndex): readonly Leadership[] {
 interface Attempt {
   readonly first: LogObservation;
   readonly term: number;
-  readonly signs: LogObservation[];
+  readonly observations: LogObservation[];
 }
 
 function outcomeOf(
   record: ObservationIndex,
-  { first, signs }: Attempt,
+  { first, observations }: Attempt,
   to: number,
 ): ElectionAttempt['outcome'] {
-  if (signs.some(({ told }) => told.type === 'role' && told.role === 'leader')) return 'won';
+  if (observations.some(({ logged }) => logged.type === 'role' && logged.role === 'leader'))
+    return 'won';
   const refusals = within(record.all('vote-refused'), first.at - 1, to).filter(
     ({ about }) => about === first.member,
   );
-  if (refusals.some(({ told }) => told.why === 'log')) return 'behind';
-  if (refusals.some(({ told }) => told.why === 'lease')) return 'leader';
+  if (refusals.some(({ logged }) => logged.why === 'log')) return 'behind';
+  if (refusals.some(({ logged }) => logged.why === 'lease')) return 'leader';
   if (refusals.length > 0) return 'taken';
-  return signs.some(({ told }) => told.type === 'vote-heard') ? 'unknown' : 'alone';
+  return observations.some(({ logged }) => logged.type === 'vote-heard') ? 'unknown' : 'alone';
 }
 
 function* attemptsOf(record: ObservationIndex, member: string): Generator<ElectionAttempt> {
   let open: Attempt | undefined;
   const close = function* (to: LogObservation | undefined): Generator<ElectionAttempt> {
     if (open === undefined) return;
-    const until = to?.at ?? open.signs.at(-1)?.at ?? open.first.at;
-    const { first, term, signs } = open;
+    const until = to?.at ?? open.observations.at(-1)?.at ?? open.first.at;
+    const { first, term, observations } = open;
     yield {
       member,
       term,
@@ -134,24 +139,24 @@ function* attemptsOf(record: ObservationIndex, member: string): Generator<Electi
       to: until,
       tries: 1,
       outcome: outcomeOf(record, open, until),
-      lines: [first, ...signs].slice(0, 6).map(({ ref }) => ref),
+      lines: [first, ...observations].slice(0, 6).map(({ ref }) => ref),
     };
     open = undefined;
   };
-  for (const sign of record.own(member)) {
-    const { told } = sign;
-    if (told.type === 'campaign') {
-      yield* close(sign);
-      open = { first: sign, term: told.term + 1, signs: [] };
+  for (const observation of record.own(member)) {
+    const { logged } = observation;
+    if (logged.type === 'campaign') {
+      yield* close(observation);
+      open = { first: observation, term: logged.term + 1, observations: [] };
     } else if (open !== undefined) {
-      open.signs.push(sign);
+      open.observations.push(observation);
       if (
-        told.type === 'leader' ||
-        told.type === 'boot' ||
-        told.type === 'start' ||
-        (told.type === 'role' && (told.role === 'leader' || told.role === 'follower'))
+        logged.type === 'leader' ||
+        logged.type === 'boot' ||
+        logged.type === 'start' ||
+        (logged.type === 'role' && (logged.role === 'leader' || logged.role === 'follower'))
       )
-        yield* close(sign);
+        yield* close(observation);
     }
   }
   yield* close(undefined);

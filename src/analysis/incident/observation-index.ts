@@ -18,14 +18,14 @@ export class ObservationIndex {
 
   constructor(
     /** In time order. */
-    readonly signs: readonly LogObservation[],
+    readonly observations: readonly LogObservation[],
     readonly speakers: AttributedLogs,
     /** In milliseconds. */
     readonly electionTimeout: number,
   ) {
-    for (const sign of signs) {
-      push(this.byType, sign.told.type, sign);
-      push(this.byMember, sign.member, sign);
+    for (const observation of observations) {
+      push(this.byType, observation.logged.type, observation);
+      push(this.byMember, observation.member, observation);
     }
   }
 
@@ -47,45 +47,45 @@ export class ObservationIndex {
 
 /** Returns the items between two times, inclusive. The input must be in time order. */
 export function within<T extends { readonly at: number }>(
-  signs: readonly T[],
+  observations: readonly T[],
   from: number,
   to: number,
 ): readonly T[] {
-  return signs.slice(firstFrom(signs, from), firstFrom(signs, to, true));
+  return observations.slice(firstFrom(observations, from), firstFrom(observations, to, true));
 }
 
 /** Returns the first matching item at or after a time. */
 export function findFrom<T extends { readonly at: number }>(
-  signs: readonly T[],
+  observations: readonly T[],
   from: number,
-  fits: (sign: T) => boolean,
+  fits: (observation: T) => boolean,
 ): T | undefined {
-  for (let place = firstFrom(signs, from); ; place++) {
-    const sign = signs[place];
-    if (sign === undefined || fits(sign)) return sign;
+  for (let place = firstFrom(observations, from); ; place++) {
+    const observation = observations[place];
+    if (observation === undefined || fits(observation)) return observation;
   }
 }
 
 /** Returns the index of the first item at or after a time, or strictly after it with `isAfter`. */
 export function firstFrom(
-  signs: readonly { readonly at: number }[],
+  observations: readonly { readonly at: number }[],
   instant: number,
   isAfter = false,
 ): number {
-  let [low, high] = [0, signs.length];
+  let [low, high] = [0, observations.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    const { at } = elementAt(signs, middle);
+    const { at } = elementAt(observations, middle);
     if (at < instant || (isAfter && at === instant)) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
-function push<K>(map: Map<K, LogObservation[]>, key: K, sign: LogObservation): void {
+function push<K>(map: Map<K, LogObservation[]>, key: K, observation: LogObservation): void {
   const list = map.get(key);
-  if (list === undefined) map.set(key, [sign]);
-  else list.push(sign);
+  if (list === undefined) map.set(key, [observation]);
+  else list.push(observation);
 }
 
 type Extra = Partial<Omit<IncidentEvent, 'what' | 'member' | 'lines' | 'toldBy'>>;
@@ -94,12 +94,12 @@ type Extra = Partial<Omit<IncidentEvent, 'what' | 'member' | 'lines' | 'toldBy'>
 export function eventOf(
   what: EventKind,
   member: string,
-  signs: readonly LogObservation[],
+  observations: readonly LogObservation[],
   extra: Extra = {},
 ): IncidentEvent {
-  const first = signs[0];
-  const toldBy = [...new Set(signs.map((sign) => sign.member))];
-  const lines = signs.slice(0, LINES_MAX).map(({ ref }) => ref);
+  const first = observations[0];
+  const toldBy = [...new Set(observations.map((observation) => observation.member))];
+  const lines = observations.slice(0, LINES_MAX).map(({ ref }) => ref);
   const [at, from, to] = [
     extra.at ?? first?.at ?? 0,
     extra.from ?? first?.from ?? 0,
@@ -108,7 +108,7 @@ export function eventOf(
   return {
     what,
     member,
-    isSuggested: signs.some(({ isGuess }) => isGuess),
+    isSuggested: observations.some(({ isGuess }) => isGuess),
     ...extra,
     at,
     from,

@@ -25,14 +25,14 @@ interface LeaderlessPeriod {
   readonly to: number;
 }
 
-const isTrouble = ({ told }: LogObservation): boolean =>
-  told.type === 'campaign' || told.type === 'no-quorum';
-const isOver = ({ told }: LogObservation): boolean =>
-  told.type === 'leader' ||
-  told.type === 'boot' ||
-  told.type === 'start' ||
-  told.type === 'ending' ||
-  (told.type === 'role' && told.role === 'leader');
+const isTrouble = ({ logged }: LogObservation): boolean =>
+  logged.type === 'campaign' || logged.type === 'no-quorum';
+const isOver = ({ logged }: LogObservation): boolean =>
+  logged.type === 'leader' ||
+  logged.type === 'boot' ||
+  logged.type === 'start' ||
+  logged.type === 'ending' ||
+  (logged.type === 'role' && logged.role === 'leader');
 
 function timesAlone(record: ObservationIndex, member: string): readonly LeaderlessPeriod[] {
   const all: LeaderlessPeriod[] = [];
@@ -42,16 +42,16 @@ function timesAlone(record: ObservationIndex, member: string): readonly Leaderle
     if (first !== undefined) all.push({ member, troubles, from: first.at, to });
     troubles = [];
   };
-  for (const sign of record.own(member)) {
-    if (isTrouble(sign)) troubles.push(sign);
-    else if (isOver(sign)) close(sign.at);
+  for (const observation of record.own(member)) {
+    if (isTrouble(observation)) troubles.push(observation);
+    else if (isOver(observation)) close(observation.at);
   }
   close(Infinity);
   return all;
 }
 
 /** Event types that show a member can reach the peer involved. */
-const TALK: readonly LogObservation['told']['type'][] = [
+const TALK: readonly LogObservation['logged']['type'][] = [
   'vote-heard',
   'vote-given',
   'vote-refused',
@@ -60,8 +60,8 @@ const TALK: readonly LogObservation['told']['type'][] = [
   'leader',
 ];
 
-const talks = ({ told }: LogObservation): boolean =>
-  TALK.includes(told.type) && !(told.type === 'leader' && told.peer === '');
+const talks = ({ logged }: LogObservation): boolean =>
+  TALK.includes(logged.type) && !(logged.type === 'leader' && logged.peer === '');
 
 /**
  * Groups leaderless members into partition sides. Members on one side lost the leader at about the
@@ -75,7 +75,10 @@ function sidesOf(
   const sides: LeaderlessPeriod[][] = [];
   const isWith = (one: LeaderlessPeriod, other: LeaderlessPeriod): boolean =>
     within(record.own(one.member), one.from, Math.min(one.to, other.to)).some(
-      (sign) => sign.about === other.member && talks(sign) && sign.told.type !== 'stream-up',
+      (observation) =>
+        observation.about === other.member &&
+        talks(observation) &&
+        observation.logged.type !== 'stream-up',
     );
   const isRecent = (one: LeaderlessPeriod, other: LeaderlessPeriod | undefined): boolean =>
     other !== undefined && one.from - other.from < 3 * record.electionTimeout;
@@ -127,12 +130,16 @@ function contact(
   apart: ReadonlyMap<string, readonly { readonly at: number; readonly to: number }[]>,
 ): LogObservation | undefined {
   const timeout = record.electionTimeout;
-  return findFrom(record.signs, one.from + timeout / 10, (sign) => {
-    if (!talks(sign) || (sign.member === one.member) === (sign.about === one.member)) return false;
-    const other = sign.member === one.member ? sign.about : sign.member;
+  return findFrom(record.observations, one.from + timeout / 10, (observation) => {
+    if (
+      !talks(observation) ||
+      (observation.member === one.member) === (observation.about === one.member)
+    )
+      return false;
+    const other = observation.member === one.member ? observation.about : observation.member;
     const periods = apart.get(other) ?? [];
-    const latest = periods[firstFrom(periods, sign.at + 2 * timeout, true) - 1];
-    return latest === undefined || latest.to < sign.at;
+    const latest = periods[firstFrom(periods, observation.at + 2 * timeout, true) - 1];
+    return latest === undefined || latest.to < observation.at;
   });
 }
 
@@ -146,7 +153,7 @@ function isReplacedUnheard(
   history: History,
 ): boolean {
   const timeout = record.electionTimeout;
-  if (troubles[0]?.told.type !== 'no-quorum') return false;
+  if (troubles[0]?.logged.type !== 'no-quorum') return false;
   const next = history.leadershipAt(from + timeout);
   const isHeldUp = history.hasEvent(member, from - 2 * timeout, from);
   return !isHeldUp && next !== undefined && next.leader !== member && to - next.at > timeout / 2;

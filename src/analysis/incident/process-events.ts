@@ -23,23 +23,24 @@ const RECONNECT = 1000;
 interface Run {
   /** Its startup lines. Empty if the log starts later. */
   readonly begin: readonly LogObservation[];
-  readonly signs: readonly LogObservation[];
+  readonly observations: readonly LogObservation[];
 }
 
-const isBegin = ({ told }: LogObservation): boolean =>
-  told.type === 'boot' || told.type === 'start' || told.type === 'cluster';
+const isBegin = ({ logged }: LogObservation): boolean =>
+  logged.type === 'boot' || logged.type === 'start' || logged.type === 'cluster';
 
 /** Splits a member's observations at each process start. */
 function runsOf(own: readonly LogObservation[]): readonly Run[] {
-  const runs: { begin: LogObservation[]; signs: LogObservation[] }[] = [];
-  let last: { begin: LogObservation[]; signs: LogObservation[] } | undefined;
-  for (const sign of own) {
-    const hasStarted = last?.begin.some(({ told }) => told.type === 'start') ?? false;
+  const runs: { begin: LogObservation[]; observations: LogObservation[] }[] = [];
+  let last: { begin: LogObservation[]; observations: LogObservation[] } | undefined;
+  for (const observation of own) {
+    const hasStarted = last?.begin.some(({ logged }) => logged.type === 'start') ?? false;
     const isNew =
-      isBegin(sign) && ((last?.signs.length ?? 0) > 0 || (sign.told.type === 'boot' && hasStarted));
-    if (last === undefined || isNew) runs.push((last = { begin: [], signs: [] }));
-    if (isBegin(sign)) last.begin.push(sign);
-    else last.signs.push(sign);
+      isBegin(observation) &&
+      ((last?.observations.length ?? 0) > 0 || (observation.logged.type === 'boot' && hasStarted));
+    if (last === undefined || isNew) runs.push((last = { begin: [], observations: [] }));
+    if (isBegin(observation)) last.begin.push(observation);
+    else last.observations.push(observation);
   }
   return runs;
 }
@@ -57,25 +58,28 @@ function seenEnding(
   const seen = within(record.all('stream-lost'), from, to).filter(
     ({ about, member: by }) => about === member && by !== member,
   );
-  const first = seen.find(({ told, at }) => {
-    const isEnd = told.loss === 'broken' || told.loss === 'goodbye';
+  const first = seen.find(({ logged, at }) => {
+    const isEnd = logged.loss === 'broken' || logged.loss === 'goodbye';
     // A starting member rejects connections until it knows its peers.
     const isBack = within(record.all('stream-up'), at, Math.min(at + RECONNECT, to - NEAR)).some(
       (up) => up.about === member && up.at > at,
     );
     return (
-      isEnd && !isBack && within(seen, at - NEAR, at + RECONNECT).some((other) => other.told.isGone)
+      isEnd &&
+      !isBack &&
+      within(seen, at - NEAR, at + RECONNECT).some((other) => other.logged.isGone)
     );
   });
   return first === undefined
     ? []
     : seen.filter(
-        ({ told, at }) => told.loss !== 'silent' && at >= first.at && at <= first.at + RECONNECT,
+        ({ logged, at }) =>
+          logged.loss !== 'silent' && at >= first.at && at <= first.at + RECONNECT,
       );
 }
 
-const isBroken = ({ told }: LogObservation): boolean =>
-  told.type === 'stream-lost' && told.loss === 'broken';
+const isBroken = ({ logged }: LogObservation): boolean =>
+  logged.type === 'stream-lost' && logged.loss === 'broken';
 
 /** Returns the first new connection from a peer to the member after `from`. */
 const backAfter = (
@@ -93,7 +97,9 @@ const backAfter = (
 const isRemoved = (record: ObservationIndex, member: string, at: number): boolean =>
   record
     .all('member-removed')
-    .some((sign) => sign.about === member && Math.abs(sign.at - at) < RECONNECT);
+    .some(
+      (observation) => observation.about === member && Math.abs(observation.at - at) < RECONNECT,
+    );
 
 /**
  * Infers the end of a process that did not log its own shutdown.
@@ -107,7 +113,9 @@ function inferUnloggedExit(
   next: LogObservation | undefined,
 ): readonly IncidentEvent[] {
   const [from, to] = [(last?.at ?? -Infinity) - NEAR, (next?.at ?? Infinity) + NEAR];
-  const killed = within(record.own(member), from, to).filter(({ told }) => told.type === 'killed');
+  const killed = within(record.own(member), from, to).filter(
+    ({ logged }) => logged.type === 'killed',
+  );
   const seen = seenEnding(record, member, from, to);
   const first = seen[0];
   if (first !== undefined) {
@@ -153,22 +161,24 @@ function seenByOthers(record: ObservationIndex, member: string): readonly Incide
 function livesOf(record: ObservationIndex, member: string): readonly IncidentEvent[] {
   const runs = runsOf(record.own(member));
   const events: IncidentEvent[] = [];
-  for (const [index, { begin, signs }] of runs.entries()) {
+  for (const [index, { begin, observations }] of runs.entries()) {
     const [started, next] = [begin[0], runs[index + 1]?.begin[0]];
     if (started !== undefined) {
       if (index === 0) events.push(...inferUnloggedExit(record, member, undefined, started));
-      const isForced = begin.some(({ told }) => told.type === 'start' && told.isForced === true);
+      const isForced = begin.some(
+        ({ logged }) => logged.type === 'start' && logged.isForced === true,
+      );
       events.push(eventOf('start', member, begin, isForced ? { isForced } : {}));
     }
-    const ending = signs.filter(({ told }) => told.type === 'ending');
-    const isCrash = ending.some(({ told }) => told.type === 'ending' && told.how === 'panic');
+    const ending = observations.filter(({ logged }) => logged.type === 'ending');
+    const isCrash = ending.some(({ logged }) => logged.type === 'ending' && logged.how === 'panic');
     if (ending.length > 0) events.push(eventOf('stop', member, ending, isCrash ? { isCrash } : {}));
     else
       events.push(
         ...inferUnloggedExit(
           record,
           member,
-          signs.findLast(({ told }) => told.type !== 'killed') ?? begin.at(-1),
+          observations.findLast(({ logged }) => logged.type !== 'killed') ?? begin.at(-1),
           next,
         ),
       );

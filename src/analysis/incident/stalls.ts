@@ -13,7 +13,7 @@ import { HEARTBEAT_ROUND } from '#analysis/logs/messages/server.ts';
 interface Delay {
   readonly from: number;
   readonly to: number;
-  readonly sign: LogObservation;
+  readonly observation: LogObservation;
 }
 
 /**
@@ -25,13 +25,13 @@ const APART = 2500;
 function delaysOf(record: ObservationIndex, member: string): readonly Delay[] {
   const heartbeat = record.electionTimeout / 10;
   const delays: Delay[] = [];
-  for (const sign of record.own(member)) {
-    const { told, at } = sign;
-    if (told.type === 'slow-sync') delays.push({ from: at - told.took, to: at, sign });
+  for (const observation of record.own(member)) {
+    const { logged, at } = observation;
+    if (logged.type === 'slow-sync') delays.push({ from: at - logged.took, to: at, observation });
     // etcd warns after two heartbeat intervals. A few milliseconds beyond that only indicates a
     // busy machine.
-    if (told.type === 'heartbeat-late' && told.over >= heartbeat)
-      delays.push({ from: at - told.over - 2 * heartbeat, to: at, sign });
+    if (logged.type === 'heartbeat-late' && logged.over >= heartbeat)
+      delays.push({ from: at - logged.over - 2 * heartbeat, to: at, observation });
   }
   return delays;
 }
@@ -51,26 +51,30 @@ function episodes(delays: readonly Delay[]): readonly (readonly Delay[])[] {
   return all;
 }
 
-const isSync = ({ sign }: Delay): boolean => sign.told.type === 'slow-sync';
+const isSync = ({ observation }: Delay): boolean => observation.logged.type === 'slow-sync';
 
 function stallsOf(record: ObservationIndex, member: string): readonly IncidentEvent[] {
   return episodes(delaysOf(record, member)).flatMap((delays): readonly IncidentEvent[] => {
     const [first, last] = [delays[0], delays.at(-1)];
     if (first === undefined || last === undefined) return [];
-    const signs = delays.map(({ sign }) => sign);
+    const observations = delays.map(({ observation }) => observation);
     const [at, until] = [first.from, Math.max(...delays.map(({ to }) => to))];
     const batches = delays.filter(
       ({ to }, i) => i === 0 || to > elementAt(delays, i - 1).to + HEARTBEAT_ROUND,
     ).length;
     const slow = (isSuggested: boolean): IncidentEvent =>
-      eventOf('disk-slow', member, signs, { at, from: at, to: at, until, isSuggested });
+      eventOf('disk-slow', member, observations, { at, from: at, to: at, until, isSuggested });
     if (delays.some(isSync)) return [slow(false)];
     if (batches >= 3) return [slow(true)];
     // An fsync this slow would be logged separately, so the whole process must have stalled.
     if (batches > 1 || until - at < record.electionTimeout) return [];
     return [
-      eventOf('freeze', member, signs, { at, from: at, to: at + record.electionTimeout / 10 }),
-      eventOf('thaw', member, signs, { at: until }),
+      eventOf('freeze', member, observations, {
+        at,
+        from: at,
+        to: at + record.electionTimeout / 10,
+      }),
+      eventOf('thaw', member, observations, { at: until }),
     ];
   });
 }

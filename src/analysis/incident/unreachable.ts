@@ -23,7 +23,7 @@ interface Loss {
   readonly member: string;
   readonly from: number;
   readonly to: number;
-  readonly signs: readonly LogObservation[];
+  readonly observations: readonly LogObservation[];
 }
 
 /**
@@ -43,10 +43,10 @@ function isGoneOtherwise(
       ({ member, about }) => member === before.leader && about === member,
     ) ||
     within(record.all('higher-term'), before.at, next.at).some(
-      ({ told }) => told.left >= before.term && told.term > told.left + 1,
+      ({ logged }) => logged.left >= before.term && logged.term > logged.left + 1,
     ) ||
     within(record.all('stream-lost'), from, campaign.to).some(
-      ({ about, told }) => about === before.leader && told.loss === 'broken',
+      ({ about, logged }) => about === before.leader && logged.loss === 'broken',
     )
   );
 }
@@ -76,21 +76,26 @@ function lossesOf(
         member: before.leader,
         from: campaign.from - 2 * timeout,
         to: campaign.to - timeout + timeout / 10,
-        signs: [campaign, ...lost],
+        observations: [campaign, ...lost],
       });
   }
   // A lost connection is logged repeatedly until it is restored.
   const gone = new Set<string>();
-  for (const sign of record.signs) {
-    const pair = `${sign.member}\n${sign.about}`;
-    if (sign.told.type === 'stream-up') gone.delete(pair);
-    if (sign.told.type !== 'stream-lost' || sign.told.loss !== 'silent' || gone.has(pair)) continue;
+  for (const observation of record.observations) {
+    const pair = `${observation.member}\n${observation.about}`;
+    if (observation.logged.type === 'stream-up') gone.delete(pair);
+    if (
+      observation.logged.type !== 'stream-lost' ||
+      observation.logged.loss !== 'silent' ||
+      gone.has(pair)
+    )
+      continue;
     gone.add(pair);
     losses.push({
-      member: sign.about,
-      from: sign.from - STREAM_TIMEOUT,
-      to: sign.to - STREAM_TIMEOUT + READ_PAUSE,
-      signs: [sign],
+      member: observation.about,
+      from: observation.from - STREAM_TIMEOUT,
+      to: observation.to - STREAM_TIMEOUT + READ_PAUSE,
+      observations: [observation],
     });
   }
   return losses.toSorted((a, b) => a.from - b.from);
@@ -106,20 +111,20 @@ export function findUnreachable(
   const timeout = record.electionTimeout;
   const found: IncidentEvent[] = [];
   for (const loss of lossesOf(record, leaderships, timeout)) {
-    const { member, signs } = loss;
+    const { member, observations } = loss;
     const at = (loss.from + loss.to) / 2;
     const trouble = (one: string): readonly IncidentEvent[] =>
       [known, found].flatMap((events) => activeFaults(events, one, loss.from, loss.to + timeout));
     if (isDown(known, member, at) || trouble(member).length > 0) continue;
     // The member reporting the loss is itself partitioned or frozen.
     if (
-      signs.some((sign) =>
-        trouble(sign.member).some(({ what }) => what === 'cut' || what === 'freeze'),
+      observations.some((observation) =>
+        trouble(observation.member).some(({ what }) => what === 'cut' || what === 'freeze'),
       )
     )
       continue;
     // A leader that transferred leadership or saw a newer term was still reachable.
-    const spoke = findFrom(record.own(member), loss.to, ({ told }) => told.type !== 'line');
+    const spoke = findFrom(record.own(member), loss.to, ({ logged }) => logged.type !== 'line');
     const back =
       spoke ??
       findFrom(
@@ -127,15 +132,15 @@ export function findUnreachable(
         loss.to,
         ({ about, member: by }) => about === member && by !== member,
       );
-    const last = signs.at(-1)?.at ?? at;
+    const last = observations.at(-1)?.at ?? at;
     if (spoke !== undefined && spoke.at <= last + timeout / 10) continue;
     const isStill =
       spoke !== undefined ||
       within(record.all('unreachable'), at, back?.at ?? Infinity).some(
-        ({ about, told }) => about === member && told.isUnanswered,
+        ({ about, logged }) => about === member && logged.isUnanswered,
       );
     found.push(
-      eventOf(isStill ? 'freeze' : 'cut', member, signs, {
+      eventOf(isStill ? 'freeze' : 'cut', member, observations, {
         at,
         from: loss.from,
         to: loss.to,
@@ -145,7 +150,7 @@ export function findUnreachable(
     // A process killed while frozen never resumed. Later lines are from its replacement.
     const isEnded =
       spoke !== undefined &&
-      isDown(known, member, spoke.told.type === 'killed' ? spoke.at : spoke.at - 1);
+      isDown(known, member, spoke.logged.type === 'killed' ? spoke.at : spoke.at - 1);
     if (back !== undefined && !isEnded)
       found.push(
         eventOf(isStill ? 'thaw' : 'heal', member, [back], { from: loss.to, isSuggested: true }),

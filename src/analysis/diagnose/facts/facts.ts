@@ -13,7 +13,7 @@ export interface Facts {
   /** Returns whether the line names its writer, or comes from a log that only one member wrote. */
   isWriterCertain(occurrence: Occurrence): boolean;
   readonly files: readonly FileSummary[];
-  readonly signs: PlatformSigns;
+  readonly platformSigns: PlatformSigns;
   /** The number of entries in all logs. A wrapped line or a stack trace counts once. */
   readonly logEntries: number;
   readonly members: readonly KnownMember[];

@@ -14,8 +14,8 @@ export const hasFormat = ({ files }: Facts, ...names: readonly string[]): boolea
   files.some(({ formats }) => formats.some((format) => names.includes(format)));
 
 function detectPlatform(facts: Facts): Platform {
-  const { signs, configured, members } = facts;
-  const managed = signs.platforms.find(isManaged);
+  const { platformSigns, configured, members } = facts;
+  const managed = platformSigns.platforms.find(isManaged);
   if (managed !== undefined) return managed;
   const isStatefulSet =
     configured.some(({ process }) => process.statefulSet !== undefined) ||
@@ -23,7 +23,7 @@ function detectPlatform(facts: Facts): Platform {
   if (isStatefulSet) return 'controller';
   const compose = hasFormat(facts, 'Compose', 'Docker Compose') ? (['compose'] as const) : [];
   // With conflicting signs, such as a systemd unit that uses kubeadm's certificates, do not guess.
-  const [only = 'unknown', other] = [...signs.platforms, ...compose];
+  const [only = 'unknown', other] = [...platformSigns.platforms, ...compose];
   return other === undefined ? only : 'unknown';
 }
 

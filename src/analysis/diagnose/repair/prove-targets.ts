@@ -53,11 +53,11 @@ function provenFaulty(found: Candidate, facts: Facts): KnownMember | undefined {
 
 /** Returns whether most of a member's peers started empty when it already had data. */
 function hasEmptiedPeers({ name }: KnownMember, { errors = [] }: Candidate, facts: Facts): boolean {
-  const signs = [...errors, ...signsOfData(facts, name)];
+  const platformSigns = [...errors, ...signsOfData(facts, name)];
   const peers = facts.members.filter((one) => one.hasLog && one.name !== name);
   const emptied = peers
     .flatMap((peer) => emptyStartOf(facts, peer.name) ?? [])
-    .filter(({ line }) => signs.some((sign) => isAfter(line, sign)));
+    .filter(({ line }) => platformSigns.some((sign) => isAfter(line, sign)));
   return 2 * emptied.length > peers.length;
 }
 
@@ -132,13 +132,13 @@ export function proveTargets(
   facts: Facts,
   setup: Setup,
 ): ProvenTargets {
-  const { members, signs } = facts;
+  const { members, platformSigns } = facts;
   const endpoints = members.flatMap((member) => endpointOf(member, members) ?? []);
   // One address among unknown members is probably that of the member that has failed.
   const isEnough = endpoints.length > (setup.isOnlyMember ? 0 : 1);
   const shared = {
     allEndpoints: isEnough ? endpoints.join(',') : undefined,
-    unit: signs.units.length === 1 ? signs.units[0] : undefined,
+    unit: platformSigns.units.length === 1 ? platformSigns.units[0] : undefined,
   };
   const clusterIds = new Set(members.flatMap(({ clusterId }) => clusterId ?? []));
   if (clusterIds.size > 1 || all.some(({ rule }) => DIVERGED.includes(rule.cause))) return shared;

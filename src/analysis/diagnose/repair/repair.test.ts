@@ -342,8 +342,8 @@ describe('the platform', () => {
       'status --cluster',
     ],
     ['unknown', [certificate('/etc/kubernetes/pki/etcd'), journal(1, 'etcd[9]', 'x')], 'pgrep'],
-  ])('is recognized as %s', (platform, signs, command) => {
-    const finding = firstOf(lines(signs, damage(2)));
+  ])('is recognized as %s', (platform, clues, command) => {
+    const finding = firstOf(lines(clues, damage(2)));
     expect(finding.setup.platform).toBe(platform);
     expect(commandsOf(finding)).toContain(command);
   });

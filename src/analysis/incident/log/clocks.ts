@@ -62,25 +62,27 @@ class Comparison {
 
 /** Returns a key for a sent or received message that is the same at both ends. */
 function messageOf({
-  told,
+  logged,
   member,
   about,
 }: LogObservation): { readonly key: string; readonly isSent: boolean } | undefined {
-  switch (told.type) {
+  switch (logged.type) {
     case 'vote-asked':
-      return { key: `ask ${member} ${about} ${told.term}`, isSent: true };
+      return { key: `ask ${member} ${about} ${logged.term}`, isSent: true };
     case 'vote-given':
-      return told.isPre ? undefined : { key: `ask ${about} ${member} ${told.term}`, isSent: false };
-    case 'vote-heard':
-      return told.isPre
+      return logged.isPre
         ? undefined
-        : { key: `give ${about} ${member} ${told.term}`, isSent: false };
+        : { key: `ask ${about} ${member} ${logged.term}`, isSent: false };
+    case 'vote-heard':
+      return logged.isPre
+        ? undefined
+        : { key: `give ${about} ${member} ${logged.term}`, isSent: false };
     case 'role':
-      return told.role === 'leader'
-        ? { key: `lead ${member} ${told.term}`, isSent: true }
+      return logged.role === 'leader'
+        ? { key: `lead ${member} ${logged.term}`, isSent: true }
         : undefined;
     case 'leader':
-      return about === member ? undefined : { key: `lead ${about} ${told.term}`, isSent: false };
+      return about === member ? undefined : { key: `lead ${about} ${logged.term}`, isSent: false };
     default:
       return undefined;
   }
@@ -91,40 +93,44 @@ function messageOf({
  * twice is ambiguous and maps to undefined.
  */
 function sentOnce(
-  signs: readonly LogObservation[],
+  observations: readonly LogObservation[],
 ): ReadonlyMap<string, LogObservation | undefined> {
   const sent = new Map<string, LogObservation | undefined>();
-  const note = (key: string, sign: LogObservation): void => {
-    if (!sent.has(key)) sent.set(key, sign);
-    else if (Math.abs(sign.at - (sent.get(key)?.at ?? sign.at)) > TOGETHER)
+  const note = (key: string, observation: LogObservation): void => {
+    if (!sent.has(key)) sent.set(key, observation);
+    else if (Math.abs(observation.at - (sent.get(key)?.at ?? observation.at)) > TOGETHER)
       sent.set(key, undefined);
   };
-  for (const sign of signs) {
-    const message = messageOf(sign);
-    if (message?.isSent === true) note(message.key, sign);
+  for (const observation of observations) {
+    const message = messageOf(observation);
+    if (message?.isSent === true) note(message.key, observation);
     // Granting a vote also sends a message.
-    if (sign.told.type === 'vote-given' && !sign.told.isPre)
-      note(`give ${sign.member} ${sign.about} ${sign.told.term}`, sign);
+    if (observation.logged.type === 'vote-given' && !observation.logged.isPre)
+      note(
+        `give ${observation.member} ${observation.about} ${observation.logged.term}`,
+        observation,
+      );
   }
   return sent;
 }
 
-function compare(signs: readonly LogObservation[]): Comparison {
+function compare(observations: readonly LogObservation[]): Comparison {
   const comparison = new Comparison();
-  const sent = sentOnce(signs);
-  for (const sign of signs) {
-    const message = messageOf(sign);
+  const sent = sentOnce(observations);
+  for (const observation of observations) {
+    const message = messageOf(observation);
     const first = message === undefined || message.isSent ? undefined : sent.get(message.key);
-    if (first !== undefined && first.member !== sign.member) comparison.order(first, sign);
+    if (first !== undefined && first.member !== observation.member)
+      comparison.order(first, observation);
   }
   const joined = new Map<string, LogObservation>();
   // A wrong guess would pair the ends of different connections.
-  for (const sign of signs)
-    if (sign.told.type === 'stream-up' && !sign.isGuess)
-      joined.set(`${sign.member}\n${sign.about}`, sign);
-  for (const sign of joined.values()) {
-    const other = joined.get(`${sign.about}\n${sign.member}`);
-    if (other !== undefined) comparison.together(sign, other);
+  for (const observation of observations)
+    if (observation.logged.type === 'stream-up' && !observation.isGuess)
+      joined.set(`${observation.member}\n${observation.about}`, observation);
+  for (const observation of joined.values()) {
+    const other = joined.get(`${observation.about}\n${observation.member}`);
+    if (other !== undefined) comparison.together(observation, other);
   }
   return comparison;
 }
@@ -133,9 +139,9 @@ const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0;
 
 /** Computes the clock shift for each member that has a log. */
-export function compareClocks(signs: readonly LogObservation[]): readonly ClockShift[] {
-  const members = [...new Set(signs.map(({ member }) => member))];
-  const comparison = compare(signs);
+export function compareClocks(observations: readonly LogObservation[]): readonly ClockShift[] {
+  const members = [...new Set(observations.map(({ member }) => member))];
+  const comparison = compare(observations);
   const [first, ...rest] = members;
   if (first === undefined) return [];
   const known = new Map<string, ClockShift>([
@@ -183,16 +189,21 @@ function moved(member: string, from: ClockShift, { least, most }: Bounds): Clock
 
 /** Returns all observations aligned to one clock, in time order. */
 export function alignClocks(
-  signs: readonly LogObservation[],
+  observations: readonly LogObservation[],
   shifts: readonly ClockShift[],
 ): readonly LogObservation[] {
   const of = new Map(shifts.map(({ member, shift }) => [member, shift]));
-  return signs
-    .map((sign) => {
-      const shift = of.get(sign.member) ?? 0;
+  return observations
+    .map((observation) => {
+      const shift = of.get(observation.member) ?? 0;
       return shift === 0
-        ? sign
-        : { ...sign, at: sign.at + shift, from: sign.from + shift, to: sign.to + shift };
+        ? observation
+        : {
+            ...observation,
+            at: observation.at + shift,
+            from: observation.from + shift,
+            to: observation.to + shift,
+          };
     })
     .toSorted((a, b) => a.at - b.at);
 }

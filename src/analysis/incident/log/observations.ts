@@ -9,7 +9,7 @@ import { elementAt } from '#base/assert.ts';
 
 /** An event from a member's log line, with a time between `from` and `to`. */
 export interface LogObservation<T extends LogEvent = LogEvent> {
-  readonly told: T;
+  readonly logged: T;
   readonly member: string;
   /** Name of the member that the line refers to. */
   readonly about: string;
@@ -27,7 +27,7 @@ export interface LogObservation<T extends LogEvent = LogEvent> {
 export interface AttributedLogs {
   /** All member names, including those that are only mentioned in others' logs. */
   readonly members: readonly string[];
-  readonly signs: readonly LogObservation[];
+  readonly observations: readonly LogObservation[];
   readonly nameOf: (id: string) => string;
 }
 
@@ -36,28 +36,31 @@ export function attributeLogs(
   { parts, files }: Extract<ReadLogsResult, { readonly type: 'ok' }>,
   { nameOf, writerOf }: Attribution,
 ): AttributedLogs {
-  const signs: LogObservation[] = [];
+  const observations: LogObservation[] = [];
   const seen = new Set<string>();
   for (const part of parts) {
     // A lane needs a title even if its member is unknown.
     const fallback = fileStem(elementAt(files, part.file).name);
-    const hasNamedEnding = part.signs.some(
-      ({ told, origin }) => told.type === 'ending' && origin.writerName !== undefined,
+    const hasNamedEnding = part.observations.some(
+      ({ logged, origin }) => logged.type === 'ending' && origin.writerName !== undefined,
     );
-    for (const { told, from, to, origin } of part.signs) {
+    for (const { logged, from, to, origin } of part.observations) {
       const { member = fallback, confidence } = writerOf(origin);
       const isGuess = confidence === 'guess';
       // A wrong guess about these lines would invent a start or a stop.
-      const isSignal = told.type === 'ending' && told.how === 'signal';
-      if (isGuess && (told.type === 'line' || told.type === 'boot' || (isSignal && hasNamedEnding)))
+      const isSignal = logged.type === 'ending' && logged.how === 'signal';
+      if (
+        isGuess &&
+        (logged.type === 'line' || logged.type === 'boot' || (isSignal && hasNamedEnding))
+      )
         continue;
-      const key = JSON.stringify([member, from, told]);
+      const key = JSON.stringify([member, from, logged]);
       // The same log may have been provided twice.
-      if (told.type !== 'line' && seen.has(key)) continue;
+      if (logged.type !== 'line' && seen.has(key)) continue;
       seen.add(key);
-      const about = 'peer' in told && told.peer !== '' ? nameOf(told.peer, origin) : '';
-      signs.push({
-        told,
+      const about = 'peer' in logged && logged.peer !== '' ? nameOf(logged.peer, origin) : '';
+      observations.push({
+        logged,
         member,
         about,
         at: to - from > 1 ? (from + to) / 2 : from,
@@ -69,10 +72,10 @@ export function attributeLogs(
     }
   }
   const members = new Set(
-    signs.flatMap(({ member, about }) => (about === '' ? [member] : [member, about])),
+    observations.flatMap(({ member, about }) => (about === '' ? [member] : [member, about])),
   );
-  for (const { told } of signs)
-    if (told.type === 'configuration')
-      for (const id of [...told.voters, ...told.learners]) members.add(nameOf(id));
-  return { members: [...members].sort(compareNames), signs, nameOf };
+  for (const { logged } of observations)
+    if (logged.type === 'configuration')
+      for (const id of [...logged.voters, ...logged.learners]) members.add(nameOf(id));
+  return { members: [...members].sort(compareNames), observations, nameOf };
 }

@@ -29,7 +29,7 @@ import { utf8 } from '#base/bytes.ts';
  * An event parsed from one line. It happened between `from` and `to`, on the writer's own clock.
  */
 interface RawObservation {
-  readonly told: LogEvent;
+  readonly logged: LogEvent;
   readonly origin: LineOrigin;
   from: number;
   to: number;
@@ -38,7 +38,7 @@ interface RawObservation {
 /** Lines from one source, in time order. */
 interface LogPart {
   readonly file: number;
-  readonly signs: RawObservation[];
+  readonly observations: RawObservation[];
 }
 
 export interface FileCount {
@@ -83,26 +83,26 @@ class Source {
   }
 
   private begin(): LogPart {
-    const part: LogPart = { file: this.file, signs: [] };
+    const part: LogPart = { file: this.file, observations: [] };
     this.parts.push(part);
     return part;
   }
 
-  take({ record: line, origin }: MatchedRecord, told: LogEvent | undefined): void {
+  take({ record: line, origin }: MatchedRecord, logged: LogEvent | undefined): void {
     const number = line.line;
     // A panic has only its wrapper's time, which may be in another zone than etcd's own.
     const stamp = line.format === 'Go panic' ? undefined : this.dated(line.stamp);
     if (stamp !== undefined) this.goOn(stamp, number);
-    if (told === undefined || (this.last === undefined && stamp === undefined)) return;
-    if (told.type === 'boot')
+    if (logged === undefined || (this.last === undefined && stamp === undefined)) return;
+    if (logged.type === 'boot')
       this.note(
         this.quiet !== undefined && this.stamp.at - this.quiet[1] < JUMP_BACK
           ? this.quiet[0]
           : undefined,
         number,
       );
-    this.part.signs.push({
-      told,
+    this.part.observations.push({
+      logged,
       origin,
       from: this.stamp.at,
       to: this.stamp.at + this.stamp.open,
@@ -128,8 +128,8 @@ class Source {
 
   private note(at: number | undefined, line: number): void {
     if (at !== undefined)
-      this.part.signs.push({
-        told: { type: 'line' },
+      this.part.observations.push({
+        logged: { type: 'line' },
         origin: { file: this.file, source: this.name, line },
         from: at,
         to: at,
@@ -161,21 +161,23 @@ class Source {
 /** Narrows whole-second timestamps using the surrounding lines, which are in order. */
 function narrow(part: LogPart): void {
   let least = -Infinity;
-  for (const sign of part.signs) {
-    if (sign.told.type === 'line') continue;
-    if (least < sign.to) sign.from = Math.max(sign.from, least);
-    least = Math.max(least, sign.from);
+  for (const observation of part.observations) {
+    if (observation.logged.type === 'line') continue;
+    if (least < observation.to) observation.from = Math.max(observation.from, least);
+    least = Math.max(least, observation.from);
   }
   let most = Infinity;
-  for (const sign of part.signs.toReversed()) {
-    if (sign.told.type === 'line') continue;
-    if (most > sign.from) sign.to = Math.min(sign.to, most);
-    most = Math.min(most, sign.to);
+  for (const observation of part.observations.toReversed()) {
+    if (observation.logged.type === 'line') continue;
+    if (most > observation.from) observation.to = Math.min(observation.to, most);
+    most = Math.min(most, observation.to);
   }
   // The last line must not sort before a start in the same second, which would suggest a kill.
-  const last = part.signs.at(-1);
-  const start = part.signs.findLast(({ told }) => told.type === 'start' || told.type === 'boot');
-  if (last?.told.type === 'line' && start !== undefined && last.to < start.to)
+  const last = part.observations.at(-1);
+  const start = part.observations.findLast(
+    ({ logged }) => logged.type === 'start' || logged.type === 'boot',
+  );
+  if (last?.logged.type === 'line' && start !== undefined && last.to < start.to)
     [last.from, last.to] = [start.from, start.to];
 }
 
@@ -188,13 +190,15 @@ function assignYears(
   withoutYear: ReadonlySet<LogPart>,
   year: number,
 ): void {
-  const dated = parts.flatMap((part) => part.signs).find(({ from }) => yearOf(from) > NO_YEAR);
+  const dated = parts
+    .flatMap((part) => part.observations)
+    .find(({ from }) => yearOf(from) > NO_YEAR);
   const found = dated === undefined ? year : yearOf(dated.from);
   for (const part of withoutYear)
-    for (const sign of part.signs)
-      if (yearOf(sign.from) === NO_YEAR) {
-        sign.from = inYear(sign.from, found);
-        sign.to = inYear(sign.to, found);
+    for (const observation of part.observations)
+      if (yearOf(observation.from) === NO_YEAR) {
+        observation.from = inYear(observation.from, found);
+        observation.to = inYear(observation.to, found);
       }
 }
 
@@ -241,10 +245,10 @@ function isRelevant(record: LogRecord, event: LogEvent | undefined): boolean {
  * Returns whether a record is specific to etcd. Panics do not count, since all Go programs print
  * them the same way.
  */
-function provesEtcd(record: LogRecord, told: LogEvent | undefined): boolean {
+function provesEtcd(record: LogRecord, logged: LogEvent | undefined): boolean {
   const { speaker, isGuess, format } = record;
   if (speaker === 'etcd' && !isGuess && /^(?:zap|capnslog)/.test(format)) return true;
-  return told !== undefined && !(told.type === 'ending' && told.how === 'panic');
+  return logged !== undefined && !(logged.type === 'ending' && logged.how === 'panic');
 }
 
 /** Collects the observations in one file, from its records. */
@@ -324,10 +328,12 @@ export function combineFiles(
   observed: readonly ObservedFile[],
   year: number,
 ): Extract<ReadLogsResult, { readonly type: 'ok' }> {
-  const parts = observed.flatMap((one) => one.parts).filter(({ signs }) => signs.length > 0);
+  const parts = observed
+    .flatMap((one) => one.parts)
+    .filter(({ observations }) => observations.length > 0);
   assignYears(
     parts,
-    new Set(parts.filter(({ signs }) => signs.some(({ from }) => lacksYear(from)))),
+    new Set(parts.filter(({ observations }) => observations.some(({ from }) => lacksYear(from)))),
     year,
   );
   for (const part of parts) narrow(part);

@@ -155,9 +155,9 @@ describe('a log line', () => {
     [`{"level":"info","ts":"${TIME}","msg":"removed member","cluster-id":"e8`, undefined],
     [`{"level":"warn","ts":"${TIME}","msg":"alarm raised","alarm":"NOS`, undefined],
     ['We never saw slow fdatasync.', undefined],
-  ])('extracts the event from: %s', (text, told) => {
+  ])('extracts the event from: %s', (text, event) => {
     const [line] = recordsOf(text);
-    expect(line === undefined ? undefined : logEventOf(matcher.match(line))).toEqual(told);
+    expect(line === undefined ? undefined : logEventOf(matcher.match(line))).toEqual(event);
   });
 });
 

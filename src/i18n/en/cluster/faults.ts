@@ -137,7 +137,7 @@ export function englishFault(fact: FaultFact, actor: string): FactSentence {
     case 'retried':
       return {
         actor: fact.client,
-        text: `retried its request on ${fact.endpoint}: the outcome of the previous attempt is unknown`,
+        text: `retried a request on ${fact.endpoint}: the outcome of the previous attempt is unknown`,
         rule: RULE.clients,
       };
     case 'link-changed':

@@ -111,8 +111,8 @@ function kinship(
   const hasToken = (a.flags['initial-cluster-token'] ?? 'etcd-cluster') !== 'etcd-cluster';
   const hasStem = stemOf(a) === stemOf(b);
   const isSeries = hasStem && all.filter((one) => stemOf(one) === stemOf(a)).length >= 3;
-  const signs = [hasToken, hasStem, isSeries, hasPeerAddress(a) && hasPeerAddress(b)];
-  return signs.filter(Boolean).length >= 2 ? 'likely' : undefined;
+  const similarities = [hasToken, hasStem, isSeries, hasPeerAddress(a) && hasPeerAddress(b)];
+  return similarities.filter(Boolean).length >= 2 ? 'likely' : undefined;
 }
 
 export const separateClusters: Check = (members) => {

@@ -161,11 +161,11 @@ function defaultClusters(facts: Facts, latestStart: number): Detection[] {
     .occurrences(MEMBER_START, BECAME_LEADER)
     .filter(({ origin }) => origin.writerId === DEFAULT_MEMBER_ID)
     .filter(({ member }) => isOneMember || !hasStopped(member));
-  const signs = [...(isOneMember ? facts.occurrences(STARTED_ALONE) : []), ...withDefaultId];
+  const clues = [...(isOneMember ? facts.occurrences(STARTED_ALONE) : []), ...withDefaultId];
   // Several names in one file without sources belong to a member that was renamed.
-  const lastNames = new Map(signs.map(({ file, member }) => [file, isOneMember ? '' : member]));
+  const lastNames = new Map(clues.map(({ file, member }) => [file, isOneMember ? '' : member]));
   const sources = [
-    ...groupBy(signs, ({ source, file }) => (source === '' ? (lastNames.get(file) ?? '') : source)),
+    ...groupBy(clues, ({ source, file }) => (source === '' ? (lastNames.get(file) ?? '') : source)),
   ];
   if (sources.length < 2 || sources.some(([source]) => source === '')) return [];
   const groups = sources.map(([source]) => `[${source}]`).join(' ');

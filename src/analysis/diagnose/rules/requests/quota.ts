@@ -44,12 +44,12 @@ function detect(facts: Facts): Detection[] {
   const raised = aboutSpace(ALARM_RAISED);
   const exceeded = facts.occurrences(EXCEEDED);
   const rejected = facts.occurrences(REJECTED);
-  const signs = [exceeded, raised, rejected, aboutSpace(UNHEALTHY), facts.occurrences(REPORTED)];
-  if (signs.every((lines) => lines.length === 0)) return [];
+  const clues = [exceeded, raised, rejected, aboutSpace(UNHEALTHY), facts.occurrences(REPORTED)];
+  if (clues.every((lines) => lines.length === 0)) return [];
   const disarmed = aboutSpace(ALARM_DISARMED).at(-1);
   const clearedAt = disarmed?.time;
   const isCleared =
-    clearedAt !== undefined && signs.flat().every(({ time }) => (time ?? Infinity) <= clearedAt);
+    clearedAt !== undefined && clues.flat().every(({ time }) => (time ?? Infinity) <= clearedAt);
   return [
     {
       member: nameOfId(facts, raised[0]?.values['from']) ?? exceeded[0]?.member,
@@ -63,7 +63,7 @@ function detect(facts: Facts): Detection[] {
         clearedAt: isCleared ? clockTime(clearedAt) : undefined,
       },
       evidence: [
-        ...signs.flatMap((lines) => quote(lines)),
+        ...clues.flatMap((lines) => quote(lines)),
         ...(isCleared && disarmed !== undefined ? quote([disarmed]) : []),
       ],
     },

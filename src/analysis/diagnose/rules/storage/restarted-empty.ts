@@ -52,9 +52,9 @@ function emptyStarts(facts: Facts): Start[] {
     );
 }
 
-const report = ({ line }: Start, signs: readonly Occurrence[]): Detection => ({
+const report = ({ line }: Start, clues: readonly Occurrence[]): Detection => ({
   member: line.member,
-  evidence: [...quote([line]), ...quote(signs)],
+  evidence: [...quote([line]), ...quote(clues)],
   values: { emptyAt: clockTime(line.time) },
   until: Infinity,
 });
@@ -96,8 +96,8 @@ export function restartedEmptyRules(damageRules: readonly Rule[]): Rule[] {
       messages: [UNKNOWN_PEER, SERVING, STARTED_ALONE],
       detect: (facts) =>
         emptyStarts(facts).flatMap((start) => {
-          const signs = signsOfPeers(facts, start);
-          return signs.length === 0 ? [] : [report(start, signs)];
+          const clues = signsOfPeers(facts, start);
+          return clues.length === 0 ? [] : [report(start, clues)];
         }),
     },
     { id: 'restarted-empty', cause: 'data-lost', messages: [], detect: detectEmpty },

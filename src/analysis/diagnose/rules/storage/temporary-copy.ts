@@ -39,7 +39,7 @@ export function withTemporaryCopy(
     cause,
     messages: [TEMPORARY_START],
     detect: (facts) =>
-      facts.signs.platforms.some((platform) => platform === 'k3s' || platform === 'rke2')
+      facts.platformSigns.platforms.some((platform) => platform === 'k3s' || platform === 'rke2')
         ? rules
             .flatMap((rule) => rule.detect(facts))
             .filter(({ errors = [] }) => {

@@ -46,7 +46,7 @@ export function Explanation({ incident, quotes, messages }: ExplanationProps): J
     ...formatUncertainties(incident, messages, toldAt),
   ];
   const lost = incident.elections.filter(({ outcome }) => outcome !== 'won');
-  const told = [
+  const logged = [
     ...incident.successions.map(({ at, leader, term, cause, isSuggested, lines }) => ({
       at,
       lines,
@@ -66,7 +66,7 @@ export function Explanation({ incident, quotes, messages }: ExplanationProps): J
     <Card as="section" padding="normal" gap={8} className="tool-card incident-why">
       <h2>{messages.page.why}</h2>
       <ol>
-        {told.map(({ at, head, why, advice, lines }) => (
+        {logged.map(({ at, head, why, advice, lines }) => (
           <li key={`${at} ${head}`}>
             <p>
               <time>{formatLogTime(at).slice(11, 23)}</time>{' '}
