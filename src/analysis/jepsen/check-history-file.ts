@@ -6,10 +6,12 @@ import {
   type HistoryRules,
   type HistoryVerdict,
 } from '#analysis/jepsen/check.ts';
+import { isJepsenLog, readEdn, readJepsenLog } from '#analysis/jepsen/edn.ts';
+import { isJson, readJsonLines } from '#analysis/jepsen/json-lines.ts';
 import { guessModel, firstUnsupported, type ModelName } from '#analysis/jepsen/model.ts';
-import type { JepsenOperation } from '#analysis/jepsen/operation.ts';
+import type { JepsenOperation, HistoryResult } from '#analysis/jepsen/operation.ts';
 import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
-import { readHistory } from '#analysis/jepsen/read-history.ts';
+import { operationsOf } from '#analysis/jepsen/pair-events.ts';
 import { smallestPart } from '#analysis/jepsen/smallest-part.ts';
 import type { Value } from '#analysis/jepsen/value.ts';
 
@@ -31,6 +33,23 @@ export type Judged =
       readonly verdict: HistoryVerdict;
     }
   | { readonly type: 'error'; readonly line: number; readonly message: string };
+
+/** Parses a client history in any supported format. */
+function readHistory(text: string): HistoryResult {
+  const result = read(text);
+  return result.type === 'ok' && result.operations.length === 0
+    ? { type: 'error', line: 1, message: 'the history contains no client operations' }
+    : result;
+}
+
+function read(text: string): HistoryResult {
+  const start = text.trimStart();
+  if (isJson(start)) return readJsonLines(text);
+  // A log line may also start with a bracket: `[2024-05-06 07:08:09]`.
+  const isLog = !/^(?:[{;#]|[[(]\s*[{;#])/.test(start) && isJepsenLog(text);
+  const found = isLog ? readJepsenLog(text) : readEdn(text);
+  return found.type === 'error' ? found : operationsOf(found.events, isLog);
+}
 
 export function checkHistoryFile(
   text: string,

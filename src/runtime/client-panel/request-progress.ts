@@ -1,10 +1,12 @@
 /** Derives the current step of a terminal's request from the trace. */
 
 import { NO_NODE } from '#base/brand.ts';
+import { equalBytes } from '#base/bytes.ts';
 import { majorityOf } from '#base/majority.ts';
 import { isDown } from '#base/process-status.ts';
+import { clusterOf, freshestOf } from '#runtime/client-panel/cluster-members.ts';
 import { nameOf, simMemberAt, type ExplainContext } from '#runtime/explain/context.ts';
-import { outdatedRead } from '#runtime/client-panel/outdated-read.ts';
+import type { EventMatch, TraceOf } from '#runtime/explain/event-index.ts';
 import { traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
@@ -13,6 +15,7 @@ import type {
   RequestProgress,
   RequestProgressQuery,
   RequestStep,
+  OutdatedRead,
 } from '#protocol/explain/request-progress.ts';
 
 /** Counts the voters that have the entry on disk. */
@@ -43,6 +46,46 @@ function stepOf(context: ExplainContext, trace: RequestTrace, member: SimMember)
   }
   if (member.status?.lead === NO_NODE) return { type: 'no-leader' };
   return { type: trace.readWaiting === undefined ? 'received' : 'confirming' };
+}
+
+/** Maximum number of keys to compare. */
+const COMPARED_MAX = 100;
+
+/** Returns the revision that a member had applied at a position in the trace. */
+function revisionAt(context: ExplainContext, member: SimMember, place: number): number {
+  const applied = context.index.lastTrace(
+    place,
+    ['applied'],
+    (event, { actor }) => actor === member.actor && event.revision > 0,
+  );
+  return applied?.event.revision ?? member.status?.revision ?? 0;
+}
+
+/** Returns undefined if the read's result was current when it was served. */
+async function outdatedRead(
+  context: ExplainContext,
+  member: SimMember,
+  { known, event }: EventMatch<TraceOf<'request-answered'>>,
+  range: NonNullable<RequestProgressQuery['staleRange']>,
+): Promise<OutdatedRead | undefined> {
+  const members = clusterOf(context.run, member);
+  const latest = Math.max(...members.map((each) => revisionAt(context, each, known.place)));
+  if (latest <= event.revision) return undefined;
+  const { actor } = freshestOf(members) ?? member;
+  const [served, current] = await Promise.all(
+    [event.revision, latest].map((revision) =>
+      context.run.ask(actor, { type: 'keys', ...range, revision, limit: COMPARED_MAX }),
+    ),
+  );
+  // A revision is compacted, or only members that are down have it.
+  if (served?.error !== '' || current?.error !== '') return { latest, isCertain: false };
+  const isSame =
+    served.count === current.count &&
+    served.keys.every(({ key, value }, at) => {
+      const other = current.keys[at];
+      return other !== undefined && equalBytes(key, other.key) && equalBytes(value, other.value);
+    });
+  return isSame && !served.more ? undefined : { latest, isCertain: !isSame };
 }
 
 /** Returns undefined if the request has not been sent yet or is no longer retained. */

@@ -4,17 +4,23 @@
  */
 
 import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
+import { elementAt } from '#base/assert.ts';
+import { simTime } from '#base/brand.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { LessonRecorder } from '#runtime/lessons/lesson-recorder.ts';
 import { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
-import type { Lesson } from '#runtime/lessons/lesson.ts';
+import { lessonError, type Lesson, type LessonError } from '#runtime/lessons/lesson.ts';
 import type { LearnerSolution, PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
-import type { DriverGenerator, DriverResponse } from '#sim/hosts/driver-requests.ts';
+import {
+  playBefore,
+  playNext,
+  type DriverGenerator,
+  type DriverResponse,
+} from '#sim/hosts/driver-requests.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
-import { replaySolution } from '#runtime/lessons/replay-solution.ts';
 import { AttemptSettler } from '#runtime/lessons/guided/attempt-settler.ts';
 import type { AttemptLimits } from '#runtime/lessons/guided/attempt.ts';
 
@@ -83,6 +89,29 @@ interface LessonRun {
   readonly setup: LessonSetup;
   readonly course: LessonRecorder;
   readonly settler: AttemptSettler | undefined;
+}
+
+/**
+ * Runs a solution from the start of its step.
+ * @returns the line at which the script continues
+ */
+function* replaySolution(
+  { steps, separators, script }: Lesson,
+  { stepIndex, commands, at }: LearnerSolution,
+  sim: Simulator,
+): DriverGenerator<number | LessonError> {
+  const first = elementAt(steps, stepIndex).line;
+  const known = sim.spec().commands;
+  if (JSON.stringify(known) !== JSON.stringify(commands.slice(0, known.length)))
+    return lessonError(first, 'the run left the lesson before this step');
+  for (const timed of commands.slice(known.length)) {
+    if (timed.at > sim.now) yield* playBefore(sim, simTime(timed.at));
+    sim.submit(timed.command);
+  }
+  while ((sim.nextStepAt() ?? Infinity) <= at) yield* playNext(sim);
+  if (at > sim.now) sim.advanceTo(simTime(at));
+  const next = steps[stepIndex + 1]?.line ?? script.split('\n').length + 1;
+  return separators.find((line) => line > first && line < next) ?? next;
 }
 
 /** Runs the learner's part of a line, if any. Returns the line to jump to instead of this one. */

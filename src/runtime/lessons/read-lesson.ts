@@ -1,5 +1,7 @@
 /** Parses lesson text without running it. */
 
+import { utf8 } from '#base/bytes.ts';
+import { crc32c } from '#base/crc32c.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { BROKEN_RULES } from '#base/broken-rule.ts';
 import type {
@@ -11,6 +13,7 @@ import type {
   LessonError,
   TaskStep,
   TextStep,
+  TaskAction,
 } from '#runtime/lessons/lesson.ts';
 import {
   parseLessonLines,
@@ -26,9 +29,8 @@ import {
   type LessonPanel,
 } from '#protocol/lesson.ts';
 import { LessonSyntaxError, listOf, readCondition } from '#runtime/lessons/directives.ts';
-import { readActions } from '#runtime/lessons/guided/read-actions.ts';
 import { GUIDE_KEYWORDS, readGuide } from '#runtime/lessons/guided/read-guide.ts';
-import { shuffleAnswers } from '#runtime/lessons/guided/shuffle.ts';
+import { parseScenarioLine } from '#terminal/scenario-line.ts';
 
 export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonError;
 
@@ -146,6 +148,19 @@ function checkDirectives(
   }
 }
 
+/**
+ * Orders answers by a hash of their text. The order says nothing about which one is correct, and
+ * is the same on a projector, on the students' phones and in the printed plan.
+ */
+function shuffleAnswers(
+  question: string,
+  answers: readonly LessonAnswer[],
+): readonly LessonAnswer[] {
+  const rank = ({ text }: LessonAnswer): number =>
+    crc32c(utf8(`${Object.values(text)[0] ?? ''}${question}`));
+  return answers.toSorted((a, b) => rank(a) - rank(b));
+}
+
 function readStep(
   [first, ...rest]: readonly LessonDirective[],
   previous: LessonStep | undefined,
@@ -189,6 +204,43 @@ function readStep(
       };
     }
   }
+}
+
+const OF_ACTION: ReadonlySet<LessonKeyword> = new Set(['run', 'idea', 'if']);
+/** Actions are selected with the keys 1 to 9. */
+const ACTIONS_MAX = 9;
+
+/** Parses the buttons of a guided task. */
+function readActions(directives: readonly LessonDirective[]): readonly TaskAction[] {
+  const groups: { readonly action: LessonDirective; readonly own: LessonDirective[] }[] = [];
+  for (const each of directives) {
+    if (each.word === 'action') groups.push({ action: each, own: [] });
+    if (!OF_ACTION.has(each.word)) continue;
+    const group = groups.at(-1);
+    if (group === undefined)
+      throw new LessonSyntaxError(each.line, `${each.word}: must follow an action:`);
+    group.own.push(each);
+  }
+  const extra = groups[ACTIONS_MAX];
+  if (extra !== undefined)
+    throw new LessonSyntaxError(extra.action.line, `a task has at most ${ACTIONS_MAX} actions`);
+  return groups.map(({ action, own }) => {
+    const lines = own.filter(({ word }) => word === 'run').map(readRun);
+    if (lines.length === 0) throw new LessonSyntaxError(action.line, 'action: needs a run:');
+    return {
+      line: action.line,
+      label: action.text,
+      lines,
+      idea: own.find(({ word }) => word === 'idea')?.text,
+      claims: own.filter(({ word }) => word === 'if').map(readCondition),
+    };
+  });
+}
+
+function readRun({ value, line }: LessonDirective): string {
+  const parsed = parseScenarioLine(value);
+  if (parsed.type === 'error') throw new LessonSyntaxError(line, parsed.message);
+  return value;
 }
 
 function readTask(base: Omit<TextStep, 'type'>, rest: readonly LessonDirective[]): TaskStep {

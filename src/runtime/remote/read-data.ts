@@ -16,13 +16,13 @@ import {
   type StoredChange,
   type StoredKey,
   type WatchersQuery,
+  type WatchersQueryResult,
 } from '#protocol/data/data.ts';
 import { baseDataResponse } from '#runtime/remote/call.ts';
 import { readPermittedRange, readRangeOf, type Kv } from '#runtime/remote/read-range.ts';
 import { readRevisions } from '#runtime/remote/read-revisions.ts';
 import { readLeases } from '#runtime/remote/read-leases.ts';
 import { readUsers } from '#runtime/remote/read-users.ts';
-import { readWatchers } from '#runtime/remote/read-watchers.ts';
 import type { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 
 /** Queries that the UI can send. */
@@ -121,6 +121,26 @@ async function readChanges(
     changes,
     ...baseDataResponse(member),
   };
+}
+
+function mvccMetric(metrics: string, name: string): number {
+  const at = metrics.indexOf(`\netcd_debugging_mvcc_${name} `);
+  return at === -1 ? 0 : Number(/ (\S+)/.exec(metrics.slice(at))?.[1]);
+}
+
+/**
+ * Reads each remote member's watcher counts from its metrics. etcd does not expose the watchers or
+ * their keys.
+ */
+async function readWatchers(reader: RemoteClusterReader): Promise<WatchersQueryResult> {
+  const counts = Array.from(await reader.metrics(), ([member, metrics]) => ({
+    member,
+    watchers: mvccMetric(metrics, 'watcher_total'),
+    streams: mvccMetric(metrics, 'watch_stream_total'),
+    slow: mvccMetric(metrics, 'slow_watcher_total'),
+    pending: mvccMetric(metrics, 'pending_events_total'),
+  }));
+  return { type: 'watchers', watchers: [], counts, ...baseDataResponse('') };
 }
 
 export function readData(

@@ -3,6 +3,7 @@
  * returned as values.
  */
 
+import { isYamlTooDeep } from '#base/files/yaml-depth.ts';
 import { isRecord } from '#base/serializable.ts';
 import { profileOf } from '#base/etcd-version.ts';
 import { bookmarksFromText, checkBookmarks } from '#runtime/share/shared-bookmarks.ts';
@@ -18,7 +19,6 @@ import {
   type RunExport,
 } from '#runtime/share/export-run.ts';
 import { inflate } from '#runtime/share/inflate.ts';
-import { lineOfPath } from '#runtime/share/json-lines.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import {
@@ -28,6 +28,7 @@ import {
   type RunSpecResult,
 } from '#sim/commands/spec.ts';
 import { VIEW_ENTRIES_MAX, VIEW_VALUE_MAX, type ViewOptions } from '#protocol/shared-run.ts';
+import { isMap, isScalar, isSeq, LineCounter, parseDocument, type ParsedNode } from 'yaml';
 
 /**
  * `where` is the path to the invalid field, with a line number for files. It is empty if the error
@@ -122,6 +123,36 @@ function fromPercent(text: string): string | undefined {
     if (error instanceof URIError) return undefined;
     throw error;
   }
+}
+
+/** Maximum length, in characters, of a text that is re-parsed to find a line number. */
+const TEXT_MAX = 4 * 1024 * 1024;
+
+/**
+ * Returns the 1-based line of the value at `path`, or of its deepest existing ancestor. JSON.parse
+ * discards positions, but JSON is valid YAML and the YAML parser keeps them.
+ */
+function lineOfPath(text: string, path: readonly string[]): number | undefined {
+  if (text.length > TEXT_MAX || isYamlTooDeep(text)) return undefined;
+  const lines = new LineCounter();
+  let node: ParsedNode | null = parseDocument(text, {
+    lineCounter: lines,
+    uniqueKeys: false,
+  }).contents;
+  let line = node === null ? undefined : lines.linePos(node.range[0]).line;
+  for (const name of path) {
+    node = childOf(node, name);
+    if (node === null) break;
+    ({ line } = lines.linePos(node.range[0]));
+  }
+  return line;
+}
+
+function childOf(node: ParsedNode | null, name: string): ParsedNode | null {
+  if (isMap<ParsedNode, ParsedNode | null>(node))
+    return node.items.find(({ key }) => isScalar(key) && key.value === name)?.value ?? null;
+  if (isSeq<ParsedNode>(node)) return node.items[Number(name)] ?? null;
+  return null;
 }
 
 function fileToRun(text: string): SharedRunResult {

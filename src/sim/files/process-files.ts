@@ -1,12 +1,15 @@
 /** File system operations for programs. */
 
 import { isRunning } from '#base/process-status.ts';
+import { snapshotStatus } from '#etcd/server/snapshot/status.ts';
+import { fileReaderConfig, newestRelease } from '#sim/state/releases.ts';
 import {
   fileFailure,
   HOME,
   resolvePath,
   type FileResponse,
   type PlainFileRequest,
+  type SnapshotStatusRequest,
 } from '#terminal/file-request.ts';
 import type { ProgramEffect } from '#terminal/program.ts';
 import type { EventId } from '#base/brand.ts';
@@ -20,7 +23,6 @@ import {
   missingFolder,
   readForProgram,
 } from '#sim/files/member-files.ts';
-import { handleSnapshotStatus } from '#sim/files/snapshot-requests.ts';
 import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 import { handleStorageVersion } from '#sim/files/storage-version.ts';
 import { moveDirectory } from '#sim/files/move-directory.ts';
@@ -96,6 +98,23 @@ function removeDirectories(core: SimState, path: string): FileResponse {
   }
   core.files.do({ type: 'remove', path, recursive: true });
   return { type: 'done' };
+}
+
+/**
+ * Returns a snapshot's status. Errors match etcd's, which omit the file name. The engine parses the
+ * files.
+ */
+function handleSnapshotStatus(
+  core: SimState,
+  { path, at = 0 }: SnapshotStatusRequest,
+): FileResponse {
+  const file = readForProgram(core, path);
+  if (file.type !== 'data') return file;
+  const config = { ...fileReaderConfig(core), profile: newestRelease(core) };
+  const status = snapshotStatus(file.data, config, at);
+  if (status.type === 'error') return { type: 'error', code: 'EINVAL', message: status.message };
+  const { hash, revision, totalKeys: keys, totalSize: bytes, newer } = status;
+  return { type: 'snapshot', hash, revision, keys, bytes, ...newer };
 }
 
 /** Performs a program's `file` effect and queues the result. */

@@ -3,6 +3,9 @@
 import { fromSerializable } from '#base/serializable.ts';
 import { parsePlay } from '#sim/commands/play-command.ts';
 import { PLAY_HELP } from '#sim/commands/play-help.ts';
+import { activeFaults } from '#sim/faults/registry.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';
@@ -25,7 +28,6 @@ import { Condition } from '#sim/conditions/condition.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import type { BreakCommandResult, JobWait } from '#sim/conditions/waits.ts';
 import { loadCommands } from '#sim/traffic/load-commands.ts';
-import { formatClusterStatus } from '#sim/shell/status-text.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Result of checking a state sketch file for reachability. */
@@ -70,6 +72,47 @@ const contextOf = (sim: Simulator): PlayContext => ({
 });
 
 const wait = (w: JobWait) => ({ type: 'host', wait: w }) as const;
+
+/** Formats the status as an aligned table with a header and a trailing newline. */
+function formatClusterStatus(sim: Simulator): string {
+  const { slots } = sim.core;
+  const nameOf = (id: bigint): string =>
+    id === 0n ? '-' : (slots.find((s) => s.status?.id === id)?.name ?? id.toString(16));
+  const rows = [
+    ['MEMBER', 'STATE', 'TERM', 'VOTE', 'LEAD', 'LAST', 'COMMIT', 'APPLIED'],
+    ...slots.map((slot) => rowOf(slot, nameOf)),
+  ];
+  const widths =
+    rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
+  const table = rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
+      .join('  ')
+      .trimEnd(),
+  );
+  const leader = leaderSimMember(sim.core)?.name ?? 'none';
+  const faults = activeFaults(sim.core).map(({ who, what }) => `fault ${who} ${what}\n`);
+  const retries = [...sim.core.clients.values()].flatMap(({ name, retry }) =>
+    retry === 'none' ? [] : [`client ${name} retry ${retry}\n`],
+  );
+  return `${table.join('\n')}\ntime ${(sim.now / 1000).toFixed(3)} ms, leader ${leader}\n${faults.join('')}${retries.join('')}`;
+}
+
+function rowOf(slot: SimMember, nameOf: (id: bigint) => string): readonly string[] {
+  const { status } = slot;
+  if (status === undefined) return [slot.name, slot.life, '-', '-', '-', '-', '-', '-'];
+  const state = slot.life === 'up' ? status.role : slot.life;
+  return [
+    slot.name,
+    state,
+    `${status.term}`,
+    nameOf(status.vote),
+    nameOf(status.lead),
+    `${status.lastIndex}`,
+    `${status.commit}`,
+    `${status.applied}`,
+  ];
+}
 
 /**
  * Runs a `play` command and returns its exit code.

@@ -5,11 +5,11 @@
 
 import { errorMessage } from '#base/error-message.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
+import { ResponseBuffer, type GatewayTransport } from '#runtime/remote/gateway.ts';
 import { handleRemoteQuery, type RemotePageQuery } from '#runtime/remote/handle-query.ts';
 import { RemoteClusterReader } from '#runtime/remote/remote-cluster.ts';
 import { DirectPage } from '#web/features/remote/DirectPage.tsx';
 import type { AttachResponse, AttachQuery } from '#protocol/remote.ts';
-import { fetchFromGateway } from '#web/app/fetch-from-gateway.ts';
 import { openRemotePage } from '#web/app/remote-page.tsx';
 import '#web/app/styles.ts';
 
@@ -18,6 +18,39 @@ const HOME = './';
 const element = document.getElementById('root');
 if (element === null) throw new Error('real.html has no #root');
 const page = openRemotePage(element);
+
+/** Queries a remote cluster's gateway from the browser, subject to the cluster's CORS policy. */
+const fetchFromGateway: GatewayTransport = async ({ url, path, body, token, millis, until }) => {
+  const arriving = new ResponseBuffer(until);
+  let status = 0;
+  try {
+    const response = await fetch(`${url}${path}`, {
+      method: body === undefined ? 'GET' : 'POST',
+      headers: {
+        ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+        ...(token === undefined ? {} : { authorization: token }),
+      },
+      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      signal: AbortSignal.timeout(millis),
+      credentials: 'omit',
+      redirect: 'error',
+      referrerPolicy: 'no-referrer',
+    });
+    status = response.status;
+    const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+    for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
+      if (!arriving.add(part.value)) continue;
+      void reader?.cancel();
+      break;
+    }
+    return arriving.answer(status);
+  } catch (error) {
+    const isLate = error instanceof Error && error.name === 'TimeoutError';
+    if (isLate && until !== undefined && status !== 0) return arriving.answer(status);
+    const detail = errorMessage(error);
+    return { type: 'trouble', kind: isLate ? 'silent' : 'no-answer', detail };
+  }
+};
 
 const attach = async ({ endpoints, user, password }: AttachQuery): Promise<AttachResponse> => {
   try {

@@ -2,7 +2,9 @@
 
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { errorMessage } from '#base/error-message.ts';
 import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
+import { ATTACH_PATH, type AttachResponse, type AttachQuery } from '#protocol/remote.ts';
 import { showLanguage } from '#web/store/shown-language.ts';
 import { runFragment } from '#web/store/navigation/route.ts';
 import { createPlayground } from '#web/store/playground.ts';
@@ -18,7 +20,6 @@ import {
   startSnapshotImport,
 } from '#runtime/browser/jobs/start-jobs.ts';
 import { openController } from '#runtime/browser/open-controller.ts';
-import { attachCluster } from '#web/app/attach-cluster.ts';
 import { startFromCopy } from '#web/app/cluster-copy.ts';
 import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
@@ -64,6 +65,30 @@ function until<A extends readonly unknown[], T extends { readonly end: () => voi
     ended.addEventListener('abort', asked.end);
     return asked;
   };
+}
+
+/**
+ * Implements "Show a real cluster" for the page served by `etcd-playground`. The server queries the
+ * cluster and serves a page for it.
+ * @param secret The secret from the URL that the server printed.
+ */
+async function attachCluster(secret: string, query: AttachQuery): Promise<AttachResponse> {
+  try {
+    const response = await fetch(`.${ATTACH_PATH}?secret=${encodeURIComponent(secret)}`, {
+      method: 'POST',
+      body: JSON.stringify(query),
+    });
+    if (!response.ok) return { type: 'error', problem: 'lost', detail: await response.text() };
+    const answer = (await response.json()) as AttachResponse; // the server is from the same build
+    if (answer.type === 'ok') location.assign(`${location.search}&attached=${answer.secret}`);
+    return answer;
+  } catch (error) {
+    return {
+      type: 'error',
+      problem: 'lost',
+      detail: errorMessage(error),
+    };
+  }
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Applies updates from the simulation worker to the state. */
 
 import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
+import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { isCourseLesson } from '#protocol/course/outline.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -13,7 +14,6 @@ import {
   type FirstAnswers,
 } from '#web/store/saved/course-progress.ts';
 import { withChangedRun } from '#web/store/data-state.ts';
-import { withFacts } from '#web/store/milestones.ts';
 import { FEED_MAX, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
 import {
   currentBranch,
@@ -231,6 +231,17 @@ function keepsLastCommand(state: PlaygroundState, update: Update, fresh: boolean
   const isOpened = update.opened !== undefined || typeof update.lesson === 'object';
   return !isOpened && state.lastCommand?.line.startsWith('play new') === true;
 }
+
+/** Waits for the response, because the point of a put is to watch it complete. */
+const completesPut = ({ fact }: FeedItem): boolean =>
+  fact.type === 'answered' && fact.ok && /^put\b/.test(fact.label);
+
+/**
+ * Adds the milestones reached by `items`. Returns the same array if there are no new ones. Playback
+ * slows down for a newcomer's first put.
+ */
+const withFacts = (seen: readonly string[], items: readonly FeedItem[]): readonly string[] =>
+  seen.includes('put') || !items.some(completesPut) ? seen : [...seen, 'put'];
 
 /** Applies an update to the state. A new run (a different generation) starts with an empty feed. */
 export function withUpdate(state: PlaygroundState, update: Update): PlaygroundState {

@@ -10,7 +10,6 @@ import {
 } from '#analysis/build-raft/shrink/candidates.ts';
 import { excerpt, gapsIn } from '#analysis/build-raft/shrink/excerpt.ts';
 import { movesOf, recordedProgram, replay, type Move } from '#analysis/build-raft/shrink/replay.ts';
-import { retime } from '#analysis/build-raft/shrink/retime.ts';
 import type { Action } from '#analysis/build-raft/simulator/action.ts';
 import { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
@@ -121,6 +120,36 @@ export function reportRun(
   const omittedEvents = cluster.events.length - events.length;
   const gaps = omittedEvents > 0 && { gapsAfter: gapsIn(events, cluster.events) };
   return { violation, run: { members: cluster.ids, events, ...gaps }, omittedEvents };
+}
+
+const DELIVERY_GAP_MS = 50;
+const OTHER_GAP_MS = 150;
+const CLIENT_TIMEOUT_MS = 1000;
+
+/**
+ * Spaces a shrunk run's events evenly. Clocks and delays are arbitrary while faults are injected,
+ * so only the order of events matters, and the time that a client waits before it tries again.
+ * @param size the number of members, whose first starts stay at the same instant
+ */
+function retime(moves: readonly Move[], size: number): Action[] {
+  /** The earliest time of the next attempt, for each client that has had no answer. */
+  const timeouts = new Map<string, number>();
+  const delivered = new Set<number>();
+  let now = 0;
+  const attempt = (client: string): void => {
+    now = Math.max(now, timeouts.get(client) ?? 0);
+    timeouts.set(client, now + CLIENT_TIMEOUT_MS);
+  };
+  return moves.map(({ action, event }, index) => {
+    if (index >= size) now += 'sentBy' in action ? DELIVERY_GAP_MS : OTHER_GAP_MS;
+    if (event.type === 'invoke') attempt(event.request.clientId);
+    if (event.type === 'response') timeouts.delete(event.request.clientId);
+    if (action.type === 'request' && event.type === 'handler' && event.event.type === 'request') {
+      if (delivered.has(action.sentBy)) attempt(event.event.request.clientId);
+      delivered.add(action.sentBy);
+    }
+    return { ...action, at: now };
+  });
 }
 
 /** Repeats a run on the real program, with line numbers. Returns undefined if it differs. */

@@ -2,11 +2,39 @@
 
 import type { Choice } from '#analysis/build-raft/simulator/action.ts';
 import type { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
-import { MemberClock } from '#analysis/build-raft/simulator/member-clock.ts';
 import { Network, type Packet } from '#analysis/build-raft/simulator/network.ts';
 import { assertDefined } from '#base/assert.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
+
+/** A member's own clock, which may run fast, run slow or stop, and the timers set on it. */
+class MemberClock {
+  /** Expiry times by timer name, on this clock. */
+  readonly deadlines = new Map<string, number>();
+  #rate = 1;
+  /** The simulation's time at the last change of rate, and this clock's reading then. */
+  #since = { now: 0, local: 0 };
+
+  read(now: number): number {
+    return this.#since.local + (now - this.#since.now) * this.#rate;
+  }
+
+  setRate(now: number, rate: number): void {
+    this.#since = { now, local: this.read(now) };
+    this.#rate = rate;
+  }
+
+  /** Returns the timer that fires next, with its simulation time. */
+  nextTimer(): { readonly name: string; readonly at: number } | undefined {
+    if (this.#rate === 0) return undefined;
+    let next: { name: string; at: number } | undefined;
+    for (const [name, deadline] of this.deadlines) {
+      const at = this.#since.now + (deadline - this.#since.local) / this.#rate;
+      if (next === undefined || at < next.at) next = { name, at };
+    }
+    return next;
+  }
+}
 
 export class Simulation {
   now: number;

@@ -9,8 +9,8 @@
 
 import { assert, assertDefined } from '#base/assert.ts';
 import { bytesToKey, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import { createOrderedMap, type OrderedMap } from '#etcd/mvcc/keys/ordered-map.ts';
 import { isEarlier, type StoredRevision } from '#etcd/mvcc/keys/record.ts';
+import BTreeModule from 'sorted-btree';
 
 /** All retained changes of one key, oldest first. Mutable; owned by the index. */
 export interface KeyHistory {
@@ -23,6 +23,46 @@ export interface KeyHistory {
  * much, because neighbors share a path. Operations that need key order flush the buffer first.
  */
 const PENDING_KEYS_MAX = 1024;
+
+/** Ordered by `<` on strings. */
+interface OrderedMap<V> {
+  readonly size: number;
+  set(key: string, value: V): boolean;
+  delete(key: string): boolean;
+  /**
+   * Visits keys in [low, high), or [low, high] with `includeHigh`. Stops when `visit` returns `{
+   * break }`. The map must not change during iteration.
+   */
+  forRange(
+    low: string,
+    high: string,
+    includeHigh: boolean,
+    visit: (key: string, value: V) => { readonly break: number } | undefined,
+  ): number;
+  maxKey(): string | undefined;
+}
+
+type Constructor = new <V>(
+  entries: undefined,
+  compare: (a: string, b: string) => number,
+) => OrderedMap<V>;
+
+/**
+ * Resolves the class from the CommonJS library. The default import is the module object in Node and
+ * some bundlers, and the class in others.
+ */
+function resolveConstructor(): Constructor {
+  const found: unknown = BTreeModule;
+  if (typeof found === 'object' && found !== null && 'default' in found)
+    return found.default as Constructor; // the module's default export is the class
+  return found as Constructor; // the import is the class itself
+}
+
+const Tree = resolveConstructor();
+const compareKeys = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
+/** An ordered map with string keys. This is the only module that imports the B-tree library. */
+const createOrderedMap = <V>(): OrderedMap<V> => new Tree<V>(undefined, compareKeys);
 
 export class KeyIndex {
   readonly #byKey = new Map<string, KeyHistory>();

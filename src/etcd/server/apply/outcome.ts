@@ -8,12 +8,33 @@ import type { EventId } from '#base/brand.ts';
 import { respondUnary, respondWithoutHeader, fail } from '#etcd/server/responses/respond.ts';
 import { sendHealth } from '#etcd/server/responses/gateway.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
+import { sendKeyResult } from '#etcd/server/responses/v2.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import type { PendingProposal } from '#etcd/server/state/proposals.ts';
 import { respondToDowngrade } from '#etcd/server/cluster/downgrade.ts';
-import { completeV2Call } from '#etcd/server/v2/success.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { dropForwarded } from '#etcd/server/proposals/forwarded-calls.ts';
+import { continueAuth } from '#etcd/server/v2/auth.ts';
+import type { V2Result } from '#etcd/v2store/store.ts';
+
+/** Completes or continues a v2 call after its request is applied. */
+function completeV2Call(
+  server: ServerState,
+  open: OpenCall,
+  result: V2Result,
+  cause: EventId,
+): void {
+  const state = server.v2.get(open.id);
+  if (state?.type === 'auth') {
+    continueAuth(server, open, { ...state, results: [...state.results, result] }, cause);
+    return;
+  }
+  server.v2.take(open.id);
+  server.calls.close(open.id);
+  if (state?.type === 'keys')
+    sendKeyResult(server, open.id, result, { isHead: false, noValue: state.noValue }, cause);
+}
 
 /** Responds to a call with the state machine's result. */
 export function respondToProposal(

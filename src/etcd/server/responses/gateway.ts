@@ -15,6 +15,7 @@ import { goJsonString, messageToJson, messageToProtoJson } from '#etcd/api/json/
 import { methodByPath } from '#etcd/api/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
+import { sendKeyError, sendMessage } from '#etcd/server/responses/v2.ts';
 import type { HttpResponseState, OpenCall } from '#etcd/server/state/calls.ts';
 import {
   sendHead,
@@ -23,10 +24,11 @@ import {
   type Header,
 } from '#etcd/server/responses/http-head.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { failV2 } from '#etcd/server/responses/v2-failure.ts';
-import { sendMemberResponse } from '#etcd/server/responses/v2-members.ts';
+import { sendMemberResponse, failMemberChange } from '#etcd/server/responses/v2-members.ts';
 import { gatewayOf, versionRules } from '#etcd/server/contract/versions.ts';
 import { respondToPeerCall, endPeerCall } from '#etcd/server/responses/peer-calls.ts';
+import type { V2Call } from '#etcd/server/state/v2-calls.ts';
+import { v2Error, V2Code } from '#etcd/v2store/error.ts';
 
 const JSON_TYPE: Header = ['Content-Type', 'application/json'];
 const GRPC_TYPE: Header = ['Grpc-Metadata-Content-Type', 'application/grpc'];
@@ -72,6 +74,20 @@ export function httpMessage(
   const body = utf8(streamResultLine(messageToJson(type, response)));
   server.calls.sent(call.id, body.length);
   server.out.reply({ type: 'http-body', id: call.id, body, last: false }, event);
+}
+
+/** Fails a v2 call whose request timed out or was not applied. */
+function failV2(
+  server: ServerState,
+  open: OpenCall,
+  error: Pick<ApiError, 'code' | 'message'>,
+  cause: EventId,
+): void {
+  const state: V2Call | undefined = server.v2.take(open.id);
+  if (state?.type === 'members') failMemberChange(server, open.id, state, error, cause);
+  else if (state?.type === 'auth')
+    sendMessage(server, open.id, 500, 'Internal Server Error', cause);
+  else sendKeyError(server, open.id, v2Error(V2Code.RaftInternal, error.message), false, cause);
 }
 
 /** Ends an HTTP call. Sends nothing for a unary call that already succeeded. */

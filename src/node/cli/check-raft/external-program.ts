@@ -1,7 +1,7 @@
 /** A solution in any language, as a process that speaks the JSON lines protocol. */
 
-import { openPipe, type Pipe } from '#node/cli/check-raft/pipe.ts';
-import type { PipeResponse } from '#node/cli/check-raft/pipe-worker.ts';
+import type { PipeResponse, PipeRequest, PipeSetup } from '#node/cli/check-raft/pipe-worker.ts';
+import { startWorker } from '#node/cli/check-raft/start-worker.ts';
 import type {
   HandlerCall,
   HandlerProblem,
@@ -11,6 +11,8 @@ import type {
 } from '#protocol/build-raft/handler.ts';
 import { CALL_SECONDS } from '#protocol/build-raft/limits.ts';
 import { validateAnswer } from '#runtime/build-raft/validate-answer.ts';
+import { once } from 'node:events';
+import { MessageChannel, receiveMessageOnPort } from 'node:worker_threads';
 
 const TIMEOUT_MILLIS = 1000 * CALL_SECONDS;
 const HANDSHAKE = '{"protocol":1}';
@@ -32,6 +34,40 @@ const quote = (line: string): string =>
 
 const isHandshake = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && 'protocol' in value && value.protocol === 1;
+
+/** The worker reports timeouts itself. This margin only guards against its own failure. */
+const WORKER_MARGIN_MILLIS = 60_000;
+
+interface Pipe {
+  request(request: PipeRequest): PipeResponse;
+  close(): void;
+}
+
+/** A blocking connection to the worker thread that owns an external program. */
+async function openPipe(command: readonly string[], timeoutMillis: number): Promise<Pipe> {
+  const { port1: port, port2: remote } = new MessageChannel();
+  const signal = new Int32Array(new SharedArrayBuffer(4));
+  const workerData: PipeSetup = { command, timeoutMillis, port: remote, signal };
+  const worker = startWorker('pipe-worker', { workerData, transferList: [remote] });
+  await once(worker, 'message');
+  return {
+    request(request) {
+      Atomics.store(signal, 0, 0);
+      port.postMessage(request);
+      // A notification may be left over from the previous response, so check the value again.
+      while (Atomics.load(signal, 0) === 0) {
+        if (Atomics.wait(signal, 0, 0, timeoutMillis + WORKER_MARGIN_MILLIS) === 'timed-out')
+          throw new Error('The thread that runs the program has stopped responding.');
+      }
+      // The worker posts only responses.
+      return receiveMessageOnPort(port)?.message as PipeResponse;
+    },
+    close() {
+      port.close();
+      void worker.terminate();
+    },
+  };
+}
 
 export class ExternalProgram implements Program {
   /** The last lines that the latest process wrote to standard error. Known once it has stopped. */

@@ -6,13 +6,30 @@
 
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
+import { readScript } from '#base/files/script.ts';
+import { isLanguageTag } from '#protocol/lesson-text.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync, correctAnswersOf } from '#runtime/lessons/check-lesson.ts';
 import type { LessonError } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
 import { rehearseLesson } from '#runtime/course/rehearse-lesson.ts';
-import { readTranslations } from '#node/cli/scenario/lesson-translations.ts';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
+
+/** Finds the translation files of a lesson, such as `zh-CN/NAME.txt` beside `NAME.play`. */
+function readTranslations(lessonFile: string): readonly string[] {
+  const folder = dirname(lessonFile);
+  const name = `${basename(lessonFile, extname(lessonFile))}.txt`;
+  return readdirSync(folder)
+    .filter((language) => isLanguageTag(language) && existsSync(join(folder, language, name)))
+    .flatMap((language) => {
+      const read = readScript(readFileSync(join(folder, language, name)), { lessons: true });
+      if (read.type === 'ok') return [read.text];
+      console.error(`${join(folder, language, name)}: ${read.message}`);
+      return [];
+    });
+}
 
 /** Runs a lesson file, prints the results and returns the exit code. */
 export async function reportLesson(

@@ -1,7 +1,12 @@
 /** A table of each member's copy of the most recent keys, in which outdated values stand out. */
 
 import { useMemo, type JSX } from 'react';
-import { COPIED_KEYS_MAX, type KeyCopies, type KeyCopy } from '#protocol/data/key-copies.ts';
+import {
+  COPIED_KEYS_MAX,
+  type KeyCopies,
+  type KeyCopy,
+  type KeyCopiesQuery,
+} from '#protocol/data/key-copies.ts';
 import { summarizeCluster } from '#i18n/cluster-summary.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -11,9 +16,10 @@ import {
   useMessages,
   useQueries,
 } from '#web/shared/hooks/playground-context.ts';
-import { keyCopiesQuery, keyCopiesVersion } from '#web/features/client/key-table-query.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { useThrottledQuery } from '#web/features/client/use-throttled-query.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
+import { currentBranch } from '#web/store/terminal/recorded-output.ts';
 
 const isOutdated = ({ type }: KeyCopy): boolean => type === 'stale' || type === 'missing';
 
@@ -61,6 +67,31 @@ function Cell(props: CellProps): JSX.Element {
       )}
     </td>
   );
+}
+
+/** Returns undefined until a member has data, so that startup loads no query code. */
+function keyCopiesQuery(state: PlaygroundState): KeyCopiesQuery | undefined {
+  const { frame, endpoint, requestDraft } = state;
+  const written = frame?.members.find(({ revision }) => revision > 1);
+  if (frame === undefined || written === undefined) return undefined;
+  const leader = frame.headline.type === 'leader' ? frame.headline.leader : undefined;
+  return { member: endpoint ?? leader ?? written.name, key: requestDraft.key };
+}
+
+/** Returns a string that changes whenever the table may have changed. */
+function keyCopiesVersion(state: PlaygroundState): string {
+  const { frame, branches } = state;
+  return JSON.stringify([
+    keyCopiesQuery(state),
+    frame?.run.generation,
+    currentBranch(branches),
+    frame?.members.map((each) => [
+      each.life,
+      each.incarnation,
+      each.revision,
+      each.compactRevision,
+    ]),
+  ]);
 }
 
 export function KeyTable(): JSX.Element | undefined {

@@ -2,15 +2,17 @@
 
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { quorumAdvice } from '#web/features/client/quorum-advice.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Row } from '#web/shared/components/Flex.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { requestTarget } from '#web/store/requests/request-target.ts';
 import { ACTIVE_REQUESTS_MAX, type RequestDraft } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { RequestPreview } from '#web/features/client/RequestPreview.tsx';
-import { inputOf } from '#web/features/client/request-draft.ts';
+import { inputOf, previewOf } from '#web/features/client/request-draft.ts';
 
 const METHODS: readonly RequestDraft['method'][] = ['put', 'get', 'watch', 'del'];
 
@@ -98,6 +100,38 @@ function RangeOptions({ draft }: { readonly draft: RequestDraft }): JSX.Element 
         />
       )}
     </>
+  );
+}
+
+/** The etcdctl command that the form would run, and notes about its consistency and target. */
+function RequestPreview(): JSX.Element {
+  const messages = useMessages();
+  const { client } = messages;
+  const { method, serializable } = useAppState((state) => state.requestDraft);
+  const { line, member, problem } = useAppState(useShallow(previewOf));
+  // A lesson gives its own instructions.
+  const advice = useAppState(({ frame, lesson }) =>
+    frame === undefined || lesson !== undefined
+      ? undefined
+      : quorumAdvice(frame.headline, messages),
+  );
+  const warning = advice ?? (member && problem && client.warnings[problem](member));
+  return (
+    <Stack gap={2} className="request-preview">
+      <code className="request-command">
+        <CommandLine line={line} />
+      </code>
+      {method === 'get' && (
+        <p className="quiet">
+          <JargonText text={client.readHelp[serializable ? 'serializable' : 'linearizable']} />
+        </p>
+      )}
+      {warning !== undefined && (
+        <p className="client-warning">
+          <JargonText text={warning} />
+        </p>
+      )}
+    </Stack>
   );
 }
 

@@ -14,8 +14,8 @@ import { TxnView } from '#web/features/data/views/TxnView.tsx';
 import { UsersView } from '#web/features/data/views/UsersView.tsx';
 import { useData, useDataMember, useFlags } from '#web/features/data/parts/use-data.ts';
 import { V2View } from '#web/features/data/views/V2View.tsx';
-import { WatcherCounts } from '#web/features/data/WatcherCounts.tsx';
 import { WatchersView } from '#web/features/data/views/WatchersView.tsx';
+import { TableHead } from '#web/shared/components/TableHead.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/shared/styles/forms.css';
 import '#web/features/data/data.css';
@@ -37,6 +37,36 @@ function useUsed(): ReadonlySet<DataView> {
       : []),
     ...(v2?.enabled === true ? (['v2'] as const) : []),
   ]);
+}
+
+/** Shows watcher counts per member, for sources that expose no further details. */
+function WatcherCounts(): JSX.Element {
+  const { watchers: messages } = useMessages(englishData);
+  const members = useAppState(({ frame }) => frame?.members) ?? [];
+  const counts = useData({ type: 'watchers' }, 'time')?.counts;
+  const nameOf = (id: string): string => members.find((member) => member.id === id)?.name ?? id;
+  return (
+    <div className="data-view scroll">
+      <p className="quiet">{messages.countsExplained}</p>
+      {counts?.length === 0 && <p className="empty">{messages.noCounts}</p>}
+      {counts !== undefined && counts.length > 0 && (
+        <table className="table">
+          <TableHead columns={Object.values(messages.counts)} />
+          <tbody>
+            {counts.map(({ member, watchers, streams, slow, pending }) => (
+              <tr key={member}>
+                <th scope="row">{nameOf(member)}</th>
+                <td>{watchers}</td>
+                <td>{streams}</td>
+                <td className={slow > 0 ? 'data-error' : undefined}>{slow}</td>
+                <td>{pending}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </div>
+  );
 }
 
 function Body({ view }: { readonly view: DataView }): JSX.Element {

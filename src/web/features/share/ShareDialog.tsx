@@ -1,9 +1,10 @@
 /** Share dialog: links, files, exports for other tools and embed code. */
 
-import { useEffect, useState, type JSX } from 'react';
+import { useEffect, useState, useMemo, type JSX } from 'react';
 import { errorMessage } from '#base/error-message.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
@@ -18,9 +19,7 @@ import { AddressField } from '#web/features/share/AddressField.tsx';
 import { QrButton } from '#web/features/share/QrButton.tsx';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 import { QR_TEXT_MAX } from '#protocol/shared-run.ts';
-import { LessonLink } from '#web/features/share/LessonLink.tsx';
 import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
-import { SensitiveWarning } from '#web/features/share/SensitiveWarning.tsx';
 import { saveFile } from '#web/shared/save-file.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { selectionFilter } from '#web/features/space-time/drawing/flights-of-selection.ts';
@@ -204,6 +203,46 @@ function EmbedPart({
         <Button onClick={() => copy(html)}>{labels.copyEmbed}</Button>
       </Row>
     </section>
+  );
+}
+
+/** Link to a lesson step, as copyable text or a QR code. */
+function LessonLink({ copy }: { readonly copy: (text: string) => void }): JSX.Element | undefined {
+  const messages = useMessages();
+  const { lessonLink, showSheets } = useActions();
+  const lesson = useAppState((state) => state.lesson);
+  const [qr, setQr] = useState(false);
+  if (lesson === undefined || lesson.name === '') return undefined;
+  const address = lessonLink(lesson.name, lesson.stepIndex);
+  return (
+    <section>
+      <h3>{messages.lesson.link}</h3>
+      <p>{messages.lesson.linkExplained}</p>
+      <Row wrap>
+        <AddressField value={address} label={messages.lesson.link} />
+        <Button variant="primary" onClick={() => copy(address)}>
+          {messages.share.copyLink}
+        </Button>
+        <QrButton name={messages.share.showQr} shown={qr} onShown={setQr} />
+        <Button onClick={() => showSheets([lesson.name])}>{messages.lesson.paper}</Button>
+      </Row>
+      {qr && <QrCode text={address} label={messages.lesson.linkQr} onClose={() => setQr(false)} />}
+    </section>
+  );
+}
+
+/** Warns if the run in `file` contains credentials or the data of a real cluster. */
+function SensitiveWarning({ file }: { readonly file: string }): JSX.Element | undefined {
+  const messages = useMessages().share;
+  const kinds = useMemo(() => sensitiveInRunFile(file), [file]);
+  if (kinds.length === 0) return undefined;
+  return (
+    <Card padding="compact" tone="danger" className="share-warning" role="alert">
+      {kinds.map((kind) => (
+        <strong key={kind}>{messages.sensitive[kind]} </strong>
+      ))}
+      {messages.notEncrypted}
+    </Card>
   );
 }
 

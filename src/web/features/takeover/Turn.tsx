@@ -3,22 +3,44 @@
  * and its reason.
  */
 
-import { useEffect, useRef, type JSX } from 'react';
+import { useEffect, useRef, useState, type JSX } from 'react';
 import { isDown } from '#base/process-status.ts';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { englishTakeover } from '#i18n/en/takeover.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { Stack } from '#web/shared/components/Flex.tsx';
+import { Stack, Row } from '#web/shared/components/Flex.tsx';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
 import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Choices } from '#web/features/takeover/Choices.tsx';
-import { Clock } from '#web/features/takeover/Clock.tsx';
 import { LogRows } from '#web/features/takeover/LogRows.tsx';
 import type { DecisionPrompt, TakeoverView, VerdictView } from '#protocol/takeover.ts';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/takeover/takeover.css';
+import { CLOCK_MILLIS } from '#web/store/takeover-game.ts';
+
+const SECOND = 1000;
+
+/** Wall-clock countdown for an answer. When it expires, the member decides automatically. */
+function Clock(): JSX.Element {
+  const messages = useMessages(englishTakeover);
+  const { decide } = useActions();
+  const [left, setLeft] = useState(CLOCK_MILLIS / SECOND);
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      if (left <= 1) decide(undefined);
+      else setLeft(left - 1);
+    }, SECOND);
+    return () => clearTimeout(timer);
+  }, [left, decide]);
+  return (
+    <Row as="span" className="takeover-clock" role="timer">
+      <progress max={CLOCK_MILLIS / SECOND} value={left} aria-hidden />
+      {messages.left(left)}
+    </Row>
+  );
+}
 
 function DecisionPromptView({
   asked,

@@ -1,17 +1,21 @@
 /** A single terminal with its scrollback and input line. */
 
 import { memo, useEffect, useLayoutEffect, useRef, type JSX, type RefObject } from 'react';
+import type { MemberView } from '#protocol/frame.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
+import { endpointsLine } from '#web/store/command-lines.ts';
 import type { TerminalBlock, TerminalLine } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW, PHONE } from '#web/shared/styles/breakpoints.ts';
-import { UnresponsiveMemberNotice } from '#web/features/terminal/UnresponsiveMemberNotice.tsx';
-import { KeyBar } from '#web/features/terminal/KeyBar.tsx';
-import { PausedNotice } from '#web/features/terminal/PausedNotice.tsx';
 import { TerminalAnnouncer } from '#web/features/terminal/TerminalAnnouncer.tsx';
-import { useLineEditor, type LineEditor } from '#web/features/terminal/use-line-editor.ts';
+import {
+  useLineEditor,
+  type LineEditor,
+  type BarKey,
+} from '#web/features/terminal/use-line-editor.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 function Line({
@@ -160,6 +164,101 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
         />
       </Row>
     </>
+  );
+}
+
+const KEYS: readonly (readonly [key: BarKey, text: string])[] = [
+  ['tab', 'Tab'],
+  ['interrupt', 'Ctrl-C'],
+  ['up', '↑'],
+  ['down', '↓'],
+  ['left', '←'],
+  ['right', '→'],
+];
+
+/** Toolbar of extra keys. The command line keeps focus so the touch keyboard stays open. */
+function KeyBar({ onPress }: { readonly onPress: (key: BarKey) => void }): JSX.Element {
+  const messages = useMessages();
+  return (
+    <div className="key-bar" role="toolbar" aria-label={messages.terminal.keyBar}>
+      {KEYS.map(([key, text]) => (
+        <Button
+          key={key}
+          aria-label={messages.terminal.keys[key]}
+          onPointerDown={(event) => {
+            event.preventDefault();
+          }}
+          onClick={() => {
+            onPress(key);
+          }}
+        >
+          {text}
+        </Button>
+      ))}
+    </div>
+  );
+}
+
+/**
+ * Shows a notice when a terminal's command is waiting because the simulation is stopped by a
+ * breakpoint, pause or step.
+ */
+function PausedNotice({ name }: { readonly name: string }): JSX.Element | undefined {
+  const messages = useMessages().transport;
+  const { play } = useActions();
+  const waits = useAppState(
+    ({ terminals, frame }) =>
+      screenOf(terminals, name).busy && frame?.playing === false && !frame.isRewound,
+  );
+  const member = useAppState(({ takeover }) =>
+    takeover?.asked === undefined ? undefined : takeover.member,
+  );
+  if (!waits) return undefined;
+  if (member !== undefined)
+    return (
+      <div className="tline quiet terminal-waits" role="status">
+        {messages.needsDecision(member)}
+      </div>
+    );
+  return (
+    <div className="tline quiet terminal-waits" role="status">
+      {messages.needsTime}{' '}
+      <Button variant="text" onClick={play}>
+        {messages.run}
+      </Button>
+    </div>
+  );
+}
+
+const answers = ({ life }: MemberView): boolean => life === 'up';
+
+/**
+ * Warns when a terminal's endpoint is unresponsive and offers a different member. As with etcdctl,
+ * commands would otherwise just time out.
+ */
+function UnresponsiveMemberNotice({ name }: { readonly name: string }): JSX.Element | undefined {
+  const messages = useMessages().terminal;
+  const { type } = useActions();
+  const busy = useAppState((state) => screenOf(state.terminals, name).busy);
+  const prompt = useAppState((state) => screenOf(state.terminals, name).prompt);
+  const members = useAppState((state) => state.frame?.members) ?? [];
+  const silent = members.find((member) => prompt === `${member.name} $`);
+  if (silent === undefined || answers(silent)) return undefined;
+  const other = members.find((member) => answers(member) && member.clientUrl !== '');
+  return (
+    <div className="tline quiet terminal-silent" role="status">
+      {messages.silent(silent.name)}
+      {other !== undefined && !busy && (
+        <Button
+          variant="text"
+          onClick={() => {
+            type(name, endpointsLine([other.clientUrl]));
+          }}
+        >
+          {messages.talkTo(other.name)}
+        </Button>
+      )}
+    </div>
   );
 }
 

@@ -1,20 +1,21 @@
 /** Timeline card with playback controls, the clock and the scrubber. */
 
-import type { JSX } from 'react';
+import type { JSX, ReactNode } from 'react';
+import { LastCommand } from '#web/features/timeline/LastCommand.tsx';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { BREAKPOINTS, TOUCH } from '#web/shared/styles/breakpoints.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
-import { isPast } from '#web/features/timeline/is-past.ts';
+import { isPast, isAtRecordedEnd } from '#web/features/timeline/is-past.ts';
 import {
   PlaybackButtons,
   SpeedChoice,
   StepSizeChoice,
 } from '#web/features/timeline/PlaybackControls.tsx';
 import { Timeline } from '#web/features/timeline/Timeline.tsx';
-import { PresentButton, TimelineStatusBar } from '#web/features/timeline/TimelineStatusBar.tsx';
 import {
   BranchesButton,
   TimelineMenu,
@@ -31,6 +32,48 @@ function Clock(): JSX.Element {
     <output className="clock" aria-live="off">
       {messages.transport.now(useNow(true))}
     </output>
+  );
+}
+
+function PresentButton(): JSX.Element {
+  return (
+    <CommandButton id="present" variant="link" className="past-back">
+      {useMessages().transport.present}
+    </CommandButton>
+  );
+}
+
+function PastNotice(): JSX.Element {
+  const { transport } = useMessages();
+  const isRewound = useAppState(({ frame }) => frame?.isRewound ?? false);
+  const text = useAppState(({ frame }) => (frame ? transport.past(frame.now, frame.head) : ''));
+  return (
+    <p className="one-row past-notice">
+      <strong>{text}</strong>
+      {isRewound && <span>{transport.pastHint}</span>}
+    </p>
+  );
+}
+
+/** @param children buttons at the end of the line */
+function TimelineStatusBar({ children }: { readonly children: ReactNode }): JSX.Element {
+  const messages = useMessages();
+  const stopped = useAppState((state) => state.stopped);
+  const past = useAppState((state) => isPast(state.frame));
+  const acted = useAppState((state) => state.lastCommand !== undefined);
+  const { recordedEnd, scrubHint } = messages.transport;
+  const hint = useAppState(({ frame }) => (isAtRecordedEnd(frame) ? recordedEnd : scrubHint));
+  return (
+    <div className="past-bar">
+      {past && <PastNotice />}
+      {!past && (acted ? <LastCommand /> : <p className="past-hint">{hint}</p>)}
+      {stopped !== undefined && (
+        <p className="stopped" role="status">
+          {messages.views.stoppedAt(stopped.condition, messages.transport.now(stopped.at))}
+        </p>
+      )}
+      {children}
+    </div>
   );
 }
 

@@ -19,8 +19,12 @@ import { selectedMember } from '#protocol/selection.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import { english, type LocaleMessages } from '#i18n/en/page.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
-import { togglePanel } from '#web/shared/commands/panels.ts';
-import { isPanelOpen, layoutOf, layoutOptionsOf } from '#web/store/navigation/layout.ts';
+import {
+  isPanelOpen,
+  layoutOf,
+  layoutOptionsOf,
+  isPanelShown,
+} from '#web/store/navigation/layout.ts';
 import type { Panel } from '#web/store/navigation/panel.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
@@ -74,6 +78,27 @@ const page = (route: Route): CommandDefinition => ({
   can: (state) => layoutOf(state) !== 'embed',
   run: ({ actions }) => actions.openPage(route),
 });
+
+/** Scrolls a panel into view when the page does not fit on screen, and focuses its form. */
+function reveal(panel: Panel): void {
+  const card = document.querySelector(panel === 'log' ? '.log-card' : `[data-panel~="${panel}"]`);
+  card?.scrollIntoView({ block: 'nearest' });
+  // On a touch screen, focusing a field would cover the cluster with the keyboard.
+  if (panel === 'client' && !matchMedia('(pointer: coarse)').matches)
+    card?.querySelector<HTMLElement>('input[name="key"]')?.focus();
+}
+
+/** Opens and closes panels in response to a command. */
+function togglePanel({ store, actions }: Playground, panel: Panel): void {
+  const state = store.getState();
+  // The playground has no empty place to leave behind, so these two are only brought to the front.
+  const staysOpen =
+    layoutOptionsOf(state).fixedPanels && (panel === 'client' || panel === 'details');
+  const opens = staysOpen || !isPanelShown(state, panel);
+  actions.setPanelOpen(panel, opens);
+  if (opens) requestAnimationFrame(() => reveal(panel));
+}
+
 const panel = (name: Panel, key: string): CommandDefinition => ({
   key,
   run: (playground) => togglePanel(playground, name),

@@ -10,7 +10,7 @@ import { printError, print, type ExecContext } from '#terminal/shell/exec-contex
 import { loginEnvironment } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
-import { evaluateJq } from '#terminal/shell/tools/jq/jq-eval.ts';
+import { evaluateJq, type JqScope } from '#terminal/shell/tools/jq/jq-eval.ts';
 import { isTrue, JqHalt, JqError } from '#terminal/shell/tools/jq/jq-values.ts';
 import { parseJq, type JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import { readAll, readLine } from '#terminal/shell/streams.ts';
@@ -22,7 +22,6 @@ import {
 } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { CommandError } from '#terminal/shell/command-error.ts';
-import { preludeFunctions } from '#terminal/shell/tools/jq/jq-prelude.ts';
 
 interface JqOptions {
   readonly filter: JqNode;
@@ -209,6 +208,30 @@ function* all<W>(frame: ExecContext<W>, text: string, setting: JqOptions): Task<
     return BAD_INPUT;
   }
 }
+
+const scope: JqScope = { variables: new Map(), functions: new Map(), inputs: undefined };
+
+/** Each takes one filter, `f`. */
+const TEXTS = {
+  INDEX: 'map({key: (f | tostring), value: .}) | from_entries',
+  isempty: '[first(f)] == []',
+  recurse: '., (f | recurse(f))',
+};
+
+const FILTERS: JqScope['functions'] = new Map(
+  Object.entries(TEXTS).map(([name, text]) => {
+    const body = parseJq(text);
+    if (typeof body === 'string') throw new TypeError(`${name}: ${body}`);
+    return [`${name}/1`, { parameters: ['f'], body, scope }] as const;
+  }),
+);
+
+/** @param now Unix time in seconds. */
+const preludeFunctions = (now: number): JqScope['functions'] =>
+  new Map([
+    ...FILTERS,
+    ['now/0', { parameters: [], body: { type: 'literal', value: now }, scope }],
+  ]);
 
 function* one<W>(frame: ExecContext<W>, input: JqValue, setting: JqOptions): Task<number, W> {
   const { host } = frame.state.shared;

@@ -1,11 +1,15 @@
 /** The first screen: the cluster, its log, the client and the events, all without a click. */
 
 import type { JSX } from 'react';
+import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
+import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import { Button } from '#web/shared/components/Button.tsx';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { ClusterCard } from '#web/app/layout/parts/ClusterCard.tsx';
-import { Introduction } from '#web/app/layout/parts/Introduction.tsx';
 import { LogSection, ShowLogButton } from '#web/app/layout/parts/LogSection.tsx';
 import { PanelCard } from '#web/app/layout/parts/PanelCard.tsx';
 import { SideColumn, UpperPanelSplitter } from '#web/app/layout/parts/SideColumn.tsx';
@@ -21,6 +25,32 @@ function Panels(): JSX.Element {
       <UpperPanelSplitter />
       <PanelCard panels={['details']} />
     </>
+  );
+}
+
+/** One line that says what this site is, until the user dismisses it. */
+function Introduction(): JSX.Element | undefined {
+  const messages = useMessages().navigation;
+  const { declineCourse } = useActions();
+  const isUnwanted = useAppState(
+    ({ course }) =>
+      course.declined || SHORT_PATH_LESSONS.every((name) => course.lessons[name]?.done === true),
+  );
+  if (isUnwanted) return undefined;
+  return (
+    <div className="introduction">
+      <p>
+        <span>
+          <RichTextView spans={messages.introduction} />
+        </span>{' '}
+        <OpenLessonLink name="what-is-etcd" path="short">
+          {messages.startCourse}
+        </OpenLessonLink>
+      </p>
+      <Button variant="icon" aria-label={messages.dismissIntroduction} onClick={declineCourse}>
+        ×
+      </Button>
+    </div>
   );
 }
 

@@ -8,6 +8,7 @@ import {
   useMemo,
   useRef,
   useState,
+  useEffect,
   type JSX,
   type KeyboardEvent,
   type ReactNode,
@@ -16,6 +17,9 @@ import {
 import { flushSync } from 'react-dom';
 import { elementAt } from '#base/assert.ts';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
+import type { LoadError } from '#protocol/build-raft/handler.ts';
+import type { SyntaxChecker } from '#protocol/build-raft/job.ts';
+import { useSolutionRunner } from '#web/features/build-raft/use-solution-runner.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import {
@@ -29,7 +33,6 @@ import {
   EDITING,
   READ_ONLY,
 } from '#web/features/build-raft/editor/extensions.ts';
-import { useSyntaxError } from '#web/features/build-raft/editor/use-syntax-error.ts';
 import { Figure2 } from '#web/features/build-raft/steps/Figure2.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -67,6 +70,28 @@ function useExtensions() {
       api: [READ_ONLY, base, named(editor.apiLabel)],
     };
   }, [editor, apiDocs]);
+}
+
+/** Code is incomplete while the student types, so wait for a pause. */
+const PAUSE_MILLIS = 600;
+
+/** Returns the code's first syntax error, once it is known. The code is parsed but not run. */
+function useSyntaxError(code: string): LoadError | undefined {
+  const runner = useSolutionRunner();
+  const checker = useRef<SyntaxChecker>(undefined);
+  const [checked, setChecked] = useState<{ code: string; error: LoadError | undefined }>();
+  useEffect(() => {
+    checker.current = runner.createSyntaxChecker();
+    return checker.current.close;
+  }, [runner]);
+  useEffect(() => {
+    const timer = setTimeout(
+      () => void checker.current?.check(code).then((error) => setChecked({ code, error })),
+      PAUSE_MILLIS,
+    );
+    return () => clearTimeout(timer);
+  }, [code]);
+  return checked?.code === code ? checked.error : undefined;
 }
 
 export function EditorCard(props: EditorCardProps): JSX.Element {

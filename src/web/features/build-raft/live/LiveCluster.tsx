@@ -1,20 +1,26 @@
 /** A live cluster on the student's code. */
 
-import { useMemo, useState, type JSX } from 'react';
+import { useMemo, useState, useEffect, useReducer, useRef, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
-import type { LiveCommand } from '#protocol/build-raft/live.ts';
+import type { LiveConnection } from '#protocol/build-raft/job.ts';
+import type { LiveCommand, LiveOptions } from '#protocol/build-raft/live.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
+import type { MemberRecord } from '#web/features/build-raft/replay/drawing/run-index.ts';
+import { useSolutionRunner } from '#web/features/build-raft/use-solution-runner.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
-import type { LiveRunState, LiveState } from '#web/features/build-raft/live/live-state.ts';
+import {
+  applyAnswer,
+  type LiveRunState,
+  type LiveState,
+} from '#web/features/build-raft/live/live-state.ts';
 import { FailureNotice, RunNotice } from '#web/features/build-raft/live/LiveNotices.tsx';
 import { LiveToolbar } from '#web/features/build-raft/live/LiveToolbar.tsx';
-import { MemberButtons } from '#web/features/build-raft/live/MemberButtons.tsx';
-import { useLiveRun } from '#web/features/build-raft/live/use-live-run.ts';
 import { toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import { describeLatestRequest } from '#web/features/build-raft/replay/events/describe-event.ts';
 import { RunViewer } from '#web/features/build-raft/replay/RunViewer.tsx';
@@ -56,6 +62,47 @@ function StartOver({ size, onStartOver }: Pick<AttemptProps, 'size' | 'onStartOv
         onChange={onStartOver}
       />
       <Button onClick={() => onStartOver(size)}>{live.startOver}</Button>
+    </Row>
+  );
+}
+
+interface MemberButtonsProps {
+  readonly scene: ClusterViewScene;
+  /** The members in the present, to which the buttons apply. */
+  readonly members: readonly MemberRecord[];
+  readonly onCommand: (command: LiveCommand) => void;
+}
+
+/** Each member's Kill or Restart button: beside its name, or in a row if there is no room. */
+function MemberButtons({ scene, members, onCommand }: MemberButtonsProps): JSX.Element {
+  const { actions } = useMessages();
+  return (
+    <Row gap={6} wrap className="live-members">
+      {members.map(({ name, isUp }, at) => {
+        const type = isUp ? 'kill' : 'restart';
+        const label = `${actions[type]} ${name}`;
+        const onClick = (): void => onCommand({ type, member: name });
+        const box = scene.members[at]?.label.button;
+        if (box === undefined)
+          return (
+            <Button key={name} onClick={onClick}>
+              {label}
+            </Button>
+          );
+        const { left, top, right, bottom } = box;
+        return (
+          <Button
+            key={name}
+            variant="plain"
+            className="kill-button"
+            style={{ left, top, width: right - left, height: bottom - top }}
+            aria-label={label}
+            onClick={onClick}
+          >
+            <span>{actions[type]}</span>
+          </Button>
+        );
+      })}
     </Row>
   );
 }
@@ -130,6 +177,32 @@ function Running({
       }}
     />
   );
+}
+
+/** Runs a live cluster in a worker for as long as the component is mounted. */
+function useLiveRun(
+  source: string,
+  { step, size, seed }: LiveOptions,
+): readonly [LiveState, (command: LiveCommand) => void] {
+  const { startLive } = useSolutionRunner();
+  const [state, receive] = useReducer(applyAnswer, {});
+  const connection = useRef<LiveConnection>(undefined);
+  const unanswered = useRef(0);
+  useEffect(() => {
+    const opened = startLive(source, { step, size, seed });
+    connection.current = opened;
+    void opened.started.then(receive);
+    return opened.close;
+  }, [startLive, source, step, size, seed]);
+  const send = async (command: LiveCommand): Promise<void> => {
+    // A slow solution plays more slowly, instead of building up a queue.
+    if (connection.current === undefined || (command.type === 'play' && unanswered.current > 0))
+      return;
+    unanswered.current++;
+    receive(await connection.current.send(command));
+    unanswered.current--;
+  };
+  return [state, (command) => void send(command)];
 }
 
 function Attempt(props: AttemptProps): JSX.Element {

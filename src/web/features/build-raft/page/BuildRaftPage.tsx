@@ -2,16 +2,16 @@
 
 import { useEffect, useState, useSyncExternalStore, type JSX } from 'react';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
+import { WORK_KEY } from '#web/features/build-raft/saved/saved-work.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { CODE_FRAGMENT } from '#web/store/navigation/route.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
-import { ownSession } from '#web/features/build-raft/page/own-session.ts';
 import { ReplaceDialog } from '#web/features/build-raft/page/ReplaceDialog.tsx';
 import { createSession, type Session } from '#web/features/build-raft/saved/session.ts';
 import { Workbench } from '#web/features/build-raft/page/Workbench.tsx';
 import { decodeCodeLink, type LinkedCode } from '#web/features/build-raft/saved/code-link.ts';
-import { createCopyStore } from '#web/features/build-raft/saved/work-store.ts';
+import { createCopyStore, createWorkStore } from '#web/features/build-raft/saved/work-store.ts';
 import { skeletonFor } from '#web/features/build-raft/steps/step-code.ts';
 import '#web/features/build-raft/page/workbench.css';
 
@@ -19,6 +19,22 @@ function subscribeToAddress(onChange: () => void): () => void {
   window.addEventListener('popstate', onChange);
   return () => window.removeEventListener('popstate', onChange);
 }
+
+const work = createWorkStore(() => window.localStorage);
+
+window.addEventListener('storage', ({ key }) => {
+  if (key === WORK_KEY || key === null) work.refresh();
+});
+window.addEventListener('beforeunload', (event) => {
+  const { isUnsaved, code } = work.store.getState();
+  if (isUnsaved && code !== undefined) event.preventDefault();
+});
+
+/**
+ * The session for the student's own code. It belongs to the tab instead of a run, so that results
+ * and unsaved code survive a visit to a lesson or a link.
+ */
+const ownSession = createSession(work, skeletonFor);
 
 function SharedCopy({ session }: { readonly session: Session }): JSX.Element {
   const { shared, replace } = useMessages(englishWorkbench);

@@ -1,12 +1,14 @@
 /** The view beside the editor: the step's brief, the replay of a failure or a live cluster. */
 
-import { memo, type JSX } from 'react';
+import { memo, useMemo, type JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
+import type { Failure } from '#protocol/build-raft/verdict.ts';
+import { RunViewer } from '#web/features/build-raft/replay/RunViewer.tsx';
+import { indexRun } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { Card } from '#web/shared/components/Card.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { LiveCluster } from '#web/features/build-raft/live/LiveCluster.tsx';
-import { Replay } from '#web/features/build-raft/replay/Replay.tsx';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { StepBrief } from '#web/features/build-raft/steps/StepBrief.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -14,6 +16,28 @@ import { useMessages } from '#web/shared/hooks/playground-context.ts';
 interface SidePanelProps {
   readonly session: Session;
   readonly onLine: (line: number | undefined) => void;
+}
+
+interface ReplayProps {
+  readonly failure: Failure;
+  /** Whether the code has changed since this run. */
+  readonly isOutdated: boolean;
+  /** The ID of the event to show. Undefined shows the violation, which is the last event. */
+  readonly selectedEvent: number | undefined;
+  /** Each new value starts playback from the selected event. */
+  readonly playedAt: number | undefined;
+  readonly onSelectEvent: (id: number) => void;
+  /** Receives the line of the student's code to highlight, or undefined for none. */
+  readonly onLine: (line: number | undefined) => void;
+}
+
+/**
+ * Renders two siblings for the page's grid: `.run-viewer` in the area `viewer`, which fills the
+ * height that it is given, and `.run-timeline` in the area `timeline`.
+ */
+function Replay({ failure, ...selection }: ReplayProps): JSX.Element {
+  const index = useMemo(() => indexRun(failure.run), [failure.run]);
+  return <RunViewer index={index} violation={failure.violation} {...selection} />;
 }
 
 function SideContent({ session, onLine }: SidePanelProps): JSX.Element {

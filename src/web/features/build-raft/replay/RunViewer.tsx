@@ -9,20 +9,21 @@ import {
   type JSX,
   type ReactNode,
 } from 'react';
+import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { elementAt } from '#base/assert.ts';
+import { englishExplanations } from '#i18n/en/explanations.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
-import type { Frame } from '#protocol/frame.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
-import { memberViews } from '#web/features/build-raft/replay/drawing/member-views.ts';
+import { memberViews, newestLeader } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import type { ClusterRecord, RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { mainLine } from '#web/features/build-raft/replay/events/describe-event.ts';
 import { EventInspector } from '#web/features/build-raft/replay/events/EventInspector.tsx';
 import { EventList } from '#web/features/build-raft/replay/events/EventList.tsx';
 import { RunCluster } from '#web/features/build-raft/replay/RunCluster.tsx';
-import { RunHeadline } from '#web/features/build-raft/replay/RunHeadline.tsx';
 import { RunLog } from '#web/features/build-raft/replay/RunLog.tsx';
 import { RunTimeline } from '#web/features/build-raft/replay/RunTimeline.tsx';
 import { usePlayback, type LiveHead } from '#web/features/build-raft/replay/use-playback.ts';
@@ -72,6 +73,37 @@ function useLineReport(
     report(line);
     return () => report(undefined);
   }, [line, id]);
+}
+
+interface RunHeadlineProps {
+  readonly members: readonly MemberView[];
+  readonly violation: Violation | undefined;
+}
+
+/** One sentence about the cluster: the violation, or else its leader. */
+function RunHeadline({ members, violation }: RunHeadlineProps): JSX.Element {
+  const { headline } = useMessages(englishRunViewer);
+  const catalog = useMessages(englishExplanations);
+  if (violation !== undefined) {
+    const { lead, alarm } = explainViolation(violation, catalog).headline;
+    return (
+      <p className="run-headline">
+        {lead}
+        <strong>{alarm}</strong>
+      </p>
+    );
+  }
+  const leader = newestLeader(members);
+  const [candidate] = members
+    .filter(({ role }) => role === 'candidate')
+    .toSorted((a, b) => b.term - a.term);
+  const leaderless =
+    candidate === undefined ? headline.none : headline.candidate(candidate.name, candidate.term);
+  return (
+    <p className="run-headline">
+      {leader === undefined ? leaderless : headline.leader(leader.name, leader.term)}
+    </p>
+  );
 }
 
 export function RunViewer(props: RunViewerProps): JSX.Element {

@@ -3,15 +3,20 @@
 import { Suspense, type JSX } from 'react';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
-import { Hints } from '#web/features/build-raft/steps/Hints.tsx';
 import { MarkedList, MarkedText } from '#web/features/build-raft/steps/MarkedText.tsx';
 import { stubsFor } from '#web/features/build-raft/steps/step-code.ts';
-import { PAPER_URL, STEP_LESSONS } from '#web/features/build-raft/steps/step-resources.ts';
+import {
+  PAPER_URL,
+  STEP_LESSONS,
+  HINT_CODE,
+} from '#web/features/build-raft/steps/step-resources.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+import { Button } from '#web/shared/components/Button.tsx';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import '#web/features/build-raft/steps/steps.css';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { createStore, useStore } from 'zustand';
 
 interface StepBriefProps {
   readonly step: Step;
@@ -35,6 +40,33 @@ function Reading({ step }: StepBriefProps): JSX.Element {
           </a>
         </li>
       </ul>
+    </section>
+  );
+}
+
+/** Outlives the brief, which a replay replaces, so that revealed hints stay open. */
+const shownHints = createStore<Record<Step, number>>(() => ({ 1: 0, 2: 0, 3: 0, 4: 0, 5: 0 }));
+
+/** A step's hints, which the student reveals one at a time. */
+function Hints({ step }: { readonly step: Step }): JSX.Element {
+  const messages = useMessages(englishSteps);
+  const { hints } = messages.briefs[step];
+  const shown = useStore(shownHints, (counts) => counts[step]);
+  const hasMore = shown < hints.length;
+  return (
+    <section>
+      <h3>{messages.hints}</h3>
+      <ol key={step} aria-live="polite">
+        {hints.slice(0, shown).map((hint, at) => (
+          <li key={at}>
+            <MarkedText text={hint} />
+            {at === hints.length - 1 && <pre>{HINT_CODE[step]}</pre>}
+          </li>
+        ))}
+      </ol>
+      <Button onClick={() => shownHints.setState({ [step]: hasMore ? shown + 1 : 0 })}>
+        {hasMore ? messages.showHint(shown + 1, hints.length) : messages.hideHints}
+      </Button>
     </section>
   );
 }

@@ -3,24 +3,34 @@
 import { lazy, useRef, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
+import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+import { listRouteOf } from '#web/features/course/lesson-list.ts';
+import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
+import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
-import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+import {
+  useAppState,
+  useLayout,
+  useMessages,
+  useActions,
+} from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { Answers } from '#web/features/course/card/Answers.tsx';
 import { CardFooter } from '#web/features/course/card/CardFooter.tsx';
-import { ClientResponses } from '#web/features/course/card/ClientResponses.tsx';
 import { DrillLoss } from '#web/features/course/card/DrillSolutions.tsx';
-import { LessonEnd } from '#web/features/course/card/LessonEnd.tsx';
-import { MoreBelow } from '#web/features/course/card/MoreBelow.tsx';
 import { Poll } from '#web/features/course/card/Poll.tsx';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { QuizResult } from '#web/features/course/card/QuizResult.tsx';
 import { Notes, SampleAnswer, Snippet } from '#web/features/course/card/StepExtras.tsx';
 import { Cue, OtherAnswers, StepResult } from '#web/features/course/card/StepResult.tsx';
 import { TaskActions, TaskHelp } from '#web/features/course/card/Task.tsx';
-import { useBelowFold } from '#web/features/course/card/use-below-fold.ts';
+import { useBelowFold, type BelowFold } from '#web/features/course/card/use-below-fold.ts';
 import { useStepFocus } from '#web/features/course/card/use-step-focus.ts';
 import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
 import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
@@ -65,6 +75,27 @@ function PhoneTranscript({
   return isHighlighted === isPinned ? <Transcript guided={guided} /> : undefined;
 }
 
+/** Shows the responses that clients received in this lesson step. */
+function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined {
+  const messages = useMessages(englishPlayer);
+  if (heard.length === 0) return undefined;
+  return (
+    <dl className="lesson-heard" aria-label={messages.heard}>
+      {heard.map(({ client, line, answer, isError }, i) => (
+        <div key={i}>
+          <dt>
+            {client}{' '}
+            <code>
+              <CommandLine line={line} />
+            </code>
+          </dt>
+          <dd data-error={isError}>{answer.trim()}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
 function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { hasAudience } = useLayout();
@@ -99,6 +130,49 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
       {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
       {lesson.isAnew && <p className="quiet">{messages.isAnew}</p>}
     </>
+  );
+}
+
+/** Shows where to go after a lesson's last step. */
+function LessonEnd({ name }: { readonly name: string }): JSX.Element {
+  const messages = useMessages(englishPlayer);
+  const { continueInPlayground } = useActions();
+  const next = useNextLesson(name, true);
+  const list = listRouteOf(name);
+  return (
+    <Stack className="lesson-end">
+      {next !== undefined && (
+        <p>
+          {messages.upNext}{' '}
+          <OpenLessonLink name={next.name}>
+            <Sentence text={next.title} />
+          </OpenLessonLink>
+        </p>
+      )}
+      <Row gap={6} wrap className="lesson-buttons">
+        <PageLink className={buttonClass()} to={list}>
+          {list.page === 'course' ? messages.allLessons : messages.allExamples}
+        </PageLink>
+        <Button onClick={continueInPlayground}>{messages.continueInPlayground}</Button>
+      </Row>
+    </Stack>
+  );
+}
+
+/** Shows that the card can be scrolled. On a phone, the footer has the button for that. */
+function MoreBelow({ below }: { readonly below: BelowFold }): JSX.Element {
+  const messages = useMessages(englishPlayer);
+  const isNarrow = useMedia(NARROW);
+  const { hasAnything, choices, scrollDown } = below;
+  // Keyboards and screen readers reach the content without this button.
+  return (
+    <div className="lesson-more" data-has-more={hasAnything} aria-hidden>
+      {hasAnything && !isNarrow && (
+        <Button variant="plain" tabIndex={-1} onClick={scrollDown}>
+          {choices > 0 ? messages.moreChoices(choices) : messages.more} ↓
+        </Button>
+      )}
+    </div>
   );
 }
 

@@ -1,21 +1,27 @@
 /** The course's paths and chapters, and a button that continues the chosen path. */
 
-import { useState, type JSX } from 'react';
+import { useState, useId, type JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Chapter } from '#web/features/course/page/Chapter.tsx';
-import { CHAPTERS, lessonsNamed, pathOf } from '#web/shared/course/course-catalog.ts';
+import {
+  CHAPTERS,
+  lessonsNamed,
+  pathOf,
+  minutesOf,
+  PATHS,
+} from '#web/shared/course/course-catalog.ts';
 import { nextLessonOf, savedStepOf } from '#web/features/course/page/next-lesson.ts';
 import { PathEnd } from '#web/features/course/page/PathEnd.tsx';
-import { PathPicker } from '#web/features/course/page/PathPicker.tsx';
 import { ProgressFile } from '#web/features/course/page/ProgressFile.tsx';
-import { useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+import { useLocalizeLessonText, Sentence } from '#web/features/course/Sentence.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages, useActions } from '#web/shared/hooks/playground-context.ts';
 
 function MoreLinks(): JSX.Element {
   const messages = useMessages(englishCourse);
@@ -35,6 +41,37 @@ function MoreLinks(): JSX.Element {
       <PageLink to={{ page: 'course', path: 'glossary' }}>{messages.glossary.title}</PageLink>
       <PageLink to={{ page: 'course', path: 'teachers' }}>{messages.teachers.title}</PageLink>
     </Row>
+  );
+}
+
+/** Lets the user choose the path that Continue and Next follow. */
+function PathPicker(): JSX.Element {
+  const messages = useMessages(englishCourse);
+  const { choosePath } = useActions();
+  const chosen = useAppState(({ course }) => course.path);
+  const group = useId();
+  return (
+    <div className="course-paths" role="radiogroup" aria-label={messages.paths}>
+      {PATHS.map(({ id, title, summary, lessons }) => (
+        <Card key={id} as="label" className="course-path">
+          <input
+            type="radio"
+            name={group}
+            checked={id === chosen}
+            onChange={() => choosePath(id)}
+          />
+          <strong>
+            <Sentence text={title} />
+          </strong>{' '}
+          <small>
+            {messages.lessons(lessons.length)} · {messages.duration(minutesOf(lessons))}
+          </small>{' '}
+          <span className="course-path-summary">
+            <Sentence text={summary} />
+          </span>
+        </Card>
+      ))}
+    </div>
   );
 }
 

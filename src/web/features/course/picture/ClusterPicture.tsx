@@ -4,28 +4,35 @@ import { useMemo, type JSX } from 'react';
 import type { MemberStates } from '#protocol/data/member-states.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { LessonView } from '#protocol/lesson.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { GuidedView, LessonPicture } from '#protocol/lesson-picture.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useSize, type Size } from '#web/shared/hooks/use-size.ts';
 import { FrozenHatch } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { highlightProps } from '#web/features/course/highlight.ts';
 import { boxStyle } from '#web/features/course/picture/drawing/box-style.ts';
 import { clientTexts, shownClients } from '#web/features/course/picture/drawing/client-text.ts';
-import { labelLines, memberText } from '#web/features/course/picture/drawing/member-text.ts';
+import {
+  labelLines,
+  memberText,
+  describeMember,
+} from '#web/features/course/picture/drawing/member-text.ts';
 import {
   isDisputed,
   quorumBanner,
   withUnstarted,
+  sidesOf,
 } from '#web/features/course/picture/drawing/membership.ts';
-import { isShown } from '#web/features/course/picture/drawing/message-text.ts';
+import { isShown, messageTexts } from '#web/features/course/picture/drawing/message-text.ts';
 import { NetworkDrawing } from '#web/features/course/picture/NetworkDrawing.tsx';
 import { layOutPicture } from '#web/features/course/picture/drawing/picture-layout.ts';
-import { pictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
+import {
+  pictureScene,
+  type PictureScene,
+} from '#web/features/course/picture/drawing/picture-scene.ts';
 import { MemberButtons } from '#web/features/course/picture/MemberButtons.tsx';
 import { ClientCards, ClientLinks } from '#web/features/course/picture/PictureClients.tsx';
 import { MemberDiscs, MemberLabels } from '#web/features/course/picture/PictureMembers.tsx';
 import { PictureMessages } from '#web/features/course/picture/PictureMessages.tsx';
-import { PictureSummary } from '#web/features/course/picture/PictureSummary.tsx';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
 import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
 
@@ -41,6 +48,45 @@ interface StageProps extends PictureProps {
   readonly frame: Frame;
   readonly states: MemberStates | undefined;
   readonly size: Size;
+}
+
+const MESSAGES_MAX = 8;
+
+interface SummaryProps {
+  readonly frame: Frame;
+  readonly scene: PictureScene;
+  readonly picture: LessonPicture;
+}
+
+/** The text alternative of the drawing, for screen readers. */
+function PictureSummary({ frame, scene, picture }: SummaryProps): JSX.Element {
+  const words = usePictureWords();
+  const sides = sidesOf(frame);
+  // Timers and messages change too fast to be read while time runs.
+  const isPaused = !frame.playing;
+  const members = scene.members.map(({ text, member: { timer } }) =>
+    isPaused && timer !== undefined && picture.details.includes('timers')
+      ? `${describeMember(text)}, ${words.page.stage.timeout(timer.firesAt - frame.now)}`
+      : describeMember(text),
+  );
+  const cuts =
+    sides.length > 1
+      ? [words.picture.partition(sides.map((side) => side.join(', ')))]
+      : frame.links.filter(({ cut }) => cut).map(({ from, to }) => words.picture.cut(from, to));
+  const messages = (isPaused ? frame.messages : [])
+    .filter((message) => isShown(message, picture))
+    .flatMap((message) =>
+      messageTexts(message, picture, words)
+        .slice(0, 1)
+        .map((text) => words.page.stage.message(text, message.from, message.to)),
+    );
+  return (
+    <ul className="visually-hidden" aria-label={words.page.stage.ring}>
+      {[...new Set([...members, ...cuts, ...messages.slice(0, MESSAGES_MAX)])].map((line) => (
+        <li key={line}>{line}</li>
+      ))}
+    </ul>
+  );
 }
 
 function Stage({ lesson, guided, frame, states, size }: StageProps): JSX.Element {

@@ -1,14 +1,19 @@
 /** Everything that a step of a guided lesson shows: caption, cluster, panel and transcript. */
 
-import type { JSX } from 'react';
+import type { JSX, ComponentType } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import { type GuidedView, type PicturePanel as PanelName } from '#protocol/lesson-picture.ts';
+import { DisksPanel } from '#web/features/course/panels/DisksPanel.tsx';
+import { SafetyPanel } from '#web/features/course/panels/SafetyPanel.tsx';
+import { SizesPanel } from '#web/features/course/panels/SizesPanel.tsx';
+import { LogPanel } from '#web/features/course/panels/log/LogPanel.tsx';
+import { HistoryPanel } from '#web/features/course/panels/store/HistoryPanel.tsx';
+import { KeysPanel } from '#web/features/course/panels/store/KeysPanel.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { PicturePanel } from '#web/features/course/panels/PicturePanel.tsx';
 import { Transcript } from '#web/features/course/panels/Transcript.tsx';
 import { ClusterPicture } from '#web/features/course/picture/ClusterPicture.tsx';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
@@ -17,6 +22,26 @@ import '#web/features/course/picture/picture.css';
 interface LessonPictureProps {
   readonly lesson: LessonView;
   readonly guided: GuidedView;
+}
+
+interface PanelProps {
+  readonly guided: GuidedView;
+}
+
+const PANELS: Readonly<Record<PanelName, ComponentType<PanelProps>>> = {
+  log: LogPanel,
+  keys: KeysPanel,
+  history: HistoryPanel,
+  sizes: SizesPanel,
+  disks: DisksPanel,
+  safety: SafetyPanel,
+};
+
+/** The panel below the cluster in a guided lesson, if its picture has one. */
+function PicturePanel({ guided }: PanelProps): JSX.Element | undefined {
+  if (guided.picture.panel === undefined) return undefined;
+  const Panel = PANELS[guided.picture.panel];
+  return <Panel guided={guided} />;
 }
 
 export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Element {

@@ -1,20 +1,32 @@
 /** The `log` panel of a guided lesson: one row of entries per member. */
 
-import type { JSX } from 'react';
+import { useState, type JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
-import { ColumnMarks } from '#web/features/course/panels/log/ColumnMarks.tsx';
+import type { GuidedView, LessonHighlight } from '#protocol/lesson-picture.ts';
+import { highlightProps } from '#web/features/course/highlight.ts';
 import { logLayout, type LogLayout } from '#web/features/course/panels/log/log-layout.ts';
-import { countCopies, needsLegend, rowParts } from '#web/features/course/panels/log/log-rows.ts';
+import {
+  countCopies,
+  needsLegend,
+  rowParts,
+  stillOverwritten,
+  type LogMoment,
+  type OverwrittenEntry,
+} from '#web/features/course/panels/log/log-rows.ts';
 import { LogRowPart } from '#web/features/course/panels/log/LogRowPart.tsx';
-import { useOverwritten } from '#web/features/course/panels/log/use-overwritten.ts';
 import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
 import { isRowOf, useMembers } from '#web/features/course/panels/members.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
+import { Button } from '#web/shared/components/Button.tsx';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useAppState,
+  useMessages,
+  useActions,
+  usePage,
+} from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/course/panels/log/log-panel.css';
 
@@ -26,6 +38,62 @@ interface LogTableProps {
   readonly guided: GuidedView;
   readonly members: readonly MemberView[];
   readonly layout: LogLayout;
+}
+
+interface ColumnMarksProps {
+  readonly index: number;
+  /** The grid line at which the column starts. */
+  readonly line: number;
+  readonly highlights: readonly LessonHighlight[];
+}
+
+/** The parts that cover a whole column of the log: its outline, answer button and verdict. */
+function ColumnMarks({ index, line, highlights }: ColumnMarksProps): JSX.Element {
+  const messages = useMessages(englishLessonPanels).log;
+  const { answerLesson } = useActions();
+  const question = useAppState(({ lesson }) => (lesson?.click === 'entry' ? lesson : undefined));
+  const isCorrect = question?.right === `${index}`;
+  const isWrong = !isCorrect && question?.right !== undefined;
+  return (
+    <div
+      className="panel-column"
+      style={{ gridColumn: `${line} / span 1` }}
+      {...highlightProps(
+        highlights,
+        (each) => each.kind === 'entry' && each.index === index && each.name === undefined,
+      )}
+    >
+      {question?.phase === 'asking' && (
+        <Button
+          variant="plain"
+          aria-label={messages.choose(index)}
+          onClick={() => answerLesson(`${index}`)}
+        />
+      )}
+      {(isCorrect || question?.chosen === `${index}`) && (
+        <p data-verdict={isCorrect ? 'correct' : isWrong ? 'wrong' : 'open'}>
+          <span aria-hidden>{isCorrect ? '✓' : isWrong ? '✕' : '?'}</span>
+          <span className="visually-hidden">
+            {index}: {isCorrect ? messages.correct : messages.chosen}
+          </span>
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Returns the entries to strike out while a step plays. */
+function useOverwritten(members: readonly MemberView[]): readonly OverwrittenEntry[] {
+  const generation = useAppState((state) => state.frame?.run.generation);
+  // The time is read without subscribing, because it only matters when the members change.
+  const now = usePage().playground.store.getState().frame?.now ?? 0;
+  const isPlaying = useAppState(({ lesson }) => lesson?.phase === 'playing');
+  const moment = { members, generation, now, isPlaying };
+  const [seen, setSeen] = useState<LogMoment>({ ...moment, entries: [] });
+  if (seen.members === members && seen.isPlaying === isPlaying) return seen.entries;
+  const entries = stillOverwritten(seen, moment);
+  setSeen({ ...moment, entries });
+  return entries;
 }
 
 function LogTable({ guided, members, layout }: LogTableProps): JSX.Element {
