@@ -442,17 +442,17 @@ export interface ExternalControls {
 /** Read-only queries about the run at the displayed time. */
 export interface RunQueries {
   /** Returns log cells older than those included in frames, up to 400 indexes at a time. */
-  log(query: LogQuery): Promise<LogWindow>;
+  readonly log: (query: LogQuery) => Promise<LogWindow>;
   /** Returns the retained activity between members and clients in a time range. */
-  history(query: HistoryQuery): Promise<SpaceTimeData>;
+  readonly history: (query: HistoryQuery) => Promise<SpaceTimeData>;
   /** Runs a query for the data views. Rejects if there is no run yet. */
-  data(query: DataQuery): Promise<DataResponse>;
+  readonly data: (query: DataQuery) => Promise<DataResponse>;
   /** Returns each member's copy of the most recently written keys. */
-  keyCopies(query: KeyCopiesQuery): Promise<KeyCopies>;
+  readonly keyCopies: (query: KeyCopiesQuery) => Promise<KeyCopies>;
   /** Returns each member's term, vote and last log index, in memory and on disk. */
-  persistentStates(): Promise<readonly MemberPersistence[]>;
+  readonly persistentStates: () => Promise<readonly MemberPersistence[]>;
   /** Returns the membership and, if a key is given, each member's own value for it. */
-  memberStates(key: string | undefined): Promise<MemberStates>;
+  readonly memberStates: (key: string | undefined) => Promise<MemberStates>;
 }
 
 /**
