@@ -1,4 +1,5 @@
 /** Each cluster state in several window sizes, themes and languages. */
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { expect, FULL_MOTION } from '../support/playground.ts';
 import { VISUAL_VARIANTS, openState, STATES } from './cluster-states.ts';
 import { test } from './fixtures.ts';
@@ -12,7 +13,7 @@ for (const look of VISUAL_VARIANTS) {
       locale: look.locale,
       colorScheme: look.dark ? 'dark' : 'light',
     });
-    for (const state of STATES) {
+    for (const state of look.suffix === 'wide' ? STATES : sampleEvery(4, STATES)) {
       test(`draws the ${state.name} state`, async ({ page, expectVisuals }) => {
         await openState(page, state, look.view);
         for (const part of look.parts) await expect(page.locator(part).first()).toBeVisible();

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { BREAK_RECIPES } from '#analysis/chaos/break-recipes.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { EXPERIMENT_IDS } from '#protocol/examples.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
@@ -35,32 +36,40 @@ describe('the generated lists (to update them, run npm run docs)', () => {
     expect(readdirSync('content/experiments').sort()).toEqual(files(EXPERIMENT_IDS));
   });
 
-  it.each(EXAMPLE_IDS)('describe %s, which opens just before its key event', (id) => {
-    const lesson = parseExample(exampleText(id), translationFiles(id));
-    const step = playExample(lesson);
-    expect(examples[id]).toEqual(summarizeExample(lesson, step));
-    expect(['see', 'do']).toContain(lesson.steps[0]?.type);
-    const { from, to, moment = to, spec, before } = step;
-    const firstAction = Math.min(spec.commands[before]?.at ?? Infinity, moment);
-    expect.soft(playbackSeconds(lesson, firstAction - from)).toBeLessThan(FIRST_ACTION_SECONDS_MAX);
-    expect.soft(playbackSeconds(lesson, moment - from)).toBeLessThan(MOMENT_SECONDS_MAX);
-  });
+  it.each(sampleEvery(6, EXAMPLE_IDS))(
+    'describe %s, which opens just before its key event',
+    (id) => {
+      const lesson = parseExample(exampleText(id), translationFiles(id));
+      const step = playExample(lesson);
+      expect(examples[id]).toEqual(summarizeExample(lesson, step));
+      expect(['see', 'do']).toContain(lesson.steps[0]?.type);
+      const { from, to, moment = to, spec, before } = step;
+      const firstAction = Math.min(spec.commands[before]?.at ?? Infinity, moment);
+      expect
+        .soft(playbackSeconds(lesson, firstAction - from))
+        .toBeLessThan(FIRST_ACTION_SECONDS_MAX);
+      expect.soft(playbackSeconds(lesson, moment - from)).toBeLessThan(MOMENT_SECONDS_MAX);
+    },
+  );
 });
 
 describe('experiments', () => {
-  it.each(EXPERIMENT_IDS)('%s violates a guarantee only because of its broken rule', (id) => {
-    const text = exampleText(id);
-    const lesson = parseExample(text);
-    const played = playLessonSync(lesson);
-    expect(played.problem).toBeUndefined();
-    expect(lesson.languages).toEqual(['en', 'zh-CN']);
-    expect(lintLesson(lesson, played)).toEqual([]);
-    expect(lesson.steps[0]?.moment?.text).toMatch(/^violated/);
-    // The violation must happen while the user watches, not during the setup.
-    expect(played.steps[0]?.moment).toBeGreaterThan(played.steps[0]?.from ?? Infinity);
-    const correct = parseExample(text.replace(/ --break \S+/, ''));
-    expect(captureExample(correct, 0).violated).toBeUndefined();
-  });
+  it.each(sampleEvery(6, EXPERIMENT_IDS))(
+    '%s violates a guarantee only because of its broken rule',
+    (id) => {
+      const text = exampleText(id);
+      const lesson = parseExample(text);
+      const played = playLessonSync(lesson);
+      expect(played.problem).toBeUndefined();
+      expect(lesson.languages).toEqual(['en', 'zh-CN']);
+      expect(lintLesson(lesson, played)).toEqual([]);
+      expect(lesson.steps[0]?.moment?.text).toMatch(/^violated/);
+      // The violation must happen while the user watches, not during the setup.
+      expect(played.steps[0]?.moment).toBeGreaterThan(played.steps[0]?.from ?? Infinity);
+      const correct = parseExample(text.replace(/ --break \S+/, ''));
+      expect(captureExample(correct, 0).violated).toBeUndefined();
+    },
+  );
 
   it('cover the rules of npm run breaks, except those that the live checks cannot show', () => {
     const covered = EXAMPLE_IDS.map((id) => /--break (\S+)/.exec(exampleText(id))?.[1]);

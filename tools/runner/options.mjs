@@ -7,10 +7,11 @@ const NAMES = STAGES.map(({ name }) => name);
 export const USAGE = `Usage: npm test -- [--quick | --all] [--only STAGE,...] [--strict]
 
   (no flag)  Run the static checks, the unit tests, the etcd recordings, the build,
-             and the main journeys and visual tests in Chromium.
+             and the main journeys and visual tests in Chromium. Long searches run
+             only a sample of their seeds and cases.
   --quick    Run only types, lint and the fast unit tests. Same as npm run test:quick.
-  --all      Run everything: all browser tests, Firefox, WebKit, live etcd, real
-             clients and the package. Lists the missing programs, then installs them.
+  --all      Run everything: all seeds, all browser tests, Firefox, WebKit, live etcd,
+             real clients and the package. Lists the missing programs, then installs them.
   --only     Run only the named stages, whichever tier they belong to.
   --strict   Fail if a test is skipped because a program is missing.
 
@@ -45,7 +46,7 @@ function stagesNamed(lists) {
 /**
  * @param {string[]} args
  * @returns {{ stages: import('./stages.mjs').Stage[], installsExtras: boolean, strict: boolean,
- * help: boolean }}
+ * isSampled: boolean, help: boolean }}
  * @throws Error if the arguments are invalid
  */
 export function parseOptions(args) {
@@ -56,5 +57,5 @@ export function parseOptions(args) {
   if (all) tier = 'all';
   const stages =
     only === undefined ? STAGES.filter(({ tiers }) => tiers.includes(tier)) : stagesNamed(only);
-  return { stages, installsExtras: all, strict, help };
+  return { stages, installsExtras: all, isSampled: !all, strict, help };
 }

@@ -48,6 +48,16 @@ describe('test tiers', () => {
     ]);
   });
 
+  it('only --all runs every seed', () => {
+    const commands = [[], ['--quick'], ['--all'], ['--all', '--only', 'unit']];
+    expect(commands.map((args) => parseOptions(args).isSampled)).toEqual([
+      true,
+      true,
+      false,
+      false,
+    ]);
+  });
+
   it('reference only test files that exist', () => {
     expect([...MAIN_BROWSER_TESTS, ...SLOW_TESTS].filter((path) => !existsSync(path))).toEqual([]);
   });

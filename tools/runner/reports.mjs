@@ -90,12 +90,13 @@ export function scriptReport(log) {
 /**
  * Turns skipped tests into failures for `--strict`. Tests of third-party data are exempt, because
  * that data is not in the repository and cannot be installed. So are programs from conda-forge,
- * because `npm test` does not install micromamba.
+ * because `npm test` does not install micromamba, and tests that need `--all`.
  * @param {Count} count
  * @returns {Count}
  */
 export function forbidSkips(count) {
-  const isAllowed = (reason) => reason.includes('../shared') || reason.includes('conda-forge');
+  const isAllowed = (reason) =>
+    ['../shared', 'conda-forge', 'only with --all'].some((text) => reason.includes(text));
   const required = count.skips.filter((reason) => !isAllowed(reason));
   return {
     ...count,

@@ -15,7 +15,7 @@ function describeModule(testModule) {
     millis: Math.round(duration + collectDuration),
     errors: suites.flatMap((suite) => messagesOf(suite.errors())),
     tests: [...testModule.children.allTests()].map((test) => {
-      const { state, note, errors } = test.result();
+      const { state, note = test.meta().skipReason, errors } = test.result();
       return { name: test.fullName, state, note, errors: messagesOf(errors) };
     }),
   };

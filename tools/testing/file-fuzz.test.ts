@@ -5,6 +5,7 @@
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { FILE_READERS } from './file-readers.ts';
 
 /** `npm run fuzz` sets a seed, and then more and longer inputs are tried. */
@@ -112,7 +113,7 @@ describe.each(FILE_READERS)('$name', ({ samples, accepts }) => {
         expect(withWatchdog(() => accepts(file))).toBeTypeOf('boolean');
       }),
       // Shrinking a hang would wait for the watchdog at every step.
-      { numRuns, endOnFailure: true },
+      { numRuns: sampleSize(numRuns), endOnFailure: true },
     );
 
   it('accepts the unchanged samples', () =>

@@ -6,6 +6,7 @@ import { isLeader } from '#analysis/build-raft/suite/public-state.ts';
 import { runTest, type RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
 import { SOLUTIONS } from './raft-solutions.ts';
@@ -26,7 +27,7 @@ const shortTest = (step: Step): RaftTest => ({
   },
 });
 
-describe.each(nonEmpty(SOLUTIONS, 'solutions'))('$name', (solution) => {
+describe.each(sampleEvery(6, nonEmpty(SOLUTIONS, 'solutions')))('$name', (solution) => {
   const { step, source, program } = solution;
 
   it('passes its share of the tests', () => {

@@ -23,6 +23,10 @@ const PROJECT_DEFAULTS = {
     LOADER,
     '--max-inlined-bytecode-size-cumulative=150',
     '--no-flush-bytecode',
+    // Simulations allocate quickly, and the other cores are too busy to help collect the garbage.
+    '--min-semi-space-size=64',
+    '--max-semi-space-size=64',
+    '--single-threaded-gc',
   ],
   server: { deps: { external: [/\/src\/.*(?<!\.test)\.ts$/] } },
   // Engine modules are stateless, and reloading them would take longer than most test files do.

@@ -5,6 +5,7 @@ import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
 import { runChaos } from '#analysis/chaos/run.ts';
 import { shrink } from '#analysis/chaos/shrink.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
+import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 const RECIPES = Object.entries(BREAK_RECIPES) as readonly (readonly [
@@ -29,7 +30,7 @@ const LIKELY_SEEDS: Partial<Record<BrokenRule, number>> = {
 };
 
 describe('each broken rule is detected, and a correct cluster passes under the same faults', () => {
-  it.each(RECIPES)('%s', (rule, recipe) => {
+  it.each(sampleEvery(16, RECIPES))('%s', (rule, recipe) => {
     const found = findBreak(rule, recipe, createEtcdHost, LIKELY_SEEDS[rule]);
     expect(found, `nothing found in ${recipe.seedsMax} seeds`).toBeDefined();
     expect(recipe.seen).toContain(found?.result.violations[0]?.property);
@@ -40,24 +41,28 @@ describe('each broken rule is detected, and a correct cluster passes under the s
 });
 
 describe('shrinking', () => {
-  it('reduces a failing run to a shorter scenario that reproduces the violation', () => {
-    const recipe = BREAK_RECIPES['no-check-quorum'];
-    const found =
-      recipe === undefined ? undefined : findBreak('no-check-quorum', recipe, createEtcdHost);
-    if (found === undefined) throw new Error('nothing found');
-    const { spec, endedAt, healedAt } = found.result;
-    const short = shrink(
-      { spec, property: 'stale-leader', endedAt, healedAt, disruption: false },
-      createEtcdHost,
-    );
-    expect(short?.commands).toBeLessThan(spec.commands.length);
-    expect(short?.text).toMatch(/^play new .*\n(?:@.*\n)*play run \d+(?:ms|us)\n$/);
-    const play = (broken: readonly BrokenRule[]) =>
-      runCheckedScenario(
-        { text: short?.text ?? '', broken, disruption: false, atEnd: 'nothing' },
-        createEtcdHost(),
-      ).violations;
-    expect(play(['no-check-quorum'])).toEqual([short?.violation]);
-    expect(play([])).toEqual([]);
-  });
+  it(
+    'reduces a failing run to a shorter scenario that reproduces the violation',
+    FULL_RUN_ONLY,
+    () => {
+      const recipe = BREAK_RECIPES['no-check-quorum'];
+      const found =
+        recipe === undefined ? undefined : findBreak('no-check-quorum', recipe, createEtcdHost);
+      if (found === undefined) throw new Error('nothing found');
+      const { spec, endedAt, healedAt } = found.result;
+      const short = shrink(
+        { spec, property: 'stale-leader', endedAt, healedAt, disruption: false },
+        createEtcdHost,
+      );
+      expect(short?.commands).toBeLessThan(spec.commands.length);
+      expect(short?.text).toMatch(/^play new .*\n(?:@.*\n)*play run \d+(?:ms|us)\n$/);
+      const play = (broken: readonly BrokenRule[]) =>
+        runCheckedScenario(
+          { text: short?.text ?? '', broken, disruption: false, atEnd: 'nothing' },
+          createEtcdHost(),
+        ).violations;
+      expect(play(['no-check-quorum'])).toEqual([short?.violation]);
+      expect(play([])).toEqual([]);
+    },
+  );
 });

@@ -8,6 +8,7 @@ import {
 } from '#analysis/decision-point/decide.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
 import { firstViolatedProperty, type ReplayableRun } from '#analysis/decision-point/replay.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
@@ -73,7 +74,7 @@ describe('decision point analysis', () => {
     expect(curves.map(({ line }) => line)).toEqual(['recorded', 'untouched']);
   });
 
-  it('gives the same curves for the same seed', () => {
+  it('gives the same curves for the same seed', FULL_RUN_ONLY, () => {
     const [first, again, other] = [1, 1, 2].map((seed) => ask(ELECTION, FIRST, seed, 200));
     expect(again).toEqual(first);
     expect(other).not.toEqual(first);

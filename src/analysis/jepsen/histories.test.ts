@@ -8,6 +8,7 @@ import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
 import { toDisplayHistory } from '#analysis/jepsen/display-history.ts';
 import { parseTypedValue } from '#analysis/jepsen/value.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 
 /** Returns the parse error, the minimal non-linearizable part, or the verdict. */
@@ -228,7 +229,7 @@ describe('recorded histories', () => {
   const folder = new URL('../../../../shared/histories/', import.meta.url);
   const read = (file: string): string => readFileSync(new URL(file, folder), 'utf8');
 
-  it('match their known verdicts', (context) => {
+  it('match their known verdicts', FULL_RUN_ONLY, (context) => {
     skipIfMissing(context, {
       isMissing: !existsSync(folder),
       skipReason: 'the third-party client histories are not in ../shared/histories',

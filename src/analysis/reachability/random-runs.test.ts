@@ -14,9 +14,10 @@ import {
   type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { Network } from '#etcd/raft/testing/network.ts';
 
-const SEEDS = 40;
+const SEEDS = sampleSize(40, 20);
 const STEPS = 700;
 const [TERMS, ENTRIES] = [10, 12];
 

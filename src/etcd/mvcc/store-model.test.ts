@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { leaseId, type LeaseId } from '#base/brand.ts';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import { COMPACTION_BATCH } from '#etcd/mvcc/compaction.ts';
 import type { RangeRequest } from '#etcd/mvcc/range.ts';
@@ -143,7 +144,7 @@ test('every readable revision matches the model across compactions and restores'
         );
       },
     ),
-    { numRuns: 300 },
+    { numRuns: sampleSize(300) },
   );
 });
 
@@ -182,7 +183,7 @@ test('a store compacted twice retains only readable revisions', () => {
         .reduce((sum, h) => sum + h.revisions.length, 0);
       expect(indexed).toBe(store.storedRevisions);
     }),
-    { numRuns: 400 },
+    { numRuns: sampleSize(400) },
   );
 });
 
@@ -221,7 +222,7 @@ test('the batched 3.5 compaction hash equals the prior HashKV at that revision, 
         }
       },
     ),
-    { numRuns: 300 },
+    { numRuns: sampleSize(300) },
   );
 });
 
@@ -325,7 +326,7 @@ describe('range requests', () => {
           for (const kv of result.kvs) if (r.keysOnly === true) expect(kv.value.length).toBe(0);
         },
       ),
-      { numRuns: 300 },
+      { numRuns: sampleSize(300) },
     );
   });
 

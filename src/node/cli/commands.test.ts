@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { runChaosSearch } from '#node/cli/chaos/run-chaos.ts';
 import { SUBCOMMANDS } from '#node/cli/subcommand-table.ts';
 
@@ -38,6 +39,13 @@ function runScript(script: string, args: readonly string[], cwd = ROOT) {
 }
 
 const run = (...args: string[]) => runScript('etcd-playground', args);
+
+/** Saves the start of a process, for arguments that are rejected before anything runs. */
+async function runInProcess(name: string, args: string[]) {
+  const error = vi.spyOn(console, 'error').mockReturnValue();
+  const subcommand = await SUBCOMMANDS.find((each) => each.name === name)?.load();
+  return { status: await subcommand?.(args), stderr: error.mock.calls.join('\n') };
+}
 
 function file(text: string): string {
   const path = join(folder, 'scenario.play');
@@ -144,8 +152,8 @@ describe('etcd-playground scenario', () => {
     [['a', 'b'], 'pass only one file'],
     [['--fast'], "Unknown option '--fast'"],
     [['/nowhere/x.play'], 'cannot read /nowhere/x.play'],
-  ])('rejects %j', (args, message) => {
-    const { status, stderr } = run('scenario', ...args);
+  ])('rejects %j', async (args, message) => {
+    const { status, stderr } = await runInProcess('scenario', args);
     expect(status).toBeGreaterThan(0);
     expect(stderr).toContain(message);
   });
@@ -180,8 +188,8 @@ describe('etcd-playground decided', () => {
     [['x', '--replays', 'many'], '--replays must be an integer'],
     [['x', '--fast'], "Unknown option '--fast'"],
     [['x', '--break', 'nothing'], '--break must be one of'],
-  ])('rejects %j', (args, message) => {
-    const { status, stderr } = run('decided', ...args);
+  ])('rejects %j', async (args, message) => {
+    const { status, stderr } = await runInProcess('decided', args);
     expect(status).toBe(2);
     expect(stderr).toContain(message);
   });
@@ -193,7 +201,7 @@ describe('etcd-playground chaos', () => {
     expect([status, last]).toEqual([0, '2 seeds, 0 violations']);
   });
 
-  it('prints a command that reproduces the violation', () => {
+  it('prints a command that reproduces the violation', FULL_RUN_ONLY, () => {
     const first = run(
       'chaos',
       '--seeds',
@@ -215,7 +223,7 @@ describe('etcd-playground chaos', () => {
     );
   });
 
-  it('shrinks a violation to a scenario that reproduces it', () => {
+  it('shrinks a violation to a scenario that reproduces it', FULL_RUN_ONLY, () => {
     const found = run('chaos', '--seeds', '1..10', '--break', 'vote-twice', '--for', '5s');
     const text = /^play new [^]*?play run \w+$/m.exec(found.stdout)?.[0] ?? '';
     const path = file(`${text}\n`);

@@ -5,6 +5,7 @@ import { BREAK_RECIPES } from '#analysis/chaos/break-recipes.ts';
 import { runCheckedScenario } from '#analysis/chaos/checked-scenario.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { PROFILES } from '#base/etcd-version.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 /** Returns the properties violated in a rule's regression scenario. */
@@ -23,17 +24,19 @@ function violated(text: string, broken: readonly BrokenRule[]) {
 }
 
 describe('known etcd issues are detected in their regression scenarios only when reintroduced', () => {
-  it.each<readonly [BrokenRule, string]>([
-    ['watch-back-in-time', 'a watch goes back in time after a partition and a snapshot'],
-    ['watch-skip-slow', 'a slow watcher loses events'],
-    [
-      'compact-tombstone',
-      'a compaction at the revision of a deletion takes the deletion from those who watch',
-    ],
-    ['revision-regression', 'the revision falls after a crash in the midst of a compaction'],
-    ['ack-alone', 'a single member acknowledges what is not on its disk'],
-    ['stale-read-retry', 'a late response to a retried read confirms a newer read'],
-  ])('%s: %s', (rule) => {
+  it.each(
+    sampleEvery<readonly [BrokenRule, string]>(3, [
+      ['watch-back-in-time', 'a watch goes back in time after a partition and a snapshot'],
+      ['watch-skip-slow', 'a slow watcher loses events'],
+      [
+        'compact-tombstone',
+        'a compaction at the revision of a deletion takes the deletion from those who watch',
+      ],
+      ['revision-regression', 'the revision falls after a crash in the midst of a compaction'],
+      ['ack-alone', 'a single member acknowledges what is not on its disk'],
+      ['stale-read-retry', 'a late response to a retried read confirms a newer read'],
+    ]),
+  )('%s: %s', (rule) => {
     expect(BREAK_RECIPES[rule]?.seen).toContain(found(rule, [rule])[0]);
     expect(found(rule, [])).toEqual([]);
   });

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { newMember } from '#analysis/build-raft/simulator/member.ts';
+import { sampleSize } from '#base/testing/sampling.ts';
 import type { HandlerCall, Json, RaftState } from '#protocol/build-raft/handler.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
 
@@ -258,7 +259,7 @@ describe('state', () => {
         ({ state } = succeed(0, { state, event: { type: 'message', from: 's2', message } }));
         expect(JSON.stringify(state.volatile.extra)).toBe(JSON.stringify(message));
       }),
-      { numRuns: 400 },
+      { numRuns: sampleSize(400) },
     );
   });
 

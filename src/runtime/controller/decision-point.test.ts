@@ -1,5 +1,6 @@
 /** Tests decision point analysis ("Find the point of no return") through the controller. */
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { findDecisionPoints } from '#runtime/controller/decision-point.ts';
@@ -23,7 +24,7 @@ async function ask(page: Page, asked: QueriedOutcome): Promise<DecisionPointResu
 }
 
 describe('decision point analysis', () => {
-  it('replays a late election from a checkpoint shortly before it', async () => {
+  it('replays a late election from a checkpoint shortly before it', FULL_RUN_ONLY, async () => {
     const page = await begin();
     await page.until(() => page.frame.now > 120 * SECOND, 60 * SECOND);
     const { leader } = page;

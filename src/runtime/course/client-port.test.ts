@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { COURSE_LESSONS } from '#node/cli/testing/course-files.ts';
@@ -16,11 +17,13 @@ const SECOND = 1_000_000;
 const PORT = 12_379;
 const FOLDER = new URL('../../../content/', import.meta.url);
 
-it.each([
-  ...COURSE_LESSONS.map((name) => `lessons/${name}.play`),
-  ...SCENARIO_IDS.map((id) => `scenarios/${id}.play`),
-  'experiments/rule-broken.play',
-])('%s plays to its end on the requested ports', async (file) => {
+it.each(
+  sampleEvery(16, [
+    ...COURSE_LESSONS.map((name) => `lessons/${name}.play`),
+    ...SCENARIO_IDS.map((id) => `scenarios/${id}.play`),
+    'experiments/rule-broken.play',
+  ]),
+)('%s plays to its end on the requested ports', async (file) => {
   const page = await new Page(new FakeStorage()).boot();
   const { controller } = page;
   const ports = new Set<number>();

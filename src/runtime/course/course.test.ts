@@ -1,6 +1,7 @@
 /** Plays every course lesson through the controller, as a learner would. */
 import { describe, expect, it } from 'vitest';
 
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { solutionOf } from '#runtime/lessons/guided/attempt.ts';
 import { COURSE_LESSONS, courseLesson, courseText } from '#node/cli/testing/course-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -27,7 +28,7 @@ async function decideCorrectly(page: Page): Promise<number> {
   return decisions;
 }
 
-describe.each(COURSE_LESSONS)('%s', (name) => {
+describe.each(sampleEvery(16, COURSE_LESSONS))('%s', (name) => {
   it('can be finished with no long wait, and no task completes without the right action', async () => {
     const lesson = courseLesson(name);
     const page = await new Page(new FakeStorage()).boot();
@@ -89,7 +90,7 @@ it('does not ask a member about entries from before its commit index', async () 
   expect(page.takeover?.asked).toMatchObject({ kind: 'append', place: { index: 12 } });
 });
 
-describe.each([1, 2, 3, 4, 5, 6])('step index %i of be-a-member', (stepIndex) => {
+describe.each(sampleEvery(3, [1, 2, 3, 4, 5, 6]))('step index %i of be-a-member', (stepIndex) => {
   it('has no dead end for a learner who ignores messages and commits nothing', async () => {
     const page = await new Page(new FakeStorage()).boot();
     await page.controller.openLesson('be-a-member', courseText('be-a-member'), stepIndex);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { courseText } from '#node/cli/testing/course-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -132,7 +133,7 @@ etcdctl get a`);
 });
 
 describe('a guided step', () => {
-  it('plays five idle minutes in a few seconds', async () => {
+  it('plays five idle minutes in a few seconds', FULL_RUN_ONLY, async () => {
     const page = await open(`${TASK}\nplay run 5m`, 1);
     await page.until(() => page.lesson?.phase === 'standing', 8 * SECOND);
     expect(page.frame.now).toBeGreaterThan(300 * SECOND);

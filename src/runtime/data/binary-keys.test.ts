@@ -5,6 +5,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { runToFile, encodeLink } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import {
@@ -28,7 +29,7 @@ import { shellWord } from '#protocol/data/byte-text.ts';
 import { deleteLine, putLine, watchLine } from '#protocol/data/key-commands.ts';
 import { txnLine } from '#protocol/data/txn-text.ts';
 
-const RUNS = { numRuns: 30 };
+const RUNS = { numRuns: sampleSize(30) };
 const LIST = "etcdctl get '' --prefix -w json";
 const etcdctl = (...words: readonly string[]): string => ['etcdctl', ...words].join(' ');
 
@@ -214,7 +215,7 @@ describe('a run with arbitrary bytes', () => {
           loadScenario('saved.play', fromUtf8(utf8(formatRunAsScenario(lab.sim))), PROGRAMS),
         ).toMatchObject(given);
       }),
-      { numRuns: 5 },
+      { numRuns: sampleSize(5) },
     );
   });
 
@@ -227,7 +228,7 @@ describe('a run with arbitrary bytes', () => {
         const listed = parsePairs(loaded.printed.slice(loaded.printed.lastIndexOf('{"header"')));
         expect(new Set(listed)).toEqual(new Set(keys.map(({ key, value }) => pair(key, value))));
       }),
-      { numRuns: 5 },
+      { numRuns: sampleSize(5) },
     );
   });
 });

@@ -1,5 +1,6 @@
 /** Tests data view queries against a cluster in a test tab. */
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { fromUtf8, utf8, prefixEnd } from '#base/bytes.ts';
@@ -262,7 +263,7 @@ describe('load generator', () => {
     expect((await tab.ask({ type: 'traffic' })).total).toEqual(running.total);
   });
 
-  it('reports unknown outcomes when the leader dies', async () => {
+  it('reports unknown outcomes when the leader dies', FULL_RUN_ONLY, async () => {
     const tab = await new Tab().open();
     await tab.run('play traffic start --clients 3 --rate 300 --mix put');
     await tab.pass(SECOND);

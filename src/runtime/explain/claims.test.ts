@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { createPrng } from '#base/prng.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import {
   findFalseClaims,
   Tally,
@@ -98,17 +99,21 @@ async function expectTrueClaims(
   ).toEqual([]);
 }
 
-it('gives only true explanations at thousands of present and past times', async () => {
-  const tally = new Tally();
-  for (const mix of Object.keys(FAULT_MIXES))
-    await expectTrueClaims(SEEDS[mix] ?? 1, mix, MICROS, tally);
-  expect(tally.present + tally.past).toBeGreaterThanOrEqual(2000);
-  expect(tally.past).toBeGreaterThanOrEqual(400);
-  expect(QUESTIONS.filter((kind) => (tally.questions.get(kind) ?? 0) < 20)).toEqual([]);
-  expect(REASON_KINDS.filter((kind) => !tally.claims.has(kind) && !RARE_REASONS.has(kind))).toEqual(
-    [],
-  );
-});
+it(
+  'gives only true explanations at thousands of present and past times',
+  FULL_RUN_ONLY,
+  async () => {
+    const tally = new Tally();
+    for (const mix of Object.keys(FAULT_MIXES))
+      await expectTrueClaims(SEEDS[mix] ?? 1, mix, MICROS, tally);
+    expect(tally.present + tally.past).toBeGreaterThanOrEqual(2000);
+    expect(tally.past).toBeGreaterThanOrEqual(400);
+    expect(QUESTIONS.filter((kind) => (tally.questions.get(kind) ?? 0) < 20)).toEqual([]);
+    expect(
+      REASON_KINDS.filter((kind) => !tally.claims.has(kind) && !RARE_REASONS.has(kind)),
+    ).toEqual([]);
+  },
+);
 
 // `npm run fuzz` uses this test to cover other seeds.
 it('gives only true explanations for any seed and fault mix', () =>

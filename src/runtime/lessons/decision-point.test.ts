@@ -5,6 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { findDecisionPointSync } from '#analysis/decision-point/decide.ts';
 import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
 import { runBaseline, firstViolatedProperty } from '#analysis/decision-point/replay.ts';
+import { assertDefined } from '#base/assert.ts';
+import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
@@ -72,22 +74,25 @@ function runOf(id: string) {
 }
 
 describe('decision points of known etcd issues', () => {
-  const runs = KNOWN_ISSUE_IDS.map((id) => ({ id, run: runOf(id) }));
-  const broken = runs.flatMap(({ id, run }) => {
-    const property = firstViolatedProperty(run);
-    return property === undefined ? [] : [{ id, run, property }];
+  it('has an expected fault for every run that violates a guarantee', FULL_RUN_ONLY, () => {
+    const others = KNOWN_ISSUE_IDS.filter((id) => !(id in PLANTED));
+    expect(others.filter((id) => firstViolatedProperty(runOf(id)) !== undefined)).toEqual([]);
   });
 
-  it('has an expected fault for every run that violates a guarantee', () => {
-    expect(broken.map(({ id }) => id).toSorted()).toEqual(Object.keys(PLANTED));
-  });
+  it.each(sampleEvery(5, Object.keys(PLANTED)))(
+    '%s: the steepest step is at the injected fault',
+    (id) => {
+      const run = runOf(id);
+      const property = assertDefined(firstViolatedProperty(run), 'a violated guarantee');
+      expectStepAt(run, { type: 'guarantee', property }, PLANTED[id], 150);
+    },
+  );
 
-  it.each(broken)('$id: the steepest step is at the injected fault', ({ id, run, property }) => {
-    expectStepAt(run, { type: 'guarantee', property }, PLANTED[id], 150);
-  });
-
-  it.each(SURPRISES)('%s, %s: the steepest step is at the injected fault', (id, text, fault) => {
-    const run = runOf(id);
-    expectStepAt(run, outcomeOf(run, text), fault, 100);
-  });
+  it.each(sampleEvery(9, SURPRISES))(
+    '%s, %s: the steepest step is at the injected fault',
+    (id, text, fault) => {
+      const run = runOf(id);
+      expectStepAt(run, outcomeOf(run, text), fault, 100);
+    },
+  );
 });

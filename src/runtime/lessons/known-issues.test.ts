@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
@@ -26,7 +27,7 @@ describe('known issues', () => {
     expect(files.toSorted()).toEqual(['fixed', ...KNOWN_ISSUE_IDS.map(knownIssueFile)].toSorted());
   });
 
-  it.each(KNOWN_ISSUE_IDS)('%s', (id) => {
+  it.each(sampleEvery(5, KNOWN_ISSUE_IDS))('%s', (id) => {
     const text = readFileSync(new URL(knownIssueFile(id), FOLDER), 'utf8');
     expect(text).toMatch(/^see: Reported: /m);
     expect(text, 'whether it is fixed').toMatch(

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
+import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { checkRules, correctAnswersOf, playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
@@ -37,7 +38,7 @@ function expectValid(lesson: Lesson, played: PlayedLesson): void {
 }
 
 describe('the course', () => {
-  it.each(COURSE_LESSONS)('%s matches its run', (name) => {
+  it.each(sampleEvery(8, COURSE_LESSONS))('%s matches its run', (name) => {
     const lesson = courseLesson(name);
     expectValid(lesson, run(name));
     expect(checkGuided(lesson, run(name))).toEqual([]);
@@ -73,7 +74,7 @@ describe('the course', () => {
     expect(stale).toEqual([]);
   });
 
-  it('cannot be passed by picking a position or the longest answer', () => {
+  it('cannot be passed by picking a position or the longest answer', FULL_RUN_ONLY, () => {
     const questions = COURSE_LESSONS.flatMap((name) =>
       courseLesson(name).steps.flatMap((step, i) => {
         if (step.type !== 'predict' || step.answers.length === 0) return [];
@@ -95,10 +96,12 @@ describe('the course', () => {
   });
 });
 
-it.each([
-  ...SCENARIO_IDS.map((id) => `content/scenarios/${id}.play`),
-  ...RELEASED.map((file) => `testdata/lessons/${file}`),
-])('%s matches its run', (file) => {
+it.each(
+  sampleEvery(8, [
+    ...SCENARIO_IDS.map((id) => `content/scenarios/${id}.play`),
+    ...RELEASED.map((file) => `testdata/lessons/${file}`),
+  ]),
+)('%s matches its run', (file) => {
   const read = readLesson(readFileSync(new URL(file, ROOT), 'utf8'));
   if (read.type === 'error') throw new Error(`${file}:${read.line}: ${read.message}`);
   expect(isGuided(read.lesson)).toBe(false);

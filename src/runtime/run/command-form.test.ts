@@ -6,6 +6,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
+import { sampleSize } from '#base/testing/sampling.ts';
 import { anySimCommand } from '#sim/testing/any-sim-command.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { SystemCommand } from '#terminal/sim-command.ts';
@@ -106,7 +107,7 @@ describe('simulator commands', () => {
           }),
         );
       }),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 
@@ -132,7 +133,7 @@ describe('simulator commands', () => {
         expect(scenario.failure).toBeUndefined();
         expect(scenario.sim.traceHash().hash).toBe(hash);
       }),
-      { numRuns: 40 },
+      { numRuns: sampleSize(40) },
     );
   });
 });

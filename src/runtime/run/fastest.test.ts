@@ -3,6 +3,7 @@
  * tab closes at any point.
  */
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -74,7 +75,7 @@ describe('a run at the fastest speed', () => {
     expect(summary(fast)).toEqual(summary(slow));
   });
 
-  it('recovers from every storage write during a loop of puts', async () => {
+  it('recovers from every storage write during a loop of puts', FULL_RUN_ONLY, async () => {
     const page = await atFullSpeed(undefined, 1500);
     const moments = await momentsOf(page, 'for i in $(seq 1 100); do etcdctl put k$i v$i; done');
     expect(oks(page)).toBe(100);
@@ -83,14 +84,17 @@ describe('a run at the fastest speed', () => {
     for (const moment of moments) await expectRecovery(moment);
   });
 
-  it('recovers from storage writes during snapshots, compaction, crashes, wipes and joins', async () => {
-    const page = await atFullSpeed(
-      'play new --nodes 3 --seed 3 --snapshot-count 5 --catch-up-entries 3',
-      1500,
-    );
-    const moments = await momentsOf(
-      page,
-      `for i in $(seq 1 30); do etcdctl put k$i v$i; done
+  it(
+    'recovers from storage writes during snapshots, compaction, crashes, wipes and joins',
+    FULL_RUN_ONLY,
+    async () => {
+      const page = await atFullSpeed(
+        'play new --nodes 3 --seed 3 --snapshot-count 5 --catch-up-entries 3',
+        1500,
+      );
+      const moments = await momentsOf(
+        page,
+        `for i in $(seq 1 30); do etcdctl put k$i v$i; done
 play disk etcd-3 --tear 20
 play kill etcd-3 --power-loss
 for i in $(seq 31 60); do etcdctl put k$i v$i; done
@@ -100,12 +104,13 @@ play restart etcd-2; play run 11s
 etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680; play start etcd-4
 for i in $(seq 71 90); do etcdctl put k$i v$i; done
 play kill etcd-4; play wipe etcd-4; play run 200ms`,
-    );
-    expect(page.output()).not.toContain('play:');
-    expect(page.frame.members.map(({ life }) => life)).toEqual(['up', 'up', 'up', 'dead']);
-    expect(moments.length).toBeGreaterThan(25);
-    for (const moment of moments.filter((_, i) => i % 3 === 0)) await expectRecovery(moment);
-  });
+      );
+      expect(page.output()).not.toContain('play:');
+      expect(page.frame.members.map(({ life }) => life)).toEqual(['up', 'up', 'up', 'dead']);
+      expect(moments.length).toBeGreaterThan(25);
+      for (const moment of moments.filter((_, i) => i % 3 === 0)) await expectRecovery(moment);
+    },
+  );
 
   it('continues normally after recovery', async () => {
     expect.hasAssertions();
@@ -147,15 +152,21 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
     expect((await page.reload()).notices).toEqual([expect.objectContaining({ type: 'restored' })]);
   });
 
-  it('handles seven members at 1,000 puts per second with a bounded backlog', async () => {
-    const page = await atFullSpeed('play new --nodes 7 --seed 5');
-    await page.controller.execute('main', 'play traffic start --clients 10 --rate 1000');
-    const end = page.frame.now + SECOND;
-    await page.until(() => page.frame.now > end, 60 * SECOND);
-    await page.controller.pause();
-    expect(page.frame.members.every(({ life, revision }) => life === 'up' && revision > 100)).toBe(
-      true,
-    );
-    expect((await page.reload()).notices).toEqual([expect.objectContaining({ type: 'restored' })]);
-  });
+  it(
+    'handles seven members at 1,000 puts per second with a bounded backlog',
+    FULL_RUN_ONLY,
+    async () => {
+      const page = await atFullSpeed('play new --nodes 7 --seed 5');
+      await page.controller.execute('main', 'play traffic start --clients 10 --rate 1000');
+      const end = page.frame.now + SECOND;
+      await page.until(() => page.frame.now > end, 60 * SECOND);
+      await page.controller.pause();
+      expect(
+        page.frame.members.every(({ life, revision }) => life === 'up' && revision > 100),
+      ).toBe(true);
+      expect((await page.reload()).notices).toEqual([
+        expect.objectContaining({ type: 'restored' }),
+      ]);
+    },
+  );
 });

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { unpack } from '#runtime/testing/packed-files.ts';
 import { resetEngine, setEngine } from '#runtime/testing/other-engine.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
@@ -49,7 +50,7 @@ async function answer(page: Page, line: string): Promise<string> {
   return page.output('second').slice(before);
 }
 
-describe.each(ENGINES)(
+describe.each(sampleEvery(3, ENGINES))(
   'data stored by the first release, opened by $engine',
   ({ version, isOther }) => {
     const reopen = async (session: string): Promise<Page> => {

@@ -4,6 +4,7 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { createController } from '#runtime/controller.ts';
 import { runToFile, encodeLink, shareRun, type RunExport } from '#runtime/share/export-run.ts';
 import { decodeLink, parseSharedRun } from '#runtime/share/parse-run.ts';
@@ -155,7 +156,7 @@ describe('a shared run', () => {
           ? parseSharedRun(runToFile(read.run.spec, read.run)).type === 'ok'
           : read.message !== '';
       }),
-      { numRuns: 300 },
+      { numRuns: sampleSize(300) },
     );
   });
 
@@ -170,7 +171,7 @@ describe('a shared run', () => {
           return read.type === 'ok' || read.message !== '';
         },
       ),
-      { numRuns: 300 },
+      { numRuns: sampleSize(300) },
     );
   });
 
@@ -189,7 +190,7 @@ describe('a shared run', () => {
         const read = decodeLink(text);
         return read === undefined || read.type === 'ok' || read.message !== '';
       }),
-      { numRuns: 300 },
+      { numRuns: sampleSize(300) },
     );
   });
 });

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodePlain, encodePlain } from '#base/serializable.ts';
+import { sampleSize, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { BRANCHES_MAX, BranchTree, branchesFrom } from '#runtime/run/branches.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import {
@@ -33,7 +34,7 @@ describe('ChunkPool', () => {
         for (const pooled of kept) pool.release(pooled);
         expect(pool.size).toBe(0);
       }),
-      { numRuns: 40 },
+      { numRuns: sampleSize(40) },
     );
   });
 
@@ -62,7 +63,7 @@ describe('CheckpointCache', () => {
     expect(past.nearest(29)).toEqual(checkpoint(20, 10));
   });
 
-  it('stays under its size limit and keeps recent checkpoints densest', () => {
+  it('stays under its size limit and keeps recent checkpoints densest', FULL_RUN_ONLY, () => {
     const past = CheckpointCache.begin(new ChunkPool(), 1_000_000);
     for (let i = 1; i <= 200; i++) past.add(checkpoint(i * CHECKPOINT_INTERVAL_MICROS, 50_000));
     const { times } = past;

@@ -1,5 +1,6 @@
 /** Checkpoints must be at most 5 virtual seconds apart, at any speed and under any load. */
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { Session } from '#runtime/controller/session.ts';
@@ -115,7 +116,7 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);
   });
 
-  it('at 20 puts per second, and each matches a replay', async () => {
+  it('at 20 puts per second, and each matches a replay', FULL_RUN_ONLY, async () => {
     const { session, tab } = await played(30, FASTEST, [
       'play new --nodes 5 --seed 7',
       'play traffic start --rate 20',
@@ -137,7 +138,7 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
     expect(reported).toEqual([]);
   });
 
-  it('at 1,000 puts per second on seven members', async () => {
+  it('at 1,000 puts per second on seven members', FULL_RUN_ONLY, async () => {
     const { session } = await played(
       8,
       FASTEST,
@@ -148,7 +149,7 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);
   });
 
-  it('at 60x speed and during manual stepping', async () => {
+  it('at 60x speed and during manual stepping', FULL_RUN_ONLY, async () => {
     const { session } = await played(30, { type: 'fixed', rate: 60 }, [
       'play new --nodes 5 --seed 7',
     ]);

@@ -1,5 +1,6 @@
 /** The Safety panel depends only on the run and the time, not on how the page got there. */
 import { describe, expect, it } from 'vitest';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -61,7 +62,7 @@ const RUNS = [
   },
 ];
 
-describe.each(RUNS)('a run with $name', ({ lines, requests, broken }) => {
+describe.each(sampleEvery(3, RUNS))('a run with $name', ({ lines, requests, broken }) => {
   it('shows the same panel live, after a reload, from a link, from a file, after rewinding and on a branch', async () => {
     const page = await after(...lines);
     const live = await panelOf(page);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { playContract } from '#runtime/testing/async-host-contract.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { inWorkers } from '#runtime/testing/in-workers.ts';
@@ -82,27 +83,31 @@ function expected(): Simulator {
 }
 
 describe('WorkerMemberHost', () => {
-  it('satisfies the host contract while members keep moving between threads and workers crash', async () => {
-    let [moved, died] = [0, 0];
-    const reports = await playContract(async () => {
-      const { members, workers } = createRig();
-      let n = 0;
-      return between(members, async () => {
-        n++;
-        if (n % 97 === 0) await members.gather();
-        else if (n % 50 < 40) await members.spread();
-        if (n % 97 === 0) moved++;
-        if (n % 333 !== 0) return;
-        const living = workers.filter(({ isEnded }) => !isEnded);
-        living[n % living.length]?.fail('out of memory');
-        died++;
+  it(
+    'satisfies the host contract while members keep moving between threads and workers crash',
+    FULL_RUN_ONLY,
+    async () => {
+      let [moved, died] = [0, 0];
+      const reports = await playContract(async () => {
+        const { members, workers } = createRig();
+        let n = 0;
+        return between(members, async () => {
+          n++;
+          if (n % 97 === 0) await members.gather();
+          else if (n % 50 < 40) await members.spread();
+          if (n % 97 === 0) moved++;
+          if (n % 333 !== 0) return;
+          const living = workers.filter(({ isEnded }) => !isEnded);
+          living[n % living.length]?.fail('out of memory');
+          died++;
+        });
       });
-    });
-    expect(reports.filter(({ error }) => error !== undefined)).toEqual([]);
-    expect(reports.length).toBeGreaterThan(5);
-    expect(moved).toBeGreaterThan(20);
-    expect(died).toBeGreaterThan(10);
-  });
+      expect(reports.filter(({ error }) => error !== undefined)).toEqual([]);
+      expect(reports.length).toBeGreaterThan(5);
+      expect(moved).toBeGreaterThan(20);
+      expect(died).toBeGreaterThan(10);
+    },
+  );
 
   it('starts members in this thread and moves each to its worker once it has loaded', async () => {
     const { members, workers } = createRig();

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import {
   decodeCheckpoint,
@@ -60,10 +61,12 @@ const heard = (out: readonly string[]): number[] =>
   [...out.join('').matchAll(/^(\d+) x/gm)].map(([, text]) => Number(text));
 const ALL = Array.from({ length: PUTS }, (_, i) => i);
 
-it.each<readonly [string, SimCommand, SimCommand]>([
-  ['frozen and thawed', { type: 'freeze', nodes: ['watch'] }, { type: 'thaw', nodes: ['watch'] }],
-  ['cut off and reached again', { type: 'isolate', nodes: ['watch'] }, { type: 'heal' }],
-])(
+it.each(
+  sampleEvery<readonly [string, SimCommand, SimCommand]>(2, [
+    ['frozen and thawed', { type: 'freeze', nodes: ['watch'] }, { type: 'thaw', nodes: ['watch'] }],
+    ['cut off and reached again', { type: 'isolate', nodes: ['watch'] }, { type: 'heal' }],
+  ]),
+)(
   'a client that is %s receives every event once and in order after the member holds them back',
   (_, stop, goOn) => {
     const { setup, sim, host, out } = begin(stop, goOn);

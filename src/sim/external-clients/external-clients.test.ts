@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { simTime } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
 import { ExternalClients } from '#sim/external-clients/clients.ts';
@@ -210,6 +211,7 @@ describe('external clients', () => {
     ['different user agents', (i: number) => `tool${i}`, SHARED_CLIENT],
   ])(
     'are all served, and released when they close: 1,500 connections with %s',
+    FULL_RUN_ONLY,
     (_name, agentOf, lateName) => {
       const clients = new ExternalClients();
       const { sim, host } = begin(clients);
@@ -259,19 +261,23 @@ describe('external clients', () => {
     ]);
   });
 
-  it('can exceed the command limit, after which the run continues but is marked as not recorded', () => {
-    const { sim, host } = begin(new ExternalClients());
-    const heal = { type: 'heal' } as const;
-    let accepted = 0;
-    for (let i = 0; i < COMMANDS_MAX; i++) {
-      if (sim.submit(heal).type === 'ok') accepted++;
-      if (i % 1000 === 999) runNextStep(sim, host);
-    }
-    expect(accepted).toBe(COMMANDS_MAX);
-    expect(sim.isRecorded).toBe(true);
-    expect(sim.submit(heal).type).toBe('ok');
-    expect([sim.isRecorded, sim.commandCount]).toEqual([false, 1]);
-    runNextStep(sim, host);
-    expect(sim.spec().commands).toHaveLength(0);
-  });
+  it(
+    'can exceed the command limit, after which the run continues but is marked as not recorded',
+    FULL_RUN_ONLY,
+    () => {
+      const { sim, host } = begin(new ExternalClients());
+      const heal = { type: 'heal' } as const;
+      let accepted = 0;
+      for (let i = 0; i < COMMANDS_MAX; i++) {
+        if (sim.submit(heal).type === 'ok') accepted++;
+        if (i % 1000 === 999) runNextStep(sim, host);
+      }
+      expect(accepted).toBe(COMMANDS_MAX);
+      expect(sim.isRecorded).toBe(true);
+      expect(sim.submit(heal).type).toBe('ok');
+      expect([sim.isRecorded, sim.commandCount]).toEqual([false, 1]);
+      runNextStep(sim, host);
+      expect(sim.spec().commands).toHaveLength(0);
+    },
+  );
 });

@@ -1,5 +1,6 @@
 import { describe, it } from 'vitest';
 
+import { sampleEvery } from '#base/testing/sampling.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
@@ -37,10 +38,9 @@ describe('in-process host contract with etcd members', () => {
       '20',
     ]),
   ];
-  it.each(nodeHostContract({ reference: createEtcdHost, programs: LOAD_PROGRAMS, load }))(
-    '$name',
-    ({ play }) => {
-      runHostContractCase(play, createEtcdHost);
-    },
-  );
+  it.each(
+    sampleEvery(4, nodeHostContract({ reference: createEtcdHost, programs: LOAD_PROGRAMS, load })),
+  )('$name', ({ play }) => {
+    runHostContractCase(play, createEtcdHost);
+  });
 });

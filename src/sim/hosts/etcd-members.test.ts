@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { simTime } from '#base/brand.ts';
+import { sampleSize } from '#base/testing/sampling.ts';
 import {
   decodeCheckpoint,
   encodeCheckpoint,
@@ -99,7 +100,7 @@ describe('a run of etcd members', () => {
           expect(again.traceHash().hash).toBe(wholeHash(seed, storage));
         },
       ),
-      { numRuns: 30 },
+      { numRuns: sampleSize(30) },
     );
   });
 

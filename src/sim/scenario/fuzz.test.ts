@@ -1,6 +1,7 @@
 /** A mistyped scenario must fail with a line number and a cause, and never throw. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
@@ -61,7 +62,7 @@ describe('a mistyped scenario', () => {
           expect(failure.message).not.toBe('');
         },
       ),
-      { numRuns: 100 },
+      { numRuns: sampleSize(100) },
     );
   });
 
@@ -108,7 +109,7 @@ describe('a mistyped scenario', () => {
           expect(parsed.column).toBeLessThanOrEqual(text.length + 1);
         },
       ),
-      { numRuns: 1000 },
+      { numRuns: sampleSize(1000) },
     );
   });
 });

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 
+import { sampleSize } from '#base/testing/sampling.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 /** Valid and invalid command fragments. */
@@ -21,7 +22,7 @@ it('any line returns to the prompt, at the latest after Ctrl-C, and the shell ke
       lab.session.endAll();
       expect(lab.line('echo still here').stdout).toContain('still here');
     }),
-    { numRuns: 100 },
+    { numRuns: sampleSize(100) },
   );
 });
 

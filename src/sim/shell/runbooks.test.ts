@@ -6,6 +6,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const scripts = readFileSync(new URL('./testdata/runbooks.txt', import.meta.url), 'utf8')
@@ -18,7 +19,7 @@ const scripts = readFileSync(new URL('./testdata/runbooks.txt', import.meta.url)
   });
 
 describe('runbook scripts match the output of real etcd', () => {
-  it.each(scripts)('$name', ({ script, code, stdout }) => {
+  it.each(sampleEvery(4, scripts))('$name', ({ script, code, stdout }) => {
     const lab = new ShellFixture({ newerGateway: true });
     lab.line(`cat > script.sh <<'END OF SCRIPT'\n${script}END OF SCRIPT`);
     expect(lab.line('bash script.sh')).toMatchObject({ stdout, code });

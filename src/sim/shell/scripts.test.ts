@@ -1,6 +1,7 @@
 /** Checks typical script and runbook lines against the behavior of a shell with a real etcd. */
 
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture({ nodes: 3 });
@@ -173,7 +174,7 @@ describe("a member's database file", () => {
   });
 });
 
-it('check datascale writes keys, reports memory usage, and cleans up', () => {
+it('check datascale writes keys, reports memory usage, and cleans up', FULL_RUN_ONLY, () => {
   const scaled = new ShellFixture({ nodes: 1 });
   const { stdout, code } = scaled.line('etcdctl check datascale');
   expect(code).toBe(0);

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
+import { sampleSize } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -88,7 +89,7 @@ describe('play script', () => {
           expect(replay(script).traceHash()).toEqual(lab.sim.traceHash());
         },
       ),
-      { numRuns: 25 },
+      { numRuns: sampleSize(25) },
     );
   });
 

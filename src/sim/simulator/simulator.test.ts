@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
+import { sampleSize } from '#base/testing/sampling.ts';
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
@@ -158,7 +159,7 @@ describe('determinism', () => {
           expect(second.traceHash()).toEqual(whole.sim.traceHash());
         },
       ),
-      { numRuns: 60 },
+      { numRuns: sampleSize(60) },
     );
   });
 

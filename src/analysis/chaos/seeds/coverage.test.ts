@@ -3,10 +3,11 @@ import { expect, it } from 'vitest';
 import { Coverage } from '#analysis/chaos/coverage.ts';
 import { EVERY_FAULT, POINTS_MIX, RARE_FAULTS } from '#analysis/chaos/fault-plans/mix.ts';
 import { runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 it(
   'a few seeds per mix cover all required messages, roles, faults, crash points, events and errors',
-  { timeout: 900_000 },
+  FULL_RUN_ONLY,
   () => {
     const seen = new Coverage();
     expect(runSeeds(3, 1, 16, EVERY_FAULT, seen).violations).toEqual([]);

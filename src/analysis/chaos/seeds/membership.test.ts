@@ -2,6 +2,9 @@ import { expect, it } from 'vitest';
 
 import { FAULT_MIXES, DEFAULT_MIX } from '#analysis/chaos/fault-plans/mix.ts';
 import { runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
+import { sampleSize } from '#base/testing/sampling.ts';
+
+const SEEDS = sampleSize(10);
 
 it.each([3, 5])(
   '%d members stay safe through voter and learner changes, leadership transfers and crashes (paper §6)',
@@ -10,12 +13,12 @@ it.each([3, 5])(
     const { violations, changes, joins, transfers } = runSeeds(
       nodes,
       1,
-      10,
+      SEEDS,
       FAULT_MIXES['membership'] ?? DEFAULT_MIX,
     );
     expect(violations).toEqual([]);
-    expect(changes).toBeGreaterThan(10);
-    expect(joins).toBeGreaterThan(3);
-    expect(transfers).toBeGreaterThan(5);
+    expect(changes).toBeGreaterThan(SEEDS);
+    expect(joins).toBeGreaterThan(SEEDS * 0.3);
+    expect(transfers).toBeGreaterThan(SEEDS / 2);
   },
 );

@@ -4,6 +4,7 @@ import { checkHistory } from '#analysis/checker/guarantees/all.ts';
 import { checkStores } from '#analysis/chaos/durability.ts';
 import { calmCluster } from '#analysis/chaos/testing/calm-run.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
+import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { simTime } from '#base/brand.ts';
@@ -40,24 +41,26 @@ describe('each injected bug is detected by the checker for its guarantee', () =>
     expect([...found([])]).toEqual([]);
   });
 
-  it.each<readonly [BrokenRule, Property]>([
-    ['watch-no-filter', 'watch-filter'],
-    ['watch-reorder', 'watch-ordered'],
-    ['watch-repeat', 'watch-unique'],
-    ['watch-split', 'watch-atomic'],
-    ['watch-early-bookmark', 'watch-bookmarkable'],
-    ['watch-lose', 'watch-reliable'],
-    ['watch-wrong-prev', 'watch-prev-kv'],
-    ['watch-wrong-create', 'watch-is-create'],
-    ['revision-back', 'monotone-revision'],
-    ['read-other-value', 'serializable-read'],
-    ['read-other-value', 'linearizability'],
-    ['rot-history', 'hash-kv'],
-  ])('%s: %s', (rule, property) => {
+  it.each(
+    sampleEvery<readonly [BrokenRule, Property]>(6, [
+      ['watch-no-filter', 'watch-filter'],
+      ['watch-reorder', 'watch-ordered'],
+      ['watch-repeat', 'watch-unique'],
+      ['watch-split', 'watch-atomic'],
+      ['watch-early-bookmark', 'watch-bookmarkable'],
+      ['watch-lose', 'watch-reliable'],
+      ['watch-wrong-prev', 'watch-prev-kv'],
+      ['watch-wrong-create', 'watch-is-create'],
+      ['revision-back', 'monotone-revision'],
+      ['read-other-value', 'serializable-read'],
+      ['read-other-value', 'linearizability'],
+      ['rot-history', 'hash-kv'],
+    ]),
+  )('%s: %s', (rule, property) => {
     expect([...found([rule])]).toContain(property);
   });
 
-  it('revoke-half: lease-atomic, after a lease with several keys ends', () => {
+  it('revoke-half: lease-atomic, after a lease with several keys ends', FULL_RUN_ONLY, () => {
     expect([...found(['revoke-half'], [], 15_000_000)]).toContain('lease-atomic');
     expect([...found([], [], 15_000_000)]).toEqual([]);
   });

@@ -15,6 +15,7 @@ import type {
   DefaultDecisionReason,
   ManualPromptKind,
 } from '#base/manual-action.ts';
+import { FULL_RUN_ONLY, sampleSize, sampleEvery } from '#base/testing/sampling.ts';
 import { isSameDecision } from '#sim/takeover/question.ts';
 import { guaranteeAtRisk } from '#sim/takeover/consequence.ts';
 import { eventIdFromNumber } from '#base/brand.ts';
@@ -281,7 +282,7 @@ play run 10s`,
 ];
 
 describe('a wrong decision', () => {
-  it.each(CASES)(
+  it.each(sampleEvery(4, CASES))(
     '$kind: $does despite $reason violates $breaks',
     ({ kind, does, reason, member, breaks, script }) => {
       const person = new ScriptedUser(({ own, choices, message, standing, ...question }) => {
@@ -397,7 +398,7 @@ const HARMLESS: readonly (Pick<Case, 'kind' | 'does' | 'member' | 'script'> & {
 ];
 
 describe('a decision described as harmless', () => {
-  it.each(HARMLESS)(
+  it.each(sampleEvery(4, HARMLESS))(
     '$kind: $does violates nothing, and the cluster makes progress',
     ({ kind, does, reason, member, script }) => {
       // Stop after three wrong decisions, since repeating them forever would block progress.
@@ -451,8 +452,8 @@ it('a member that acknowledges a snapshot without installing it panics, and no d
 });
 
 describe('a user who decides as the members would', () => {
-  it('leaves the traces of chaos runs unchanged', () => {
-    for (let seed = 1; seed <= 2; seed++) {
+  it('leaves the traces of chaos runs unchanged', FULL_RUN_ONLY, () => {
+    for (let seed = 1; seed <= sampleSize(2); seed++) {
       const plan = seedPlan(seed, 3, 3_000_000, DEFAULT_MIX);
       const person = new ScriptedUser(({ own }) => own.decision);
       const played = runChaos({ ...plan, person: person.look }, createEtcdHost());

@@ -5,6 +5,7 @@ import { elementAt } from '#base/assert.ts';
 import { EXAMPLES, sketchFromText } from '#analysis/reachability/examples.ts';
 import { checkAndReplay } from '#analysis/reachability/play-command/replay.ts';
 import type { ReplayedStep } from '#analysis/reachability/steps.ts';
+import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 
 function stepsOf(text: string): readonly ReplayedStep[] {
   const result = checkAndReplay(sketchFromText(text));
@@ -37,13 +38,15 @@ function expectAgreement({ step, before, after }: ReplayedStep): void {
 }
 
 describe('the replay of a sketch', () => {
-  it.each([
-    ['figure 7', EXAMPLES['figure-7']],
-    ['figure 8', EXAMPLES['figure-8']],
-    ['two leaders', EXAMPLES['two-leaders']],
-    ['members that are down', 'a leader 4: 1 2 4\nb term 6 dead: 1 2 4\nc dead term 3: 1 3'],
-    ['a single sketched member', 'S1: 1 1 3 4'],
-  ])('agrees with every step and ends in the sketched logs for %s', (_name, text) => {
+  it.each(
+    sampleEvery(4, [
+      ['figure 7', EXAMPLES['figure-7']],
+      ['figure 8', EXAMPLES['figure-8']],
+      ['two leaders', EXAMPLES['two-leaders']],
+      ['members that are down', 'a leader 4: 1 2 4\nb term 6 dead: 1 2 4\nc dead term 3: 1 3'],
+      ['a single sketched member', 'S1: 1 1 3 4'],
+    ]),
+  )('agrees with every step and ends in the sketched logs for %s', (_name, text) => {
     const steps = stepsOf(text);
     for (const step of steps) expectAgreement(step);
     const logs = sketchFromText(text).map(({ log }) => log);
@@ -53,6 +56,7 @@ describe('the replay of a sketch', () => {
 
   it.each(['figure-7', 'figure-8', 'two-leaders'] as const)(
     'needs no background clients and ends with a healed network for %s',
+    FULL_RUN_ONLY,
     (name) => {
       const result = checkAndReplay(sketchFromText(EXAMPLES[name]));
       if (result.type !== 'possible') throw new Error(result.type);

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 
 import { utf8 } from '#base/bytes.ts';
 import { FIGURES } from '#analysis/reachability/testing/figures.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -13,7 +14,10 @@ import { playScenarioSync } from '#sim/scenario/driver.ts';
 describe('the generated run', () => {
   // For figure 7, testing the full cluster is enough.
   it.each(
-    FIGURES.filter(({ name, verdict }) => verdict === 'possible' && !/figure 7 \(/.test(name)),
+    sampleEvery(
+      8,
+      FIGURES.filter(({ name, verdict }) => verdict === 'possible' && !/figure 7 \(/.test(name)),
+    ),
   )('reaches $name', ({ text }) => {
     const { lines, code } = runReachabilityCommand(utf8(text));
     expect(lines.at(-1), lines.at(-2)).toBe('possible');

@@ -6,6 +6,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import { decodeStore, encodeStore } from '#etcd/mvcc/store-codec.ts';
 import { Model } from '#etcd/mvcc/testing/model.ts';
@@ -167,7 +168,7 @@ test('every watcher receives exactly the events in its range from its start revi
       bench.settle();
       bench.check();
     }),
-    { numRuns: 200 },
+    { numRuns: sampleSize(200) },
   );
 });
 

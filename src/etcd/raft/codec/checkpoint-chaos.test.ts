@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { saveState } from '#etcd/raft/codec/checkpoint.ts';
 import { runChaos, type ChaosOptions } from '#etcd/raft/testing/chaos.ts';
 
@@ -33,7 +34,7 @@ describe('a node restored from its checkpoint', () => {
           expect(fingerprint(seed, { ...run, reloadEvery })).toEqual(fingerprint(seed, run));
         },
       ),
-      { numRuns: 6 },
+      { numRuns: sampleSize(6) },
     );
   });
 });

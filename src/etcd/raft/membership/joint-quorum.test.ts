@@ -7,6 +7,7 @@ import { expect, it } from 'vitest';
 
 import { AssertionError } from '#base/assert.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { parseChanges } from '#etcd/raft/membership/conf-change-entry.ts';
 import { InvariantChecker } from '#etcd/raft/testing/invariants.ts';
 import {
@@ -56,11 +57,14 @@ it('the two sides commit different entries at one index when the outgoing half i
   expect(() => runScenario(true)).toThrow(AssertionError);
 });
 
-it('a seed search finds and shrinks a violation only when the outgoing half is ignored', () => {
-  let seed = 1;
-  while (!reproducesViolation(generateJointSteps(seed)) && seed < SEEDS_MAX) seed++;
-  const script = shrinkJointSteps(generateJointSteps(seed));
-  expect(`seed ${seed}\n${formatJointSteps(script)}`).toBe(`seed 1072
+it(
+  'a seed search finds and shrinks a violation only when the outgoing half is ignored',
+  FULL_RUN_ONLY,
+  () => {
+    let seed = 1;
+    while (!reproducesViolation(generateJointSteps(seed)) && seed < SEEDS_MAX) seed++;
+    const script = shrinkJointSteps(generateJointSteps(seed));
+    expect(`seed ${seed}\n${formatJointSteps(script)}`).toBe(`seed 1072
 cut 2,4 off
 leader 3 proposes v1 r2 r3 r4 r5
 leader 5 proposes v1 v3 r4 r5
@@ -69,7 +73,10 @@ tick 3 17 times
 cut 1,4 off
 leader 5 proposes r1 v2 r3 r4 v5
 deliver 23`);
-  expect(runJointSteps(script, true)).toBe('at index 5 term 2 was applied, node 2 applies term 3');
-  for (let sound = 1; sound <= 300; sound++)
-    expect(runJointSteps(generateJointSteps(sound), false)).toBeUndefined();
-});
+    expect(runJointSteps(script, true)).toBe(
+      'at index 5 term 2 was applied, node 2 applies term 3',
+    );
+    for (let sound = 1; sound <= 300; sound++)
+      expect(runJointSteps(generateJointSteps(sound), false)).toBeUndefined();
+  },
+);

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '#base/testing/sampling.ts';
 import type { BrokenRules } from '#etcd/raft/raft-state.ts';
 import { runChaos, type ChaosOptions } from '#etcd/raft/testing/chaos.ts';
 
-const SEEDS = 40;
+const SEEDS = sampleSize(40);
 const BASE: ChaosOptions = { nodes: 3, steps: 1500 };
 
 const VARIANTS: readonly (readonly [name: string, options: ChaosOptions])[] = [

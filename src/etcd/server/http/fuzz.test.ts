@@ -5,13 +5,14 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { GATEWAY_ROUTES } from '#etcd/api/json/gateway.ts';
 import { NO_EVENT } from '#base/brand.ts';
 import type { InboxItem } from '#etcd/server/contract/step.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
 const SEED = Number(process.env['HTTP_FUZZ_SEED'] ?? 20_240_101);
-const RUNS = Number(process.env['HTTP_FUZZ_RUNS'] ?? 300);
+const RUNS = Number(process.env['HTTP_FUZZ_RUNS'] ?? sampleSize(300));
 /** etcd's longest request timeout, plus a margin. */
 const RESPONSE_TIMEOUT_MICROS = 15_000 * MS;
 const CLIENT = 77;

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sampleSize } from '#base/testing/sampling.ts';
 import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import { concatBytes, equalBytes, utf8 } from '#base/bytes.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
@@ -158,7 +159,7 @@ describe('a member restored from its checkpoint', () => {
               );
           },
         ),
-        { numRuns: 40 },
+        { numRuns: sampleSize(40) },
       );
     },
     60_000,

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 import { newMember } from '#analysis/build-raft/simulator/member.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { ExternalProgram } from '#node/cli/check-raft/external-program.ts';
 import type { HandlerCall } from '#protocol/build-raft/handler.ts';
 
@@ -74,7 +75,7 @@ it('reports each way of breaking the protocol, and restarts the program afterwar
   }
 });
 
-it('stops a program that hangs, with the processes that it started', async () => {
+it('stops a program that hangs, with the processes that it started', FULL_RUN_ONLY, async () => {
   const { program } = await ExternalProgram.load(node(SCRIPT));
   try {
     const forked = program.call(timer('fork'));

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { runCheckRaft } from '#node/cli/check-raft/run-check-raft.ts';
 import type { Failed } from '#node/cli/check-raft/verdict.ts';
 
@@ -45,7 +46,7 @@ export function onMessage() {}
 it.each([
   ['spins', ''],
   ['allocates', 'all.push(new Array(50).fill(0))'],
-])('shrinks the run before an endless loop that %s', async (_, body) => {
+])('shrinks the run before an endless loop that %s', FULL_RUN_ONLY, async (_, body) => {
   const loop = `if (raft.persistent.currentTerm > 2) for (const all = []; ; ) ${body};`;
   const source = CORRECT.replace(/function becomeLeader.*/, `$& ${loop}`);
   const { json } = await runJson('--test', 'random-elections', file('loop.ts', source));
@@ -115,22 +116,26 @@ it('grades a folder into one object, whatever its files contain', async () => {
   });
 });
 
-it('stops a file that hangs in a built-in function, and grades the others', async () => {
-  const search = 'const seen = []; seen[4e9] = 1; for (;;) seen.lastIndexOf(7);';
-  file('slow/a.js', USURPER);
-  file('slow/b.js', USURPER.replace("ctx.setTimer('go', 100);", search));
-  file('slow/c.ts', CORRECT);
-  expect(await runJson(join(folder, 'slow'), '--step', '1', '--seeds', '1')).toMatchObject({
-    status: 1,
-    json: {
-      results: [
-        { rule: 'election-safety' },
-        { rule: 'resource-limit', events: [{ text: 's1 starts' }] },
-        { status: 'passed' },
-      ],
-    },
-  });
-});
+it(
+  'stops a file that hangs in a built-in function, and grades the others',
+  FULL_RUN_ONLY,
+  async () => {
+    const search = 'const seen = []; seen[4e9] = 1; for (;;) seen.lastIndexOf(7);';
+    file('slow/a.js', USURPER);
+    file('slow/b.js', USURPER.replace("ctx.setTimer('go', 100);", search));
+    file('slow/c.ts', CORRECT);
+    expect(await runJson(join(folder, 'slow'), '--step', '1', '--seeds', '1')).toMatchObject({
+      status: 1,
+      json: {
+        results: [
+          { rule: 'election-safety' },
+          { rule: 'resource-limit', events: [{ text: 's1 starts' }] },
+          { status: 'passed' },
+        ],
+      },
+    });
+  },
+);
 
 it('fails a command whose answers depend on anything but the call', async () => {
   const script = `console.log('{"protocol":1}');

@@ -13,6 +13,7 @@ import { lessonFor, reproduceFinding } from '#analysis/findings/reproduce.ts';
 import { FAULTS_BY_RULE } from '#analysis/findings/reproduce/variants.ts';
 import { bareDiagnosis, bareFinding } from '#analysis/findings/testing/bare-diagnosis.ts';
 import { assertDefined } from '#base/assert.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { COURSE_LESSONS } from '#node/cli/testing/course-files.ts';
 import { chaosLogs, scenarioLogs } from '#node/cli/testing/member-logs.ts';
 
@@ -38,8 +39,13 @@ function runAndDiagnose(finding: Finding, from: Diagnosis, withTerminal: boolean
   return diagnoseText(withTerminal ? { ...logs, 'terminal.txt': terminal } : logs);
 }
 
-describe.each(CLUSTERS)('$size members of $profile', ({ profile, size }) => {
-  it.each(CAUSES.filter((cause) => !WITHOUT_SCENARIO.includes(cause)))('finds %s', (cause) => {
+describe.each(sampleEvery(3, CLUSTERS))('$size members of $profile', ({ profile, size }) => {
+  it.each(
+    sampleEvery(
+      3,
+      CAUSES.filter((cause) => !WITHOUT_SCENARIO.includes(cause)),
+    ),
+  )('finds %s', (cause) => {
     // 3.6 does not log alarms, so a user needs the output of `etcdctl alarm list`.
     const withTerminal = cause === 'quota-full' && profile === '3.6';
     const from = bareDiagnosis(size, { version: profile });
@@ -63,22 +69,25 @@ describe.each(CLUSTERS)('$size members of $profile', ({ profile, size }) => {
   });
 });
 
-it.each(Object.keys(FAULTS_BY_RULE))('finds the rule %s in its own scenario', (rule) => {
-  const { cause } = assertDefined(
-    RULES.find(({ id }) => id === rule),
-    rule,
-  );
-  const isSeenByClients = SEEN_BY_CLIENTS.has(rule);
-  const { findings } = runAndDiagnose(
-    bareFinding(cause, { rule }),
-    bareDiagnosis(3),
-    isSeenByClients,
-  );
-  expect(findings[0]).toMatchObject({
-    rule,
-    member: CAUSED_BY_CLIENTS.has(rule) ? undefined : 'etcd-2',
-  });
-});
+it.each(sampleEvery(4, Object.keys(FAULTS_BY_RULE)))(
+  'finds the rule %s in its own scenario',
+  (rule) => {
+    const { cause } = assertDefined(
+      RULES.find(({ id }) => id === rule),
+      rule,
+    );
+    const isSeenByClients = SEEN_BY_CLIENTS.has(rule);
+    const { findings } = runAndDiagnose(
+      bareFinding(cause, { rule }),
+      bareDiagnosis(3),
+      isSeenByClients,
+    );
+    expect(findings[0]).toMatchObject({
+      rule,
+      member: CAUSED_BY_CLIENTS.has(rule) ? undefined : 'etcd-2',
+    });
+  },
+);
 
 it.each(WITHOUT_SCENARIO)('offers no scenario for %s', (cause) => {
   expect(reproduceFinding(bareFinding(cause), bareDiagnosis(3))).toBeUndefined();

@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 
 import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { LOG_FORMAT_VARIANTS } from '#node/cli/incident/testing/log-format-variants.ts';
 import {
   pastedLog,
@@ -157,12 +158,15 @@ describe('real incident logs', () => {
     },
   );
 
-  it.each([...CHANGED, ...LOG_FORMAT_VARIANTS])('yield the same events %s', (_name, form) => {
-    for (const recording of recordings)
-      expect(linesOf(analyzeAll(form(recording))), recording.name).toEqual(
-        linesOf(baselineIncident(recording)),
-      );
-  });
+  it.each(sampleEvery(4, [...CHANGED, ...LOG_FORMAT_VARIANTS]))(
+    'yield the same events %s',
+    (_name, form) => {
+      for (const recording of recordings)
+        expect(linesOf(analyzeAll(form(recording))), recording.name).toEqual(
+          linesOf(baselineIncident(recording)),
+        );
+    },
+  );
 
   it.each([
     'crlf.log',

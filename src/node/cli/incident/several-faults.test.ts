@@ -7,6 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 
+import { sampleEvery } from '#base/testing/sampling.ts';
 import {
   plainLogs,
   type Recording,
@@ -32,7 +33,7 @@ const UNSEEN: Readonly<Record<string, readonly string[]>> = {
   'majority-lost': ['freeze etcd-1', 'thaw etcd-1'],
 };
 
-describe.each(nonEmpty(readdirSync(FOLDER), 'recordings').map(read))(
+describe.each(sampleEvery(4, nonEmpty(readdirSync(FOLDER), 'recordings').map(read)))(
   'the logs of $name',
   (recording) => {
     const incident = analyzeAll(plainLogs(recording));

@@ -1,5 +1,6 @@
 /** After a reload, checkpoints are rebuilt in the background without delaying seeks. */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { Session } from '#runtime/controller/session.ts';
 import { CHECKPOINT_GAP_SOFT_MAX } from '#runtime/time-travel/checkpoint-cache.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
@@ -52,7 +53,7 @@ function gapsOf({ run, travel }: Session): readonly number[] {
 }
 
 describe('checkpoint backfill after a reload', () => {
-  it('starts with one checkpoint and rebuilds the rest while idle', async () => {
+  it('starts with one checkpoint and rebuilds the rest while idle', FULL_RUN_ONLY, async () => {
     const { session, tab, reported } = await reopened();
     expect(session.travel.past.times).toHaveLength(1);
     expect(Math.max(...gapsOf(session))).toBeGreaterThan(30 * SECOND);

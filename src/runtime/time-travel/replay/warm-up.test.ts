@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
@@ -51,7 +52,7 @@ describe('WarmUp', () => {
     expect(froms.slice(3)).toEqual([99, 117, 153, 225, 369]);
   });
 
-  it('limits the number of replays in a long busy run', () => {
+  it('limits the number of replays in a long busy run', FULL_RUN_ONLY, () => {
     expect(warmedUp(new WarmUp(), 20_000, (second) => 20_000 * second).length).toBeLessThanOrEqual(
       13,
     );

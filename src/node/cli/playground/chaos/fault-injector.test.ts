@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { hasConverged } from '#analysis/chaos/recovery.ts';
 import { simTime } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { rerunCommand } from '#node/cli/playground/chaos/chaos-report.ts';
 import { FaultInjector } from '#node/cli/playground/chaos/fault-injector.ts';
 import {
@@ -103,13 +104,15 @@ describe('faultPlan', () => {
 });
 
 describe('FaultInjector', () => {
-  it.each([
-    [1, 3],
-    [2, 3],
-    [3, 5],
-    [4, 2],
-    [5, 1],
-  ])('undoes every fault, so that the cluster recovers (seed %i, %i members)', (seed, nodes) => {
+  it.each(
+    sampleEvery(4, [
+      [1, 3],
+      [2, 3],
+      [3, 5],
+      [4, 2],
+      [5, 1],
+    ]),
+  )('undoes every fault, so that the cluster recovers (seed %i, %i members)', (seed, nodes) => {
     const { sim, injector, run, post } = start(shortPlan(seed, CLUSTER_FAULTS.length, 8, 2), nodes);
     while (sim.now < 80_000_000) {
       post('kv/put', PUT);

@@ -7,6 +7,7 @@ import { checkSolution } from '#analysis/build-raft/check.ts';
 import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { assertDefined } from '#base/assert.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { codeFromTemplate } from '#web/features/build-raft/steps/code-template.ts';
@@ -65,7 +66,7 @@ describe('the code of the steps', () => {
 });
 
 describe('referenceFor', () => {
-  it.each(SOLVED_STEPS)('passes step %i and has no TODO comments', (step) => {
+  it.each(sampleEvery(4, SOLVED_STEPS))('passes step %i and has no TODO comments', (step) => {
     expect(failureOf(reference(step), [step])?.violation).toBeUndefined();
     expect(reference(step)).not.toContain('TODO');
   });
@@ -83,12 +84,14 @@ describe('skeletonFor', () => {
     );
   });
 
-  it.each([
-    [1, 'election-liveness'],
-    [2, 'request-liveness'],
-    [3, 'leader-completeness'],
-    [5, 'exactly-once'],
-  ] as const)('passes the steps before %i, and then breaks %s', (step, rule) => {
+  it.each(
+    sampleEvery(4, [
+      [1, 'election-liveness'],
+      [2, 'request-liveness'],
+      [3, 'leader-completeness'],
+      [5, 'exactly-once'],
+    ] as const),
+  )('passes the steps before %i, and then breaks %s', (step, rule) => {
     expect(failureOf(skeletonFor(step), STEPS.slice(0, step - 1))?.violation).toBeUndefined();
     expect(failureOf(skeletonFor(step), [step], 20)?.violation.rule).toBe(rule);
   });

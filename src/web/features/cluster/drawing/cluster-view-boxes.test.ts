@@ -3,6 +3,7 @@
  * every view size that the page uses.
  */
 import { describe, expect, it } from 'vitest';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import type { Frame, MessageView } from '#protocol/frame.ts';
 import { messages as chinese } from '#i18n/zh-CN/page.ts';
 import { english, type LocaleMessages } from '#i18n/en/page.ts';
@@ -134,7 +135,7 @@ function sceneOf(
  * View sizes with and without panels on 1440, 1024 and 390 px screens and on a phone in landscape.
  * `ROOMS` has the sizes on 1440 and 1024 px projectors, before scaling.
  */
-const PAGES = [
+const PAGES = sampleEvery(4, [
   [1000, 480],
   [840, 320],
   [840, 240],
@@ -155,7 +156,7 @@ const PAGES = [
   [358, 358],
   [624, 254],
   [368, 358],
-] as const;
+] as const);
 const ROOMS = [
   [487, 190],
   [695, 270],
@@ -194,7 +195,7 @@ describe.each([
   });
 
   // Lessons, panels and the log each take part of the screen, so the view can have any shape.
-  it.each([1, 2, 3, 4, 5, 7])(
+  it.each(sampleEvery(4, [1, 2, 3, 4, 5, 7]))(
     'do not overlap with %i members in presentation mode at any size',
     (count) => {
       const found = new Set<string>();
@@ -254,7 +255,7 @@ const isComplete = ({ members }: ClusterViewScene): boolean =>
   members.every(({ label }) => label.role && label.indexes && label.warnings && label.button);
 
 describe('member label', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 12])(
+  it.each(sampleEvery(4, [1, 2, 3, 4, 5, 6, 7, 8, 9, 12]))(
     'is complete with %i members at 1280 × 720 and larger',
     (count) => {
       const found: string[] = [];
@@ -428,22 +429,24 @@ function touchedByCuts(count: number, width: number, height: number): readonly s
 }
 
 describe('partition line', () => {
-  it.each([
-    // Nine members fit only on the full page. In less space, the line touches as little as
-    // possible.
-    ...[2, 3, 4, 5, 6, 7, 8, 9].map((count) => [count, 1392, 620] as const),
-    ...[2, 3, 4, 5, 6, 7, 8].flatMap((count) => [
-      [count, 1392, 396] as const,
-      [count, 925, 406] as const,
-      [count, 976, 450] as const,
+  it.each(
+    sampleEvery(4, [
+      // Nine members fit only on the full page. In less space, the line touches as little as
+      // possible.
+      ...[2, 3, 4, 5, 6, 7, 8, 9].map((count) => [count, 1392, 620] as const),
+      ...[2, 3, 4, 5, 6, 7, 8].flatMap((count) => [
+        [count, 1392, 396] as const,
+        [count, 925, 406] as const,
+        [count, 976, 450] as const,
+      ]),
+      ...[2, 3, 4, 5, 6, 7].map((count) => [count, 990, 340] as const),
+      ...[2, 3, 4, 5].flatMap((count) => [
+        [count, 634, 254] as const,
+        [count, 358, 458] as const,
+        [count, 338, 396] as const,
+      ]),
     ]),
-    ...[2, 3, 4, 5, 6, 7].map((count) => [count, 990, 340] as const),
-    ...[2, 3, 4, 5].flatMap((count) => [
-      [count, 634, 254] as const,
-      [count, 358, 458] as const,
-      [count, 338, 396] as const,
-    ]),
-  ])('avoids all discs and names with %i members at %i × %i', (count, width, height) => {
+  )('avoids all discs and names with %i members at %i × %i', (count, width, height) => {
     expect(touchedByCuts(count, width, height).join('\n')).toBe('');
   });
 
