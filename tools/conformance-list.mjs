@@ -40,13 +40,24 @@ const SUITES = [
   { name: 'gateway-3.6', kind: 'gateway', path: join(DATA, '3.6.14', 'random') },
 ];
 
-/** Returns whether a suite's folder contains at least one case. */
-function hasCases({ kind, path }) {
+/** Returns the paths of a suite's cases. */
+function casesOf({ kind, path }) {
   const folder = join(ROOT, path);
   const ending = kind === 'gateway' ? '.jsonl' : '.txt';
-  return (
-    existsSync(folder) &&
-    readdirSync(folder, { recursive: true, encoding: 'utf8' }).some((name) => name.endsWith(ending))
+  const names = existsSync(folder)
+    ? readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    : [];
+  return names
+    .filter((name) => name.endsWith(ending))
+    .map((name) => join(path, name))
+    .sort();
+}
+
+/** Without `--all`, `npm test` replays every fifth recording of etcd and the known failures. */
+function pathsToRun(suite) {
+  if (process.env['SAMPLE_TESTS'] !== '1' || suite.kind === 'raft') return [suite.path];
+  return casesOf(suite).filter(
+    (path, index) => index % 5 === 0 || known.has(`${suite.name} ${basename(path)}`),
   );
 }
 
@@ -86,7 +97,7 @@ function runSuites(kind, suites) {
     LESS_INLINING,
     join(BUNDLE, 'conformance.mjs'),
     kind,
-    ...suites.map(({ path }) => path),
+    ...suites.flatMap(pathsToRun),
   ];
   const { stdout, stderr, status } = spawnSync(process.execPath, args, {
     cwd: ROOT,
@@ -118,7 +129,7 @@ execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', BUNDLE, 'co
 const known = knownFailures();
 const failing = new Map();
 let problems = 0;
-const recorded = SUITES.filter(hasCases);
+const recorded = SUITES.filter((suite) => casesOf(suite).length > 0);
 for (const suite of SUITES.filter((each) => !recorded.includes(each))) {
   if (suite.skipReason !== undefined && !existsSync(join(ROOT, suite.path))) {
     console.log(`skipped: ${suite.skipReason}`);

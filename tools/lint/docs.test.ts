@@ -12,6 +12,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
@@ -129,25 +130,27 @@ describe('examples', () => {
       'm',
     );
 
-  it.each(TUTORIALS.filter((document) => blocks(read(document), 'console').length > 0))(
-    'the terminal sessions in %s print the output shown',
-    async (document) => {
-      const page = await new Page(new FakeStorage()).boot();
-      await page.run('play until leader', COMMAND_TIMEOUT_MICROS);
-      for (const { command, output } of blocks(read(document), 'console').flatMap(parseSession)) {
-        // A new cluster resets the speed, and a breakpoint pauses it.
-        await page.controller.setSpeed({ type: 'fixed', rate: 10 });
-        await page.controller.play();
-        const before = page.output().length;
-        await page.run(command, COMMAND_TIMEOUT_MICROS);
-        const printed = page.output().slice(before);
-        const message = `$ ${command}\n${printed}`;
-        expect(printed, message).toMatch(outputPattern(output));
-        expect(page.exits().at(-1) !== 0, message).toBe(FAILURE.test(output.join('\n')));
-      }
-      page.tab.close();
-    },
-  );
+  it.each(
+    sampleEvery(
+      3,
+      TUTORIALS.filter((document) => blocks(read(document), 'console').length > 0),
+    ),
+  )('the terminal sessions in %s print the output shown', async (document) => {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.run('play until leader', COMMAND_TIMEOUT_MICROS);
+    for (const { command, output } of blocks(read(document), 'console').flatMap(parseSession)) {
+      // A new cluster resets the speed, and a breakpoint pauses it.
+      await page.controller.setSpeed({ type: 'fixed', rate: 10 });
+      await page.controller.play();
+      const before = page.output().length;
+      await page.run(command, COMMAND_TIMEOUT_MICROS);
+      const printed = page.output().slice(before);
+      const message = `$ ${command}\n${printed}`;
+      expect(printed, message).toMatch(outputPattern(output));
+      expect(page.exits().at(-1) !== 0, message).toBe(FAILURE.test(output.join('\n')));
+    }
+    page.tab.close();
+  });
 
   const files = TUTORIALS.flatMap((document) =>
     blocks(read(document), 'play').map((text) => ({ document, text })),

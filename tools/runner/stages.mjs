@@ -12,14 +12,15 @@ import { playwrightReport, vitestReport } from './reports.mjs';
  * @property {string[][]} steps npm scripts with their arguments; the stage stops at the first that
  *   fails
  * @property {Record<string, string>} [env]
- * @property {Record<string, string>} [envBesideBrowser] added to `env` if the run includes the long
- *   `browser` stage
+ * @property {Record<string, string>} [envBesideBrowser] added to `env` if the run includes
+ *   browser tests
  * @property {{ file: string, read: (json: any) => import('./reports.mjs').Count }} [report] if it
  *   has tests to count
  * @property {string[]} [needs] programs that it uses; see `tools/install/extras.mjs`
  * @property {number} [priority] Stages with the same priority run in order, in parallel with those
  *   of other priorities. Stages that mostly wait for a cluster keep the normal priority, so that
  *   they are not starved.
+ * @property {number} [processPriority] the priority of its processes, if it is not `priority`
  * @property {() => string | undefined} [skipReason]
  */
 
@@ -120,6 +121,8 @@ export const STAGES = [
     ...playwrightStage('main browser', MAIN_BROWSER_TESTS),
     tiers: ['default'],
     needs: ['chromium'],
+    // The unit tests take longest in this tier, so they must not wait for a core.
+    processPriority: LOWEST,
   },
   { ...playwrightStage('browser', []), tiers: ['all'], needs: ['chromium', 'etcd', 'clients'] },
 ];

@@ -30,7 +30,7 @@ const LIKELY_SEEDS: Partial<Record<BrokenRule, number>> = {
 };
 
 describe('each broken rule is detected, and a correct cluster passes under the same faults', () => {
-  it.each(sampleEvery(16, RECIPES))('%s', (rule, recipe) => {
+  it.each(sampleEvery(24, RECIPES))('%s', (rule, recipe) => {
     const found = findBreak(rule, recipe, createEtcdHost, LIKELY_SEEDS[rule]);
     expect(found, `nothing found in ${recipe.seedsMax} seeds`).toBeDefined();
     expect(recipe.seen).toContain(found?.result.violations[0]?.property);

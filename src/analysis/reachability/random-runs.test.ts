@@ -14,10 +14,9 @@ import {
   type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
-import { sampleSize } from '#base/testing/sampling.ts';
 import { Network } from '#etcd/raft/testing/network.ts';
 
-const SEEDS = sampleSize(40, 20);
+const SEEDS = 40;
 const STEPS = 700;
 const [TERMS, ENTRIES] = [10, 12];
 

@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { errorFromStatus, httpStatus } from '#etcd/api/errors.ts';
 import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { messageToJson } from '#etcd/api/json/encode.ts';
@@ -92,7 +93,7 @@ function replay(lines: readonly Recorded[]): void {
 describe('responses match real etcd', () => {
   it('for a few sample requests', () => replay(OWN));
 
-  it.each(FILES)('for the random requests in %s', (name) => {
+  it.each(sampleEvery(4, FILES))('for the random requests in %s', (name) => {
     const lines = readFileSync(resolve(FOLDER, name), 'utf8').trim().split('\n');
     replay(lines.map((line) => JSON.parse(line) as Recorded)); // The recorder writes this format.
   });

@@ -91,7 +91,7 @@ describe('subcommands', () => {
     },
   );
 
-  it('do not hide a scenario file with the same name from --headless', () => {
+  it('do not hide a scenario file with the same name from --headless', FULL_RUN_ONLY, () => {
     writeFileSync(join(folder, 'chaos'), 'echo from the file\nplay ready\n');
     const args = ['chaos', '--headless', '--client-port', '0', '--', process.execPath, '-e', '0'];
     const { status, stderr } = runScript('etcd-playground', args, folder);
@@ -100,14 +100,18 @@ describe('subcommands', () => {
 });
 
 describe('etcd-playground scenario', () => {
-  it('starts the cluster that a configuration describes, and rejects one without members', () => {
-    const { status, stdout } = run('scenario', 'testdata/diagnose/configs/compose-quay.yml');
-    expect(status).toBe(0);
-    expect(stdout.match(/\| started \| meta-[abc] /g)).toHaveLength(3);
-    const empty = run('scenario', file('kind: Service\nmetadata: {name: etcd}\n'));
-    expect(empty.status).toBe(1);
-    expect(empty.stderr).toContain('it describes no member');
-  });
+  it(
+    'starts the cluster that a configuration describes, and rejects one without members',
+    FULL_RUN_ONLY,
+    () => {
+      const { status, stdout } = run('scenario', 'testdata/diagnose/configs/compose-quay.yml');
+      expect(status).toBe(0);
+      expect(stdout.match(/\| started \| meta-[abc] /g)).toHaveLength(3);
+      const empty = run('scenario', file('kind: Service\nmetadata: {name: etcd}\n'));
+      expect(empty.status).toBe(1);
+      expect(empty.stderr).toContain('it describes no member');
+    },
+  );
 
   it('runs a script that sets the variables of a member as a scenario', () => {
     const { status, last } = run('scenario', file('export ETCD_NAME=a\necho "is $ETCD_NAME"\n'));
@@ -163,7 +167,7 @@ describe('etcd-playground decided', () => {
   const LINES =
     'play new --nodes 1 --seed 1\nplay until "leader"\netcdctl put a 1\nplay kill default\nplay run 10ms\n';
 
-  it('reports when the outcome was decided and by which command', () => {
+  it('reports when the outcome was decided and by which command', FULL_RUN_ONLY, () => {
     const { status, stdout, last } = run(
       'decided',
       file(LINES),
@@ -196,7 +200,7 @@ describe('etcd-playground decided', () => {
 });
 
 describe('etcd-playground chaos', () => {
-  it('counts seeds and violations', () => {
+  it('counts seeds and violations', FULL_RUN_ONLY, () => {
     const { status, last } = run('chaos', '--seeds', '1..2', '--nodes', '3', '--for', '5s');
     expect([status, last]).toEqual([0, '2 seeds, 0 violations']);
   });

@@ -4,6 +4,7 @@ import { checkSolution } from '#analysis/build-raft/check.ts';
 import { ENGLISH_EXPLANATIONS } from '#analysis/build-raft/explain/en/catalog.ts';
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
 
 const EXAMPLE = readFileSync('testdata/build-raft/correct/example.ts', 'utf8');
@@ -39,54 +40,56 @@ it('fails members that share a log, and names the variable', async () => {
   expect(variables).toEqual(['world']);
 });
 
-it.each([
-  [
-    'a log that is shared through a built-in object',
-    'first-election',
-    edited(
-      SHARED,
-      ['world', 'Math.world'],
-      ['let Math.world;', 'Math.world = { term: 0, beats: 0, log: [], stored: {} };'],
-    ),
-  ],
-  [
-    'votes in a closure',
-    'split-vote',
-    edited(
-      `const votesOf = ((all) => (id) => (all[id] ??= []))({});\n${EXAMPLE}`,
-      ['volatile.extra.voters = []', 'votesOf(ctx.id).length = 0'],
-      ['onRequestVoteReply(raft, from,', 'onRequestVoteReply(ctx, from,'],
-      ['onRequestVoteReply({ volatile }', 'onRequestVoteReply(ctx'],
-      ['volatile.extra.voters', 'votesOf(ctx.id)'],
-    ),
-  ],
-  [
-    'a session table in a global variable',
-    'duplicate-requests',
-    edited(
-      `const tables = {};\n${EXAMPLE}`,
-      [ON_START, `  tables[ctx.id] = {};\n${ON_START}`],
-      ['const { sessions } = volatile.extra', 'const sessions = (tables[ctx.id] ??= {})'],
-    ),
-  ],
-  [
-    'a stale leader that reads the newest value from shared memory',
-    'stale-leader',
-    edited(
-      `let newest = { index: 0 };\n${EXAMPLE}`,
-      [ON_START, `  if (raft.persistent.currentTerm === 0) newest = { index: 0 };\n${ON_START}`],
-      [
-        "  if (volatile.role === 'leader' && seq",
-        "  if (index > newest.index) newest = { index, value };\n  if (volatile.role === 'leader' && seq",
-      ],
-      ['hasMajority(ctx, (peer) => answered[peer] >= reads[0].round)', 'true'],
-      [
-        'value: ctx.read(request.operation.key)',
-        'value: newest.index > volatile.lastApplied ? newest.value : ctx.read(request.operation.key)',
-      ],
-    ),
-  ],
-])('fails %s', async (_, test, source) => {
+it.each(
+  sampleEvery(3, [
+    [
+      'a log that is shared through a built-in object',
+      'first-election',
+      edited(
+        SHARED,
+        ['world', 'Math.world'],
+        ['let Math.world;', 'Math.world = { term: 0, beats: 0, log: [], stored: {} };'],
+      ),
+    ],
+    [
+      'votes in a closure',
+      'split-vote',
+      edited(
+        `const votesOf = ((all) => (id) => (all[id] ??= []))({});\n${EXAMPLE}`,
+        ['volatile.extra.voters = []', 'votesOf(ctx.id).length = 0'],
+        ['onRequestVoteReply(raft, from,', 'onRequestVoteReply(ctx, from,'],
+        ['onRequestVoteReply({ volatile }', 'onRequestVoteReply(ctx'],
+        ['volatile.extra.voters', 'votesOf(ctx.id)'],
+      ),
+    ],
+    [
+      'a session table in a global variable',
+      'duplicate-requests',
+      edited(
+        `const tables = {};\n${EXAMPLE}`,
+        [ON_START, `  tables[ctx.id] = {};\n${ON_START}`],
+        ['const { sessions } = volatile.extra', 'const sessions = (tables[ctx.id] ??= {})'],
+      ),
+    ],
+    [
+      'a stale leader that reads the newest value from shared memory',
+      'stale-leader',
+      edited(
+        `let newest = { index: 0 };\n${EXAMPLE}`,
+        [ON_START, `  if (raft.persistent.currentTerm === 0) newest = { index: 0 };\n${ON_START}`],
+        [
+          "  if (volatile.role === 'leader' && seq",
+          "  if (index > newest.index) newest = { index, value };\n  if (volatile.role === 'leader' && seq",
+        ],
+        ['hasMajority(ctx, (peer) => answered[peer] >= reads[0].round)', 'true'],
+        [
+          'value: ctx.read(request.operation.key)',
+          'value: newest.index > volatile.lastApplied ? newest.value : ctx.read(request.operation.key)',
+        ],
+      ),
+    ],
+  ]),
+)('fails %s', async (_, test, source) => {
   expect((await check(source, test)).failure?.violation.rule).toBe('pure-handlers');
 });
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { newMember } from '#analysis/build-raft/simulator/member.ts';
-import { sampleSize } from '#base/testing/sampling.ts';
+import { sampleSize, sampleEvery } from '#base/testing/sampling.ts';
 import type { HandlerCall, Json, RaftState } from '#protocol/build-raft/handler.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
 
@@ -168,16 +168,18 @@ describe('a failing handler', async () => {
   const { call, succeed, problemOf } = await solution([healthy, ...cases.map(([code]) => code)]);
   const expected = succeed(0);
 
-  it.each(cases.map((row, index) => [row[0], row, index + 1] as const))(
-    'is explained, and leaves the program usable: %s',
-    (_, [, kind, detail, hasLine], index) => {
-      const problem = problemOf(index);
-      expect(problem).toMatchObject({ kind, detail: expect.stringContaining(detail) });
-      if (hasLine !== false) expect(problem?.line).toBe(index + 3);
-      expect(call(0)).toEqual(expected);
-      expect(problemOf(index)).toEqual(problem);
-    },
-  );
+  it.each(
+    sampleEvery(
+      4,
+      cases.map((row, index) => [row[0], row, index + 1] as const),
+    ),
+  )('is explained, and leaves the program usable: %s', (_, [, kind, detail, hasLine], index) => {
+    const problem = problemOf(index);
+    expect(problem).toMatchObject({ kind, detail: expect.stringContaining(detail) });
+    if (hasLine !== false) expect(problem?.line).toBe(index + 3);
+    expect(call(0)).toEqual(expected);
+    expect(problemOf(index)).toEqual(problem);
+  });
 
   it('keeps its debug output', async () => {
     const loaded = await solution(["ctx.debug('before'); null.x"]);
@@ -275,13 +277,16 @@ describe('state', () => {
   });
 });
 
-it.each(['while (true) {}', 'for (;;) {}', 'while (!extra.done) { if (extra.a) extra.a++ }'])(
-  'reports an endless loop at its own line, not that of the statement before: %s',
-  async (loop) => {
-    const { problemOf } = await solution([`ctx.random();\n\n${loop}`]);
-    expect(problemOf(0)).toMatchObject({ kind: 'too-slow', line: 5 });
-  },
-);
+it.each(
+  sampleEvery(3, [
+    'while (true) {}',
+    'for (;;) {}',
+    'while (!extra.done) { if (extra.a) extra.a++ }',
+  ]),
+)('reports an endless loop at its own line, not that of the statement before: %s', async (loop) => {
+  const { problemOf } = await solution([`ctx.random();\n\n${loop}`]);
+  expect(problemOf(0)).toMatchObject({ kind: 'too-slow', line: 5 });
+});
 
 it('stops a loop whose time goes into built-in functions', async () => {
   const { problemOf } = await solution(['for (const a = []; ; ) a.push(a.indexOf(0))']);

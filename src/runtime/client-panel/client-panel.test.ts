@@ -1,6 +1,7 @@
 /** Tests the Client panel's queries against a cluster in a test page. */
 import { describe, expect, it } from 'vitest';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -136,17 +137,19 @@ describe('the copies of the keys', () => {
 describe('after a reload', () => {
   const restored = (page: Page) => page.terminal.filter(({ type }) => type === 'watch-restored');
 
-  it.each([
-    ['etcdctl watch a -w json', { key: 'a', prefix: false, members: ['etcd-1'] }],
-    [
-      "etcdctl --endpoints=127.0.0.1:2479,127.0.0.1:2579 watch '' --prefix -w json",
-      { key: '', prefix: true, members: ['etcd-2', 'etcd-3'] },
-    ],
-    [
-      `ETCDCTL_WATCH_KEY=-a ${AT_2} watch -w json`,
-      { key: '-a', prefix: false, members: ['etcd-2'] },
-    ],
-  ])('"%s" is reported, delivers events and can be interrupted', async (line, watch) => {
+  it.each(
+    sampleEvery(3, [
+      ['etcdctl watch a -w json', { key: 'a', prefix: false, members: ['etcd-1'] }],
+      [
+        "etcdctl --endpoints=127.0.0.1:2479,127.0.0.1:2579 watch '' --prefix -w json",
+        { key: '', prefix: true, members: ['etcd-2', 'etcd-3'] },
+      ],
+      [
+        `ETCDCTL_WATCH_KEY=-a ${AT_2} watch -w json`,
+        { key: '-a', prefix: false, members: ['etcd-2'] },
+      ],
+    ]),
+  )('"%s" is reported, delivers events and can be interrupted', async (line, watch) => {
     const before = await after();
     await before.controller.execute('request-1', line);
     await before.run('sleep 1');
@@ -182,13 +185,15 @@ describe('the progress of a request', () => {
     return page.controller.requestProgress({ terminal: 'request-1', since, staleRange });
   }
 
-  it.each([
-    ['play isolate etcd-1', 'etcdctl put a 1', { type: 'replicating', written: 1, quorum: 2 }],
-    ['play isolate etcd-1', 'etcdctl get a', { type: 'confirming' }],
-    ['play kill etcd-1', `${AT_2} put a 1`, { type: 'forward-lost', leader: 'etcd-1' }],
-    ['play kill etcd-2', `${AT_2} put a 1`, { type: 'unreachable' }],
-    ['play isolate etcd-2; sleep 3', `${AT_2} put a 1`, { type: 'no-leader' }],
-  ])('after "%s", "%s" stops at %j', async (fault, line, step) => {
+  it.each(
+    sampleEvery(3, [
+      ['play isolate etcd-1', 'etcdctl put a 1', { type: 'replicating', written: 1, quorum: 2 }],
+      ['play isolate etcd-1', 'etcdctl get a', { type: 'confirming' }],
+      ['play kill etcd-1', `${AT_2} put a 1`, { type: 'forward-lost', leader: 'etcd-1' }],
+      ['play kill etcd-2', `${AT_2} put a 1`, { type: 'unreachable' }],
+      ['play isolate etcd-2; sleep 3', `${AT_2} put a 1`, { type: 'no-leader' }],
+    ]),
+  )('after "%s", "%s" stops at %j', async (fault, line, step) => {
     expect((await progressOf(await after(fault), line))?.step).toEqual(step);
   });
 

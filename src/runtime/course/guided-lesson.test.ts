@@ -101,7 +101,7 @@ describe('a guided task', () => {
     ['until false; do true; done', 'excessive'],
     ['for ((i = 0; i < 1000000000; i++)); do true; done', 'excessive'],
     ['for a in {1..9999}; do for b in {1..9999}; do true; done; done', 'excessive'],
-  ])('leaves the cluster alone after %s', async (line, feedback) => {
+  ])('leaves the cluster alone after %s', FULL_RUN_ONLY, async (line, feedback) => {
     const page = await open(TASK);
     const { now } = page.frame;
     expect(await attempt(page, line)).toEqual(['doing', feedback]);

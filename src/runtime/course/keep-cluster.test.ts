@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -112,35 +113,37 @@ describe('continuing a lesson in the playground', () => {
 describe('leaving a lesson', () => {
   const leave = (page: Page) => page.controller.leaveLesson();
 
-  it.each<[string, (page: Page) => Promise<unknown>]>([
-    ['at once', leave],
-    [
-      'after several other lessons',
-      async (page) => {
-        for (let i = 0; i < 6; i++) await playFirstStep(page);
-        await leave(page);
-      },
-    ],
-    [
-      'after rewinding and replaying its steps',
-      async (page) => {
-        for (let i = 0; i < 6; i++) {
-          await page.controller.seek(page.frame.now - 1000);
-          await page.controller.step('message');
-          await page.controller.goToStep(0);
-        }
-        await leave(page);
-      },
-    ],
-    [
-      'by finishing it',
-      async (page) => {
-        await page.controller.nextStep();
-        await page.controller.skipStep();
-        await page.controller.nextStep();
-      },
-    ],
-  ])("%s returns to the user's cluster, which keeps being stored", async (_, exit) => {
+  it.each(
+    sampleEvery<[string, (page: Page) => Promise<unknown>]>(3, [
+      ['at once', leave],
+      [
+        'after several other lessons',
+        async (page) => {
+          for (let i = 0; i < 6; i++) await playFirstStep(page);
+          await leave(page);
+        },
+      ],
+      [
+        'after rewinding and replaying its steps',
+        async (page) => {
+          for (let i = 0; i < 6; i++) {
+            await page.controller.seek(page.frame.now - 1000);
+            await page.controller.step('message');
+            await page.controller.goToStep(0);
+          }
+          await leave(page);
+        },
+      ],
+      [
+        'by finishing it',
+        async (page) => {
+          await page.controller.nextStep();
+          await page.controller.skipStep();
+          await page.controller.nextStep();
+        },
+      ],
+    ]),
+  )("%s returns to the user's cluster, which keeps being stored", async (_, exit) => {
     const page = await withOwnKey(new Page(new FakeStorage()));
     await playFirstStep(page);
     await exit(page);
@@ -182,14 +185,16 @@ describe('leaving a lesson', () => {
     expect(await keysOf(await page.reload())).toEqual(['mine']);
   });
 
-  it.each<[string, (page: Page) => Promise<unknown>]>([
-    ['a new cluster', (page) => page.controller.newRun({ nodes: 1, seed: 21 })],
-    [
-      'a scenario',
-      (page) => page.controller.openFile('a.play', utf8('play new --seed 21'), 'main'),
-    ],
-    ['a copy of a real cluster', (page) => page.controller.openCopy('play new --seed 21')],
-  ])("for %s stores that one, and offers the user's cluster back", async (_, replace) => {
+  it.each(
+    sampleEvery<[string, (page: Page) => Promise<unknown>]>(3, [
+      ['a new cluster', (page) => page.controller.newRun({ nodes: 1, seed: 21 })],
+      [
+        'a scenario',
+        (page) => page.controller.openFile('a.play', utf8('play new --seed 21'), 'main'),
+      ],
+      ['a copy of a real cluster', (page) => page.controller.openCopy('play new --seed 21')],
+    ]),
+  )("for %s stores that one, and offers the user's cluster back", async (_, replace) => {
     const page = await withOwnKey(new Page(new FakeStorage()));
     await playFirstStep(page);
     expect(await page.controller.isTouched()).toBe(true);

@@ -228,40 +228,44 @@ describe('cluster query', () => {
 });
 
 describe('load generator', () => {
-  it('sends at the configured rate and keeps its measurements across a checkpoint and a stop', async () => {
-    const tab = await new Tab().open();
-    expect((await tab.ask({ type: 'traffic' })).state).toBe('none');
-    await tab.run(
-      'play traffic start --clients 2 --rate 100 --mix put:50,get:30,txn:5,del:5,list:5,watch:3,lease:2 --keys 10',
-    );
-    await tab.play(3 * SECOND);
-    const running = await tab.ask({ type: 'traffic' });
-    expect(running.state).toBe('running');
-    expect(running.line).toBe(
-      'play traffic start --clients 2 --rate 100 --mix put:50,get:30,txn:5,del:5,list:5,watch:3,lease:2 --keys 10 --size 64',
-    );
-    expect(running.total.ok).toBeGreaterThan(200);
-    expect(running.total.ok).toBeLessThan(400);
-    expect(running.total.failed + running.total.unknown).toBe(0);
-    expect(running.total.p50).toBeGreaterThan(0);
-    expect(running.total.p50).toBeLessThanOrEqual(running.total.p95);
-    expect(running.kinds.map(({ kind }) => kind).sort()).toEqual([
-      'del',
-      'get',
-      'lease',
-      'list',
-      'put',
-      'txn',
-      'watch',
-    ]);
-    const { at } = running;
-    await tab.run('play traffic stop');
-    await tab.pass(SECOND);
-    const stopped = await tab.ask({ type: 'traffic' });
-    expect(stopped).toMatchObject({ state: 'stopped', total: { inFlight: 0 } });
-    await tab.controller.seek(at);
-    expect((await tab.ask({ type: 'traffic' })).total).toEqual(running.total);
-  });
+  it(
+    'sends at the configured rate and keeps its measurements across a checkpoint and a stop',
+    FULL_RUN_ONLY,
+    async () => {
+      const tab = await new Tab().open();
+      expect((await tab.ask({ type: 'traffic' })).state).toBe('none');
+      await tab.run(
+        'play traffic start --clients 2 --rate 100 --mix put:50,get:30,txn:5,del:5,list:5,watch:3,lease:2 --keys 10',
+      );
+      await tab.play(3 * SECOND);
+      const running = await tab.ask({ type: 'traffic' });
+      expect(running.state).toBe('running');
+      expect(running.line).toBe(
+        'play traffic start --clients 2 --rate 100 --mix put:50,get:30,txn:5,del:5,list:5,watch:3,lease:2 --keys 10 --size 64',
+      );
+      expect(running.total.ok).toBeGreaterThan(200);
+      expect(running.total.ok).toBeLessThan(400);
+      expect(running.total.failed + running.total.unknown).toBe(0);
+      expect(running.total.p50).toBeGreaterThan(0);
+      expect(running.total.p50).toBeLessThanOrEqual(running.total.p95);
+      expect(running.kinds.map(({ kind }) => kind).sort()).toEqual([
+        'del',
+        'get',
+        'lease',
+        'list',
+        'put',
+        'txn',
+        'watch',
+      ]);
+      const { at } = running;
+      await tab.run('play traffic stop');
+      await tab.pass(SECOND);
+      const stopped = await tab.ask({ type: 'traffic' });
+      expect(stopped).toMatchObject({ state: 'stopped', total: { inFlight: 0 } });
+      await tab.controller.seek(at);
+      expect((await tab.ask({ type: 'traffic' })).total).toEqual(running.total);
+    },
+  );
 
   it('reports unknown outcomes when the leader dies', FULL_RUN_ONLY, async () => {
     const tab = await new Tab().open();

@@ -27,7 +27,7 @@ describe('known issues', () => {
     expect(files.toSorted()).toEqual(['fixed', ...KNOWN_ISSUE_IDS.map(knownIssueFile)].toSorted());
   });
 
-  it.each(sampleEvery(5, KNOWN_ISSUE_IDS))('%s', (id) => {
+  it.each(sampleEvery(7, KNOWN_ISSUE_IDS))('%s', (id) => {
     const text = readFileSync(new URL(knownIssueFile(id), FOLDER), 'utf8');
     expect(text).toMatch(/^see: Reported: /m);
     expect(text, 'whether it is fixed').toMatch(

@@ -24,7 +24,7 @@ async function answer(page: Page, line: string): Promise<string> {
   return page.output('second').slice(before);
 }
 
-describe.each(sampleEvery(5, RECORDINGS))(
+describe.each(sampleEvery(6, RECORDINGS))(
   'a run of etcd $profile from engine $engine',
   ({ engine, profile }) => {
     const folder = new URL(`../../../e2e/released/version-engine-${engine}/`, import.meta.url);

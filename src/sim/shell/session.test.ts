@@ -1,4 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 /** The tests share one cluster, so they must not leave state that affects each other. */
@@ -311,17 +312,19 @@ describe('awk, sed and other utilities', () => {
 });
 
 describe('Ctrl-C', () => {
-  it.each([
-    'sleep 100',
-    'while true; do :; done',
-    'etcdctl watch x',
-    'cat',
-    'for i in 1 2 3; do sleep 10; done; echo no',
-    'yes_() { while true; do echo y; done; }; yes_ | wc -l',
-    'sleep 50 | cat',
-    'watch -n 1 true > /dev/null',
-    'etcdctl lock l',
-  ])('returns to the prompt from: %s', (line) => {
+  it.each(
+    sampleEvery(2, [
+      'sleep 100',
+      'while true; do :; done',
+      'etcdctl watch x',
+      'cat',
+      'for i in 1 2 3; do sleep 10; done; echo no',
+      'yes_() { while true; do echo y; done; }; yes_ | wc -l',
+      'sleep 50 | cat',
+      'watch -n 1 true > /dev/null',
+      'etcdctl lock l',
+    ]),
+  )('returns to the prompt from: %s', (line) => {
     const { run, printed } = lab.begin(line, undefined);
     lab.pass(300);
     expect(run.task.done).toBe(false);

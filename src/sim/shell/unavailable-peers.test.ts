@@ -4,6 +4,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 /** Starts three members, with etcd-1 as the leader and lease 7. `on N` runs etcdctl on etcd-N. */
@@ -38,7 +39,7 @@ describe('a call forwarded to the leader', () => {
     return made;
   }
 
-  describe.each(CALLS)('%s', (call, result) => {
+  describe.each(sampleEvery(3, CALLS))('%s', (call, result) => {
     it.each(['freeze', 'isolate'])('times out after `play %s`, despite a new leader', (fault) => {
       const { lab, timed } = withLearner();
       expect(timed(`play ${fault} etcd-1; ${call}`)).toEqual([has('request timed out'), 7]);

@@ -5,7 +5,7 @@ import { blocksOf, runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
 
 // Seeds 1 to 16 run in coverage.test.ts.
 describe('3 members stay safe under all machine, disk, link, clock and client faults (60 virtual seconds per seed; paper §5, figure 3)', () => {
-  it.each(blocksOf(17, 56))('seeds %d to %d', { timeout: 900_000 }, (from, to) => {
+  it.each(blocksOf(17, 56, [17, 18]))('seeds %d to %d', { timeout: 900_000 }, (from, to) => {
     const { violations, acknowledged, transfers, installs } = runSeeds(3, from, to, EVERY_FAULT);
     expect(violations).toEqual([]);
     expect(acknowledged).toBeGreaterThan(50 * (to - from + 1));

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 
 import { FAULT_MIXES, DEFAULT_MIX } from '#analysis/chaos/fault-plans/mix.ts';
 import { runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
-import { sampleSize } from '#base/testing/sampling.ts';
+import { sampleSize, sampleEvery } from '#base/testing/sampling.ts';
 
 const SEEDS = sampleSize(10);
 
-it.each([3, 5])(
+it.each(sampleEvery(2, [3, 5]))(
   '%d members stay safe through voter and learner changes, leadership transfers and crashes (paper §6)',
   { timeout: 900_000 },
   (nodes) => {

@@ -43,24 +43,26 @@ it.each(
   ).toEqual([]);
 });
 
-it.each(
-  sampleEvery(2, [
-    [
-      1516,
-      1,
-      'a new member heard only of a time before it was added, from a learner that nobody could tell',
-    ],
-    [
-      3876,
-      5,
-      'a leader that had yet to apply a grant, which another member had answered, said that the lease was gone',
-    ],
-  ] as const),
-)('seed %d of the seldom mix with %d members: %s', (seed, nodes, _found) => {
-  expect(
-    runChaos(seedPlan(seed, nodes, 60_000_000, RARE_FAULTS), createEtcdHost()).violations,
-  ).toEqual([]);
-});
+it.each([
+  [
+    1516,
+    1,
+    'a new member heard only of a time before it was added, from a learner that nobody could tell',
+  ],
+  [
+    3876,
+    5,
+    'a leader that had yet to apply a grant, which another member had answered, said that the lease was gone',
+  ],
+] as const)(
+  'seed %d of the seldom mix with %d members: %s',
+  FULL_RUN_ONLY,
+  (seed, nodes, _found) => {
+    expect(
+      runChaos(seedPlan(seed, nodes, 60_000_000, RARE_FAULTS), createEtcdHost()).violations,
+    ).toEqual([]);
+  },
+);
 
 it(
   'seed 2365 with 5 members on 3.5: a frozen leader ticks before checking its leases, as in 3.5.16',

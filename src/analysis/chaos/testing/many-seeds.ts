@@ -4,7 +4,7 @@ import { runChaos, type ChaosResult } from '#analysis/chaos/run.ts';
 import { DEFAULT_MIX, FAULT_MIXES, type FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { formatViolation } from '#analysis/checker/report/violation.ts';
-import { sampleSize } from '#base/testing/sampling.ts';
+import { IS_SAMPLED } from '#base/testing/sampling.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
@@ -71,11 +71,16 @@ export function runSeeds(
   return { violations, acknowledged, changes, transfers, joins, installs };
 }
 
-/** Splits a seed range, or a sample of it, into blocks of twenty, one per test. */
-export function blocksOf(from: number, to: number): readonly (readonly [number, number])[] {
-  const count = sampleSize(to - from + 1, 2);
-  return Array.from({ length: Math.ceil(count / 20) }, (_, i) => [
+type SeedRange = readonly [from: number, to: number];
+
+/**
+ * Splits a seed range into blocks of twenty, one per test.
+ * @param sample the only block of a sampled run. It needs a leadership transfer and a snapshot.
+ */
+export function blocksOf(from: number, to: number, sample: SeedRange): readonly SeedRange[] {
+  if (IS_SAMPLED) return [sample];
+  return Array.from({ length: Math.ceil((to - from + 1) / 20) }, (_, i) => [
     from + 20 * i,
-    from + Math.min(count, 20 * i + 20) - 1,
+    Math.min(to, from + 20 * i + 19),
   ]);
 }

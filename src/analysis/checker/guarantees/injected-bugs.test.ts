@@ -65,7 +65,7 @@ describe('each injected bug is detected by the checker for its guarantee', () =>
     expect([...found([], [], 15_000_000)]).toEqual([]);
   });
 
-  it('watch-resume: watch-resumable, after watchers reconnect', () => {
+  it('watch-resume: watch-resumable, after watchers reconnect', FULL_RUN_ONLY, () => {
     expect([...found(['watch-resume'], BOUNCE)]).toContain('watch-resumable');
     expect([...found([], BOUNCE)]).toEqual([]);
   });

@@ -15,7 +15,7 @@ import type {
   DefaultDecisionReason,
   ManualPromptKind,
 } from '#base/manual-action.ts';
-import { FULL_RUN_ONLY, sampleSize, sampleEvery } from '#base/testing/sampling.ts';
+import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import { isSameDecision } from '#sim/takeover/question.ts';
 import { guaranteeAtRisk } from '#sim/takeover/consequence.ts';
 import { eventIdFromNumber } from '#base/brand.ts';
@@ -453,7 +453,7 @@ it('a member that acknowledges a snapshot without installing it panics, and no d
 
 describe('a user who decides as the members would', () => {
   it('leaves the traces of chaos runs unchanged', FULL_RUN_ONLY, () => {
-    for (let seed = 1; seed <= sampleSize(2); seed++) {
+    for (let seed = 1; seed <= 2; seed++) {
       const plan = seedPlan(seed, 3, 3_000_000, DEFAULT_MIX);
       const person = new ScriptedUser(({ own }) => own.decision);
       const played = runChaos({ ...plan, person: person.look }, createEtcdHost());
@@ -462,7 +462,7 @@ describe('a user who decides as the members would', () => {
     }
   });
 
-  it("is shown each member's actual decision and reason", () => {
+  it("is shown each member's actual decision and reason", FULL_RUN_ONLY, () => {
     const events: TraceEvent[] = [];
     const asked: PendingDecision[] = [];
     const person = new ScriptedUser((question) => void asked.push(question));

@@ -40,8 +40,8 @@ function expectAgreement({ step, before, after }: ReplayedStep): void {
 describe('the replay of a sketch', () => {
   it.each(
     sampleEvery(4, [
-      ['figure 7', EXAMPLES['figure-7']],
       ['figure 8', EXAMPLES['figure-8']],
+      ['figure 7', EXAMPLES['figure-7']],
       ['two leaders', EXAMPLES['two-leaders']],
       ['members that are down', 'a leader 4: 1 2 4\nb term 6 dead: 1 2 4\nc dead term 3: 1 3'],
       ['a single sketched member', 'S1: 1 1 3 4'],

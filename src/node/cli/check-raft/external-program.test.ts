@@ -48,32 +48,36 @@ function isAlive(pid: string): boolean {
   }
 }
 
-it('reports each way of breaking the protocol, and restarts the program afterward', async () => {
-  const { program, error } = await ExternalProgram.load(node(SCRIPT), PATIENCE_MILLIS);
-  const problemOf = (name: string) => {
-    const result = program.call(timer(name));
-    return result.type === 'error' ? `${result.problem.kind}: ${result.problem.detail}` : 'ok';
-  };
-  try {
-    expect(error).toBeUndefined();
-    expect(problemOf('exit')).toBe('exited: the program exited with code 3');
-    expect(program.stderr).toEqual(Array.from({ length: 20 }, (_, n) => `line ${n + 31}`));
-    expect(problemOf('print')).toMatch(/^invalid-answer: .*"hello", which is not JSON/);
-    expect(problemOf('no-effects')).toMatch(/^invalid-answer: .*effects/);
-    expect(problemOf('long')).toMatch(/^invalid-answer: .*16 MiB/);
-    expect(problemOf('twice')).toBe('ok');
-    expect(problemOf('next')).toMatch(/^invalid-answer: .*extra line/);
-    // Long enough to arrive in several chunks, which split characters.
-    const name = '选'.repeat(100_000);
-    const call = {
-      ...timer('ok'),
-      state: { ...state, volatile: { ...state.volatile, extra: { name } } },
+it(
+  'reports each way of breaking the protocol, and restarts the program afterward',
+  FULL_RUN_ONLY,
+  async () => {
+    const { program, error } = await ExternalProgram.load(node(SCRIPT), PATIENCE_MILLIS);
+    const problemOf = (name: string) => {
+      const result = program.call(timer(name));
+      return result.type === 'error' ? `${result.problem.kind}: ${result.problem.detail}` : 'ok';
     };
-    expect(program.call(call)).toMatchObject({ type: 'ok', state: call.state });
-  } finally {
-    program.dispose();
-  }
-});
+    try {
+      expect(error).toBeUndefined();
+      expect(problemOf('exit')).toBe('exited: the program exited with code 3');
+      expect(program.stderr).toEqual(Array.from({ length: 20 }, (_, n) => `line ${n + 31}`));
+      expect(problemOf('print')).toMatch(/^invalid-answer: .*"hello", which is not JSON/);
+      expect(problemOf('no-effects')).toMatch(/^invalid-answer: .*effects/);
+      expect(problemOf('long')).toMatch(/^invalid-answer: .*16 MiB/);
+      expect(problemOf('twice')).toBe('ok');
+      expect(problemOf('next')).toMatch(/^invalid-answer: .*extra line/);
+      // Long enough to arrive in several chunks, which split characters.
+      const name = '选'.repeat(100_000);
+      const call = {
+        ...timer('ok'),
+        state: { ...state, volatile: { ...state.volatile, extra: { name } } },
+      };
+      expect(program.call(call)).toMatchObject({ type: 'ok', state: call.state });
+    } finally {
+      program.dispose();
+    }
+  },
+);
 
 it('stops a program that hangs, with the processes that it started', FULL_RUN_ONLY, async () => {
   const { program } = await ExternalProgram.load(node(SCRIPT));

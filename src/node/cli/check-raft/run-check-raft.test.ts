@@ -68,7 +68,7 @@ it('prints the shrunk run with debug output, the explanation and a command to re
   expect((await run(join(folder, 'usurper.js'), '--lang', 'zh')).stdout).toContain('第 1 步未通过');
 });
 
-it('repeats a failure with the flags that it suggests', async () => {
+it('repeats a failure with the flags that it suggests', FULL_RUN_ONLY, async () => {
   const path = file('random.js', USURPER.replace('100', '100 + 100 * ctx.random()'));
   const { status, json } = await runJson(path, '--seed', '12');
   expect(status).toBe(1);
@@ -83,7 +83,7 @@ it('repeats a failure with the flags that it suggests', async () => {
   expect((await runJson(path, ...flags)).json).toMatchObject({ seed, explanation, events });
 });
 
-it('shows the cited events of a long run', async () => {
+it('shows the cited events of a long run', FULL_RUN_ONLY, async () => {
   const fixed = CORRECT.replace('ELECTION_MS + ELECTION_MS * ctx.random()', '1500');
   const { stdout } = await run(file('fixed.ts', fixed), '--step', '1');
   expect(stdout).toMatch(/^\d+ events are not shown\./m);
@@ -94,7 +94,7 @@ it('shows the cited events of a long run', async () => {
   for (const id of cited) expect(stdout).toMatch(new RegExp(`^ *${id} +[\\d.]+ s `, 'm'));
 });
 
-it('grades a folder into one object, whatever its files contain', async () => {
+it('grades a folder into one object, whatever its files contain', FULL_RUN_ONLY, async () => {
   const results = [
     [file('class/a/raft.ts', Buffer.from(`\ufeff${CORRECT.replaceAll('\n', '\r\n')}`, 'utf16le'))],
     [file('class/b.js', USURPER), { status: 'failed', rule: 'election-safety' }],

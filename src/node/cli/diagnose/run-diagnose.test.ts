@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { runDiagnose } from '#node/cli/diagnose/run-diagnose.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'diagnose-'));
@@ -123,7 +124,7 @@ it.each([
   expect(stderr).toContain(message);
 });
 
-it('reads standard input, and paths relative to where npm was run', () => {
+it('reads standard input, and paths relative to where npm was run', FULL_RUN_ONLY, () => {
   const { status, stdout } = spawnSync(
     process.execPath,
     ['--import', 'tsx', resolve('src/node/cli/npm-script.ts'), 'diagnose', 'healthy.txt', '-'],

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { filesUnder, runEtcdConformance } from '#node/conformance/etcd/run.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
@@ -12,10 +13,13 @@ const FOLDER = fileURLToPath(new URL('../../../../testdata/transcripts', import.
 
 describe('simulated etcdctl and curl match the recorded output', () => {
   it.each(
-    nonEmpty(filesUnder(FOLDER, '.txt'), 'sessions').map((path) => [
-      path.slice(FOLDER.length + 1),
-      path,
-    ]),
+    sampleEvery(
+      4,
+      nonEmpty(filesUnder(FOLDER, '.txt'), 'sessions').map((path) => [
+        path.slice(FOLDER.length + 1),
+        path,
+      ]),
+    ),
   )('%s', (_name, path) => {
     const lines: string[] = [];
     expect(

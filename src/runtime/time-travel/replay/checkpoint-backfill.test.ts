@@ -52,8 +52,8 @@ function gapsOf({ run, travel }: Session): readonly number[] {
   return times.slice(1).map((at, i) => at - (times[i] ?? 0));
 }
 
-describe('checkpoint backfill after a reload', () => {
-  it('starts with one checkpoint and rebuilds the rest while idle', FULL_RUN_ONLY, async () => {
+describe('checkpoint backfill after a reload', FULL_RUN_ONLY, () => {
+  it('starts with one checkpoint and rebuilds the rest while idle', async () => {
     const { session, tab, reported } = await reopened();
     expect(session.travel.past.times).toHaveLength(1);
     expect(Math.max(...gapsOf(session))).toBeGreaterThan(30 * SECOND);

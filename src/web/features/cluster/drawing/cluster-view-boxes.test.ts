@@ -195,7 +195,7 @@ describe.each([
   });
 
   // Lessons, panels and the log each take part of the screen, so the view can have any shape.
-  it.each(sampleEvery(4, [1, 2, 3, 4, 5, 7]))(
+  it.each(sampleEvery(6, [3, 1, 2, 4, 5, 7]))(
     'do not overlap with %i members in presentation mode at any size',
     (count) => {
       const found = new Set<string>();
