@@ -5,7 +5,7 @@ import { latest } from '#analysis/diagnose/facts/starts.ts';
 import type { KnownMember, Values } from '#analysis/findings/diagnosis.ts';
 import { isManaged, releaseOrder, type Platform, type Setup } from '#analysis/findings/setup.ts';
 import { parseInitialCluster } from '#analysis/logs/messages/identity.ts';
-import { CONFIGURATION_SWITCHED } from '#analysis/logs/messages/raft.ts';
+import { CONFIGURATION_SWITCHED, hexIds } from '#analysis/logs/messages/raft.ts';
 
 /** The address of a pod behind a headless Service. */
 const POD_ADDRESS = /\.svc[.:]|-headless[.:]/;
@@ -49,11 +49,15 @@ export function separateWalDir({ flags }: KnownMember): string | undefined {
 
 function isPair(facts: Facts): boolean {
   const { members, status } = facts;
-  const listed = status.memberLists.at(-1);
-  if (listed !== undefined) return listed.length === 2 && !listed.some((one) => one.isLearner);
   if (members.length > 2) return false;
+  // If the damaged member has been removed already, the two that remain have a quorum.
+  const areAll = (ids: readonly string[]): boolean =>
+    ids.length === 2 && members.every(({ id }) => id === undefined || ids.includes(id));
+  const listed = status.memberLists.at(-1);
+  if (listed !== undefined)
+    return areAll(listed.map(({ id }) => id)) && !listed.some((one) => one.isLearner);
   const { voters, learners } = latest(facts.occurrences(CONFIGURATION_SWITCHED))?.values ?? {};
-  if (voters !== undefined) return voters.split(' ').length === 2 && learners === undefined;
+  if (voters !== undefined) return areAll(hexIds(voters)) && learners === undefined;
   // Both must agree, because the second member to join a larger cluster also lists two.
   const listsTwo = ({ flags }: KnownMember): boolean =>
     parseInitialCluster(flags['initial-cluster']).length === 2;

@@ -170,6 +170,8 @@ describe('replacing a member', () => {
   });
 
   it.each([
+    ['the member list no longer has it', damaged(), lines(row(2), row(3))],
+    ['the Raft configuration no longer has it', damaged(switched(2, 2, 3)), ''],
     ['it is a learner', damaged(), lines(row(1, true), row(2))],
     ['a third member has joined', damaged(switched(2, 1, 2), switched(3, 1, 2, 3)), ''],
     ['only its own flags list two members', damaged(), lines(start(1, 2))],

@@ -84,6 +84,7 @@ export function planProcedures(offered: readonly ProcedureId[], finding: Finding
   if (finding.values['recovered'] !== undefined) return [];
   // One of two members has no quorum to remove the other. The procedure stays as the last
   // alternative, because the cluster may have grown since the input was written.
-  const rank = (id: ProcedureId): number => Number(finding.setup.isPair && id === 'replace-member');
+  const isOneOfTwo = finding.setup.isPair && finding.member !== undefined;
+  const rank = (id: ProcedureId): number => Number(isOneOfTwo && id === 'replace-member');
   return offered.toSorted((a, b) => rank(a) - rank(b)).flatMap((id) => planOf(id, finding));
 }

@@ -40,6 +40,7 @@ import {
   VOTE_CAST,
   VOTE_REFUSED,
   VOTE_REQUESTED,
+  hexIds,
 } from '#analysis/logs/messages/raft.ts';
 import {
   ALARM_DISARMED,
@@ -160,8 +161,6 @@ const withTerm =
     isCut || values.term === undefined ? undefined : read(Number(values.term), values);
 
 const hexId = (decimal: string): string => BigInt(decimal).toString(16);
-const hexIds = (list: string | undefined): readonly string[] =>
-  list?.match(/\d+/g)?.map(hexId) ?? [];
 
 /** Returns an empty string if the line is cut off before the ID. */
 const peerOf = ({ peerId = '' }: Values): string => peerId;

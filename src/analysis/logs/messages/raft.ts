@@ -87,6 +87,10 @@ export const CONFIGURATION_SWITCHED: LogMessage = {
     /^(?<selfId>[0-9a-f]{1,16}) switched to configuration voters=\((?<voters>[\d ]*)\)(?:&&\([\d ]*\))?(?: learners=\((?<learners>[\d ]*)\))?/,
 };
 
+/** Converts the decimal IDs in a Raft configuration to the hexadecimal form used elsewhere. */
+export const hexIds = (list: string | undefined): readonly string[] =>
+  list?.match(/\d+/g)?.map((id) => BigInt(id).toString(16)) ?? [];
+
 export const RAFT_MESSAGES: readonly LogMessage[] = [
   ANY_RAFT_LINE,
   BECAME_FOLLOWER,
