@@ -258,6 +258,17 @@ for (const [width, height] of [
   });
 }
 
+test('a guided lesson keeps its picture beside its text on a small phone in landscape', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 568, height: 320 });
+  await page.goto('./?lesson=terms-and-elections&beat=1');
+  await expect(page.locator('.picture-area')).toBeVisible();
+  const text = await page.locator('.guided-step').boundingBox();
+  const picture = await page.locator('.picture-area').boundingBox();
+  expect(picture?.x).toBeGreaterThan((text?.x ?? NaN) + (text?.width ?? NaN));
+});
+
 const PROJECTORS = [
   [1280, 800],
   [1280, 720],

@@ -4,7 +4,7 @@
  */
 export const BREAKPOINTS = {
   width: { phone: 600, narrow: 760, tablet: 940, laptop: 1240, desktop: 1400 },
-  height: { landscape: 520, short: 660, phone: 740, laptop: 790, desktop: 1000 },
+  height: { landscape: 520, projector: 600, short: 660, phone: 740, laptop: 790, desktop: 1000 },
 } as const;
 
 const { width, height } = BREAKPOINTS;
