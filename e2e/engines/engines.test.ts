@@ -16,26 +16,26 @@ test.afterAll(() => server.close());
  * Runs the user journey in a browser.
  * @returns false if the browser failed to start
  */
-async function runJourney(open: OpenBrowser, tell: (line: string) => void): Promise<boolean> {
+async function runJourney(open: OpenBrowser, log: (line: string) => void): Promise<boolean> {
   let close: (() => Promise<void>) | undefined;
-  let hear = (_told: JourneyReport): void => undefined;
+  let onReport = (_report: JourneyReport): void => undefined;
   const ended = new Promise<Exclude<JourneyReport, { readonly type: 'step' }> | undefined>(
     (resolve) => {
       const hung = setTimeout(() => resolve(undefined), START_MILLIS);
-      hear = (report) => {
+      onReport = (report) => {
         clearTimeout(hung);
         if (report.type !== 'step') resolve(report);
         else
-          tell(
+          log(
             report.millis === undefined ? report.name : `${report.name} after ${report.millis} ms`,
           );
       };
     },
   );
-  const address = server.begin((report) => hear(report));
+  const address = server.begin((report) => onReport(report));
   try {
     close = await open(address).catch((error: unknown) => {
-      tell(error instanceof Error ? error.message : String(error));
+      log(error instanceof Error ? error.message : String(error));
       return undefined;
     });
     if (close === undefined) return false;
@@ -59,9 +59,9 @@ test.describe('main user journey', () => {
       }
       test.skip(open === undefined, `no ${name}: ${missing}`);
       if (open === undefined) return;
-      const tell = (line: string): void => console.log(`${name}: ${line}`);
+      const log = (line: string): void => console.log(`${name}: ${line}`);
       for (let left = 3; left > 0; left--) {
-        if (await runJourney(open, tell)) return;
+        if (await runJourney(open, log)) return;
         // Retry only when the browser fails to start, which is not the site's fault. A failed
         // journey is not retried.
         test.info().annotations.push({

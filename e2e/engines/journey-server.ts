@@ -15,9 +15,9 @@ export type JourneyReport =
 export interface JourneyServer {
   /**
    * Registers a new journey and returns its URL.
-   * @param hear called with each report that the page posts
+   * @param onReport called with each report that the page posts
    */
-  begin(hear: (report: JourneyReport) => void): string;
+  begin(onReport: (report: JourneyReport) => void): string;
   close(): void;
 }
 
@@ -54,9 +54,9 @@ export async function openJourneyServer(): Promise<JourneyServer> {
   await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo; // A TCP server's address is an AddressInfo.
   return {
-    begin: (hear) => {
+    begin: (onReport) => {
       const id = String(listeners.size + 1);
-      listeners.set(id, hear);
+      listeners.set(id, onReport);
       return `http://127.0.0.1:${port}/journey/?journey=${id}`;
     },
     close: () => {

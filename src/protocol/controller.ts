@@ -392,7 +392,10 @@ export interface LessonControls {
   goToStep(step: number): Promise<void>;
   /** Jumps to the end of the current step, and reveals its answer or solution. */
   skipStep(): Promise<void>;
-  /** Runs an action or a typed command in a guided task. @param lines in scenario syntax */
+  /**
+   * Runs an action or a typed command in a guided task.
+   * @param lines in scenario syntax
+   */
   attemptTask(lines: readonly string[]): Promise<void>;
   /** Demonstrates a solution to the current goal. */
   showWay(): Promise<void>;

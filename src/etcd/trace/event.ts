@@ -308,7 +308,10 @@ export function forEachRecord(block: Bytes, visit: (record: Bytes) => void): voi
   while (!r.done) visit(r.bytes());
 }
 
-/** Decodes a block of trace bytes. @throws DecodeError */
+/**
+ * Decodes a block of trace bytes.
+ * @throws DecodeError
+ */
 export function decodeTrace(block: Bytes): TraceEvent[] {
   const events: TraceEvent[] = [];
   forEachRecord(block, (record) => events.push(decodeTraceEvent(record)));

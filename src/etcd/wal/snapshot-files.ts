@@ -77,7 +77,10 @@ export function loadNewestSnapshot(disk: Disk, known: readonly SnapshotMark[]): 
   return { file: undefined, broken };
 }
 
-/** Deletes all but the newest `keep` snapshots. @returns the deleted names */
+/**
+ * Deletes all but the newest `keep` snapshots.
+ * @returns the deleted names
+ */
 export function purgeSnapshots(disk: Disk, keep = SNAPSHOTS_KEPT): readonly string[] {
   const names = disk.list().filter((name) => parseSnapshotName(name) !== undefined);
   const indexOf = (name: string): number => assertDefined(parseSnapshotName(name), name).index;

@@ -7,7 +7,10 @@ import { fitsInFile } from '#base/files/size.ts';
 
 export const FILE_CHARACTERS_MAX = 32 * 1024 * 1024;
 
-/** Returns the text of a file. @throws Error if it is too large to be opened again */
+/**
+ * Returns the text of a file.
+ * @throws Error if it is too large to be opened again
+ */
 export function requireReadable(text: string): string {
   if (text.length <= FILE_CHARACTERS_MAX && fitsInFile(text)) return text;
   throw new Error(

@@ -114,7 +114,7 @@ export const PLAY_COMMANDS: readonly string[] = Object.keys(COMMANDS);
 
 /**
  * Parses the arguments after `play`.
- * @param words The words returned by {@link parseCommandLine}.
+ * @param words The words of the command line, without their quotes.
  */
 export function parsePlay(words: readonly Word[], context?: PlayContext): PlayResult {
   const [head, ...rest] = words;

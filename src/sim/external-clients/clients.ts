@@ -233,7 +233,10 @@ export class ExternalClients {
     return undefined;
   }
 
-  /** Releases a connection and its name. @returns false if that was done before */
+  /**
+   * Releases a connection and its name.
+   * @returns false if that was done before
+   */
   #forget(connection: Connection): boolean {
     if (!this.#connections.delete(connection)) return false;
     this.#waiting.delete(connection);

@@ -237,10 +237,10 @@ const completesPut = ({ fact }: FeedItem): boolean =>
   fact.type === 'answered' && fact.ok && /^put\b/.test(fact.label);
 
 /**
- * Adds the milestones reached by `items`. Returns the same array if there are no new ones. Playback
- * slows down for a newcomer's first put.
+ * Adds the things that the user has now done at least once. Playback slows down for a newcomer's
+ * first put. Returns the same array if there are no new ones.
  */
-const withFacts = (seen: readonly string[], items: readonly FeedItem[]): readonly string[] =>
+const withMilestones = (seen: readonly string[], items: readonly FeedItem[]): readonly string[] =>
   seen.includes('put') || !items.some(completesPut) ? seen : [...seen, 'put'];
 
 /** Applies an update to the state. A new run (a different generation) starts with an empty feed. */
@@ -252,7 +252,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
   // Replayed events do not count toward milestones.
   const seen = update.feedReset
     ? state.preferences.seen
-    : withFacts(state.preferences.seen, update.feed);
+    : withMilestones(state.preferences.seen, update.feed);
   const noticed = update.notices.map((notice, at) => ({
     id: (state.notices.at(-1)?.id ?? 0) + 1 + at,
     notice,

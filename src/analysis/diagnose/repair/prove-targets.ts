@@ -53,11 +53,11 @@ function provenFaulty(found: Candidate, facts: Facts): KnownMember | undefined {
 
 /** Returns whether most of a member's peers started empty when it already had data. */
 function hasEmptiedPeers({ name }: KnownMember, { errors = [] }: Candidate, facts: Facts): boolean {
-  const platformSigns = [...errors, ...signsOfData(facts, name)];
+  const evidence = [...errors, ...signsOfData(facts, name)];
   const peers = facts.members.filter((one) => one.hasLog && one.name !== name);
   const emptied = peers
     .flatMap((peer) => emptyStartOf(facts, peer.name) ?? [])
-    .filter(({ line }) => platformSigns.some((sign) => isAfter(line, sign)));
+    .filter(({ line }) => evidence.some((sign) => isAfter(line, sign)));
   return 2 * emptied.length > peers.length;
 }
 

@@ -68,7 +68,7 @@ export const validatePutInTxn = (
   leases: LeaseLookup,
 ): ApiError | undefined => refuseMissingKey(view, r) ?? refuseMissingLease(r, leases);
 
-/** Applies a put in an open transaction. The request must have passed {@link refusePut}. */
+/** Applies a put in an open transaction. The request must have passed {@link validatePut}. */
 export function putIn(txn: WriteTxn, r: PutRequest): PutResponse {
   const before = r.ignoreValue || r.ignoreLease ? current(txn, r.key) : undefined;
   const value = r.ignoreValue && before !== undefined ? before.value : r.value;

@@ -184,8 +184,8 @@ function attachOf(
 }
 
 /**
- * Reads the words after the command's name. @param env supplies the ETCDCTL_ variables for
- * `--attach`
+ * Reads the words after the command's name.
+ * @param env supplies the ETCDCTL_ variables for `--attach`
  */
 export function readArguments(args: readonly string[], env: Environment = {}): Arguments {
   const cut = args.indexOf('--');

@@ -168,16 +168,15 @@ export class RemoteClusterHandler {
   #attach(text: string): AttachResponse | undefined {
     const query = read(attachQuerySchema, text);
     if (query === undefined || this.#attaching === undefined) return undefined;
-    const detailOf = (error: unknown): string => errorMessage(error);
     try {
       readEndpoints(query.endpoints, query);
     } catch (error) {
-      return { type: 'error', problem: 'address', detail: detailOf(error) };
+      return { type: 'error', problem: 'address', detail: errorMessage(error) };
     }
     try {
       return { type: 'ok', secret: this.add(this.#attaching.readerOf(query)) };
     } catch (error) {
-      return { type: 'error', problem: 'certificate', detail: detailOf(error) };
+      return { type: 'error', problem: 'certificate', detail: errorMessage(error) };
     }
   }
 }

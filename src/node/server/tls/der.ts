@@ -79,7 +79,10 @@ export interface Value {
   readonly content: Buffer;
 }
 
-/** Splits consecutive DER values. @throws RangeError if one is truncated */
+/**
+ * Splits consecutive DER values.
+ * @throws RangeError if one is truncated
+ */
 export function decode(data: Buffer): readonly Value[] {
   const values: Value[] = [];
   for (let at = 0; at < data.length;) {

@@ -167,7 +167,8 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
   );
 }
 
-const KEYS: readonly (readonly [key: BarKey, text: string])[] = [
+/** Keys missing from touch keyboards. */
+const BAR_KEYS: readonly (readonly [key: BarKey, text: string])[] = [
   ['tab', 'Tab'],
   ['interrupt', 'Ctrl-C'],
   ['up', '↑'],
@@ -181,7 +182,7 @@ function KeyBar({ onPress }: { readonly onPress: (key: BarKey) => void }): JSX.E
   const messages = useMessages();
   return (
     <div className="key-bar" role="toolbar" aria-label={messages.terminal.keyBar}>
-      {KEYS.map(([key, text]) => (
+      {BAR_KEYS.map(([key, text]) => (
         <Button
           key={key}
           aria-label={messages.terminal.keys[key]}
@@ -230,7 +231,7 @@ function PausedNotice({ name }: { readonly name: string }): JSX.Element | undefi
   );
 }
 
-const answers = ({ life }: MemberView): boolean => life === 'up';
+const isResponsive = ({ life }: MemberView): boolean => life === 'up';
 
 /**
  * Warns when a terminal's endpoint is unresponsive and offers a different member. As with etcdctl,
@@ -243,8 +244,8 @@ function UnresponsiveMemberNotice({ name }: { readonly name: string }): JSX.Elem
   const prompt = useAppState((state) => screenOf(state.terminals, name).prompt);
   const members = useAppState((state) => state.frame?.members) ?? [];
   const silent = members.find((member) => prompt === `${member.name} $`);
-  if (silent === undefined || answers(silent)) return undefined;
-  const other = members.find((member) => answers(member) && member.clientUrl !== '');
+  if (silent === undefined || isResponsive(silent)) return undefined;
+  const other = members.find((member) => isResponsive(member) && member.clientUrl !== '');
   return (
     <div className="tline quiet terminal-silent" role="status">
       {messages.silent(silent.name)}

@@ -55,7 +55,10 @@ function PastNotice(): JSX.Element {
   );
 }
 
-/** @param children buttons at the end of the line */
+/**
+ * The line above the timeline: the last command, or a notice about the past or a breakpoint.
+ * @param children buttons at the end of the line
+ */
 function TimelineStatusBar({ children }: { readonly children: ReactNode }): JSX.Element {
   const messages = useMessages();
   const stopped = useAppState((state) => state.stopped);

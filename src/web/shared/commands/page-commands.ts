@@ -80,7 +80,7 @@ const page = (route: Route): CommandDefinition => ({
 });
 
 /** Scrolls a panel into view when the page does not fit on screen, and focuses its form. */
-function reveal(panel: Panel): void {
+function revealPanel(panel: Panel): void {
   const card = document.querySelector(panel === 'log' ? '.log-card' : `[data-panel~="${panel}"]`);
   card?.scrollIntoView({ block: 'nearest' });
   // On a touch screen, focusing a field would cover the cluster with the keyboard.
@@ -96,7 +96,7 @@ function togglePanel({ store, actions }: Playground, panel: Panel): void {
     layoutOptionsOf(state).fixedPanels && (panel === 'client' || panel === 'details');
   const opens = staysOpen || !isPanelShown(state, panel);
   actions.setPanelOpen(panel, opens);
-  if (opens) requestAnimationFrame(() => reveal(panel));
+  if (opens) requestAnimationFrame(() => revealPanel(panel));
 }
 
 const panel = (name: Panel, key: string): CommandDefinition => ({

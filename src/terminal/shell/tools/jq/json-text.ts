@@ -21,7 +21,7 @@ export class InvalidJsonError extends Error {
 
 /**
  * Parses a sequence of JSON values.
- * @throws JsonProblem
+ * @throws InvalidJsonError
  */
 export function readJsonTexts(text: string): readonly JqValue[] {
   const scanned = scanJsonSequence(text);
