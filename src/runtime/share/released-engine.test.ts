@@ -8,8 +8,8 @@ import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 
 const SECOND = 1_000_000;
 /** The releases that those engines modeled. */
-const PROFILES = ['3.4.23', '3.5', '3.6'] as const;
-const RECORDINGS = ['15', '16'].flatMap((engine) =>
+const PROFILES = ['3.5', '3.4.23', '3.6'] as const;
+const RECORDINGS = ['16', '15'].flatMap((engine) =>
   PROFILES.map((profile) => ({ engine, profile })),
 );
 /** The time at which each run was recorded. */

@@ -30,12 +30,12 @@ function browserWith(session: string): FakeStorage {
 const RELEASED = '8';
 
 /**
- * Engines that open the stored data: the same version, a later one, and a later one that replays
+ * Engines that open the stored data: a later version, the same one, and a later one that replays
  * commands differently.
  */
 const ENGINES = [
-  { engine: 'the engine that played it', version: RELEASED, isOther: false },
   { engine: 'a later version', version: 'later', isOther: false },
+  { engine: 'the engine that played it', version: RELEASED, isOther: false },
   { engine: 'a later version that plays otherwise', version: 'later', isOther: true },
 ];
 

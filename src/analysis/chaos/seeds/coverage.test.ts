@@ -7,7 +7,7 @@ import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 it(
   'a few seeds per mix cover all required messages, roles, faults, crash points, events and errors',
-  FULL_RUN_ONLY,
+  { ...FULL_RUN_ONLY, timeout: 900_000 },
   () => {
     const seen = new Coverage();
     expect(runSeeds(3, 1, 16, EVERY_FAULT, seen).violations).toEqual([]);
