@@ -202,7 +202,7 @@ export function englishFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: `committed up to index ${fact.index}${fact.holders.length === 0 ? '' : `: ${englishList(fact.holders)} ${fact.holders.length === 1 ? 'has' : 'have'} it, forming a quorum`}`,
-        short: `Entry ${fact.index} was committed${fact.holders.length < 2 ? '' : `: ${englishList(fact.holders)} have it`}`,
+        short: `Entry ${fact.index} was committed${fact.holders.length < 2 ? '' : `: ${englishList(fact.holders)} have it on disk`}`,
         rule: RULE.commit,
       };
     case 'applied':
@@ -228,6 +228,7 @@ export function englishFact(item: FeedItem): FactSentence {
       return {
         actor: fact.client,
         text: `sent ${fact.label}${item.member === undefined ? '' : ` to ${item.member}`}`,
+        short: item.member && `${item.member} received ${fact.label} from ${who(fact.client)}`,
       };
     case 'answered':
       return fact.ok

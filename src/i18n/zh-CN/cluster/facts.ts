@@ -77,7 +77,7 @@ function steppedDown(actor: string, fact: FactOf<'stepped-down'>): Omit<FactSent
 }
 
 function voteRefused(actor: string, fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
-  const refused = fact.pre ? `不会投票给 ${fact.to}` : `拒绝投票给 ${fact.to}`;
+  const refused = fact.pre ? `拒绝了 ${fact.to} 的预投票请求` : `拒绝投票给 ${fact.to}`;
   switch (fact.reason) {
     case 'already-voted':
       return {
@@ -127,7 +127,7 @@ export function chineseFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: '发起预投票（pre-vote）：增加任期之前，先确认能否当选',
-        short: `${actor} 先问其他成员：会不会投票给它`,
+        short: `${actor} 发起预投票，确认自己能否当选`,
         rule: RULE.preVote,
       };
     case 'became-candidate':
@@ -184,7 +184,7 @@ export function chineseFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: `无法在 ${fact.from} 的日志条目 ${fact.index} 之后追加：${NO_MATCH[String(fact.missing)] ?? ''}；${fact.from} 提议从 ${fact.hint} 之后继续`,
-        short: `${fact.from} 无法追加 ${actor} 发来的条目：它前面的日志有缺口或不同`,
+        short: `${fact.from} 无法追加 ${actor} 发来的条目：前一个条目缺失或不匹配`,
         rule: RULE.replication,
       };
     case 'truncated':
@@ -198,7 +198,7 @@ export function chineseFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: `提交到 ${fact.index}${fact.holders.length === 0 ? '' : `：${chineseList(fact.holders)} 已保存，达到多数派`}`,
-        short: `条目 ${fact.index} 已提交${fact.holders.length < 2 ? '' : `：${chineseList(fact.holders)} 已保存`}`,
+        short: `条目 ${fact.index} 已提交${fact.holders.length < 2 ? '' : `：${chineseList(fact.holders)} 都已落盘`}`,
         rule: RULE.commit,
       };
     case 'applied':
@@ -220,6 +220,7 @@ export function chineseFact(item: FeedItem): FactSentence {
       return {
         actor: fact.client === 'you' ? '你' : fact.client,
         text: `${item.member === undefined ? '' : `向 ${item.member} `}发送 ${fact.label}`,
+        short: item.member && `${item.member} 收到${who(fact.client)}的请求：${fact.label}`,
       };
     case 'answered':
       return fact.ok

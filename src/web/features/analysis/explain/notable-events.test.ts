@@ -55,7 +55,7 @@ it("lists only the commit that covers a client's write", () => {
       appended(10, ''),
       committed(10),
     ),
-  ).toEqual(['Entry 9 was committed: etcd-1 and etcd-2 have it.']);
+  ).toEqual(['Entry 9 was committed: etcd-1 and etcd-2 have it on disk.']);
 });
 
 it('lists a kill as a failure and a restart as a normal event', () => {
