@@ -10,6 +10,9 @@ import {
   type EtcdVersion,
 } from '#base/etcd-version.ts';
 import { clientRules } from '#etcd/api/releases/rules.ts';
+import { checkCommand } from '#terminal/etcdctl/commands/check-command.ts';
+import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
+import { makeMirrorCommand } from '#terminal/etcdctl/commands/make-mirror.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { endpointCommand } from '#terminal/etcdctl/commands/endpoint.ts';
 import { alarmCommand, defragCommand } from '#terminal/etcdctl/commands/maintenance.ts';
@@ -29,14 +32,13 @@ import { helpText } from '#terminal/etcdctl/help.ts';
 import { kvCommands } from '#terminal/etcdctl/commands/kv.ts';
 import { leaseCommand } from '#terminal/etcdctl/commands/lease.ts';
 import { lockCommands } from '#terminal/etcdctl/commands/lock.ts';
-import { otherCommands } from '#terminal/etcdctl/commands/other.ts';
 import {
   missingCommandNote,
   missingFlagNote,
   profileOfState,
 } from '#terminal/etcdctl/commands/other-versions.ts';
 import { launch, resume, readsInput } from '#terminal/etcdctl/runner.ts';
-import { exit, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import { snapshotCommand } from '#terminal/etcdctl/commands/snapshot.ts';
 import { txnCommand } from '#terminal/etcdctl/commands/txn.ts';
 import { watchCommand } from '#terminal/etcdctl/commands/watch.ts';
@@ -162,6 +164,30 @@ function* version(ctx: ScriptContext): Script {
   ctx.stdout(`etcdctl version: ${number}\nAPI version: ${api}\n`);
   return exit();
 }
+
+function* migrate(ctx: ScriptContext): Script {
+  yield* [];
+  ctx.stdout('using default transformer\n');
+  return fail(Exit.Error, 'open member/snap: no such file or directory');
+}
+
+/** etcdctl commands that belong to no group. */
+const otherCommands = (profile: string): readonly Command[] => [
+  makeMirrorCommand(profile),
+  ...(clientRules(profile).hasMigrate
+    ? [
+        {
+          name: 'migrate',
+          use: '',
+          short: 'Moves keys of the v2 store to v3',
+          flags: [],
+          run: migrate,
+        },
+      ]
+    : []),
+  checkCommand,
+  completionCommand(profile),
+];
 
 /** Builds the command tree in etcdctl's order, which determines the order of suggestions. */
 function buildTree(profile: EtcdVersion): Command {

@@ -1,6 +1,5 @@
 /** Gzip decompression with a size limit. */
 
-import { crc32 } from '#base/files/crc32.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
 import { Gunzip } from 'fflate';
 import { FILE_BYTES_MAX, type FileReadError } from '#base/files/read-error.ts';
@@ -50,6 +49,25 @@ function matchesTrailer(file: Bytes, end: number, crc: number, length: number): 
 function lengthWithoutLineEnd(file: Bytes): number {
   if (file.at(-1) !== 0x0a) return file.length;
   return file.length - (file.at(-2) === 0x0d ? 2 : 1);
+}
+
+const POLYNOMIAL = 0xedb88320;
+
+const TABLE = /* @__PURE__ */ Int32Array.from({ length: 256 }, (_, byte) => {
+  let crc = byte;
+  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1;
+  return crc;
+});
+
+/**
+ * Returns the unsigned checksum of `bytes`, continuing from the checksum of the preceding bytes.
+ * etcd's own checksums use a different polynomial: see `crc32c`.
+ */
+function crc32(bytes: Bytes, previous: number): number {
+  let crc = ~previous;
+  for (let i = 0; i < bytes.length; i++)
+    crc = (TABLE[(crc ^ (bytes[i] ?? 0)) & 0xff] ?? 0) ^ (crc >>> 8);
+  return ~crc >>> 0;
 }
 
 /**

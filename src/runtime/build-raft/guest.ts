@@ -1,6 +1,7 @@
 /** The part of the harness that runs inside QuickJS, and the host's access to it. */
 
 import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
+import { misplacedField } from '#runtime/build-raft/answer/check-state.ts';
 import { ProblemError, shorten } from '#runtime/build-raft/answer/problem.ts';
 import type { Repair } from '#runtime/build-raft/quickjs/data-reader.ts';
 import {
@@ -9,7 +10,6 @@ import {
   type Machine,
   type Value,
 } from '#runtime/build-raft/quickjs/machine.ts';
-import { lineAdvice } from '#runtime/build-raft/source/line-advice.ts';
 
 export const SOLUTION_FILE = 'solution.js';
 
@@ -128,6 +128,20 @@ const REPLACEMENTS = new Map([
   ['module', USE_EXPORT],
   ['exports', USE_EXPORT],
 ]);
+
+const METHODS = ['send', 'setTimer', 'cancelTimer', 'random', 'apply', 'read', 'reply', 'debug'];
+
+/** Finds the cause of a TypeError in its line of code, because QuickJS does not name it. */
+function lineAdvice(error: string, line: string): string | undefined {
+  if (error === 'TypeError: not a function') {
+    const called = [...line.matchAll(/(?<=\bctx\.)\w+(?=\s*\()/g)].map(([name]) => name);
+    const name = called.find((each) => !METHODS.includes(each));
+    return name && `ctx has no method ${name}. Its methods are: ${METHODS.join(', ')}.`;
+  }
+  if (!/^TypeError: .* of undefined$/.test(error)) return undefined;
+  const paths = line.match(/(?<![\w.])state\.(?:persistent\.|volatile\.)?\w+/g) ?? [];
+  return paths.map(misplacedField).find((advice) => advice !== undefined);
+}
 
 function withAdvice(text: string, line: string): string {
   if (text === 'InternalError: stack overflow') return LIMIT_DETAILS.stack;

@@ -6,9 +6,9 @@
 
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import { HOME } from '#terminal/file-request.ts';
+import { argvFlag } from '#terminal/load-settings.ts';
 import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { resolveWait, type WaitSources } from '#runtime/terminal/resolve-wait.ts';
-import { restoredWatch } from '#runtime/client-panel/restored-watch.ts';
 import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { loadScenario } from '#sim/scenario/load.ts';
@@ -18,7 +18,7 @@ import type { JobWait } from '#sim/conditions/waits.ts';
 import type { readsInput } from '#sim/shell/standard-input.ts';
 import type { RunningLine, ShellSessionOptions, ShellSession } from '#sim/shell/session.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
-import type { TerminalEvent } from '#protocol/controller.ts';
+import type { TerminalEvent, RestoredWatch } from '#protocol/controller.ts';
 
 /** etcdctl's default endpoint. */
 const DEFAULT_ENDPOINT = '127.0.0.1:2379';
@@ -80,6 +80,26 @@ export interface TerminalsSetup extends WaitSources {
   readonly violations: () => readonly string[];
   /** Returns whether the run started from non-empty disks. */
   readonly isFromDisks: () => boolean;
+}
+
+/**
+ * Reads a watch back from the command line that the Client panel built. Returns undefined for other
+ * requests.
+ */
+function restoredWatch(
+  { argv, env }: Process,
+  { core: { slots } }: Simulator,
+  defaultEndpoint: string,
+): RestoredWatch | undefined {
+  const [, verb, key = ''] = argv.filter((word) => !word.startsWith('-'));
+  if (verb !== 'watch') return undefined;
+  const endpoints = (argvFlag(argv, 'endpoints') ?? defaultEndpoint).split(',');
+  return {
+    // A key that looks like a flag is passed in the environment.
+    key: env['ETCDCTL_WATCH_KEY'] ?? key,
+    prefix: argv.includes('--prefix'),
+    members: endpoints.flatMap((endpoint) => slots[memberAt(slots, endpoint) - 1]?.name ?? []),
+  };
 }
 
 /** Mutable. Owned by the controller, and lives as long as its run. */

@@ -4,8 +4,11 @@
  * part of the run: its effects are recorded, but its command lines are not.
  */
 
+import { isRunning } from '#base/process-status.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 import type { FileResponse, PlainFileRequest } from '#terminal/file-request.ts';
-import type { ExternalCommand } from '#terminal/shell/host.ts';
+import { launchArgv } from '#terminal/launch-line.ts';
+import type { ExternalCommand, MemberProcess } from '#terminal/shell/host.ts';
 import { announceJobs, runText } from '#terminal/shell/interpret.ts';
 import { Jobs } from '#terminal/shell/jobs.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
@@ -34,7 +37,6 @@ import type { JobWait } from '#sim/conditions/waits.ts';
 import { withAbsolutePaths } from '#sim/files/process-files.ts';
 import { withLegacyWording } from '#terminal/play/legacy-wording.ts';
 import { playLine, type ReachabilityOutput } from '#sim/shell/play-line.ts';
-import { memberProcesses } from '#sim/shell/server/member-processes.ts';
 import { ServerJobs } from '#sim/shell/server/server-jobs.ts';
 import { sessionFile } from '#sim/shell/session-files.ts';
 import { readsStdinFirst, readsInput } from '#sim/shell/standard-input.ts';
@@ -108,6 +110,17 @@ interface AttachedProcess {
   /** Why the simulator did not start the process after all. */
   refusal?: string;
 }
+
+/** Well above the PIDs of shell jobs. */
+const FIRST_PID = 900_000;
+
+/** Member processes as listed by `ps`. */
+const memberProcesses = (core: SimState): readonly MemberProcess[] =>
+  core.slots.filter(isRunning).map(({ name, startedAs, config }) => ({
+    pid: String(FIRST_PID + startedAs),
+    name,
+    command: launchArgv(config).join(' '),
+  }));
 
 /** Mutable; owned by the simulator's driver. */
 export class ShellSession {

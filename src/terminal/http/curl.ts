@@ -1,7 +1,13 @@
 /** The subset of curl used in etcd's documentation and tutorials. */
 
 import { MICROS_PER_SECOND } from '#base/brand.ts';
-import { encodeLossless, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import {
+  encodeLossless,
+  EMPTY_BYTES,
+  concatBytes,
+  decodeLossless,
+  type Bytes,
+} from '#base/bytes.ts';
 import type { Serializable } from '#base/serializable.ts';
 import type { FileResponse } from '#terminal/file-request.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
@@ -32,11 +38,6 @@ import {
   step,
   type CurlState,
 } from '#terminal/http/curl-state.ts';
-import {
-  awaitsOlderInput,
-  upgradeCurlState,
-  type StoredCurlState,
-} from '#terminal/http/curl-older-state.ts';
 import { withInputFiles, type ReadInput } from '#terminal/http/input-files.ts';
 import { writeOut } from '#terminal/http/curl-write-out.ts';
 import { parseUrlGlob, urlAt, type UrlGlobResult } from '#terminal/http/url-glob.ts';
@@ -262,6 +263,27 @@ const SIGNAL_CODES = 128;
 function remoteName(url: string): string {
   const name = url.replace(/[?#].*/, '').replace(/^.*\//s, '');
   return name === '' ? 'curl_response' : name;
+}
+
+type StoredCurlState = CurlState & {
+  readonly input?: Bytes | undefined;
+  readonly options: { readonly dataFromInput?: boolean; readonly dataBinary?: boolean };
+};
+
+/** Before engine 17, a curl process kept `-d @file` apart from other data. */
+const awaitsOlderInput = ({ input, options, call }: StoredCurlState): boolean =>
+  input !== undefined && options.dataFromInput === true && call === 0;
+
+/** Collects the input, and moves it to `options.data` once it is complete. */
+function upgradeCurlState(state: StoredCurlState, event: ProgramEvent): StoredCurlState {
+  const { input, options } = state;
+  if (input === undefined) return state;
+  if (awaitsOlderInput(state) && event.type !== 'stdin-end')
+    return event.type === 'stdin' ? { ...state, input: concatBytes([input, event.data]) } : state;
+  const text = decodeLossless(input);
+  const start = options.dataBinary === true ? text : text.replaceAll(/[\r\n]/g, '');
+  const data = options.data === undefined ? undefined : start + options.data;
+  return { ...state, input: undefined, options: { ...options, data } };
 }
 
 function onEvent(plain: Serializable, event: ProgramEvent, now: number): ProgramStep {

@@ -4,6 +4,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { errorMessage } from '#base/error-message.ts';
 import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
+import type { ExternalControls } from '#protocol/controller.ts';
 import { ATTACH_PATH, type AttachResponse, type AttachQuery } from '#protocol/remote.ts';
 import { showLanguage } from '#web/store/shown-language.ts';
 import { runFragment } from '#web/store/navigation/route.ts';
@@ -25,7 +26,6 @@ import { engine } from '#web/app/engine.ts';
 import { PREFERS_DARK, syncDocument } from '#web/app/sync-document.ts';
 import { syncAddress } from '#web/app/sync-address.ts';
 import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
-import { connectExternalClients } from '#web/app/external-clients.ts';
 import { localPreferences } from '#web/app/local-preferences.ts';
 import { persistRunInTab, loadTabRun } from '#web/app/tab-run.ts';
 import { deleteSiteData } from '#web/app/site-data.ts';
@@ -89,6 +89,43 @@ async function attachCluster(secret: string, query: AttachQuery): Promise<Attach
       detail: errorMessage(error),
     };
   }
+}
+
+/** Must match the close code in `src/node/server/page/page-connection.ts`. */
+const REPLACED = 4001;
+const RECONNECT_MILLIS = 2000;
+
+/**
+ * Connects external clients to the page's cluster through the `etcd-playground` server, using the
+ * secret in the page URL. Without a secret, no connection is attempted.
+ * @returns A function that reports whether the server is currently connected.
+ */
+function connectExternalClients(
+  controller: ExternalControls,
+  secret: string,
+  clientPort: number | undefined,
+): () => boolean {
+  const address = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/clients?secret=${encodeURIComponent(secret)}`;
+  let isOpen = false;
+  const dial = (): void => {
+    const socket = new WebSocket(address);
+    socket.onopen = () => {
+      isOpen = true;
+      void controller.serveExternal((text) => {
+        if (socket.readyState === WebSocket.OPEN) socket.send(text);
+      }, clientPort);
+    };
+    socket.onmessage = ({ data }) => {
+      if (typeof data === 'string') void controller.receiveExternal(data);
+    };
+    socket.onclose = ({ code }) => {
+      if (isOpen) void controller.endExternal();
+      isOpen = false;
+      if (code !== REPLACED) setTimeout(dial, RECONNECT_MILLIS);
+    };
+  };
+  dial();
+  return () => isOpen;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Applies updates from the simulation worker to the state. */
 
-import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
+import type { Notice, TerminalEvent, Update, RestoredWatch } from '#protocol/controller.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { isCourseLesson } from '#protocol/course/outline.ts';
@@ -14,16 +14,25 @@ import {
   type FirstAnswers,
 } from '#web/store/saved/course-progress.ts';
 import { withChangedRun } from '#web/store/data-state.ts';
-import { FEED_MAX, type NoticeState, type PlaygroundState } from '#web/store/state.ts';
+import {
+  FEED_MAX,
+  type NoticeState,
+  type PlaygroundState,
+  type RequestState,
+} from '#web/store/state.ts';
 import {
   currentBranch,
   recorded,
+  outputSoFar,
   type RecordedOutput,
 } from '#web/store/terminal/recorded-output.ts';
-import { withRestoredWatch } from '#web/store/requests/restored-watch.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { withTakeoverUpdate } from '#web/store/takeover-game.ts';
-import { withOutput, type TerminalState } from '#web/store/terminal/terminal-history.ts';
+import {
+  withOutput,
+  EMPTY_TERMINAL,
+  type TerminalState,
+} from '#web/store/terminal/terminal-history.ts';
 import { withScreen, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
 
 /** Terminal that runs the commands of clicks. */
@@ -64,6 +73,39 @@ function withClickEvent(state: PlaygroundState, event: TerminalEvent): Playgroun
     ...state,
     lastCommand: { ...lastCommand, error: `${lastCommand.error ?? ''}${event.text}`.slice(0, 500) },
   };
+}
+
+/**
+ * Lists a watch that is still running in a restored run, so that the user can stop it. If the panel
+ * already knows the watch, it continues from the events that it had received by the displayed time.
+ */
+function withRestoredWatch(
+  state: PlaygroundState,
+  terminal: string,
+  { key, prefix, members }: RestoredWatch,
+): PlaygroundState {
+  const known = state.requests.findLast(
+    (each) =>
+      each.terminal === terminal &&
+      each.input.method === 'watch' &&
+      each.input.key === key &&
+      each.input.prefix === prefix &&
+      outputSoFar(each, state).output?.busy === true,
+  );
+  const watch: RequestState = known ?? {
+    // The form counts up from 1, so these count down.
+    id: Math.min(0, ...state.requests.map(({ id }) => id)) - 1,
+    terminal,
+    input: { method: 'watch', key, prefix },
+    endpoint: members.length === 1 ? members[0] : undefined,
+    sent: { at: Math.floor(state.frame?.now ?? 0), members },
+    output: { ...EMPTY_TERMINAL, busy: true },
+    versions: [],
+  };
+  const output = outputSoFar(watch, state).output ?? watch.output;
+  // It goes last, because a terminal's output belongs to its latest request.
+  const others = state.requests.filter((each) => each !== known);
+  return { ...state, requests: [...others, recorded(watch, output, state)] };
 }
 
 function withTerminalEvent(state: PlaygroundState, event: TerminalEvent): PlaygroundState {

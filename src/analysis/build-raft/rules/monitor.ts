@@ -1,7 +1,7 @@
 /** Checks the safety rules after every event of a run. */
 
-import { acknowledgedWrite } from '#analysis/build-raft/rules/acknowledged-write.ts';
 import { applyOrder, ExactlyOnce } from '#analysis/build-raft/rules/applying.ts';
+import { earlyReply } from '#analysis/build-raft/rules/causes/replies.ts';
 import {
   committedEntriesStay,
   durability,
@@ -13,7 +13,13 @@ import {
   monotoneTerm,
   monotoneVote,
 } from '#analysis/build-raft/rules/elections.ts';
-import { firstDifference } from '#analysis/build-raft/rules/entries.ts';
+import {
+  firstDifference,
+  commandText,
+  isSameRequest,
+  requestKey,
+} from '#analysis/build-raft/rules/entries.ts';
+import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { leaderCompleteness } from '#analysis/build-raft/rules/leader-completeness.ts';
 import { Linearizability } from '#analysis/build-raft/rules/linearizability.ts';
 import { leaderAppendOnly, logMatching } from '#analysis/build-raft/rules/logs.ts';
@@ -23,11 +29,37 @@ import {
   Milestones,
   type Observation,
   type RunSoFar,
+  type Response,
 } from '#analysis/build-raft/rules/run-so-far.ts';
 import type { HandlerRan, RunEvent, Step } from '#protocol/build-raft/run.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
 
 type Check = (observation: Observation) => Violation | undefined;
+
+/**
+ * Checks that a write is committed before it is acknowledged. A reply is judged when a client
+ * receives it, by the state at the end of the call that sent it.
+ */
+function acknowledgedWrite(
+  run: RunSoFar,
+  past: Milestones,
+  response: Response,
+): Violation | undefined {
+  const { request, reply, member, cause } = response;
+  if (!reply.ok || request.operation.type === 'get') return undefined;
+  const commit = past.requests.get(requestKey(request));
+  if (commit !== undefined && isSameRequest(commit.entry.command, request)) {
+    const later = run.events.findLast(({ id }) => id === cause || id === commit.call.id);
+    if (later?.id === cause) return undefined;
+  }
+  const values = { member, client: request.clientId, command: commandText(request) };
+  return {
+    rule: 'acknowledged-write',
+    facts: [fact('acknowledged-uncommitted', response, values), earlyReply(run, response)],
+    members: [member],
+    indexes: [],
+  };
+}
 
 export class Monitor {
   readonly #past = new Milestones();

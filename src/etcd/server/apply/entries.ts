@@ -27,11 +27,48 @@ import { corruptHistory } from '#etcd/server/kv/injected-bugs.ts';
 import type { AppliedEntry } from '#etcd/server/logging/slow-request.ts';
 import { finishRenewal } from '#etcd/server/lease/forwarding.ts';
 import { finishPublish } from '#etcd/server/cluster/publish.ts';
-import { operationName } from '#etcd/server/apply/operation-name.ts';
 import { isReplaying, recordBackend, restoreBackendIfDue } from '#etcd/server/backend/stored.ts';
 
 /** Requests that write to the database without changing keys, users or roles. */
 const SMALL_WRITES: ReadonlySet<string> = new Set(['lease-grant', 'lease-revoke', 'compact']);
+
+/** Most frequent first. */
+const FIELDS = [
+  'put',
+  'txn',
+  'deleteRange',
+  'leaseGrant',
+  'leaseRevoke',
+  'leaseCheckpoint',
+  'compaction',
+  'alarm',
+  'authenticate',
+  'authEnable',
+  'authDisable',
+  'authUserAdd',
+  'authUserDelete',
+  'authUserChangePassword',
+  'authUserGrantRole',
+  'authUserGet',
+  'authUserRevokeRole',
+  'authUserList',
+  'authRoleAdd',
+  'authRoleGrantPermission',
+  'authRoleGet',
+  'authRoleRevokePermission',
+  'authRoleDelete',
+  'authRoleList',
+  'clusterVersionSet',
+  'clusterMemberAttrSet',
+  'downgradeInfoSet',
+] as const;
+const NAMES = FIELDS.map((field) => `${field.charAt(0).toUpperCase()}${field.slice(1)}`);
+
+/** Returns the apply metric's `op` label, such as `Put`, or the method of a v2 request. */
+const operationName = (request: InternalRaftRequest): string =>
+  request.v2?.Method ??
+  NAMES[FIELDS.findIndex((field) => request[field] !== undefined)] ??
+  'unknown';
 
 /**
  * Applies committed entries.

@@ -2,27 +2,57 @@
  * Serves ranges, read-only transactions and member lists from local state once it is safe to read.
  */
 
+import type { Bytes } from '#base/bytes.ts';
+import { createPrng } from '#base/prng.ts';
 import {
   RangeRequest,
   TxnRequest,
+  AuthenticateRequest,
   type Member as MemberMessage,
   type RangeResponse,
 } from '#etcd/api/gen/rpc.ts';
 import { AuthService, ClusterService, KVService } from '#etcd/api/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import { assert } from '#base/assert.ts';
+import { proposeCall } from '#etcd/server/proposals/propose.ts';
 import { respondUnary, fail, headerWithoutRevision } from '#etcd/server/responses/respond.ts';
 import { checkReadPermission } from '#etcd/server/auth/permissions.ts';
-import { authenticate } from '#etcd/server/auth/authenticate.ts';
 import { rangeIn } from '#etcd/server/kv/put-range-delete.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { applyTxn } from '#etcd/server/kv/txn.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { ClusterMember } from '#etcd/server/state/membership.ts';
 import type { CallRead } from '#etcd/server/state/reads.ts';
 import { corruptRangeResponse } from '#etcd/server/kv/injected-bugs.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
+
+const TOKEN_LETTERS = 16;
+const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
+/**
+ * Checks the password and proposes a token. Runs after a linearizable read, so that the users and
+ * auth revision are current. The receiving member checks the password, and the token is replicated
+ * through Raft.
+ */
+function authenticate(server: ServerState, call: OpenCall, body: Bytes, cause: EventId): void {
+  const { name, password } = AuthenticateRequest.decode(body);
+  const refusal = server.machine.auth.checkPassword(name, password);
+  if (refusal !== undefined) {
+    fail(server, call.id, refusal, cause);
+    return;
+  }
+  const random = createPrng(
+    server.config.seed,
+    `token/${server.config.name}/${server.info.incarnation}/${server.machine.appliedIndex}/${call.id.client}/${call.id.call}`,
+  );
+  const simpleToken = Array.from(
+    { length: TOKEN_LETTERS },
+    () => LETTERS[random.nextBelow(LETTERS.length)] ?? 'a',
+  ).join('');
+  proposeCall(server, call.id, { authenticate: { name, password: '', simpleToken } }, cause);
+}
 
 /** Executes a pending read and sends the response. */
 export function serveRead(server: ServerState, read: CallRead): void {

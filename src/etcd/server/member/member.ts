@@ -9,13 +9,17 @@ import type { Bytes } from '#base/bytes.ts';
 import type { ManualAction } from '#base/manual-action.ts';
 import { DecodeError } from '#base/codec.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { NO_NODE, simTime, type NodeId } from '#base/brand.ts';
+import { NO_NODE, simTime, logIndex, type NodeId } from '#base/brand.ts';
 import { createPrng } from '#base/prng.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
+import { advanceRecipe } from '#etcd/server/requests/lock-protocol.ts';
+import { takeSnapshot } from '#etcd/server/snapshot/raft-snapshots.ts';
+import { deliverSnapshots } from '#etcd/server/snapshot/stream.ts';
+import { deliverV2Watches } from '#etcd/server/v2/keys.ts';
+import { deliverWatches } from '#etcd/server/watch/streams.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { folderDisk } from '#etcd/wal/folder-disk.ts';
 import { handleForwardedPromotion } from '#etcd/server/cluster/member-changes.ts';
-import { trimLog } from '#etcd/server/snapshot/trim.ts';
 import { digestOf, restoreServerState, saveServerState } from '#etcd/server/member/checkpoint.ts';
 import type {
   DatabaseMetadata,
@@ -43,7 +47,6 @@ import { FORCED_FAILURE, haltOf } from '#etcd/server/member/halt.ts';
 import { inspect } from '#etcd/server/member/inspect.ts';
 import { LEASE_MESSAGE, onLeaseMessage } from '#etcd/server/lease/forwarding.ts';
 import { logConnectionError } from '#etcd/server/logging/tls-log.ts';
-import { settle } from '#etcd/server/loop/settle.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { Membership } from '#etcd/server/state/membership.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
@@ -57,12 +60,46 @@ import {
 import { onPromoteMessage, PROMOTE_MESSAGE } from '#etcd/server/cluster/promotion.ts';
 import { onVersionMessage, VERSION_MESSAGE } from '#etcd/server/cluster/version-monitor.ts';
 import { onHttp, releaseHeldRequests } from '#etcd/server/http/routes.ts';
-import { onClientItem } from '#etcd/server/requests/dispatch.ts';
+import { onClientItem, openCall, resumeBlockedCalls } from '#etcd/server/requests/dispatch.ts';
 import { startServerState } from '#etcd/server/start/start.ts';
 import { drive, onSaved, releaseTick, setElectionTimer } from '#etcd/server/loop/storage-loop.ts';
-import { nextWake, onTimers } from '#etcd/server/loop/timers.ts';
+import { nextWake, onTimers, armTimers, armVictims } from '#etcd/server/loop/timers.ts';
 import { restoreBackendIfDue } from '#etcd/server/backend/stored.ts';
 import { onLeaderUnreachable } from '#etcd/server/proposals/forwarded-calls.ts';
+import { purgeSnapshots } from '#etcd/wal/snapshot-files.ts';
+
+/** Delivers watch events, and runs internal calls until each is waiting for a later step. */
+function settle(server: ServerState): void {
+  for (;;) {
+    resumeBlockedCalls(server);
+    armTimers(server);
+    deliverWatches(server);
+    deliverV2Watches(server);
+    deliverSnapshots(server);
+    armVictims(server);
+    if (!runInner(server)) return;
+    drive(server);
+    if (server.halt !== undefined) return;
+  }
+}
+
+/**
+ * Passes replies to their recipes and makes the resulting calls.
+ * @returns whether any work was done
+ */
+function runInner(server: ServerState): boolean {
+  const replies = server.out.takeInner();
+  for (const reply of replies) {
+    const recipe = server.inner.recipeOf(reply);
+    if (recipe !== undefined) advanceRecipe(server, recipe, reply);
+  }
+  const asks = server.inner.takeQueuedCalls();
+  for (const ask of asks) {
+    if (ask.type === 'call') openCall(server, ask);
+    else onClientItem(server, ask);
+  }
+  return replies.length > 0 || asks.length > 0;
+}
 
 export class Member {
   readonly #parts: ServerState;
@@ -247,6 +284,45 @@ function takeInput(server: ServerState, input: StepInput): void {
   releaseHeldRequests(server);
   concludeCheck(server);
   if (server.halt === undefined) drive(server);
+}
+
+/** Bytes of applied entries that every member keeps. */
+const KEPT_BYTES = 4 * 1024 * 1024;
+/** Bytes of applied entries that a leader keeps while a follower still needs them. */
+const CATCH_UP_BYTES = 128 * 1024 * 1024;
+
+/**
+ * Takes a snapshot and compacts the log on request.
+ *
+ * Does nothing if no entry was applied since the last snapshot, or if applied entries are still
+ * being saved. Deviation: etcd has no such operation. It limits its log by the number of entries,
+ * whatever their size.
+ */
+function trimLog(server: ServerState): void {
+  const { appliedIndex } = server.machine;
+  if (appliedIndex <= server.loop.snapshotIndex || server.log.lastIndex() < appliedIndex) return;
+  takeSnapshot(server, entriesToKeep(server));
+  server.wal.cut();
+  // Recovery starts in the segment that holds the snapshot's own index.
+  server.wal.release(logIndex(appliedIndex - 1), 1);
+  purgeSnapshots(server.disk, 1);
+  server.disk.flush();
+}
+
+function entriesToKeep(server: ServerState): number {
+  const { appliedIndex } = server.machine;
+  const matched = Math.min(
+    ...Array.from(server.raft.basicStatus().progressById.values(), ({ match }) => match),
+  );
+  let kept = 0;
+  let bytes = 0;
+  for (const { index, data } of server.log.state().entries.toReversed()) {
+    if (index > appliedIndex) continue;
+    bytes += data.length;
+    if (bytes > (index > matched ? CATCH_UP_BYTES : KEPT_BYTES)) break;
+    kept++;
+  }
+  return Math.min(kept, server.config.snapshotCatchUpEntries);
 }
 
 function takeItem(server: ServerState, item: InboxItem): void {

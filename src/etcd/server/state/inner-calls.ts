@@ -2,7 +2,7 @@
  * Calls that a member makes to itself. etcd's Lock and Election services are clients of their own
  * server and run recipes, which are sequences of ordinary calls. Here a recipe is plain data (its
  * current step and state). Its calls use the client number {@link INNER_CLIENT}, and their replies
- * are queued until the recipe advances (loop/settle.ts).
+ * are queued until the recipe advances (`settle` in member/member.ts).
  */
 
 import type { ResponseHeader } from '#etcd/api/gen/rpc.ts';

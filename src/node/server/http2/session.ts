@@ -26,7 +26,6 @@ import {
 } from '#node/server/http2/frame.ts';
 import { HEADERS_BYTES_MAX, HeaderDecoder, NO_DYNAMIC_TABLE } from '#node/server/http2/hpack.ts';
 import { Output } from '#node/server/http2/output.ts';
-import { PingLimit } from '#node/server/http2/pings.ts';
 import { readRequestHeaders, type Headers } from '#node/server/http2/request-headers.ts';
 import { Http2Stream, type StreamListener, type StreamOwner } from '#node/server/http2/stream.ts';
 import type { Gate } from '#node/server/http2/gate.ts';
@@ -66,6 +65,36 @@ interface PartialBlock {
 }
 
 type Accept = (stream: Http2Stream, headers: Headers) => StreamListener;
+
+const MIN_MILLIS = 5000;
+/** Minimum ping interval on a connection without open calls. */
+const IDLE_MILLIS = 2 * 3_600_000;
+const STRIKES_MAX = 2;
+
+/**
+ * Detects a client that pings too often, by the Go gRPC server's rules with etcd's
+ * `--grpc-keepalive-min-time` of 5 s. Mutable.
+ */
+class PingLimit {
+  #last = -Infinity;
+  #strikes = 0;
+  #isReset = false;
+
+  /** Forgives earlier pings and the next one. Called when data is sent to the client. */
+  reset(): void {
+    this.#isReset = true;
+  }
+
+  /** Records a ping and returns whether the client has exceeded the limit. */
+  record(now: number, openCalls: number): boolean {
+    const isEarly = now - this.#last < (openCalls === 0 ? IDLE_MILLIS : MIN_MILLIS);
+    this.#last = now;
+    if (this.#isReset) this.#strikes = 0;
+    else if (isEarly) this.#strikes++;
+    this.#isReset = false;
+    return this.#strikes > STRIKES_MAX;
+  }
+}
 
 /** Mutable; lives as long as its socket. */
 export class Http2Session implements StreamOwner {

@@ -5,7 +5,7 @@
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-import { Code } from '#etcd/api/errors.ts';
+import { Code, type ApiError } from '#etcd/api/errors.ts';
 import {
   errorBody,
   gatewayMethod,
@@ -16,7 +16,6 @@ import {
 import { CORS } from '#etcd/server/responses/http-head.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import type { CallHandle, Connection } from '#node/server/connection.ts';
-import { shutdownError } from '#node/server/ports/gateway-shutdown.ts';
 import { processMetrics } from '#node/server/ports/process-metrics.ts';
 
 /** Allowance for base64 and field names. */
@@ -103,6 +102,30 @@ function respond(response: ServerResponse, event: CallEvent, take: (bytes: numbe
     if (response.headersSent) response.destroy();
     else refuse(response, event.message, event.code);
   }
+}
+
+/**
+ * Returns the gateway's error during a graceful shutdown.
+ *
+ * The texts are those of grpc-go: 1.26 in etcd 3.4, and a recent version since. etcd stops its gRPC
+ * server first, so the gateway, which is a gRPC client, reports how its own call ended.
+ */
+function shutdownError(
+  gateway: GatewayRelease,
+  isSecure: boolean,
+  hasResponded: boolean,
+): Pick<ApiError, 'code' | 'message'> {
+  const isOld = gateway === '3.4';
+  if (!isSecure) {
+    const message = isOld ? 'transport is closing' : 'error reading from server: EOF';
+    return { code: Code.Unavailable, message };
+  }
+  if (hasResponded)
+    return { code: Code.Internal, message: 'server closed the stream without sending trailers' };
+  const message = isOld
+    ? 'OK: HTTP status code 200; transport: missing content-type field'
+    : 'malformed header: missing HTTP content-type';
+  return { code: Code.Unknown, message };
 }
 
 /** Fails an open gateway call because its member shuts down. Other requests get no response. */

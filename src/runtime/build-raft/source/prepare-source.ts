@@ -3,7 +3,7 @@
 import { transform } from 'sucrase/dist/index.js';
 import type { LoadError } from '#protocol/build-raft/handler.ts';
 import { blameFullWidth } from '#runtime/build-raft/source/full-width.ts';
-import { tokenize, type Token } from '#runtime/build-raft/source/tokenize.ts';
+import { parse } from 'sucrase/dist/parser/index.js';
 
 export interface PreparedSource {
   readonly type: 'ok';
@@ -25,6 +25,28 @@ function errorAt(source: string, offset: number, kind: LoadError['kind'], detail
   const before = source.slice(0, offset);
   const line = before.split('\n').length;
   return { kind, detail, line, column: offset - before.lastIndexOf('\n') } satisfies LoadError;
+}
+
+interface Token {
+  /** Sucrase's `TokenType`, which tells a keyword from a property of the same name. */
+  readonly type: number;
+  readonly text: string;
+  readonly start: number;
+  readonly isType: boolean;
+  readonly role: number | null;
+  readonly scopeDepth: number;
+}
+
+/** Splits a solution into tokens with Sucrase's parser. */
+function tokenize(source: string): readonly Token[] {
+  return parse(source, false, true, false).tokens.map((token) => ({
+    type: token.type,
+    text: source.slice(token.start, token.end),
+    start: token.start,
+    isType: token.isType,
+    role: token.identifierRole,
+    scopeDepth: token.scopeDepth,
+  }));
 }
 
 /** Whether the block that opens at `start` declares anything but types. */

@@ -8,6 +8,7 @@ import { MaintenanceService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, reauthenticate } from '#terminal/etcdctl/connection/connect.ts';
 import { requestFile } from '#terminal/etcdctl/file-request.ts';
+import { humanSize } from '#terminal/etcdctl/output/go-text.ts';
 import {
   enterPhase,
   formatCallError,
@@ -18,8 +19,7 @@ import {
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
-import { logsSteps } from '#terminal/etcdctl/connection/client-log.ts';
-import { logFetching, logSaved } from '#terminal/etcdctl/output/snapshot-log.ts';
+import { logsSteps, formatZapTimestamp } from '#terminal/etcdctl/connection/client-log.ts';
 import {
   NEWER_RESTORE_FLAGS,
   RESTORE_FLAGS,
@@ -29,6 +29,47 @@ import {
 
 const STREAM = 1;
 const DEADLINE_TIMER = 1;
+
+function log(ctx: ScriptContext, fields: Readonly<Record<string, string | undefined>>): void {
+  if (logsSteps(ctx.start))
+    ctx.stderr(
+      `${JSON.stringify({ level: 'info', ts: formatZapTimestamp(ctx.start, ctx.start.now), ...fields })}\n`,
+    );
+}
+
+/** Logs with `ETCD_CLIENT_DEBUG=info`. Deviation: every line has the command's start time. */
+function logFetching(ctx: ScriptContext, path: string): void {
+  log(ctx, { caller: 'snapshot/v3_snapshot.go:65', msg: 'created temporary db file', path });
+  log(ctx, {
+    logger: 'client',
+    caller: 'v3/maintenance.go:212',
+    msg: 'opened snapshot stream; downloading',
+  });
+  log(ctx, {
+    caller: 'snapshot/v3_snapshot.go:73',
+    msg: 'fetching snapshot',
+    endpoint: ctx.endpoints[0],
+  });
+}
+
+function logSaved(ctx: ScriptContext, path: string, bytes: number, version: string): void {
+  const last = clientRules(ctx.start.profile).printsSnapshotVersion
+    ? { took: '0s', 'etcd-version': version }
+    : { took: 'now' };
+  log(ctx, {
+    logger: 'client',
+    caller: 'v3/maintenance.go:220',
+    msg: 'completed snapshot read; closing',
+  });
+  log(ctx, {
+    caller: 'snapshot/v3_snapshot.go:88',
+    msg: 'fetched snapshot',
+    endpoint: ctx.endpoints[0],
+    size: humanSize(BigInt(bytes)),
+    ...last,
+  });
+  log(ctx, { caller: 'snapshot/v3_snapshot.go:97', msg: 'saved', path });
+}
 
 function* save(ctx: ScriptContext): Script {
   const [path] = ctx.args;

@@ -1,12 +1,15 @@
 /** Registry of the commands that the shell implements. */
 
+import { resolvePath } from '#terminal/file-request.ts';
 import { BUILTINS } from '#terminal/shell/commands/builtins.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
+import { readOptions } from '#terminal/shell/commands/options.ts';
 import { STUB_COMMANDS } from '#terminal/shell/commands/stub-commands.ts';
 import { PROCESS_COMMANDS } from '#terminal/shell/commands/process-commands.ts';
 import { JOB_COMMANDS } from '#terminal/shell/commands/job-commands.ts';
 import { awk } from '#terminal/shell/awk/awk.ts';
 import { CONTAINER_COMMANDS } from '#terminal/shell/commands/containers.ts';
+import { printError, print } from '#terminal/shell/exec-context.ts';
 import { ARCHIVE_TOOLS } from '#terminal/shell/tools/archive-tools.ts';
 import { BYTE_TOOLS } from '#terminal/shell/tools/byte-tools.ts';
 import { CALCULATORS } from '#terminal/shell/tools/calculator.ts';
@@ -23,7 +26,6 @@ import { openssl } from '#terminal/shell/tools/openssl.ts';
 import { grep } from '#terminal/shell/tools/text/grep.ts';
 import { sed } from '#terminal/shell/tools/text/sed.ts';
 import { etcdCommand } from '#terminal/shell/commands/server-command.ts';
-import { whichCommand } from '#terminal/shell/commands/which.ts';
 import { WRAPPERS } from '#terminal/shell/commands/wrappers.ts';
 import { DUMP_TOOLS } from '#terminal/shell/tools/dump-tools.ts';
 import { SIZE_TOOLS } from '#terminal/shell/tools/size-tools.ts';
@@ -32,6 +34,49 @@ import { xargs } from '#terminal/shell/commands/xargs.ts';
 import { INSTALL_TOOLS } from '#terminal/shell/tools/install-tools.ts';
 import { USAGE_TOOLS } from '#terminal/shell/tools/disk-usage.ts';
 import { wget } from '#terminal/shell/tools/wget.ts';
+
+/**
+ * Implements `which`, `type`, `hash` and `command -v`.
+ * @param isOwn Returns whether the shell implements a command.
+ */
+const whichCommand = (
+  isOwn: (name: string) => boolean,
+  isBuiltin: (name: string) => boolean,
+): ShellCommand =>
+  function* (frame, args, tool) {
+    let code = 0;
+    const { flags, rest } = readOptions(
+      tool,
+      args,
+      { type: 'afpPt', hash: 'r', command: 'pvV' }[tool] ?? 'as',
+    );
+    const isVerbose =
+      (tool === 'type' && !['p', 'P', 't'].some((letter) => flags.has(letter))) || flags.has('V');
+    const wantsFile = tool === 'which' || flags.has('P');
+    for (const name of rest) {
+      const { functions, shared, cwd } = frame.state;
+      const bare = name.slice(name.lastIndexOf('/') + 1);
+      const kind = wantsFile
+        ? 'file'
+        : functions.has(name) && !flags.has('f')
+          ? 'function'
+          : isBuiltin(name)
+            ? 'builtin'
+            : 'file';
+      const isScript =
+        name !== bare &&
+        (yield* shared.host.file({ type: 'list', path: resolvePath(name, cwd) })).type === 'names';
+      if (kind === 'file' && !shared.host.programs.includes(bare) && !isOwn(bare) && !isScript) {
+        code = 1;
+        if (isVerbose || tool === 'hash') yield* printError(frame, `${tool}: ${name}: not found\n`);
+      } else if (tool !== 'hash' && !flags.has('s')) {
+        const path = kind === 'file' && name === bare ? `/usr/bin/${name}` : name;
+        const what = { function: 'a function', builtin: 'a shell builtin', file: path }[kind];
+        yield* print(frame, `${flags.has('t') ? kind : isVerbose ? `${name} is ${what}` : path}\n`);
+      }
+    }
+    return code;
+  };
 
 const which = whichCommand(
   (name) => findCommand(name) !== undefined,

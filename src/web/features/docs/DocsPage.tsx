@@ -1,8 +1,7 @@
 /** The Docs page: the index, or one document next to the table of contents. */
 
-import { DocumentNodes } from '#web/features/docs/DocumentNodes.tsx';
 import '#web/features/docs/docs.css';
-import { useState, useEffect, type JSX } from 'react';
+import { useState, useEffect, createElement, Fragment, type JSX, type ReactNode } from 'react';
 import { groups } from 'virtual:docs';
 import { englishDocs } from '#i18n/en/docs.ts';
 import type { DocumentEntry, DocumentNode } from '#web/features/docs/document-tree.ts';
@@ -17,6 +16,18 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
 
 const DOCUMENTS = groups.flatMap(({ documents }) => documents);
+
+function render(node: DocumentNode): ReactNode {
+  if (typeof node === 'string') return node;
+  const children = node.children?.map(render) ?? [];
+  // Each render copies the route, so that following the same link again counts as a navigation.
+  if ('to' in node) return createElement(PageLink, { to: { ...node.to } }, ...children);
+  return createElement(node.tag, node.props, ...children);
+}
+
+function DocumentNodes({ nodes }: { readonly nodes: readonly DocumentNode[] }): JSX.Element {
+  return createElement(Fragment, undefined, ...nodes.map(render));
+}
 
 /** Lists all documents with their descriptions. */
 function DocsIndex(): JSX.Element {

@@ -15,8 +15,6 @@ import {
   usePage,
   useQueries,
 } from '#web/shared/hooks/playground-context.ts';
-import { AddressField } from '#web/features/share/AddressField.tsx';
-import { QrButton } from '#web/features/share/QrButton.tsx';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 import { QR_TEXT_MAX } from '#protocol/shared-run.ts';
 import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
@@ -46,6 +44,40 @@ interface LinkPartProps {
   readonly playing: boolean;
   readonly onPlaying: (playing: boolean) => void;
   readonly copy: (text: string) => void;
+}
+
+/** Read-only field for a URL or other text to copy. Selects its contents on focus. */
+function AddressField({
+  value,
+  label,
+}: {
+  readonly value: string;
+  readonly label: string;
+}): JSX.Element {
+  return (
+    <input
+      className="share-address mono"
+      readOnly
+      value={value}
+      aria-label={label}
+      onFocus={(event) => event.target.select()}
+    />
+  );
+}
+
+interface QrButtonProps {
+  readonly name: string;
+  readonly shown: boolean;
+  readonly onShown: (shown: boolean) => void;
+}
+
+/** Toggles the QR code for a link. */
+function QrButton({ name, shown, onShown }: QrButtonProps): JSX.Element {
+  return (
+    <Button aria-pressed={shown} onClick={() => onShown(!shown)}>
+      {name}
+    </Button>
+  );
 }
 
 function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Element {

@@ -3,22 +3,26 @@
 import { useMemo, useState, useEffect, useReducer, useRef, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
-import type { LiveConnection } from '#protocol/build-raft/job.ts';
-import type { LiveCommand, LiveOptions } from '#protocol/build-raft/live.ts';
+import type {
+  LiveConnection,
+  LiveAnswer,
+  LoadFailure,
+  WorkerFailure,
+} from '#protocol/build-raft/job.ts';
+import type { LiveCommand, LiveOptions, LiveUpdate } from '#protocol/build-raft/live.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
-import type { MemberRecord } from '#web/features/build-raft/replay/drawing/run-index.ts';
+import {
+  indexRun,
+  type MemberRecord,
+  type RunIndex,
+} from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { useSolutionRunner } from '#web/features/build-raft/use-solution-runner.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
-import {
-  applyAnswer,
-  type LiveRunState,
-  type LiveState,
-} from '#web/features/build-raft/live/live-state.ts';
 import { FailureNotice, RunNotice } from '#web/features/build-raft/live/LiveNotices.tsx';
 import { LiveToolbar } from '#web/features/build-raft/live/LiveToolbar.tsx';
 import { toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
@@ -39,6 +43,42 @@ interface AttemptProps extends LiveClusterProps {
   readonly size: number;
   readonly seed: number;
   readonly onStartOver: (size: number) => void;
+}
+
+interface PartitionChange {
+  readonly at: number;
+  /** The position of the first event after the change. */
+  readonly position: number;
+  readonly sides: LiveUpdate['partition'];
+}
+
+interface LiveRunState {
+  readonly index: RunIndex;
+  readonly latest: LiveUpdate;
+  readonly partitions: readonly PartitionChange[];
+}
+
+interface LiveState {
+  readonly run?: LiveRunState | undefined;
+  /** The history remains visible after a failure. */
+  readonly failure?: LoadFailure | WorkerFailure | undefined;
+}
+
+/** Most updates only advance the time, so unchanged parts keep their identity. */
+function applyAnswer({ run }: LiveState, answer: LiveAnswer): LiveState {
+  if (answer.type !== 'update') return { run, failure: answer };
+  const { members, events, inFlight, partition: sides, now: at } = answer;
+  const known = run?.index.events ?? [];
+  const isSame = events.length === 0 && inFlight.length === run?.latest.inFlight.length;
+  const index = isSame
+    ? run.index
+    : indexRun({ members, events: [...known, ...events] }, inFlight, run?.index);
+  const partitions = run?.partitions ?? [];
+  const isChanged = JSON.stringify(sides) !== JSON.stringify(run?.latest.partition ?? []);
+  const change = { at, position: known.length, sides };
+  return {
+    run: { index, latest: answer, partitions: isChanged ? [...partitions, change] : partitions },
+  };
 }
 
 interface RunningProps extends AttemptProps, Pick<LiveState, 'failure'> {
