@@ -11,6 +11,8 @@ export const PICTURE_DETAILS = [
   'messages',
   'heartbeats',
   'quorum',
+  'squares',
+  'progress',
 ] as const;
 export type PictureDetail = (typeof PICTURE_DETAILS)[number];
 

@@ -4,7 +4,7 @@
  */
 
 /** Number of colors in the cycle, defined as `--term-1-fill` and so on in the stylesheet. */
-export const TERM_COLORS = 6;
+export const TERM_COLORS = 8;
 
 /**
  * Returns the class that sets a term's fill and text colors. Term 0, before any election, is

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { TERM_COLORS } from '#web/shared/drawing/term-color.ts';
 
 const css = readFileSync(new URL('tokens.css', import.meta.url), 'utf8');
 
@@ -21,7 +22,7 @@ function tokens(block: string): ReadonlyMap<string, string> {
 /** Returns the WCAG relative luminance. */
 function luminance(hex: string): number {
   const [r = 0, g = 0, b = 0] = [1, 3, 5].map((at) => {
-    const c = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
+    const c = channel(hex, at) / 255;
     return c <= 0.04045 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4;
   });
   return 0.2126 * r + 0.7152 * g + 0.0722 * b;
@@ -32,6 +33,10 @@ function contrast(a: string, b: string): number {
   return (light + 0.05) / (dark + 0.05);
 }
 
+const channel = (hex: string, at: number): number => Number.parseInt(hex.slice(at, at + 2), 16);
+const distance = (a: string, b: string): number =>
+  Math.hypot(...[1, 3, 5].map((at) => channel(a, at) - channel(b, at)));
+
 describe.each([
   ['light', ':root {'],
   ['dark', ":root[data-theme='dark']"],
@@ -40,7 +45,7 @@ describe.each([
   const color = (name: string): string => theme.get(name) ?? '';
 
   it('has at least 4.5:1 contrast between each term’s text and fill', () => {
-    for (let term = 0; term <= 6; term += 1)
+    for (let term = 0; term <= TERM_COLORS; term += 1)
       expect(
         contrast(color(`--term-${term}-ink`), color(`--term-${term}-fill`)),
         `term ${term}`,
@@ -69,9 +74,16 @@ describe.each([
       expect(contrast(color(line), color('--card')), line).toBeGreaterThanOrEqual(3);
   });
 
+  it('keeps the eight terms of Figure 7 apart from each other and from failures', () => {
+    const fills = [1, 2, 3, 4, 5, 6, 7, 8].map((term) => `--term-${term}-fill`);
+    for (const [at, fill] of fills.entries())
+      for (const other of [...fills.slice(at + 1), '--red', '--red-ground'])
+        expect(distance(color(fill), color(other)), `${fill} and ${other}`).toBeGreaterThan(30);
+  });
+
   it('gives consecutive terms different lightness', () => {
-    for (let term = 1; term <= 6; term += 1) {
-      const next = (term % 6) + 1;
+    for (let term = 1; term <= TERM_COLORS; term += 1) {
+      const next = (term % TERM_COLORS) + 1;
       expect(
         Math.abs(luminance(color(`--term-${term}-fill`)) - luminance(color(`--term-${next}-fill`))),
         `terms ${term} and ${next}`,

@@ -367,7 +367,7 @@ describe('member', () => {
 
 describe('terms', () => {
   it('cycle through colors, except for term 0', () => {
-    expect([0, 1, 2, 6, 7, 8].map(termClass)).toEqual([
+    expect([0, 1, 2, 6, 9, 10].map(termClass)).toEqual([
       'term-0',
       'term-1',
       'term-2',
