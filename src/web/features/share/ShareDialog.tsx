@@ -171,7 +171,8 @@ function ToolsPart({
   const svg = async (): Promise<string> => {
     const { found, now } = await known();
     const { diagramSvg } = await import('#web/features/share/diagram-picture.tsx');
-    return diagramSvg({ history: found, now, busy: BUSY, messages, nameOf });
+    const { timeline } = playground.store.getState();
+    return diagramSvg({ history: found, timeline, now, busy: BUSY, messages, nameOf });
   };
   const exports: readonly (readonly [string, () => Promise<void>])[] = [
     [labels.svg, async () => saveFile('space-time.svg', await svg(), 'image/svg+xml')],

@@ -2,8 +2,10 @@
 
 import { createRoot } from 'react-dom/client';
 import { flushSync } from 'react-dom';
+import type { TimelineItem } from '#protocol/feed.ts';
 import type { SpaceTimeData } from '#protocol/space-time.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import { DiagramKey, KEY_HEIGHT } from '#web/features/space-time/drawing/DiagramKey.tsx';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 
@@ -33,6 +35,7 @@ const SCALE = 2;
 /** @param now the displayed time, in µs */
 export interface DiagramExportOptions {
   readonly history: SpaceTimeData;
+  readonly timeline: readonly TimelineItem[];
   readonly now: number;
   /** Time span to show, excluding idle periods, in µs. */
   readonly busy: number;
@@ -67,7 +70,8 @@ function standAlone(svg: SVGSVGElement): string {
 }
 
 /** Returns the diagram as SVG source, using the current theme's colors. */
-export function diagramSvg({ history, now, busy, messages, nameOf }: DiagramExportOptions): string {
+export function diagramSvg(options: DiagramExportOptions): string {
+  const { history, timeline, now, busy, messages, nameOf } = options;
   const lanes = history.members.length + history.clients.length;
   const scene = spaceTimeScene(history, {
     now,
@@ -83,7 +87,12 @@ export function diagramSvg({ history, now, busy, messages, nameOf }: DiagramExpo
   const root = createRoot(place);
   try {
     flushSync(() => {
-      root.render(<SpaceTimeDrawing scene={scene} messages={messages} nameOf={nameOf} />);
+      root.render(
+        <svg width={WIDTH} height={scene.height + KEY_HEIGHT}>
+          <SpaceTimeDrawing scene={scene} messages={messages} nameOf={nameOf} />
+          <DiagramKey scene={scene} timeline={timeline} messages={messages} />
+        </svg>,
+      );
     });
     const svg = place.querySelector('svg');
     if (svg === null) throw new Error('the diagram was not drawn');

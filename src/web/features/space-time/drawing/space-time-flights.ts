@@ -19,6 +19,8 @@ export interface FlightLine {
 /** Messages with the same form and route that are too close to distinguish, drawn as one line. */
 export interface FlightBundle {
   readonly key: string;
+  /** The kind of its first message. */
+  readonly kind: FlightRecord['kind'];
   readonly form: MessageForm;
   readonly from: Point;
   readonly to: Point;
@@ -89,8 +91,10 @@ export function flightLineOf(
   const arrived = flight.endedAt !== undefined && flight.endedAt <= now;
   const end = arrived ? (flight.endedAt ?? now) : now;
   const from = { x: x(flight.sentAt), y: y1 };
-  // A lost message ends halfway. An in-flight message is drawn partway.
-  const share = flight.lost && arrived ? 0.5 : arrived ? 1 : 0.7;
+  // An undelivered message ends just short of its receiver, and so never on a lane in between.
+  const lanes = [...yOf.values()].filter((y) => (y - y1) * (y - y2) < 0).length + 1;
+  const shortfall = arrived ? (flight.lost ? 0.4 : 0) : 0.3;
+  const share = 1 - shortfall / lanes;
   const to = { x: x(end), y: round(y1 + (y2 - y1) * share) };
   return {
     flight,
@@ -132,7 +136,7 @@ export function bundleFlights(lines: readonly FlightLine[]): DrawnFlights {
   const several: FlightBundle[] = [];
   for (const [key, { form, from, to, count, line }] of bundles) {
     if (count === 1) flights.push(line);
-    else several.push({ key, form, from, to, count });
+    else several.push({ key, kind: line.flight.kind, form, from, to, count });
   }
   return { flights, bundles: several };
 }

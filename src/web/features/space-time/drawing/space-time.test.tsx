@@ -3,6 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import { english } from '#i18n/en/page.ts';
+import { DiagramKey } from '#web/features/space-time/drawing/DiagramKey.tsx';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import {
   mergeTimeRanges,
@@ -111,7 +112,7 @@ describe('space-time diagram', () => {
     expect((append?.to.x ?? 0) - (append?.from.x ?? 0)).toBeGreaterThan(10);
   });
 
-  it('ends lost messages halfway and in-flight messages at the current time', () => {
+  it('ends lost messages early and in-flight messages at the current time', () => {
     const scene = spaceTimeScene(
       history({
         flights: [flight(1, { lost: true }), flight(2, { sentAt: 2_499_000, endedAt: undefined })],
@@ -121,6 +122,16 @@ describe('space-time diagram', () => {
     const [lost, travelling] = scene.flights;
     expect(lost?.to.y).toBeLessThan(scene.lanes.find((lane) => lane.name === 'etcd-2')?.y ?? 0);
     expect(travelling).toMatchObject({ arrived: false, to: { x: scene.now } });
+  });
+
+  it('marks a lost message next to its receiver, and not on a lane in between', () => {
+    const { flights, lanes } = spaceTimeScene(
+      history({ flights: [flight(1, { to: 'etcd-3', lost: true })] }),
+      view,
+    );
+    const [between = NaN, receiver = NaN] = lanes.slice(-2).map(({ y }) => y);
+    expect(flights[0]?.to.y).toBeGreaterThan((between + receiver) / 2);
+    expect(flights[0]?.to.y).toBeLessThan(receiver);
   });
 
   it('hides events after the displayed time', () => {
@@ -200,6 +211,24 @@ describe('space-time diagram', () => {
   it('has a band for each term with a leader', () => {
     const scene = spaceTimeScene(history(), { ...view, span: 10_000_000 });
     expect(scene.terms.map(({ term, leader }) => [term, leader])).toEqual([[2, 'etcd-1']]);
+  });
+
+  it('has a key that names its messages and only the partitions in view', () => {
+    const svg = renderToStaticMarkup(
+      <DiagramKey
+        scene={spaceTimeScene(history({ flights: [flight(1, { lost: true })] }), view)}
+        timeline={[
+          { type: 'mark', at: 0, kind: 'cut', label: 'etcd-3 / etcd-1,etcd-2' },
+          { type: 'mark', at: 10, kind: 'cut', label: 'etcd-1 / etcd-2,etcd-3' },
+        ]}
+        messages={english}
+      />,
+    );
+    expect(svg.match(/(?<=>)[^<>]+(?=<)/g)).toEqual([
+      'partition etcd-1 / etcd-2,etcd-3',
+      'AppendEntries',
+      english.legend.lost,
+    ]);
   });
 
   it('renders the same SVG for the same history', () => {
