@@ -182,6 +182,8 @@ export const englishInspect = defineNamespace('inspect', {
       `${members.join(' and ')}${index === 0 ? '' : `, index ${index}`}: ${detail}`,
     states: { holds: 'holds', violated: 'violated', unchecked: 'nothing to check yet' },
     times,
+    groupStatus: (holding: number): string =>
+      holding === 0 ? 'not checked' : `✓ ${holding} ${holding === 1 ? 'holds' : 'hold'}`,
     group: (group: SafetyGroup): string => GROUPS[group],
     property: (property: SafetyProperty): PropertyMessages => ENGLISH_PROPERTIES[property],
     goTo: (at: number): string => `Go to ${formatTime(at)} s`,

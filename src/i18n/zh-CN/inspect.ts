@@ -147,6 +147,7 @@ export const messages: InspectMessages = {
       `${members.join('、')}${index === 0 ? '' : `，索引 ${index}`}：${translateViolation(text, chineseViolations)}`,
     states: { holds: '成立', violated: '被破坏', unchecked: '还没有可检查的' },
     times: (count) => `检查了 ${count.toLocaleString('en')} 次`,
+    groupStatus: (holding) => (holding === 0 ? '未检查' : `✓ ${holding} 项成立`),
     group: (group) => GROUPS[group],
     property: (property) => CHINESE_PROPERTIES[property],
     goTo: (at) => `转到 ${formatTime(at)} s`,

@@ -150,7 +150,7 @@ export function MemberTab(): JSX.Element {
         }}
       />
       {member === undefined ? (
-        <p className="empty">{messages.member.choose}</p>
+        <p className="empty no-member">{messages.member.choose}</p>
       ) : (
         <>
           <Row as="h2" align="baseline" className="member-heading">

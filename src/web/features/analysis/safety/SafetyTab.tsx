@@ -6,7 +6,7 @@
 import { useMemo, type JSX } from 'react';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { englishInspect } from '#i18n/en/inspect.ts';
-import { SAFETY_GROUPS, type SafetyGroup, type SafetyView } from '#protocol/safety.ts';
+import type { SafetyGroup, SafetyView } from '#protocol/safety.ts';
 import { OPERATIONS_MAX } from '#protocol/explain/operations.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -182,8 +182,7 @@ export function SafetyTab(): JSX.Element {
             <summary>
               {messages.group(group)}{' '}
               <span className="quiet">
-                {views.filter((view) => view.state === 'holds').length}/
-                {SAFETY_GROUPS[group].length}
+                {messages.groupStatus(views.filter(({ state }) => state === 'holds').length)}
               </span>
             </summary>
             <Stack as="ul" className="properties">
