@@ -112,13 +112,17 @@ export type TaskFeedback =
   /** A typed command takes too much work to simulate, as a long loop does. */
   | { readonly type: 'excessive' };
 
-/** The parts of a lesson's view that only guided lessons have. */
-export interface GuidedView {
+/** The contents of a step's picture. */
+export interface PictureView {
   readonly picture: LessonPicture;
-  readonly caption: LessonText | undefined;
   readonly highlights: readonly LessonHighlight[];
   /** The commands in the current cluster, oldest first. */
   readonly transcript: readonly TranscriptEntry[];
+}
+
+/** The parts of a lesson's view that only guided lessons have. */
+export interface GuidedView extends PictureView {
+  readonly caption: LessonText | undefined;
   /** Preformatted text that is not simulated, such as an illustration or a checklist. */
   readonly snippet:
     | { readonly title: LessonText | undefined; readonly text: LessonText }

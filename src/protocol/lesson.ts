@@ -4,7 +4,7 @@
  */
 
 import type { LessonText } from '#protocol/lesson-text.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { GuidedView, PictureView } from '#protocol/lesson-picture.ts';
 
 /**
  * Outcomes whose decision point a lesson can query: the leader at the end of a step, or the first
@@ -86,7 +86,7 @@ export interface LessonView {
    * Whether the lesson switched to its own cluster because the learner's did not fit the next step.
    */
   readonly isAnew: boolean;
-  /** Most recent client responses in this step. */
+  /** Most recent client responses in this step, or in the one that it summarizes. */
   readonly heard: readonly LessonClientResponse[];
   /**
    * For a task that must preserve data: acknowledged keys that are missing or stale, although the
@@ -97,8 +97,10 @@ export interface LessonView {
   readonly ways: { readonly own: readonly string[]; readonly known: readonly string[] } | undefined;
   /** The quiz's questions, once it is finished. */
   readonly asked: readonly QuizQuestion[];
-  /** Set if the lesson has a `picture:`, and so decides what the page shows. */
+  /** Set if the first step has a `picture:`, and so decides what the page shows. */
   readonly guided?: GuidedView;
+  /** Set if the header has a `picture:`, which adds to the playground's own views. */
+  readonly illustration?: PictureView;
 }
 
 /** A lesson's entry in the course list. */

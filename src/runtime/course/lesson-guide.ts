@@ -64,9 +64,16 @@ export abstract class LessonGuide implements Guide {
   }
 
   get hasLearnerCommands(): boolean {
+    return this.departedAt !== undefined;
+  }
+
+  /** The time from which the run's commands differ from the lesson's, if they do. */
+  protected get departedAt(): number | undefined {
     const commands = this.#run?.sim.spec().commands ?? [];
     const planned = this.model.steps[this.state.stepIndex]?.spec.commands ?? [];
-    return !isSame(commands, planned.slice(0, commands.length));
+    const first = commands.findIndex((each, i) => !isSame([each], planned.slice(i, i + 1)));
+    if (first === -1) return undefined;
+    return Math.min(elementAt(commands, first).at, planned[first]?.at ?? Infinity);
   }
 
   protected get step(): LessonStep {

@@ -1,8 +1,9 @@
 /**
- * Drives a lesson without `picture:`. The learner acts on the live run, and those actions are
- * merged into the lesson if it remains valid.
+ * Drives a lesson whose steps have no `picture:`. The learner acts on the live run, and those
+ * actions are merged into the lesson if it remains valid.
  */
 
+import type { LessonView } from '#protocol/lesson.ts';
 import { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { planLesson } from '#runtime/course/plan-lesson.ts';
 import type { LearnerSolution, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
@@ -11,6 +12,32 @@ import type { LiveRun } from '#runtime/run/live-run.ts';
 export class UnguidedLessonGuide extends LessonGuide {
   /** The learner's actions, which replace the lesson's own, and the lesson as it runs with them. */
   #merged: { readonly done: readonly LearnerSolution[]; readonly plan: PlayedLesson } | undefined;
+
+  /** The run and its number of commands when the view was last built. */
+  #shown: { readonly run: LiveRun | undefined; readonly count: number | undefined } | undefined;
+
+  override get view(): LessonView {
+    const { picture } = this.lesson;
+    if (picture === undefined) return super.view;
+    // The transcript is simulated in advance, so it is only true until the learner acts.
+    const planned = this.model.steps[this.state.stepIndex]?.transcript ?? [];
+    const end = this.departedAt;
+    const transcript =
+      end === undefined
+        ? planned
+        : planned.filter(({ output }) => (output.at(-1)?.at ?? Infinity) <= end);
+    return { ...super.view, illustration: { picture, highlights: [], transcript } };
+  }
+
+  override passed(): Promise<void> {
+    const { run } = this.session;
+    const count = run?.sim.commandCount;
+    if (this.lesson.picture && (run !== this.#shown?.run || count !== this.#shown?.count)) {
+      this.#shown = { run, count };
+      this.publish();
+    }
+    return super.passed();
+  }
 
   protected override get plan(): PlayedLesson {
     return this.#merged?.plan ?? this.model;

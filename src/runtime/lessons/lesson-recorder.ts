@@ -100,7 +100,7 @@ export class LessonRecorder {
     this.#cluster++;
     this.#moments = new Map();
     this.#sim = sim;
-    if (isGuided(this.#lesson))
+    if (isGuided(this.#lesson) || this.#lesson.picture !== undefined)
       this.#transcript = new TranscriptRecorder(this.#setting.client, this.#lines);
   }
 
@@ -221,6 +221,7 @@ export class LessonRecorder {
       choices,
       moment,
       heard: this.#setting.heard.take(),
+      transcript: this.#lesson.picture && this.#transcript?.allEntries(),
       isGoalMet,
       guided: guide &&
         guided && {

@@ -3,6 +3,7 @@
  * run to match.
  */
 
+import { elementAt } from '#base/assert.ts';
 import {
   isQuiz,
   type LessonAnswer,
@@ -60,8 +61,16 @@ export const finishLessonStep = (state: LessonState): LessonState =>
 /** Returns the panels open at a step, as set by the most recent `show:`. */
 function panelsAt(lesson: Lesson, stepIndex: number): readonly LessonPanel[] {
   return (
-    lesson.steps.slice(0, stepIndex + 1).findLast(({ show }) => show !== undefined)?.show ?? []
+    lesson.steps.slice(0, stepIndex + 1).findLast(({ show }) => show !== undefined)?.show ??
+    (lesson.picture?.panel === 'log' ? ['log'] : [])
   );
+}
+
+/** Returns a step's client responses. A summary without any keeps those that it discusses. */
+function responsesAt(lesson: Lesson, { steps }: PlayedLesson, index: number): LessonView['heard'] {
+  const [{ heard, cluster }, previous] = [elementAt(steps, index), steps[index - 1]];
+  const isSummary = lesson.steps[index]?.type === 'understand' && heard.length === 0;
+  return isSummary && previous?.cluster === cluster ? previous.heard : heard;
 }
 
 /** Builds the UI view of a lesson. Results stay hidden until the step has finished. */
@@ -105,7 +114,7 @@ export function lessonViewOf(
     ...(isSeen && step.draw !== undefined ? { draw: step.draw } : {}),
     ...(isSeen && step.decided !== undefined ? { decided: step.decided } : {}),
     isAnew,
-    heard: isSeen ? run.heard : [],
+    heard: isSeen ? responsesAt(lesson, played, state.stepIndex) : [],
     lost: [],
     ways: undefined,
     asked:

@@ -130,6 +130,8 @@ export interface Lesson {
   readonly chapter: LessonText | undefined;
   readonly belief: LessonText | undefined;
   readonly source: LessonText | undefined;
+  /** The parts that an unguided lesson adds to the playground's own views. */
+  readonly picture: LessonPicture | undefined;
   /** Whether only bold terms show their glossary definitions. */
   readonly marksOnlyBold: boolean;
   /** Language tags, starting with the language of untagged lines. */

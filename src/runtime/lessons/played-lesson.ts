@@ -38,6 +38,8 @@ export interface PlayedStep {
   readonly choices: readonly GradedChoice[];
   /** The last few client responses. */
   readonly heard: readonly LessonClientResponse[];
+  /** Every command so far, including hidden setup. Set if the header has a `picture:`. */
+  readonly transcript: readonly TranscriptEntry[] | undefined;
   /** Time at which the step's `moment:` condition became true. */
   readonly moment: number | undefined;
   /** Whether the step is a task and reached its goal. */

@@ -29,7 +29,7 @@ import {
   type LessonPanel,
 } from '#protocol/lesson.ts';
 import { LessonSyntaxError, listOf, readCondition } from '#runtime/lessons/directives.ts';
-import { GUIDE_KEYWORDS, readGuide } from '#runtime/lessons/guided/read-guide.ts';
+import { GUIDE_KEYWORDS, readGuide, readPicture } from '#runtime/lessons/guided/read-guide.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 
 export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonError;
@@ -42,6 +42,7 @@ const HEAD: readonly LessonKeyword[] = [
   'language',
   'source',
   'glossary',
+  'picture',
 ];
 const OF_EACH_STEP: readonly LessonKeyword[] = [
   'because',
@@ -119,6 +120,7 @@ export function readLesson(text: string, translations: readonly string[] = []): 
       chapter: of('chapter'),
       belief: of('belief'),
       source: of('source'),
+      picture: readHeaderPicture(head, steps),
       marksOnlyBold: readGlossary(head.find(({ word }) => word === 'glossary')),
       languages,
       steps,
@@ -131,6 +133,20 @@ export function readLesson(text: string, translations: readonly string[] = []): 
       return { type: 'error', line: error.line, message: error.message };
     throw error;
   }
+}
+
+function readHeaderPicture(
+  head: readonly LessonDirective[],
+  [first]: readonly LessonStep[],
+): Lesson['picture'] {
+  const directive = head.find(({ word }) => word === 'picture');
+  if (directive === undefined) return undefined;
+  if (first?.guide !== undefined)
+    throw new LessonSyntaxError(directive.line, 'picture: cannot be in both the header and a step');
+  const picture = readPicture(directive);
+  if (!picture.hasCluster)
+    throw new LessonSyntaxError(directive.line, 'picture: can hide the cluster only in a step');
+  return picture;
 }
 
 /** Rejects misplaced and duplicate directives. */

@@ -68,7 +68,7 @@ const joinLines = (lines: readonly LessonDirective[]): LessonText =>
       ]),
   );
 
-function readPicture({ value, line }: LessonDirective): LessonPicture {
+export function readPicture({ value, line }: LessonDirective): LessonPicture {
   let picture: LessonPicture = {
     hasCluster: true,
     details: [],

@@ -1,4 +1,4 @@
-/** Records the commands of a guided lesson and their output. */
+/** Records the commands of a lesson and their output. */
 
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { splitPrefix } from '#protocol/course/command-prefix.ts';
@@ -85,6 +85,14 @@ export class TranscriptRecorder {
     if (room <= 0) return;
     const text = output.text.length < room ? output.text : `${output.text.slice(0, room)}…\n`;
     command.output = [...command.output, { ...output, text }];
+  }
+
+  /** Returns the transcript so far with its hidden setup, which alone is not current. */
+  allEntries(): readonly TranscriptEntry[] {
+    return this.#commands.map(({ step, ...entry }) => ({
+      ...entry,
+      isCurrent: step !== undefined,
+    }));
   }
 
   /** Returns the transcript so far, as seen from a step. */

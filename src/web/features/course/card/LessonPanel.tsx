@@ -2,6 +2,7 @@
 
 import { lazy, useRef, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
+import { isGenericClient } from '#i18n/user.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
@@ -84,7 +85,7 @@ function ClientResponses({ heard }: Pick<LessonView, 'heard'>): JSX.Element | un
       {heard.map(({ client, line, answer, isError }, i) => (
         <div key={i}>
           <dt>
-            {client}{' '}
+            {isGenericClient(client) ? '$' : `${client} $`}{' '}
             <code>
               <CommandLine line={line} />
             </code>
