@@ -25,6 +25,23 @@ const FONTS = fileURLToPath(new URL('e2e/fonts.conf', import.meta.url));
  */
 const PORT = HARNESS_PORT - 1;
 
+const SITE = {
+  name: 'site',
+  command: `node tools/serve-site.mjs --port ${PORT}`,
+  url: `http://127.0.0.1:${PORT}/etcd-playground/`,
+  timeout: 180_000,
+};
+const HARNESS = {
+  name: 'harness',
+  command: [
+    `node tools/package/bundle-commands.mjs ${COMMANDS} etcd-playground chaos/seed-worker check-raft/sandbox-worker`,
+    'vite build --config e2e/harness/vite.config.ts',
+    `node tools/serve-site.mjs --dir node_modules/.cache/harness --base / --port ${HARNESS_PORT}`,
+  ].join(' && '),
+  url: HARNESS_URL,
+  timeout: 180_000,
+};
+
 /** Browser tests run against the built site, served under a subpath as on GitHub Pages. */
 export default defineConfig({
   testDir: 'e2e',
@@ -71,18 +88,5 @@ export default defineConfig({
     },
   },
   projects: [{ name: 'chromium', use: { browserName: 'chromium' } }],
-  webServer: [
-    {
-      name: 'site',
-      command: `node tools/package/bundle-commands.mjs ${COMMANDS} etcd-playground chaos/seed-worker check-raft/sandbox-worker && node tools/serve-site.mjs --port ${PORT}`,
-      url: `http://127.0.0.1:${PORT}/etcd-playground/`,
-      timeout: 180_000,
-    },
-    {
-      name: 'harness',
-      command: `vite build --config e2e/harness/vite.config.ts && node tools/serve-site.mjs --dir node_modules/.cache/harness --base / --port ${HARNESS_PORT}`,
-      url: HARNESS_URL,
-      timeout: 180_000,
-    },
-  ],
+  webServer: process.env['E2E_SITE_ONLY'] === '1' ? SITE : [SITE, HARNESS],
 });

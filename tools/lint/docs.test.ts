@@ -132,7 +132,7 @@ describe('examples', () => {
 
   it.each(
     sampleEvery(
-      3,
+      6,
       TUTORIALS.filter((document) => blocks(read(document), 'console').length > 0),
     ),
   )('the terminal sessions in %s print the output shown', async (document) => {

@@ -40,14 +40,14 @@ export const MAIN_BROWSER_TESTS = ['e2e/visual/', 'e2e/cluster-view/journeys.tes
 
 const reportFile = (name) => join(ROOT, 'reports', `${name.replaceAll(' ', '-')}.json`);
 
-/** @param {string} name @param {string[]} args for Playwright */
-function playwrightStage(name, args) {
+/** @param {string} name @param {string[]} args for Playwright @param {Stage['env']} [env] */
+function playwrightStage(name, args, env) {
   const file = reportFile(name);
   return {
     name,
     steps: [['e2e', ...args, '--reporter=list,json']],
     report: { file, read: playwrightReport },
-    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: file },
+    env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: file },
   };
 }
 
@@ -118,7 +118,7 @@ export const STAGES = [
     needs: ['chromium', 'firefox', 'webkit'],
   },
   {
-    ...playwrightStage('main browser', MAIN_BROWSER_TESTS),
+    ...playwrightStage('main browser', MAIN_BROWSER_TESTS, { E2E_SITE_ONLY: '1' }),
     tiers: ['default'],
     needs: ['chromium'],
     // The unit tests take longest in this tier, so they must not wait for a core.

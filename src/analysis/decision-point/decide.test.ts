@@ -45,7 +45,7 @@ const ELECTION = played(
 const FIRST: TargetOutcome = { type: 'leader', member: 'etcd-1', term: 3 };
 
 describe('decision point analysis', () => {
-  it('handles a violation that only the complete checks detect', () => {
+  it('handles a violation that only the complete checks detect', FULL_RUN_ONLY, () => {
     const lines = ['play until "leader"', 'play run 200ms', 'play isolate leader', 'play run 11s'];
     const run = played('play new --nodes 3 --seed 7 --break no-check-quorum', ...lines);
     expect(firstViolatedProperty(run)).toBeUndefined();
@@ -60,19 +60,23 @@ describe('decision point analysis', () => {
     ).toBeUndefined();
   });
 
-  it("attributes an election to the leader's death and to its followers' earlier randomized timeouts", () => {
-    const { steps, curves } = decided(ELECTION, FIRST);
-    const [death, timeouts] = steps;
-    expect(death).toMatchObject({
-      line: 'untouched',
-      at: timeOf(ELECTION, 'kill'),
-      from: 0,
-      to: 1,
-    });
-    expect(timeouts).toMatchObject({ line: 'recorded', interventions: [] });
-    expect(timeouts?.at).toBeLessThan(1_000_000);
-    expect(curves.map(({ line }) => line)).toEqual(['recorded', 'untouched']);
-  });
+  it(
+    "attributes an election to the leader's death and to its followers' earlier randomized timeouts",
+    FULL_RUN_ONLY,
+    () => {
+      const { steps, curves } = decided(ELECTION, FIRST);
+      const [death, timeouts] = steps;
+      expect(death).toMatchObject({
+        line: 'untouched',
+        at: timeOf(ELECTION, 'kill'),
+        from: 0,
+        to: 1,
+      });
+      expect(timeouts).toMatchObject({ line: 'recorded', interventions: [] });
+      expect(timeouts?.at).toBeLessThan(1_000_000);
+      expect(curves.map(({ line }) => line)).toEqual(['recorded', 'untouched']);
+    },
+  );
 
   it('gives the same curves for the same seed', FULL_RUN_ONLY, () => {
     const [first, again, other] = [1, 1, 2].map((seed) => ask(ELECTION, FIRST, seed, 200));
@@ -87,7 +91,7 @@ describe('decision point analysis', () => {
     });
   });
 
-  it('attributes a lost entry to the partition that isolated it', () => {
+  it('attributes a lost entry to the partition that isolated it', FULL_RUN_ONLY, () => {
     const run = played(
       'play new --nodes 3 --seed 7',
       'play timeout etcd-1',
@@ -120,7 +124,7 @@ describe('decision point analysis', () => {
     expect(steps[0]).toMatchObject({ at: timeOf(run, 'kill'), from: 0, to: 1 });
   });
 
-  it('skips single-message faults in replays that never send the message', () => {
+  it('skips single-message faults in replays that never send the message', FULL_RUN_ONLY, () => {
     const lost = played(
       'play new --nodes 3 --seed 7',
       'play until "leader" --within 10s',

@@ -6,6 +6,7 @@ import { prefixesOf } from '#analysis/reachability/prefixes.ts';
 import { findRuleViolation } from '#analysis/reachability/rules.ts';
 import { findPathToSketch } from '#analysis/reachability/search.ts';
 import { allStates } from '#analysis/reachability/testing/all-states.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 const MEMBERS = 3;
 /** Limits for sketches. Runs may need more terms to reach them. */
@@ -70,7 +71,7 @@ function drawingOf(members: readonly string[], committed: string): StateSketch {
 }
 
 describe('every sketch of three members with short logs', () => {
-  it('is reachable exactly when brute force reaches it', () => {
+  it('is reachable exactly when brute force reaches it', FULL_RUN_ONLY, () => {
     const reached = claims();
     const wrong: string[] = [];
     let [possible, impossible] = [0, 0];

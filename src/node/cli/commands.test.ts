@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 
-import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import { runChaosSearch } from '#node/cli/chaos/run-chaos.ts';
 import { SUBCOMMANDS } from '#node/cli/subcommand-table.ts';
 
@@ -74,7 +74,7 @@ describe('subcommands', () => {
     }
   });
 
-  it.each(SUBCOMMANDS)(
+  it.each(sampleEvery(4, SUBCOMMANDS))(
     '$name has its own help, and rejects unknown flags',
     async ({ name, load }) => {
       const log = vi.spyOn(console, 'log').mockReturnValue();

@@ -25,7 +25,7 @@ function violated(text: string, broken: readonly BrokenRule[]) {
 
 describe('known etcd issues are detected in their regression scenarios only when reintroduced', () => {
   it.each(
-    sampleEvery<readonly [BrokenRule, string]>(3, [
+    sampleEvery<readonly [BrokenRule, string]>(6, [
       ['watch-back-in-time', 'a watch goes back in time after a partition and a snapshot'],
       ['watch-skip-slow', 'a slow watcher loses events'],
       [

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { newMember } from '#analysis/build-raft/simulator/member.ts';
-import { sampleSize, sampleEvery } from '#base/testing/sampling.ts';
+import { sampleSize, sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import type { HandlerCall, Json, RaftState } from '#protocol/build-raft/handler.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
 
@@ -288,7 +288,7 @@ it.each(
   expect(problemOf(0)).toMatchObject({ kind: 'too-slow', line: 5 });
 });
 
-it('stops a loop whose time goes into built-in functions', async () => {
+it('stops a loop whose time goes into built-in functions', FULL_RUN_ONLY, async () => {
   const { problemOf } = await solution(['for (const a = []; ; ) a.push(a.indexOf(0))']);
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 20_000));

@@ -44,7 +44,7 @@ describe('decision point analysis', () => {
     );
   });
 
-  it('identifies a failed request by its process instead of its call', async () => {
+  it('identifies a failed request by its process instead of its call', FULL_RUN_ONLY, async () => {
     const page = await begin();
     await page.run('play kill followers');
     await page.run('etcdctl --command-timeout=1s put a 1', 60 * SECOND);

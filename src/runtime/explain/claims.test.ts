@@ -116,7 +116,7 @@ it(
 );
 
 // `npm run fuzz` uses this test to cover other seeds.
-it('gives only true explanations for any seed and fault mix', () =>
+it('gives only true explanations for any seed and fault mix', FULL_RUN_ONLY, () =>
   fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 1, max: 1_000_000_000 }),
@@ -124,4 +124,5 @@ it('gives only true explanations for any seed and fault mix', () =>
       (seed, mix) => expectTrueClaims(seed, mix, MICROS / 2, new Tally()),
     ),
     { numRuns: 1, endOnFailure: true },
-  ));
+  ),
+);

@@ -55,7 +55,7 @@ async function expectRecovery({ storage, now, oks: answered }: Moment): Promise<
 }
 
 describe('a run at the fastest speed', () => {
-  it('is reproducible from its commands', async () => {
+  it('is reproducible from its commands', FULL_RUN_ONLY, async () => {
     const page = await atFullSpeed();
     await page.run(
       'for i in $(seq 1 40); do etcdctl put k$i v$i; done; play kill leader --power-loss; etcdctl put k41 v --command-timeout 9s',
@@ -112,7 +112,7 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
     },
   );
 
-  it('continues normally after recovery', async () => {
+  it('continues normally after recovery', FULL_RUN_ONLY, async () => {
     expect.hasAssertions();
     const page = await atFullSpeed();
     const moments = await momentsOf(page, 'for i in $(seq 1 30); do etcdctl put k$i v$i; done');

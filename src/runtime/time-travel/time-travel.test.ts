@@ -1,5 +1,6 @@
 /** Tests rewinding: the displayed state, the retained state, and replay determinism. */
 import { describe, expect, it, vi } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { createController } from '#runtime/controller.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { encodeLink } from '#runtime/share/export-run.ts';
@@ -135,7 +136,7 @@ describe('viewing the past', () => {
     expect(page.branches).toHaveLength(1);
   });
 
-  it("matches the original run's trace and checkpoints", async () => {
+  it("matches the original run's trace and checkpoints", FULL_RUN_ONLY, async () => {
     const { page, between } = await withHistory();
     for (const at of [0, 2 * SECOND, between, between + SECOND].map(Math.floor)) {
       await page.controller.seek(at);
@@ -209,7 +210,7 @@ describe('viewing the past', () => {
     }
   });
 
-  it('steps backward by each step size', async () => {
+  it('steps backward by each step size', FULL_RUN_ONLY, async () => {
     const { page, between } = await withHistory();
     await page.controller.seek(between);
     for (const size of ['event', 'message', 'term'] as const) {
@@ -284,7 +285,7 @@ describe('resuming playback in the past', () => {
     expect(await page.get('a')).toBe('2');
   });
 
-  it('survives a reload midway and keeps its future commands', async () => {
+  it('survives a reload midway and keeps its future commands', FULL_RUN_ONLY, async () => {
     const { page, between, head } = await withHistory();
     await page.controller.seek(between);
     await page.controller.step('event');

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { LOG_LINES } from '#etcd/server/contract/log-lines.ts';
 import { runScenarioLines, type ScenarioLinesResult } from '#sim/testing/play-lines.ts';
 
@@ -102,7 +103,7 @@ describe('a torn write', () => {
     expect(run.sim.core.slots[0]?.disk.tear).toBeUndefined();
   });
 
-  it('is recovered from at any offset', () => {
+  it('is recovered from at any offset', FULL_RUN_ONLY, () => {
     for (let bytes = 0; bytes < 140; bytes += 7) {
       const run = runScenarioLines(
         ...BOOT,

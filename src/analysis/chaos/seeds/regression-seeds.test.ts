@@ -8,7 +8,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 /** Regression seeds: runs in which a checker once found a violation, kept unchanged. */
 it.each(
-  sampleEvery(7, [
+  sampleEvery(14, [
     [
       1018,
       5,

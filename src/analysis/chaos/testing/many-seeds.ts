@@ -77,8 +77,8 @@ type SeedRange = readonly [from: number, to: number];
  * Splits a seed range into blocks of twenty, one per test.
  * @param sample the only block of a sampled run. It needs a leadership transfer and a snapshot.
  */
-export function blocksOf(from: number, to: number, sample: SeedRange): readonly SeedRange[] {
-  if (IS_SAMPLED) return [sample];
+export function blocksOf(from: number, to: number, sample?: SeedRange): readonly SeedRange[] {
+  if (IS_SAMPLED && sample !== undefined) return [sample];
   return Array.from({ length: Math.ceil((to - from + 1) / 20) }, (_, i) => [
     from + 20 * i,
     Math.min(to, from + 20 * i + 19),

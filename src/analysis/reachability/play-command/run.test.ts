@@ -15,7 +15,7 @@ describe('the generated run', () => {
   // For figure 7, testing the full cluster is enough.
   it.each(
     sampleEvery(
-      8,
+      16,
       FIGURES.filter(({ name, verdict }) => verdict === 'possible' && !/figure 7 \(/.test(name)),
     ),
   )('reaches $name', ({ text }) => {

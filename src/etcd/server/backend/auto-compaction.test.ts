@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
 import { decodePlain } from '#base/serializable.ts';
@@ -24,20 +25,24 @@ const lines = (c: TestCluster, message: string) =>
     );
 
 describe('auto-compaction by revision', () => {
-  it('runs on the leader every five minutes and retains the configured revisions on all members', () => {
-    const c = boot(3, { mode: 'revision', retentionRevisions: 10 });
-    put(c, 30);
-    c.run(4 * MINUTE);
-    expect(compacted(c)).toEqual([-1, -1, -1]);
-    c.run(70 * SECOND);
-    expect(compacted(c)).toEqual([21, 21, 21]);
-    expect(lines(c, 'starting auto revision compaction')).toEqual([
-      { revision: 21, 'revision-compaction-retention': 10 },
-    ]);
-    expect(lines(c, 'completed auto revision compaction')).toHaveLength(1);
-    c.run(10 * MINUTE);
-    expect(lines(c, 'starting auto revision compaction')).toHaveLength(1);
-  });
+  it(
+    'runs on the leader every five minutes and retains the configured revisions on all members',
+    FULL_RUN_ONLY,
+    () => {
+      const c = boot(3, { mode: 'revision', retentionRevisions: 10 });
+      put(c, 30);
+      c.run(4 * MINUTE);
+      expect(compacted(c)).toEqual([-1, -1, -1]);
+      c.run(70 * SECOND);
+      expect(compacted(c)).toEqual([21, 21, 21]);
+      expect(lines(c, 'starting auto revision compaction')).toEqual([
+        { revision: 21, 'revision-compaction-retention': 10 },
+      ]);
+      expect(lines(c, 'completed auto revision compaction')).toHaveLength(1);
+      c.run(10 * MINUTE);
+      expect(lines(c, 'starting auto revision compaction')).toHaveLength(1);
+    },
+  );
 
   it('does nothing while there are fewer revisions than the retention', () => {
     const c = boot(1, { mode: 'revision', retentionRevisions: 1000 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { WatchCreateRequest, WatchResponse } from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService, WatchService } from '#etcd/api/rpc.ts';
 import { concatBytes, fromUtf8, utf8 } from '#base/bytes.ts';
@@ -81,7 +82,7 @@ describe('a client that does not read its watch stream', () => {
     expect(receivedRevisions(c, call)).toEqual(revisions(2, 254));
   });
 
-  it('behaves the same after a checkpoint restore at any stage', () => {
+  it('behaves the same after a checkpoint restore at any stage', FULL_RUN_ONLY, () => {
     const run = (swaps: boolean): string => {
       const c = single();
       const swap = (): void => {

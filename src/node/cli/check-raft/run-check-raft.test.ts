@@ -55,18 +55,26 @@ it.each([
   expect((json as Failed).events.length).toBeLessThan(16);
 });
 
-it('prints the shrunk run with debug output, the explanation and a command to repeat it', async () => {
-  const { status, stdout } = await run(file('usurper.js', USURPER));
-  expect(status).toBe(1);
-  expect(stdout).toMatch(/s\d's timer "go" expires\n +role follower → leader, currentTerm 0 → 1\n/);
-  expect(stdout.match(/\(set to .*/g)).toEqual([
-    expect.stringMatching(/100 ms, expired after 150 ms: the test ran s\d's clock slow/),
-  ]);
-  expect(stdout).toContain('debug: taking over\\u001b[2J');
-  expect(stdout).toMatch(/^Failed step 1: .*\[election-safety\]\n {2}Election Safety \(§/m);
-  expect(stdout).toMatch(/check-raft.* --step 1 --test [\w-]+ --seed 1 .*usurper\.js/);
-  expect((await run(join(folder, 'usurper.js'), '--lang', 'zh')).stdout).toContain('第 1 步未通过');
-});
+it(
+  'prints the shrunk run with debug output, the explanation and a command to repeat it',
+  FULL_RUN_ONLY,
+  async () => {
+    const { status, stdout } = await run(file('usurper.js', USURPER));
+    expect(status).toBe(1);
+    expect(stdout).toMatch(
+      /s\d's timer "go" expires\n +role follower → leader, currentTerm 0 → 1\n/,
+    );
+    expect(stdout.match(/\(set to .*/g)).toEqual([
+      expect.stringMatching(/100 ms, expired after 150 ms: the test ran s\d's clock slow/),
+    ]);
+    expect(stdout).toContain('debug: taking over\\u001b[2J');
+    expect(stdout).toMatch(/^Failed step 1: .*\[election-safety\]\n {2}Election Safety \(§/m);
+    expect(stdout).toMatch(/check-raft.* --step 1 --test [\w-]+ --seed 1 .*usurper\.js/);
+    expect((await run(join(folder, 'usurper.js'), '--lang', 'zh')).stdout).toContain(
+      '第 1 步未通过',
+    );
+  },
+);
 
 it('repeats a failure with the flags that it suggests', FULL_RUN_ONLY, async () => {
   const path = file('random.js', USURPER.replace('100', '100 + 100 * ctx.random()'));

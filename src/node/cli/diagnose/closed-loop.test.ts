@@ -13,7 +13,7 @@ import { lessonFor, reproduceFinding } from '#analysis/findings/reproduce.ts';
 import { FAULTS_BY_RULE } from '#analysis/findings/reproduce/variants.ts';
 import { bareDiagnosis, bareFinding } from '#analysis/findings/testing/bare-diagnosis.ts';
 import { assertDefined } from '#base/assert.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { COURSE_LESSONS } from '#node/cli/testing/course-files.ts';
 import { chaosLogs, scenarioLogs } from '#node/cli/testing/member-logs.ts';
 
@@ -53,7 +53,7 @@ describe.each(sampleEvery(3, CLUSTERS))('$size members of $profile', ({ profile,
     expect(first).toMatchObject({ cause, member: WHOLE_CLUSTER.has(cause) ? undefined : 'etcd-2' });
   });
 
-  it('finds nothing in a chaos run without faults', () => {
+  it('finds nothing in a chaos run without faults', FULL_RUN_ONLY, () => {
     const micros = 8_000_000;
     const calm = {
       ...EVERY_FAULT,

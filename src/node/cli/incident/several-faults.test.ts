@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import {
   plainLogs,
   type Recording,
@@ -72,7 +72,7 @@ it("does not infer a partition from a leadership transfer in a single member's l
     ).toEqual([]);
 });
 
-it('reports an hour of faults in full and splits it into replayable parts', () => {
+it('reports an hour of faults in full and splits it into replayable parts', FULL_RUN_ONLY, () => {
   const recording = read('many-faults.json.gz');
   const later = (text: string, round: number): string =>
     text

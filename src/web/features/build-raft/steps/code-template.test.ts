@@ -7,7 +7,7 @@ import { checkSolution } from '#analysis/build-raft/check.ts';
 import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { assertDefined } from '#base/assert.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { codeFromTemplate } from '#web/features/build-raft/steps/code-template.ts';
@@ -71,7 +71,7 @@ describe('referenceFor', () => {
     expect(reference(step)).not.toContain('TODO');
   });
 
-  it('has no solution to step 5, which its last hint is enough to pass', () => {
+  it('has no solution to step 5, which its last hint is enough to pass', FULL_RUN_ONLY, () => {
     expect(referenceFor(5)).toBeUndefined();
     expect(failureOf(solveStep5(), STEPS)?.violation).toBeUndefined();
   });
