@@ -132,6 +132,43 @@ export interface LogCell {
   readonly stable: boolean;
 }
 
+/** An entry outside a log. Its index and term are 0 until a leader appends it. */
+export type EntryView = Pick<LogCell, 'index' | 'term' | 'kind' | 'label'>;
+
+/** The newest configuration that a member has applied. */
+export interface MembershipView {
+  /** Names of the voting members. One whose name is not known yet is listed by its ID. */
+  readonly voters: readonly string[];
+  /** Names of the learners, listed in the same way. */
+  readonly learners: readonly string[];
+  readonly quorum: number;
+  /** The voters and learners that have never started, and so are not among a frame's members. */
+  readonly unstarted: readonly string[];
+  /** Names of the members that were removed, including those that have not learned of it. */
+  readonly removed: readonly string[];
+  /** The number of voters in each member's own configuration, or 0 if it has none yet. */
+  readonly voterCounts: Readonly<Record<string, number>>;
+}
+
+/** A candidate's or leader's count toward a quorum of the voters in its own configuration. */
+export interface TallyView {
+  readonly member: string;
+  readonly subject: 'pre-vote' | 'vote' | 'entry' | 'read';
+  /** The entry whose copies are counted. */
+  readonly entry?: EntryView;
+  /** The entry's term, or else the member's. */
+  readonly term: number;
+  readonly voters: number;
+  readonly quorum: number;
+  /** The votes or acknowledgments that the member has counted, including its own. */
+  readonly counted: number;
+  /** The votes or copies that exist, but that the member has not counted. */
+  readonly uncounted: number;
+  readonly refused: number;
+  /** With `earlier-term`, no number of copies commits the entry (Raft §5.4.2). */
+  readonly outcome?: 'reached' | 'earlier-term';
+}
+
 /** A message in flight between members, or between a client and a member. */
 export interface MessageView {
   /** ID of its `message-sent` or call event. Stable while in flight. */
@@ -172,6 +209,8 @@ export interface MessageView {
   readonly term: number;
   /** Number of entries carried. */
   readonly entries: number;
+  /** The first few of those entries, or the write that a client requests. */
+  readonly carried?: readonly EntryView[];
   /** All fields as short text under their Raft names, for the inspector. */
   readonly fields: readonly (readonly [string, string])[];
 }
@@ -292,6 +331,10 @@ export interface Frame {
   readonly playing: boolean;
   readonly pace: PlaybackSpeed;
   readonly members: readonly MemberView[];
+  /** Omitted until a member knows its configuration. */
+  readonly membership?: MembershipView;
+  /** At most one for each candidate or leader. Omitted if there are none. */
+  readonly tallies?: readonly TallyView[];
   readonly clients: readonly ClientView[];
   readonly messages: readonly MessageView[];
   /**

@@ -64,6 +64,7 @@ describe('the states of the members', () => {
     expect(voters.toSorted()).toEqual(['etcd-1', 'etcd-2']);
     expect(rest).toEqual({
       learners: [expect.stringMatching(/^[\da-f]+$/)],
+      unstarted: rest.learners,
       quorum: 2,
       voterCounts: { 'etcd-1': 2, 'etcd-2': 2, 'etcd-3': 3 },
       removed: ['etcd-3'],

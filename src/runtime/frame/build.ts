@@ -16,6 +16,8 @@ import {
   suggestRemedy,
   membersToRestart,
 } from '#runtime/frame/possible-quorum.ts';
+import { membershipOf } from '#runtime/frame/membership.ts';
+import { talliesOf } from '#runtime/frame/tallies.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { isDefaultLink, type Link } from '#sim/state/links.ts';
 import { actorName } from '#sim/state/sim-state.ts';
@@ -81,10 +83,14 @@ export function buildFrame(
   const members = core.slots.map((slot) =>
     memberView(slot, core.slots, actorNames, core.options, details.get(slot.actor)),
   );
+  const membership = membershipOf(core.slots);
+  const tallies = talliesOf(core, members, details);
   return {
     run: runView(sim, facts),
     ...time,
     members,
+    ...(membership.voters.length > 0 && { membership }),
+    ...(tallies.length > 0 && { tallies }),
     clients: [...core.clients.values()].map(clientView),
     messages,
     crowd,

@@ -5,7 +5,13 @@
 
 import type { NodeId } from '#base/brand.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
-import { messageEntries, messageFields, messageKind } from '#runtime/frame/message-text.ts';
+import {
+  carriedEntries,
+  messageEntries,
+  messageFields,
+  messageKind,
+  requestedEntry,
+} from '#runtime/frame/message-text.ts';
 import { openEnvelope } from '#etcd/server/contract/envelope.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { MESSAGE_TYPES } from '#etcd/raft/message.ts';
@@ -102,9 +108,12 @@ export class FlightView {
     if (item.type === 'peer') return this.#describePeer(item.message, flight, base);
     const kind = segmentKind(item, methodOf);
     if (kind === undefined) return { view: undefined, followed: false };
-    const method = item.type === 'call' && item.item.type === 'call' ? item.item.method : undefined;
+    if (item.type !== 'call' || item.item.type !== 'call')
+      return { view: { ...base, kind }, followed: true };
+    const { method, body } = item.item;
+    const entry = requestedEntry(method, body);
     return {
-      view: { ...base, kind, fields: method === undefined ? [] : [['method', method]] },
+      view: { ...base, kind, fields: [['method', method]], ...(entry && { carried: [entry] }) },
       followed: true,
     };
   }
@@ -125,12 +134,14 @@ export class FlightView {
     const kind = messageKind(message);
     if (kind === undefined) return { view: undefined, followed: false };
     const entries = messageEntries(message);
+    const nameOf = (id: NodeId): string => this.#actorNames.nodeName(id);
     const view: MessageView = {
       ...base,
       kind,
       term: message.term,
       entries,
-      fields: messageFields(message, (id: NodeId) => this.#actorNames.nodeName(id)),
+      ...(entries > 0 && { carried: carriedEntries(message, nameOf) }),
+      fields: messageFields(message, nameOf),
     };
     if (message.type !== 'MsgAppResp' || message.reject)
       return { view, followed: isFollowed(kind, entries) };

@@ -16,6 +16,8 @@ export interface MemberDetail {
   readonly bootstrapTo: number;
   readonly votes: MemberView['votes'];
   readonly progress: readonly PeerProgress[];
+  /** The number of voters that have confirmed a leader's oldest pending read. */
+  readonly readAcks?: number;
   /** A killed member's first keys, with shortened values. `more` is set if it had others. */
   readonly lastKeys?: {
     readonly keys: readonly (readonly [key: Bytes, value: Bytes])[];

@@ -2,9 +2,13 @@
  * Describes Raft messages for the UI: their kind, and their fields as short text for the inspector.
  */
 
-import type { NodeId } from '#base/brand.ts';
+import { nodeId, type NodeId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { KVService } from '#etcd/api/rpc.ts';
+import { WireError } from '#etcd/api/wire.ts';
+import { describeEntry, describeRequest } from '#etcd/server/member/entry-label.ts';
 import type { Message } from '#etcd/raft/message.ts';
-import type { MessageView } from '#protocol/frame.ts';
+import type { EntryView, MessageView } from '#protocol/frame.ts';
 
 type Kind = MessageView['kind'];
 type Field = readonly [string, string];
@@ -66,6 +70,34 @@ export const sentKind = ({
 /** Returns the number of entries in a message. */
 export const messageEntries = (m: Message): number =>
   m.type === 'MsgApp' || m.type === 'MsgProp' ? m.entries.length : 0;
+
+const CARRIED_MAX = 3;
+
+/** Describes the first entries of a message as the log does. */
+export function carriedEntries(m: Message, nameOf: (id: NodeId) => string): readonly EntryView[] {
+  if (m.type !== 'MsgApp' && m.type !== 'MsgProp') return [];
+  return m.entries.slice(0, CARRIED_MAX).map((entry, at) => {
+    const { kind, label } = describeEntry(entry, (id) => nameOf(nodeId(id)));
+    const appended = m.type === 'MsgApp' ? m.entries[at] : undefined;
+    return { index: appended?.index ?? 0, term: appended?.term ?? 0, kind, label };
+  });
+}
+
+/** Describes the entry that a put or delete will become. Returns undefined for other calls. */
+export function requestedEntry(method: string, body: Bytes): EntryView | undefined {
+  const { Put, DeleteRange } = KVService;
+  if (method !== Put.path && method !== DeleteRange.path) return undefined;
+  try {
+    const request =
+      method === Put.path
+        ? { put: Put.request.decode(body) }
+        : { deleteRange: DeleteRange.request.decode(body) };
+    return { index: 0, term: 0, ...describeRequest(request, () => '') };
+  } catch (error) {
+    if (error instanceof WireError) return undefined;
+    throw error;
+  }
+}
 
 /** Lists a message's fields under their Raft names, with the common fields first. */
 export function messageFields(m: Message, nameOf: (id: NodeId) => string): readonly Field[] {

@@ -39,6 +39,7 @@ function detailOf(log: LogInspection, raft: RaftInspection, actorNames: ActorNam
       name: name(id),
       vote: granted === undefined ? 'pending' : granted ? 'granted' : 'refused',
     })),
+    ...(raft.readAcks !== undefined && { readAcks: raft.readAcks }),
     progress: raft.progress
       .filter(({ id }) => id !== raft.id)
       .map(({ id, state, match, next, inflight, paused, active }) => ({

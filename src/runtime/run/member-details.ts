@@ -6,6 +6,7 @@
 import { queryMemberDetail } from '#runtime/frame/query-detail.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
+import { isReading } from '#runtime/frame/tallies.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { MemberWork } from '#sim/state/member-host.ts';
 
@@ -60,9 +61,11 @@ export class MemberDetails {
   /** Re-queries the members whose fingerprint changed. */
   async refresh(): Promise<void> {
     const { sim, feed } = this.#run;
+    // The confirmations of a read are not items in the feed.
+    const hasRead = isReading(sim.core);
     const asked = sim.core.slots.filter((slot) => {
       if (slot.life !== 'up' && slot.life !== 'frozen') return false;
-      const now = fingerprint(slot, feed.seq);
+      const now = fingerprint(slot, hasRead ? `read ${slot.nextEvent}` : String(feed.seq));
       const changed = this.#askedAt.get(slot.actor) !== now;
       this.#askedAt.set(slot.actor, now);
       return changed;
@@ -80,7 +83,7 @@ export class MemberDetails {
  * Returns a string that changes whenever a member's log, votes or progress may have changed.
  * Heartbeats alone do not affect it.
  */
-function fingerprint({ incarnation, status, nextEvent }: SimMember, facts: number): string {
+function fingerprint({ incarnation, status, nextEvent }: SimMember, facts: string): string {
   if (status === undefined) return '';
   const { role, term, commit, applied, firstIndex, lastIndex, lastTerm, saving } = status;
   const own = [

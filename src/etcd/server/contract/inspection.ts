@@ -81,6 +81,8 @@ export interface RaftInspection {
   /** Number of pending proposals, and of reads waiting for a read index. */
   readonly proposals: number;
   readonly reads: number;
+  /** On a leader with unconfirmed reads, the number of voters that have confirmed the oldest. */
+  readonly readAcks?: number;
   /** Disk writes in flight. */
   readonly saves: readonly { readonly op: number; readonly entries: number }[];
   /** Number of leader changes seen since this member started. */

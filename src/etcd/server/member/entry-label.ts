@@ -46,7 +46,7 @@ const SIGNS = {
  * @param nameOf returns a member's name, or '' if unknown
  */
 export function describeEntry(
-  entry: Entry,
+  entry: Pick<Entry, 'type' | 'data'>,
   nameOf: (id: bigint) => string,
 ): Pick<LogCellInspection, 'kind' | 'label'> {
   if (entry.type !== 'EntryNormal') {
@@ -67,8 +67,8 @@ export function describeEntry(
   }
 }
 
-function describeRequest(
-  r: InternalRaftRequest,
+export function describeRequest(
+  r: Partial<InternalRaftRequest>,
   nameOf: (id: bigint) => string,
 ): Pick<LogCellInspection, 'kind' | 'label'> {
   const normal = (label: string): Pick<LogCellInspection, 'kind' | 'label'> => ({

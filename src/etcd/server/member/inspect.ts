@@ -83,6 +83,7 @@ function inspectRaft(server: ServerState): RaftInspection {
   const { config } = status;
   const { role } = coreOf(server);
   const isCandidate = role.type === 'candidate' || role.type === 'pre-candidate';
+  const queue = role.type === 'leader' ? role.reads.state() : undefined;
   return {
     id: server.self,
     clusterId: server.clusterId,
@@ -122,6 +123,10 @@ function inspectRaft(server: ServerState): RaftInspection {
     reads:
       server.reads.next.length +
       (server.reads.phase.type === 'idle' ? 0 : server.reads.phase.batch.length),
+    ...(queue !== undefined &&
+      queue.pending.length > 0 && {
+        readAcks: config.voters.filter((id) => (queue.acks.get(id) ?? 0) > queue.confirmed).length,
+      }),
     saves: server.loop.saves.map(({ op, entries }) => ({ op, entries: entries.length })),
     leaderChanges: server.loop.leaderChanges,
   };

@@ -1,0 +1,44 @@
+/** Reads the cluster's voters and learners, and the members that have been added or removed. */
+
+import { majorityOf } from '#base/majority.ts';
+import { isRunning } from '#base/process-status.ts';
+import type { MembershipView } from '#protocol/frame.ts';
+import { idToHex } from '#runtime/frame/actor-names.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+
+/** Returns the member that knows the latest membership, preferring one that is running. */
+const bestInformed = (members: readonly SimMember[]): SimMember | undefined =>
+  members.toSorted(
+    (a, b) =>
+      Number(isRunning(b)) - Number(isRunning(a)) ||
+      (b.status?.applied ?? 0) - (a.status?.applied ?? 0),
+  )[0];
+
+function isRemoved({ ended, cluster, status }: SimMember, source: SimMember | undefined): boolean {
+  if (ended === 'removed') return true;
+  if (status === undefined || source?.cluster === undefined) return false;
+  // A wiped member no longer knows its cluster.
+  return (
+    (cluster === undefined || cluster.id === source.cluster.id) &&
+    !source.cluster.members.some(({ id }) => id === idToHex(status.id))
+  );
+}
+
+export function membershipOf(slots: readonly SimMember[]): MembershipView {
+  const source = bestInformed(slots);
+  const configured = source?.cluster?.members ?? [];
+  const nameOf = (id: string): string =>
+    slots.find(({ status }) => status !== undefined && idToHex(status.id) === id)?.name ??
+    (configured.find((each) => each.id === id)?.name || id);
+  const voters = (source?.status?.voters ?? []).map((id) => nameOf(idToHex(id)));
+  const learners = configured.filter(({ isLearner }) => isLearner).map(({ id }) => nameOf(id));
+  const voterCounts = Object.fromEntries(
+    slots.map(({ name, status }) => [name, status?.voters.length ?? 0]),
+  );
+  // A restored member has a new ID, which it reports only once it starts.
+  const removed = slots
+    .filter((each) => isRemoved(each, source) && !voters.includes(each.name))
+    .map(({ name }) => name);
+  const unstarted = [...voters, ...learners].filter((name) => !Object.hasOwn(voterCounts, name));
+  return { voters, learners, quorum: majorityOf(voters.length), unstarted, removed, voterCounts };
+}

@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest';
+import type { Frame } from '#protocol/frame.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+
+const PUT = 'etcdctl --endpoints=127.0.0.1:2379 put x pear &';
+
+/** Returns the frame after running lines on five members that etcd-1 leads. */
+async function after(...lines: readonly string[]): Promise<Frame> {
+  const page = await new Page(new FakeStorage()).boot();
+  for (const line of ['play new --nodes 5 --seed 7', 'play timeout etcd-1; sleep 0.3', ...lines])
+    await page.run(line, 60_000_000);
+  return page.frame;
+}
+
+const slow = (direction: '<' | '>'): string =>
+  [3, 4, 5]
+    .map((n) => (direction === '>' ? `etcd-1 '>' etcd-${n}` : `etcd-${n} '>' etcd-1`))
+    .map((link) => `play link ${link} --latency 400ms`)
+    .join('; ');
+
+describe("a leader's tally", () => {
+  it('rests on the election, and then on the last write', async () => {
+    expect((await after()).tallies).toMatchObject([
+      { member: 'etcd-1', subject: 'vote', counted: 3, voters: 5, outcome: 'reached' },
+    ]);
+    expect((await after(PUT, 'sleep 0.3')).tallies).toMatchObject([
+      { entry: { label: 'x=pear' }, counted: 5, quorum: 3, outcome: 'reached' },
+    ]);
+  });
+
+  it('does not count a copy until its acknowledgment arrives', async () => {
+    const { tallies } = await after(slow('<'), PUT, 'sleep 0.1');
+    expect(tallies).toMatchObject([{ counted: 2, uncounted: 3 }]);
+    expect(tallies?.[0]?.outcome).toBeUndefined();
+  });
+
+  it('names the same entry as the messages that carry it', async () => {
+    const { tallies, messages } = await after(slow('>'), PUT, 'sleep 0.1');
+    expect(tallies).toMatchObject([{ counted: 2, uncounted: 0 }]);
+    expect(messages.find(({ entries }) => entries > 0)?.carried).toEqual([tallies?.[0]?.entry]);
+  });
+
+  it('shows no old success once the leader is cut off', async () => {
+    expect((await after('play isolate etcd-1')).tallies).toBeUndefined();
+  });
+
+  it('counts the confirmations of a pending read', async () => {
+    const { tallies } = await after(slow('<'), PUT.replace('put x pear', 'get x'), 'sleep 0.1');
+    expect(tallies).toMatchObject([{ subject: 'read', counted: 2, quorum: 3 }]);
+  });
+});

@@ -1,0 +1,98 @@
+/**
+ * Chooses the majority that each candidate or leader is waiting for, or else the last one that it
+ * reached. This depends only on the current state, so it is the same after a rewind or a skip.
+ */
+
+import type { LogCell, MemberView, TallyView } from '#protocol/frame.ts';
+import { emptyTally, hasVotedFor, voteTally } from '#protocol/tally.ts';
+import type { MemberDetail } from '#runtime/frame/member-detail.ts';
+import { simMemberOf, type SimState } from '#sim/state/sim-state.ts';
+
+interface Leadership {
+  readonly leader: MemberView;
+  /** The voters in the leader's own configuration that have started. */
+  readonly voters: readonly MemberView[];
+  /** The number of voters, including those that have not started. */
+  readonly size: number;
+}
+
+/** Returns whether any client is waiting for a read. */
+export const isReading = ({ clients }: SimState): boolean =>
+  [...clients.values()].some(({ calls }) =>
+    [...calls.values()].some(({ method }) => method.endsWith('/Range')),
+  );
+
+const copyOn = ({ log }: MemberView, { index, term }: LogCell): LogCell | undefined =>
+  log.cells.find((cell) => cell.index === index && cell.term === term);
+
+function entryTally({ leader, voters, size }: Leadership, cell: LogCell): TallyView {
+  const { index, term, kind, label, committed, stable } = cell;
+  const empty = emptyTally(leader, 'entry', size);
+  const acknowledged = voters.filter(({ name }) =>
+    leader.progress.some((peer) => peer.name === name && peer.match >= index),
+  );
+  const isOwnCounted = stable || (committed && acknowledged.length < empty.quorum);
+  const counted = voters.filter((each) =>
+    each === leader ? isOwnCounted : acknowledged.includes(each),
+  );
+  return {
+    ...empty,
+    term,
+    entry: { index, term, kind, label },
+    counted: counted.length,
+    uncounted: voters.filter((each) => !counted.includes(each) && copyOn(each, cell)).length,
+    ...(term < leader.term && { outcome: 'earlier-term' }),
+    ...(committed && { outcome: 'reached' }),
+  };
+}
+
+function electionResult({ leader, voters, size }: Leadership): TallyView | undefined {
+  const empty = emptyTally(leader, 'vote', size);
+  // A candidate stops counting as soon as it has a quorum.
+  const late = voters.filter((each) => hasVotedFor(each, leader)).length - empty.quorum;
+  if (late < 0) return undefined;
+  return { ...empty, counted: empty.quorum, uncounted: late, outcome: 'reached' };
+}
+
+function leaderTally(core: SimState, leadership: Leadership): TallyView | undefined {
+  const { leader, voters, size } = leadership;
+  // The no-op and etcd's own entries would replace the result of an election at once.
+  const writes = leader.log.cells.filter(({ kind }) => kind === 'normal' || kind === 'conf-change');
+  // A new leader may not know yet that its predecessor committed an entry.
+  const pending = writes.find(
+    (cell) => !cell.committed && !voters.some((each) => copyOn(each, cell)?.committed),
+  );
+  if (pending !== undefined) return entryTally(leadership, pending);
+
+  // An old success would suggest that a leader that is cut off still has its majority.
+  const reachable = voters.filter(
+    ({ life, number }) =>
+      life === 'up' &&
+      !core.links.isCut(leader.number, number) &&
+      !core.links.isCut(number, leader.number),
+  );
+  if (leader.leadsWithoutQuorum || reachable.length * 2 <= size) return undefined;
+  const last = writes.at(-1);
+  if (last?.term !== leader.term) return electionResult(leadership);
+  // A membership change was committed by the voters that it replaced.
+  return last.kind === 'conf-change' ? undefined : entryTally(leadership, last);
+}
+
+export function talliesOf(
+  core: SimState,
+  members: readonly MemberView[],
+  details: ReadonlyMap<number, MemberDetail>,
+): readonly TallyView[] {
+  return members.flatMap((member) => {
+    if (member.life !== 'up') return [];
+    if (member.role !== 'leader') return voteTally(member, members) ?? [];
+    const ids = simMemberOf(core, member.number).status?.voters ?? [];
+    const readAcks = details.get(member.number)?.readAcks;
+    if (readAcks !== undefined && isReading(core))
+      return { ...emptyTally(member, 'read', ids.length), counted: readAcks };
+    const voters = members.filter(({ number }) =>
+      ids.some((id) => core.slotById.get(id)?.actor === number),
+    );
+    return leaderTally(core, { leader: member, voters, size: ids.length }) ?? [];
+  });
+}
