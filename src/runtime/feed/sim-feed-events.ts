@@ -259,7 +259,8 @@ function memberFeedEvent(
         fact: {
           type: 'watch-created',
           client: client(event.client),
-          label: label === '' ? fromUtf8(event.key) : label,
+          // A watch on all keys starts at the zero byte.
+          label: fromUtf8(event.key).replace('\0', '') || '""',
           startRevision: event.startRevision,
         },
       };

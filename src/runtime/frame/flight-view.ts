@@ -26,6 +26,8 @@ import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
 export interface FollowedMessage {
   readonly id: number;
   readonly endsAt: number;
+  /** Whether it carries a client's write or requests a vote, so that its text should be read. */
+  readonly isNotable?: boolean;
 }
 
 /** Maximum number of messages drawn. Under load, those that arrive first are kept. */
@@ -77,7 +79,7 @@ export class FlightView {
           ? one.view
           : { ...one.view, arrivesAt: flight.arrivesAt },
       );
-      if (one.followed) followed.push({ id: key, endsAt: at });
+      if (one.followed) followed.push({ id: key, endsAt: at, isNotable: isNotable(one.view) });
     }
     this.#known = known;
     let crowd: readonly MessageOverflowView[] = [];
@@ -169,6 +171,9 @@ function flightOf(item: SimEvent): InFlightMessage | undefined {
     ? item.flight
     : undefined;
 }
+
+const isNotable = ({ kind, carried = [] }: MessageView): boolean =>
+  kind === 'vote' || carried.some((entry) => entry.kind === 'normal');
 
 /** Heartbeats and empty appends are drawn, but playback does not slow down for them. */
 const isFollowed = (kind: MessageView['kind'], entries: number): boolean =>

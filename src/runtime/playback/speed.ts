@@ -5,7 +5,7 @@
  * engine.
  *
  * Targets, in wall time:
- * - A followed message is in flight for at least 250 ms.
+ * - A followed message is in flight for at least 250 ms, and a write or vote request for 450 ms.
  * - Unless the vote is split, the first leader appears within 2 s, and a new one within 5 s of a
  *   kill.
  * - A client timeout or lease expiry is reached within 5 s.
@@ -33,6 +33,8 @@ export interface SpeedInputs {
 
 /** Minimum wall time that a followed message is in flight, in µs. */
 export const FLIGHT_WALL_MICROS = 250_000;
+/** Additional wall time for reading the text of a notable message, in µs. */
+const NOTABLE_WALL_MICROS = 200_000;
 /** Real-time rate, used when there are only heartbeats and no command is waiting. */
 const IDLE_RATE = 1;
 /** Maximum rate while a followed message is in flight, once it has had its minimum time. */
@@ -186,8 +188,10 @@ export class AdaptiveSpeed {
   #followRate(scene: SpeedInputs, wall: number, least: number): number {
     const late = this.#leaderlessSince !== undefined && wall - this.#leaderlessSince > LATE_MICROS;
     let rate = late || this.#firstLeaderAt === Infinity ? FOLLOW_RATE_LATE : FOLLOW_RATE_MAX;
-    for (const { id, endsAt } of scene.followed) {
-      const need = least - (wall - (this.#seenAt.get(id) ?? wall));
+    for (const { id, endsAt, isNotable } of scene.followed) {
+      const isRead = isNotable === true && !late && this.#firstLeaderAt === undefined;
+      const need =
+        least + (isRead ? NOTABLE_WALL_MICROS : 0) - (wall - (this.#seenAt.get(id) ?? wall));
       const way = endsAt - scene.now;
       if (need > 0 && way > 0) rate = Math.min(rate, way / need);
     }

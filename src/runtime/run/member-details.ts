@@ -54,7 +54,9 @@ export class MemberDetails {
       ]);
       if (detail === undefined || found === undefined) continue;
       const keys = found.keys.map(({ key, value }) => [key, value.slice(0, VALUE_BYTES)] as const);
-      this.#known.set(actor, { ...detail, lastKeys: { keys, more: found.more } });
+      // These details are stored, and a pending read ends with the process.
+      const { readAcks: _, ...lasting } = detail;
+      this.#known.set(actor, { ...lasting, lastKeys: { keys, more: found.more } });
     }
   }
 

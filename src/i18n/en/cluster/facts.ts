@@ -292,7 +292,7 @@ export function englishFact(item: FeedItem): FactSentence {
         text: fact.powerLoss
           ? 'lost power: unsynced writes are lost'
           : 'was killed: in-memory state is lost, but its disk is intact',
-        short: `${actor} ${fact.powerLoss ? 'lost power' : 'was killed'}`,
+        short: `${actor} ${fact.powerLoss ? 'lost power: only synced writes survive' : 'was killed: its disk survives'}`,
       };
     case 'frozen':
       return { actor, text: 'was frozen: its process is suspended' };

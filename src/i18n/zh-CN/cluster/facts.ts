@@ -279,7 +279,7 @@ export function chineseFact(item: FeedItem): FactSentence {
       return {
         actor,
         text: fact.powerLoss ? '断电：没有落盘的内容都丢失了' : '被杀死：内存丢失，磁盘还在',
-        short: `${actor} ${fact.powerLoss ? '断电了' : '被杀死了'}`,
+        short: `${actor} ${fact.powerLoss ? '断电了：只有已落盘的内容还在' : '被杀死了：磁盘上的内容还在'}`,
       };
     case 'frozen':
       return { actor, text: '被冻结：不再运行，自己却不知道' };

@@ -6,8 +6,8 @@
 import { useEffect, useState, type JSX } from 'react';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { formatTime } from '#i18n/measure.ts';
-import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { useActions, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import {
   EMPTY_CAPTION,
@@ -61,15 +61,17 @@ function sentence(event: CaptionEvent, messages: LocaleMessages): string {
 export function EventCaption(): JSX.Element {
   const messages = useMessages();
   const event = useNewestEvent();
+  const { explain } = useActions();
+  const item = event?.type === 'fact' ? event.item : undefined;
   const text = event === undefined ? '' : sentence(event, messages);
   const ref = useShrinkToFit(text, 'what-happened-long');
   return (
     <p ref={ref} className="what-happened" aria-label={messages.caption.label}>
-      {event !== undefined && (
-        <>
-          <GlossaryText text={text} />{' '}
-          <span className="what-happened-at">{formatTime(event.at)} s</span>
-        </>
+      <GlossaryText text={text} />{' '}
+      {item !== undefined && item.id !== 0 && (
+        <Button variant="link" onClick={() => explain({ type: 'event', id: item.id, at: item.at })}>
+          {messages.events.why}
+        </Button>
       )}
     </p>
   );

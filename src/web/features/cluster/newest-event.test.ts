@@ -81,6 +81,34 @@ describe('latest event caption', () => {
     );
   });
 
+  it('tells the start of a quick election, and then rests on its result', () => {
+    const feed = [
+      item(1, { type: 'became-pre-candidate' }),
+      item(2, { type: 'became-candidate' }),
+      item(3, { type: 'became-leader', votes: 2, voters: 3 }),
+      item(4, SAVED),
+      item(5, COMMITTED),
+    ];
+    let state = updateCaption(EMPTY_CAPTION, seen(feed.slice(0, 1)), 0);
+    const told = [3, 3, 5].map((count, at) => {
+      state = updateCaption(state, seen(feed.slice(0, count)), 100 + at * 2_000);
+      return captionType(state);
+    });
+    expect(told).toEqual(['became-candidate', 'became-leader', 'became-leader']);
+  });
+
+  it('keeps the outcome when the run is paused, or opened, after it', () => {
+    const feed = [item(1, COMMITTED), item(2, SAVED), item(3, APPLIED)];
+    const running = updateCaption(
+      EMPTY_CAPTION,
+      seen(feed.slice(0, 1), { messages: [heartbeat] }),
+      0,
+    );
+    const paused = seen(feed, { playing: false, now: 20 });
+    for (const before of [running, EMPTY_CAPTION])
+      expect(captionType(updateCaption(before, paused, 5_000))).toBe('committed');
+  });
+
   it('follows a rewind and resets for a new run', () => {
     const feed = [item(1, APPENDED), item(2, COMMITTED)];
     const end = updateCaption(EMPTY_CAPTION, seen(feed), 0);

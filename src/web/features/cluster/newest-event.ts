@@ -1,5 +1,5 @@
 /**
- * Chooses the caption under the headline: the most important new event, held long enough to be read
+ * Chooses the narration: the most important new event, held long enough to be read
  * while the simulation runs.
  */
 
@@ -39,6 +39,41 @@ const WEIGHT: Partial<Readonly<Record<FeedEvent['type'], number>>> = {
 };
 const weightOf = ({ fact }: FeedItem): number => WEIGHT[fact.type] ?? 2;
 
+const OUTCOMES: ReadonlySet<FeedEvent['type']> = new Set([
+  'became-leader',
+  'committed',
+  'answered',
+]);
+/** The events with which the remaining members catch up after an outcome. */
+const CATCHING_UP: ReadonlySet<FeedEvent['type']> = new Set([
+  'vote-granted',
+  'became-follower',
+  'appended',
+  'replicated',
+  'saved',
+  'acknowledged',
+  'applied',
+  'message-lost',
+]);
+/** Events that are this close, in virtual µs, belong to the same election or request. */
+const EPISODE_MICROS = 200_000;
+
+/** Drops the events that merely follow from the shown outcome, so that the caption rests on it. */
+function withoutAftermath(
+  shown: FeedItem | undefined,
+  items: readonly FeedItem[],
+): readonly FeedItem[] {
+  if (shown === undefined || !OUTCOMES.has(shown.fact.type)) return items;
+  // A new leader commits its no-op, and the members of a new cluster forward their names to it.
+  const isInternal = (fact: FeedEvent): boolean =>
+    shown.fact.type === 'became-leader' && (fact.type === 'committed' || fact.type === 'forwarded');
+  const next = items.findIndex(
+    ({ at, fact }) =>
+      at > shown.at + EPISODE_MICROS || !(CATCHING_UP.has(fact.type) || isInternal(fact)),
+  );
+  return next < 0 ? [] : items.slice(next);
+}
+
 /** The parts of the run that the caption depends on. */
 export interface CaptionInput extends Pick<Frame, 'now' | 'playing' | 'messages'> {
   readonly generation: number;
@@ -46,21 +81,23 @@ export interface CaptionInput extends Pick<Frame, 'now' | 'playing' | 'messages'
 }
 
 export type CaptionEvent =
-  | { readonly type: 'fact'; readonly at: number; readonly item: FeedItem }
-  | { readonly type: 'arrived' | 'sent'; readonly at: number; readonly message: MessageView };
+  | { readonly type: 'fact'; readonly item: FeedItem }
+  | { readonly type: 'arrived' | 'sent'; readonly message: MessageView };
 
 export interface CaptionState {
   readonly event: CaptionEvent | undefined;
   /** Wall-clock time in milliseconds. */
   readonly since: number;
   /** The state when the caption was chosen. Events after `seq` have not been shown. */
-  readonly seen: Pick<CaptionInput, 'generation' | 'now' | 'messages'> & { readonly seq: number };
+  readonly seen: Pick<CaptionInput, 'generation' | 'now' | 'playing' | 'messages'> & {
+    readonly seq: number;
+  };
 }
 
 export const EMPTY_CAPTION: CaptionState = {
   event: undefined,
   since: -Infinity,
-  seen: { generation: -1, now: 0, messages: [], seq: 0 },
+  seen: { generation: -1, now: 0, playing: false, messages: [], seq: 0 },
 };
 
 /** Returns the newest of the highest-priority events. */
@@ -82,11 +119,44 @@ function moved(
     ({ id, arrivesAt, lost }) =>
       arrivesAt <= now && lost === undefined && messages.every((one) => one.id !== id),
   );
-  if (arrived !== undefined) return { type: 'arrived', at: now, message: arrived };
+  if (arrived !== undefined) return { type: 'arrived', message: arrived };
   const sent = messages.find(
     ({ id, sentAt }) => sentAt === now && before.every((one) => one.id !== id),
   );
-  return sent === undefined ? undefined : { type: 'sent', at: now, message: sent };
+  return sent === undefined ? undefined : { type: 'sent', message: sent };
+}
+
+/** Chooses among the events that led up to a paused moment, or to the target of a jump. */
+function latest(items: readonly FeedItem[], now: number): FeedItem | undefined {
+  const end = items.at(-1)?.at ?? now;
+  // A step stops at its own events. At any later time, their outcome matters more.
+  const start = end === now ? end : end - EPISODE_MICROS;
+  const recent = items.filter(({ at }) => at >= start);
+  let best = mostImportant(recent);
+  for (let next = best; next !== undefined && end !== now;) {
+    best = next;
+    next = mostImportant(
+      withoutAftermath(best, recent.slice(recent.indexOf(best) + 1)).filter(
+        (each) => weightOf(each) > 2,
+      ),
+    );
+  }
+  return best;
+}
+
+/** Chooses among the new events while time runs. Returns undefined to keep the shown one. */
+function upcoming(
+  shown: FeedItem | undefined,
+  items: readonly FeedItem[],
+  shownMillis: number,
+): FeedItem | undefined {
+  // An election can be over before the previous caption has been read, so its start does not wait.
+  const start = items.findLast(({ fact }) => fact.type === 'became-candidate');
+  if (start !== undefined && shown?.fact.type !== 'became-candidate') return start;
+  const best = mostImportant(items);
+  if (best === undefined) return undefined;
+  const isUrgent = shown === undefined || weightOf(best) > weightOf(shown);
+  return shownMillis < (isUrgent ? SHOWN_MILLIS : READ_MILLIS) ? undefined : best;
 }
 
 /**
@@ -94,29 +164,32 @@ function moved(
  * @param wall Wall-clock time in milliseconds.
  */
 export function updateCaption(
-  telling: CaptionState,
-  seen: CaptionInput,
+  state: CaptionState,
+  input: CaptionInput,
   wall: number,
 ): CaptionState {
-  const { generation, feed, now, playing, messages } = seen;
-  const last = feed.at(-1);
-  const previous = telling.seen;
-  const isElsewhere = generation !== previous.generation || now < previous.now;
-  const fresh = isElsewhere ? feed : feed.filter(({ seq }) => seq > previous.seq);
-  const here = { generation, now, messages, seq: last?.seq ?? 0 };
-  // While paused, consider only the most recent step.
-  const best = mostImportant(playing ? fresh : fresh.filter(({ at }) => at === last?.at));
-  if (best === undefined) {
-    const event =
-      playing || isElsewhere || now === previous.now ? undefined : moved(previous.messages, seen);
-    if (event !== undefined) return { event, since: wall, seen: here };
-    return isElsewhere
-      ? { event: undefined, since: wall, seen: here }
-      : { ...telling, seen: { ...here, seq: previous.seq } };
+  const { generation, feed, now, playing, messages } = input;
+  const previous = state.seen;
+  const seen = { generation, now, playing, messages, seq: feed.at(-1)?.seq ?? 0 };
+  const showing = (item: FeedItem | undefined, seq = seen.seq): CaptionState => ({
+    event: item && { type: 'fact', item },
+    since: wall,
+    seen: { ...seen, seq },
+  });
+  if (generation !== previous.generation || now < previous.now) return showing(latest(feed, now));
+
+  const shown = state.event?.type === 'fact' ? state.event.item : undefined;
+  const unseen = feed.filter(({ seq }) => seq > previous.seq);
+  const isStep = !playing && !previous.playing && now > previous.now;
+  const fresh = isStep ? unseen : withoutAftermath(shown, unseen);
+  if (playing) {
+    const next = upcoming(shown, fresh, wall - state.since);
+    if (next === undefined) return { ...state, seen: { ...seen, seq: previous.seq } };
+    // The result of an election is still to be told after its start.
+    return showing(next, next.fact.type === 'became-candidate' ? next.seq : seen.seq);
   }
-  const shown = telling.event?.type === 'fact' ? weightOf(telling.event.item) : 0;
-  const stays = weightOf(best) > shown ? SHOWN_MILLIS : READ_MILLIS;
-  if (playing && !isElsewhere && wall - telling.since < stays)
-    return { ...telling, seen: { ...here, seq: previous.seq } };
-  return { event: { type: 'fact', at: best.at, item: best }, since: wall, seen: here };
+  const item = latest(fresh, now);
+  if (item !== undefined) return showing(item);
+  const event = isStep ? moved(previous.messages, input) : undefined;
+  return event === undefined ? { ...state, seen } : { event, since: wall, seen };
 }

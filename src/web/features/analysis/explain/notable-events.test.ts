@@ -63,7 +63,7 @@ it('lists a kill as a failure and a restart as a normal event', () => {
     { type: 'killed', powerLoss: false },
     { type: 'started', incarnation: 2 },
   ];
-  expect(listed(...facts)).toEqual(['etcd-1 was killed.', 'etcd-1 restarted.']);
+  expect(listed(...facts)).toEqual(['etcd-1 was killed: its disk survives.', 'etcd-1 restarted.']);
   expect(facts.map(isFailure)).toEqual([true, false]);
 });
 
