@@ -31,6 +31,7 @@ export interface NewRunOptions {
   readonly nodes?: 1 | 3 | 5 | 7;
   readonly seed?: number;
   readonly profile?: EtcdVersion;
+  readonly preset?: 'paper';
   /** Rules to break deliberately, to demonstrate that the checkers catch the violations. */
   readonly broken?: readonly BrokenRule[];
 }
@@ -241,6 +242,8 @@ export interface BootOptions {
   readonly newcomer?: boolean;
   /** Whether a lesson is about to be opened. If so, its code loads while the members start. */
   readonly expectsLesson?: boolean;
+  /** Without a fragment, starts a cluster with this preset and leaves the stored run untouched. */
+  readonly preset?: 'paper' | undefined;
 }
 
 /** Playback and time travel controls. */

@@ -294,6 +294,8 @@ export type Headline =
 export interface RunView {
   readonly engine: string;
   readonly profile: string;
+  /** Set if the run started as in the Raft paper, at term 0 with empty logs. */
+  readonly preset?: 'paper';
   readonly seed: number;
   /** The initial number of members. For a run that began empty, the number started so far. */
   readonly nodes: number;

@@ -138,6 +138,8 @@ export interface RunOptionsInput extends Partial<
   readonly nodes?: number;
   readonly seed?: number;
   readonly profile?: string;
+  readonly preset?: 'paper';
+  readonly maxAppendEntries?: number;
   readonly checkQuorum?: boolean;
   readonly latency?: LatencyRange;
   readonly diskLatency?: LatencyRange;

@@ -74,6 +74,8 @@ export interface RaftSettings {
    */
   readonly asyncStorageWrites: boolean;
   readonly maxSizePerMessage: number;
+  /** Deviation: etcd-io/raft limits only a message's size. */
+  readonly maxEntriesPerMessage: number;
   /** Maximum size of committed entries that have been handed out but not applied. */
   readonly maxCommittedSizePerReady: number;
   /** Maximum size of a leader's uncommitted proposals. */

@@ -32,6 +32,7 @@ export function settingsOf(config: RaftConfig): RaftSettings {
     applied: logIndex(0),
     asyncStorageWrites: false,
     maxSizePerMessage: NO_LIMIT,
+    maxEntriesPerMessage: NO_LIMIT,
     maxCommittedSizePerReady: config.maxSizePerMessage ?? NO_LIMIT,
     maxUncommittedSize: NO_LIMIT,
     maxInflightMessages: 2 ** 31 - 1,

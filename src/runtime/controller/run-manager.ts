@@ -92,7 +92,7 @@ export class RunManager {
   }
 
   /** Opens the tab's storage and the initial run. */
-  async open({ scope, fragment, forgets = false }: BootOptions): Promise<LiveRun> {
+  async open({ scope, fragment, forgets = false, preset }: BootOptions): Promise<LiveRun> {
     this.#scope = scope;
     if (!forgets) await this.#openStorage();
     const linked = fragment === '' ? undefined : await readLink(fragment);
@@ -102,7 +102,9 @@ export class RunManager {
     }
     if (linked?.type === 'error')
       this.#notify({ type: 'bad-link', detail: `${linked.where} ${linked.message}`.trim() });
-    return this.openStored();
+    if (preset === undefined) return this.openStored();
+    const { seed, options } = optionsFromInput({ seed: this.#environment.newSeed(), preset });
+    return this.openShared({ spec: newRunSpec(seed, options), head: undefined, view: {} });
   }
 
   /** Starts a shared run, in memory only. */

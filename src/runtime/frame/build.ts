@@ -109,6 +109,7 @@ function runView({ options, seed, core }: Simulator, facts: RunMetadata): RunVie
   return {
     ...facts,
     profile: releasesOf(core).join(' + '),
+    ...(options.preset && { preset: options.preset }),
     seed,
     nodes: options.nodes === 0 ? core.slots.length : options.nodes,
     heartbeatMicros: options.heartbeatMicros,
@@ -157,8 +158,8 @@ function linkView(link: Link, actorNames: ActorNames): LinkView {
   };
 }
 
-/** Bootstrap entries have term 1. The first election starts term 2. */
-export const BOOTSTRAP_TERM = 1;
+/** Returns the term before the first election. Bootstrap entries use up term 1. */
+export const initialTerm = ({ options }: Simulator): number => (options.preset === 'paper' ? 0 : 1);
 
 function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
   const { slots } = sim.core;
@@ -187,7 +188,7 @@ function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
     .map((m) => m.name);
   const isFresh = members.every(
     (m) =>
-      m.term <= BOOTSTRAP_TERM && m.role === 'follower' && m.incarnation <= 1 && m.life === 'up',
+      m.term <= initialTerm(sim) && m.role === 'follower' && m.incarnation <= 1 && m.life === 'up',
   );
   const quorumPossible = isQuorumPossible(sim);
   const rescue = quorumPossible ? [] : membersToRestart(sim);

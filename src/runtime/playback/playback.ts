@@ -7,7 +7,7 @@
 import { AdaptiveSpeed, fixedRate, type SpeedInputs } from '#runtime/playback/speed.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { loadRate } from '#sim/traffic/load-commands.ts';
-import { BOOTSTRAP_TERM } from '#runtime/frame/build.ts';
+import { initialTerm } from '#runtime/frame/build.ts';
 import { isQuorumPossible } from '#runtime/frame/possible-quorum.ts';
 import { leaderName } from '#sim/conditions/evaluate-on-sim.ts';
 import type { StepSize } from '#protocol/controller.ts';
@@ -207,7 +207,7 @@ function speedInputsOf(run: LiveRun, inLesson: boolean): SpeedInputs {
     waiting: run.flights.isWaiting,
     awaitedUntil: run.terminals.awaitedUntil,
     callOpenedAt: run.flights.callOpenedAt,
-    fresh: run.sim.core.slots.every(({ status }) => (status?.term ?? 0) <= BOOTSTRAP_TERM),
+    fresh: run.sim.core.slots.every(({ status }) => (status?.term ?? 0) <= initialTerm(run.sim)),
     inLesson,
   };
 }

@@ -35,8 +35,8 @@ export class Page {
     this.controller = createController(this.tab.environment);
   }
 
-  async boot(fragment = ''): Promise<this> {
-    await this.controller.boot({ fragment, scope: '' }, (update) => {
+  async boot(fragment = '', preset?: 'paper'): Promise<this> {
+    await this.controller.boot({ fragment, scope: '', preset }, (update) => {
       this.frames++;
       this.#frame = update.frame;
       this.notices.push(...update.notices);

@@ -148,6 +148,21 @@ function readBroken(
       );
 }
 
+function readPaperOptions(
+  { flags }: PlayArgs,
+  head: Word,
+): Pick<RunOptionsInput, 'preset' | 'maxAppendEntries'> | ReturnType<typeof syntaxError> {
+  const preset = flagText(flags, 'preset');
+  if (preset !== undefined && preset !== 'paper')
+    return syntaxError(`--preset: the value must be paper, not ${goQuote(preset)}`, head.column);
+  if (preset !== undefined && flagBoolean(flags, 'empty') === true)
+    return syntaxError('--empty starts no members, so remove --preset', head.column);
+  const maxAppendEntries = flagNumber(flags, 'max-append-entries');
+  if (maxAppendEntries === 0)
+    return syntaxError('--max-append-entries: the value must be at least 1, not 0', head.column);
+  return omitUndefined({ preset, maxAppendEntries } as const);
+}
+
 function readNew(split: PlayArgs, head: Word): PlayResult {
   const { flags } = split;
   const nodes = flagNumber(flags, 'nodes');
@@ -193,6 +208,8 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
       `--client-port: the value must be from 1 to ${CLIENT_PORT_MAX}, not ${clientPort}`,
       head.column,
     );
+  const paper = readPaperOptions(split, head);
+  if ('message' in paper) return paper;
   const options: RunOptionsInput = omitUndefined({
     nodes: isEmpty ? 0 : nodes,
     seed: flagNumber(flags, 'seed'),
@@ -210,6 +227,7 @@ function readNew(split: PlayArgs, head: Word): PlayResult {
     timeGrid: flagBoolean(flags, 'time-grid'),
     clientPort,
     broken,
+    ...paper,
   });
   return noMore(split, head, { type: 'new', options });
 }

@@ -165,7 +165,7 @@ function configOf(core: SimState, flags: LaunchFlags): MemberConfig {
     {
       ...memberConfig(
         core.seed,
-        { ...core.options, profile: newestRelease(core) },
+        core.options,
         {
           name,
           peerUrls,
@@ -174,6 +174,7 @@ function configOf(core: SimState, flags: LaunchFlags): MemberConfig {
           initialClusterToken: flags.initialClusterToken ?? 'etcd-cluster',
           initialClusterState: flags.initialClusterState ?? 'new',
         },
+        newestRelease(core),
       ),
       dataDir: flags.dataDir ?? `${name}.etcd`,
       listenPeerUrls: flags.listenPeerUrls ?? peerUrls,
@@ -330,7 +331,7 @@ function joiningConfig(
   const scheme = other.config.clientUrls[0]?.startsWith('https://') === true ? 'https' : 'http';
   const config = memberConfig(
     core.seed,
-    { ...core.options, profile: newestRelease(core) },
+    core.options,
     {
       name,
       peerUrls,
@@ -344,6 +345,7 @@ function joiningConfig(
       initialClusterToken: core.slots[0]?.config.initialClusterToken ?? 'etcd-cluster',
       initialClusterState: 'existing',
     },
+    newestRelease(core),
   );
   const ports = customClientUrls(
     config,

@@ -81,6 +81,8 @@ function remoteOf(
     )
       continue;
     if (peerTlsError(core, slot, peer) !== undefined) continue;
+    // A preset cluster lists its members from the start, which does not prove that they have run.
+    if (peer.config.presetCluster !== undefined && peer.status?.lastIndex === 0) continue;
     if (peer.cluster.members.length > 0) return peer.cluster;
   }
   return undefined;

@@ -37,7 +37,7 @@ export function restoreDirectory(
     initialClusterToken,
     initialClusterState: 'new' as const,
   };
-  const config = memberConfig(core.seed, { ...core.options, profile: newestRelease(core) }, place);
+  const config = memberConfig(core.seed, core.options, place, newestRelease(core));
   const refusal = validateRestoreConfig(config);
   if (refusal !== undefined) return failed(refusal);
   const folder = resolvePath(request.dataDir, cwd);

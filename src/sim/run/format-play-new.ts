@@ -1,6 +1,6 @@
 import { formatCommandTime } from '#terminal/text/format-time.ts';
 import { formatLatencyRange, type FlagKind } from '#terminal/play/play-flags.ts';
-import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
+import { presetRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { inPrintedOrder, NEW_SETTINGS } from '#terminal/play/play-settings.ts';
 import type { SettingField } from '#etcd/api/settings/values.ts';
 
@@ -26,9 +26,11 @@ export const NEW_FLAGS = inPrintedOrder<NewFlag>(
     { field: 'storage', playFlag: 'storage', kind: 'text' },
     { field: 'walSegmentBytes', playFlag: 'wal-segment-bytes', kind: 'count' },
     ...NEW_SETTINGS,
+    { field: 'preset', playFlag: 'preset', kind: 'text' },
+    { field: 'maxAppendEntries', playFlag: 'max-append-entries', kind: 'count' },
   ],
   ({ playFlag }) => playFlag,
-  'prevote check-quorum heartbeat election-timeout storage snapshot-count catch-up-entries ' +
+  'preset prevote check-quorum heartbeat election-timeout storage snapshot-count catch-up-entries ' +
     'max-request-bytes max-txn-ops quota-backend-bytes wal-segment-bytes enable-v2',
 );
 
@@ -44,11 +46,11 @@ function formatValue(kind: FlagKind, value: RunOptions[keyof RunOptions]): strin
 }
 
 /**
- * Formats the `play new` command for a run, with flags for options that differ from the profile's
- * defaults.
+ * Formats the `play new` command for a run, with flags for options that differ from the defaults
+ * of its profile and preset.
  */
 export function formatPlayNew(seed: number, options: RunOptions): string {
-  const defaults: OptionValues = { ...defaultRunOptions(options.profile) };
+  const defaults: OptionValues = { ...presetRunOptions(options.preset, options.profile) };
   const values: OptionValues = { ...options };
   const flags = NEW_FLAGS.filter(
     ({ field }) => JSON.stringify(values[field]) !== JSON.stringify(defaults[field]),

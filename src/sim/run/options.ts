@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 
-import type { MemberConfig } from '#etcd/server/contract/step.ts';
+import type { MemberConfig, PresetCluster } from '#etcd/server/contract/step.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import type { InPlayNew, LatencyRange, RunOptionsInput } from '#terminal/sim-command.ts';
 import { MICROS_PER_SECOND, millis } from '#base/brand.ts';
@@ -67,6 +67,10 @@ export interface RunOptions extends CoreSettings<InPlayNew>, Partial<ExtraSettin
   readonly snapshotLatency: LatencyRange;
   /** Rules deliberately broken in every member, to verify that the checkers detect it. */
   readonly broken: readonly BrokenRule[];
+  /** `paper` starts the members at term 0 with empty logs, as in the Raft paper. */
+  readonly preset?: 'paper';
+  /** The most entries in one AppendEntries message. */
+  readonly maxAppendEntries?: number;
 }
 
 /** 2024-01-01T00:00:00Z. */
@@ -101,6 +105,15 @@ export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOp
     snapshotLatency: range(5, 15),
     broken: [],
   };
+}
+
+/** Returns the defaults of a profile, as changed by a preset. */
+export function presetRunOptions(
+  preset: RunOptions['preset'],
+  profile?: EtcdVersion,
+): Omit<RunOptions, 'preset'> {
+  const base = defaultRunOptions(profile);
+  return preset === undefined ? base : { ...base, nodes: 5, preVote: false, checkQuorum: false };
 }
 
 export const whole = (min: number, max: number) =>
@@ -151,6 +164,8 @@ export const runOptionsSchema = v.pipe(
     newerGateway: v.exactOptional(v.literal(true)),
     clientPort: v.exactOptional(whole(1, CLIENT_PORT_MAX)),
     timeGrid: v.exactOptional(v.literal(false)),
+    preset: v.exactOptional(v.literal('paper')),
+    maxAppendEntries: v.exactOptional(whole(1, Number.MAX_SAFE_INTEGER)),
     ...Object.fromEntries(
       OPTIONAL_SETTINGS.map((s) => [s.field, v.exactOptional(settingSchema(s))]),
     ),
@@ -169,7 +184,8 @@ export function optionsFromInput(input: RunOptionsInput): {
   readonly seed: number;
   readonly options: RunOptions;
 } {
-  const base = defaultRunOptions(profileOf(input.profile));
+  const { preset, maxAppendEntries } = input;
+  const base = presetRunOptions(preset, profileOf(input.profile));
   const given: FlatSettings = input;
   const heartbeatMicros = input.heartbeatMicros ?? base.heartbeatMicros;
   return {
@@ -190,6 +206,8 @@ export function optionsFromInput(input: RunOptionsInput): {
       broken: input.broken ?? base.broken,
       ...(input.clientPort === undefined ? {} : { clientPort: input.clientPort }),
       ...(input.timeGrid === false ? { timeGrid: false } : {}),
+      ...(preset === undefined ? {} : { preset }),
+      ...(maxAppendEntries === undefined ? {} : { maxAppendEntries }),
       ...collectSettings(NEW_SETTINGS, ({ field }) => given[field]),
     },
   };
@@ -236,14 +254,36 @@ function settingsOf(options: RunOptions): Pick<MemberConfig, 'settings'> {
   return Object.keys(settings).length === 0 ? {} : { settings };
 }
 
+/** Returns the addresses of the run's initial members, in member order. */
+const initialPlaces = ({ nodes, clientPort }: RunOptions): readonly MemberAddresses[] =>
+  Array.from({ length: nodes }, (_, i) => {
+    const place = defaultMemberAddresses(i + 1, nodes);
+    return { ...place, ...customClientUrls(place, i, clientPort) };
+  });
+
+const initialToken = ({ nodes }: RunOptions): string =>
+  nodes === 1 ? 'etcd-cluster' : 'etcd-cluster-my';
+
+const presetClusterOf = (options: RunOptions): PresetCluster => ({
+  members: initialPlaces(options).map(({ name, peerUrls, clientUrls }) => ({
+    name,
+    peerUrls,
+    clientUrls,
+  })),
+  token: initialToken(options),
+  profile: options.profile,
+});
+
 /** Builds a member's configuration from the run's options, with the default data directory. */
 export function memberConfig(
   seed: number,
   options: RunOptions,
   place: MemberBootstrapConfig,
+  profile: EtcdVersion = options.profile,
 ): MemberConfig {
+  const { preset, maxAppendEntries } = options;
   return {
-    profile: options.profile,
+    profile,
     ...place,
     listenPeerUrls: place.peerUrls,
     listenClientUrls: place.listenClientUrls ?? place.clientUrls,
@@ -267,6 +307,8 @@ export function memberConfig(
     seed,
     broken: options.broken,
     ...settingsOf(options),
+    ...(preset === undefined ? {} : { presetCluster: presetClusterOf(options) }),
+    ...(maxAppendEntries === undefined ? {} : { maxAppendEntries }),
   };
 }
 
@@ -288,15 +330,12 @@ export function customClientUrls(
  * defaults (name `default`, token `etcd-cluster`).
  */
 export function memberConfigs(seed: number, options: RunOptions): readonly MemberConfig[] {
-  const places = Array.from({ length: options.nodes }, (_, i) =>
-    defaultMemberAddresses(i + 1, options.nodes),
-  );
+  const places = initialPlaces(options);
   const initialCluster = places.map(({ name, peerUrls }) => ({ name, peerUrls }));
-  const initialClusterToken = options.nodes === 1 ? 'etcd-cluster' : 'etcd-cluster-my';
-  return places.map((place, i) =>
+  const initialClusterToken = initialToken(options);
+  return places.map((place) =>
     memberConfig(seed, options, {
       ...place,
-      ...customClientUrls(place, i, options.clientPort),
       initialCluster,
       initialClusterToken,
       initialClusterState: 'new',

@@ -12,6 +12,7 @@ const KNOWN = new Set([
   'section',
   'lesson',
   'beat',
+  'preset',
   'embed',
   'scope',
   'clients',
@@ -55,6 +56,7 @@ export function findBadParameter({
       (!parameters.has('lesson') || numberParameter(parameters, name) === undefined)
     )
       return { name, value, problem: 'step' };
+    if (name === 'preset' && value !== 'paper') return { name, value, problem: 'unknown' };
     if (name === 'page' && parseRoute(parameters) === undefined)
       return { name, value, problem: 'page' };
     if (name === 'client-port' && clientPortOf(parameters) === undefined)

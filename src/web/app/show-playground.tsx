@@ -188,7 +188,8 @@ export function showPlayground(place: HTMLElement): void {
   if (!embedded) persistRunInTab(playground, signal);
   startFromCopy(playground);
   const expectsLesson = parameters.has('lesson');
-  playground.actions.open({ fragment, scope, forgets: embedded, expectsLesson });
+  const preset = parameters.get('preset') === 'paper' ? 'paper' : undefined;
+  playground.actions.open({ fragment, scope, forgets: embedded, expectsLesson, preset });
   const motion = reducedMotion();
   if (motion.matches) playground.actions.setReducedMotion(true);
   motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), {

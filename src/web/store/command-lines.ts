@@ -71,6 +71,7 @@ export function partitionLine(chosen: readonly string[], all: readonly string[])
 export interface NewClusterInput {
   readonly nodes: number;
   readonly seed: number | undefined;
+  readonly preset?: 'paper' | undefined;
   readonly profile?: string | undefined;
   readonly preVote?: boolean | undefined;
   readonly checkQuorum?: boolean | undefined;
@@ -84,6 +85,7 @@ export interface NewClusterInput {
 /** Builds `play new --nodes N …`, including only the options that are set. */
 export function newClusterLine(input: NewClusterInput): string {
   const flags: readonly (readonly [string, string | number | boolean | undefined])[] = [
+    ['preset', input.preset],
     ['nodes', input.nodes],
     ['seed', input.seed],
     ['profile', input.profile],

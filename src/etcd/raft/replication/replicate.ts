@@ -46,7 +46,8 @@ export function maybeSendAppend(
   if (progress.flow.type !== 'replicate' || !progress.flow.inflights.full) {
     const next = raft.log.entriesFrom(progress.next, raft.settings.maxSizePerMessage);
     if (!next.ok) return maybeSendSnapshot(raft, to, progress);
-    entries = next.value;
+    const most = raft.settings.maxEntriesPerMessage;
+    entries = next.value.length > most ? next.value.slice(0, most) : next.value;
   }
   if (entries.length === 0 && whenEmpty !== 'send') return false;
   const commit = raft.log.committed;

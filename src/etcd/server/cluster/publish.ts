@@ -4,6 +4,7 @@
  */
 
 import { logStorageChange, reportNewerVersion } from '#etcd/server/cluster/version-monitor.ts';
+import { storedIndex } from '#etcd/server/backend/stored.ts';
 import { decodeLossless } from '#base/bytes.ts';
 import type { Request } from '#etcd/api/gen/raft-internal.ts';
 import type { EventId, NodeId } from '#base/brand.ts';
@@ -65,7 +66,25 @@ export function finishPublish(server: ServerState, cause: EventId): void {
     },
     cause,
   );
-  if (server.loop.isServing) return;
+  if (!server.loop.isServing) startServing(server, cause);
+}
+
+/** Reports whether a preset cluster already has this member's attributes. */
+export function canSkipPublish({ config, info, machine, self }: ServerState): boolean {
+  if (config.presetCluster === undefined) return false;
+  const known =
+    info.database?.members.find(({ id }) => id === formatId(self)) ?? machine.cluster.get(self);
+  return known !== undefined && valueOf(known) === valueOf(config);
+}
+
+/** Starts serving clients once a member that does not publish has rebuilt its database. */
+export function serveWithoutPublish(server: ServerState): void {
+  if (server.loop.isServing || !canSkipPublish(server)) return;
+  const stored = Math.min(storedIndex(server, 'applied'), server.log.lastIndex());
+  if (server.machine.appliedIndex >= stored) startServing(server, server.out.cause);
+}
+
+function startServing(server: ServerState, cause: EventId): void {
   server.loop.isServing = true;
   logServing(server);
   if (server.info.migratedTo !== undefined) logStorageChange(server, server.info.migratedTo);

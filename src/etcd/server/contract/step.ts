@@ -21,6 +21,17 @@ export interface InitialMember {
   readonly peerUrls: readonly string[];
 }
 
+/**
+ * A cluster that its members know before any log entry exists, as in the Raft paper. Deviation:
+ * etcd writes all of this to the log.
+ */
+export interface PresetCluster {
+  readonly members: readonly (InitialMember & { readonly clientUrls: readonly string[] })[];
+  readonly token: string;
+  /** The release that determines the first cluster version. */
+  readonly profile: EtcdVersion;
+}
+
 /** A member's startup configuration. Mirrors etcd's flags, with times in virtual microseconds. */
 export interface MemberConfig extends CoreSettings {
   /** The etcd release to model. */
@@ -58,6 +69,9 @@ export interface MemberConfig extends CoreSettings {
   readonly broken: readonly BrokenRule[];
   /** The remaining etcd flags. Omitted ones use etcd's defaults ({@link ServerSettings}). */
   readonly settings?: Partial<ServerSettings>;
+  readonly presetCluster?: PresetCluster;
+  /** Limits the entries in one AppendEntries message. etcd limits only their size. */
+  readonly maxAppendEntries?: number;
 }
 
 /**

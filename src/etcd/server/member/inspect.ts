@@ -171,6 +171,7 @@ function entriesOf(server: ServerState, from: number, to: number): readonly Entr
  * a publish per initial member, the leader's empty entry and the cluster version.
  */
 function bootstrapEnd(server: ServerState): number {
+  if (server.config.presetCluster !== undefined) return 0;
   const members = server.config.initialCluster.length;
   // Without the empty entry, the cluster version is not certain to come before other entries.
   const byLeader = isRuleDisabled(server.config, 'no-empty-entry') ? 0 : 2;

@@ -47,6 +47,7 @@ import { FORCED_FAILURE, haltOf } from '#etcd/server/member/halt.ts';
 import { inspect } from '#etcd/server/member/inspect.ts';
 import { LEASE_MESSAGE, onLeaseMessage } from '#etcd/server/lease/forwarding.ts';
 import { logConnectionError } from '#etcd/server/logging/tls-log.ts';
+import { serveWithoutPublish } from '#etcd/server/cluster/publish.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { Membership } from '#etcd/server/state/membership.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
@@ -110,7 +111,7 @@ export class Member {
   /** The inputs of the database metadata last reported to the simulator. */
   #reportedDatabase:
     | (Pick<DatabaseMetadata, 'snapshotIndex' | 'version'> &
-        Pick<ServerState['machine'], 'confState'>)
+        Pick<ServerState['machine'], 'confState'> & { readonly changes: number })
     | undefined;
 
   private constructor(parts: ServerState) {
@@ -242,14 +243,17 @@ export class Member {
     const { cluster, confState, appliedIndex: applied } = this.#parts.machine;
     const { snapshotIndex } = this.#parts.loop;
     const { version } = cluster;
+    // A preset cluster also stores published attributes, so that a restart need not repeat them.
+    const changes = this.#parts.config.presetCluster === undefined ? 0 : cluster.changes;
     const reportedCluster = this.#reportedDatabase;
     if (
       reportedCluster?.confState === confState &&
+      reportedCluster.changes === changes &&
       reportedCluster.version === version &&
       reportedCluster.snapshotIndex === snapshotIndex
     )
       return undefined;
-    this.#reportedDatabase = { confState, version, snapshotIndex };
+    this.#reportedDatabase = { confState, version, snapshotIndex, changes };
     return {
       applied,
       snapshotIndex,
@@ -281,6 +285,7 @@ function takeInput(server: ServerState, input: StepInput): void {
   drive(server);
   if (server.halt !== undefined) return;
   releaseTick(server);
+  serveWithoutPublish(server);
   releaseHeldRequests(server);
   concludeCheck(server);
   if (server.halt === undefined) drive(server);

@@ -8,15 +8,15 @@ import { EMPTY_BYTES } from '#base/bytes.ts';
 import type { StoreState } from '#etcd/mvcc/store-state.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { MemoryStorage } from '#etcd/raft/log/memory-storage.ts';
-import { EMPTY_HARD_STATE, type HardState } from '#etcd/raft/state.ts';
+import { EMPTY_HARD_STATE, EMPTY_SNAPSHOT, type HardState } from '#etcd/raft/state.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { openWal, snapshotMarks } from '#etcd/wal/open-wal.ts';
 import { loadNewestSnapshot } from '#etcd/wal/snapshot-files.ts';
 import { Wal } from '#etcd/wal/wal.ts';
-import { bootstrapOf } from '#etcd/server/start/bootstrap.ts';
+import { bootstrapOf, initialMachine } from '#etcd/server/start/bootstrap.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import type { MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
-import { decodeImage, freshMachine } from '#etcd/server/snapshot/image.ts';
+import { decodeImage } from '#etcd/server/snapshot/image.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
 import type { StateMachine } from '#etcd/server/state/server-state.ts';
 import { logRecovered } from '#etcd/server/logging/start-log.ts';
@@ -32,10 +32,17 @@ export interface DataDirState {
   readonly entries: number;
 }
 
+/** Returns an empty log that starts with the state machine's configuration. */
+const emptyLog = ({ confState }: StateMachine): MemoryStorage =>
+  MemoryStorage.from({
+    ...new MemoryStorage().state(),
+    snapshot: { ...EMPTY_SNAPSHOT, confState },
+  });
+
 function storageOf(
   hardState: HardState,
   entries: readonly Entry[],
-  log = new MemoryStorage(),
+  log: MemoryStorage,
 ): MemoryStorage {
   log.append(entries);
   log.setHardState(hardState);
@@ -56,16 +63,18 @@ export function createDataDir(
   const { self, clusterId } = isNew
     ? identityOfNew(config, remote)
     : identityOfJoining(config, remote);
-  const { entries, hardState } = isNew
+  const machine = initialMachine(config, clusterId);
+  const needsBootstrap = isNew && machine.cluster.size === 0;
+  const { entries, hardState } = needsBootstrap
     ? bootstrapOf(config)
     : { entries: [], hardState: EMPTY_HARD_STATE };
   const wal = Wal.create(disk, { nodeId: self, clusterId }, config.walSegmentBytes);
-  if (isNew) wal.save(hardState, entries);
+  if (needsBootstrap) wal.save(hardState, entries);
   wal.sync();
   return {
     wal,
-    log: storageOf(hardState, entries),
-    machine: freshMachine(config),
+    log: storageOf(hardState, entries, emptyLog(machine)),
+    machine,
     isFresh: true,
     entries: entries.length,
   };
@@ -93,9 +102,12 @@ export function recoverDataDir(config: MemberConfig, disk: Disk, out: Outbox): D
   // successor reads those bytes, treats them as durable and acknowledges them. A later power loss
   // then loses them (found by chaos testing, 5 members, seed 1018).
   disk.flush();
-  const machine = file === undefined ? freshMachine(config) : decodeImage(file.data, config);
+  const machine =
+    file === undefined
+      ? initialMachine(config, opened.metadata.clusterId)
+      : decodeImage(file.data, config);
   if (isRuleDisabled(config, 'revision-regression')) forgetNewestRevision(machine.kv.state());
-  const log = new MemoryStorage();
+  const log = emptyLog(machine);
   if (file !== undefined)
     log.applySnapshot({ ...mark, confState: machine.confState, data: EMPTY_BYTES });
   // A snapshot only covers committed entries, even if the hard state was not rewritten to record

@@ -50,7 +50,7 @@ import {
 import { Peers } from '#etcd/server/state/peers.ts';
 import { Proposals } from '#etcd/server/state/proposals.ts';
 import { createCorruptionChecks } from '#etcd/server/cluster/corruption-check.ts';
-import { publish } from '#etcd/server/cluster/publish.ts';
+import { canSkipPublish, publish, serveWithoutPublish } from '#etcd/server/cluster/publish.ts';
 import { ReadLoop } from '#etcd/server/state/reads.ts';
 import { RequestIds } from '#etcd/server/state/request-ids.ts';
 import { createDataDir, recoverDataDir } from '#etcd/server/start/data-directory.ts';
@@ -88,6 +88,7 @@ export function raftSettings(
     heartbeatTicks: 1,
     asyncStorageWrites: config.storage === 'async',
     maxSizePerMessage: MESSAGE_BYTES_MAX,
+    maxEntriesPerMessage: config.maxAppendEntries ?? Infinity,
     maxInflightMessages: INFLIGHT_MESSAGES_MAX,
     checkQuorum: config.checkQuorum && !isRuleDisabled(config, 'no-check-quorum'),
     preVote: config.preVote && !isRuleDisabled(config, 'no-pre-vote'),
@@ -284,7 +285,8 @@ export function startServerState(
   if (machine.cluster.isRemoved(id)) loop.stopAt = simTime(info.now + STOP_DELAY_MICROS);
   adjustTicks(server);
   logListeners(server);
-  publish(server, out.cause);
+  if (canSkipPublish(server)) serveWithoutPublish(server);
+  else publish(server, out.cause);
   return server;
 }
 

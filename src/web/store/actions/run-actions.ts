@@ -32,8 +32,8 @@ function restoreSharedView(
 
 export function runActions(tools: ActionContext) {
   const { env, store, clock, send, exclusively } = tools;
-  /** URL fragment that the page was opened with. */
-  let begunWith = '';
+  /** The link that the page was opened with. */
+  let begunWith: Pick<BootOptions, 'fragment' | 'preset'> = { fragment: '' };
   let onUpdate = (): void => undefined;
   const receive = (update: Update): void => {
     clock.anchor(update.frame, env.wall());
@@ -46,7 +46,7 @@ export function runActions(tools: ActionContext) {
     /** Records a fatal engine failure. */
     fail: (reason: string) => store.setState({ phase: 'failed', failure: reason }),
     open: (options: BootOptions) => {
-      begunWith = options.fragment;
+      begunWith = options;
       const booted = env.controller.boot(
         { ...options, newcomer: !store.getState().preferences.seen.includes('put') },
         receive,
@@ -63,11 +63,14 @@ export function runActions(tools: ActionContext) {
     /** Reopens the run that the page was opened with, or starts a new one. */
     openAgain: () => {
       store.setState({ selected: undefined });
+      const { fragment, preset } = begunWith;
       // Start a new cluster if the link is missing or invalid.
       send(
         env.controller
-          .openRun(begunWith)
-          .then(({ type }) => (type === 'error' ? env.controller.newRun({}) : undefined)),
+          .openRun(fragment)
+          .then(({ type }) =>
+            type === 'error' ? env.controller.newRun(preset ? { preset } : {}) : undefined,
+          ),
       );
     },
     /** @param at time to display (virtual µs), or undefined for the branch's head */

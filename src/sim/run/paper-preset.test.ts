@@ -1,0 +1,99 @@
+import { describe, expect, it } from 'vitest';
+
+import { validateRunSpec, newRunSpec } from '#sim/commands/spec.ts';
+import { formatPlayNew } from '#sim/run/format-play-new.ts';
+import { runScenarioLines } from '#sim/testing/play-lines.ts';
+
+const until = (condition: string): string => `play until '${condition}' --within 10s`;
+
+/** Runs lines after etcd-1 has won term 1 and written x, and returns their output. */
+function afterWrite(flags: string, ...lines: readonly string[]): string {
+  const { failure, printed } = runScenarioLines(
+    `play new --preset paper ${flags}`,
+    until('term = 0 on all and last = 0 on all'),
+    'play timeout 1',
+    until('leader and term = 1 on all and commit = 1 on all'),
+    'etcdctl put x fig',
+    until('applied = 2 on all'),
+    ...lines,
+  );
+  expect(failure).toBeUndefined();
+  return printed;
+}
+
+describe('the paper preset', () => {
+  it.each(['3.4.23', '3.5', '3.6'])('writes no internal entries but no-ops on %s', (profile) => {
+    const printed = afterWrite(
+      `--profile ${profile}`,
+      'play kill all --power-loss',
+      'play restart all',
+      'play timeout 2',
+      'play run 8s',
+      until('last = 3 on all and entry 3 = 2 on all and key "x" = "fig" on all'),
+      'etcdctl member list',
+    );
+    expect(printed.match(/, started, etcd-\d, http\S+, http/g)).toHaveLength(5);
+  });
+
+  it.each(['', 'play trim all'])('adds and removes members after "%s"', (line) => {
+    afterWrite(
+      '--nodes 3',
+      'play run 6s',
+      line,
+      'etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680',
+      'play start etcd-4',
+      until('voters = 4 on all and applied = 4 on all'),
+      'play run 1s; play kill etcd-4; play restart etcd-4; play run 6s',
+      'at etcd-4: etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)',
+      until('dead etcd-2 and voters = 3 on all and last = 5 on all'),
+    );
+  });
+
+  it('refuses a wiped member, unless all were wiped', () => {
+    afterWrite(
+      '--nodes 3',
+      'play wipe 2; play restart 2; play run 1s',
+      until('dead etcd-2'),
+      'play wipe all; play restart 1; play run 10ms; play restart 2 3',
+      until('leader and last = 1 on all'),
+    );
+  });
+
+  it('recovers with --force-new-cluster', () => {
+    afterWrite(
+      '',
+      'play run 1s; etcdctl put y pear; play kill all; play start 1 --force-new-cluster',
+      until('leader and voters = 1'),
+      'etcdctl get x',
+      'expect fig',
+    );
+  });
+
+  it('sends entries one by one with --max-append-entries 1', () => {
+    afterWrite(
+      '--max-append-entries 1',
+      'play kill 5; etcdctl put x pear; etcdctl put x kiwi; play restart 5',
+      until('last = 3 on etcd-5'),
+      until('last = 4 on etcd-5'),
+    );
+  });
+
+  it('keeps overriding flags in scripts and stored runs', () => {
+    const { sim, hash } = runScenarioLines(
+      'play new --prevote --preset paper --max-append-entries 2',
+    );
+    expect(sim.options).toMatchObject({ nodes: 5, preVote: true, checkQuorum: false });
+    expect(runScenarioLines(formatPlayNew(sim.seed, sim.options)).hash).toBe(hash);
+    const stored = validateRunSpec(newRunSpec(sim.seed, sim.options));
+    // Field order is part of the trace.
+    expect(JSON.stringify(stored)).toContain(JSON.stringify(sim.options));
+  });
+
+  it.each([
+    ['--preset book', 'must be paper, not "book"'],
+    ['--preset paper --empty', 'remove --preset'],
+    ['--max-append-entries 0', 'at least 1'],
+  ])('rejects %s', (flags, message) => {
+    expect(runScenarioLines('play new', `play new ${flags}`).failure).toContain(message);
+  });
+});
