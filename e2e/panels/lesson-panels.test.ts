@@ -91,7 +91,11 @@ for (const viewport of [
     await shows(/^2 compacted/);
     await shows(/^4 put color green$/);
     await lesson.advanceTo(5);
-    await shows(/^etcd-2 \d+ kB, \d+ kB in use$/);
+    await lesson.isSeen();
+    const size = page.locator('.objects-drawing [data-highlight]');
+    await expect(size).toHaveText(/^etcd-2file \d+ kB, \d+ kB in use$/);
+    await expect(size).toBeInViewport();
+    expect(await axeViolations(page)).toEqual([]);
     await lesson.advanceTo(6);
     await shows(/^etcd-3 down empty \(down\) term 2 vote etcd-1 last index 12$/);
     await lesson.advanceTo(7);

@@ -25,6 +25,7 @@ import type {
   OpenFileError,
   ViewOptions,
 } from '#protocol/shared-run.ts';
+import type { ObjectChoice, ObjectView } from '#protocol/data/objects.ts';
 
 /** Options for a new run. Omitted options keep their defaults. Times are in µs. */
 export interface NewRunOptions {
@@ -459,6 +460,8 @@ export interface RunQueries {
   readonly persistentStates: () => Promise<readonly MemberPersistence[]>;
   /** Returns the membership and, if a key is given, each member's own value for it. */
   readonly memberStates: (key: string | undefined) => Promise<MemberStates>;
+  /** Returns one view for each choice, such as the locks or a client's cache. */
+  readonly objects: (choices: readonly ObjectChoice[]) => Promise<readonly ObjectView[]>;
 }
 
 /**

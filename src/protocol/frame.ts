@@ -352,6 +352,8 @@ export interface Frame {
   readonly safe: boolean;
   /** Status of each monitored property, in the order of `SAFETY_GROUPS`. */
   readonly safety: readonly SafetyView[];
+  /** Set if the `objects` query may find a lock, a lease, a watch or a nearly full quota. */
+  readonly hasObjects?: true;
   /**
    * Latest simulated time on this branch, in virtual µs. Equals `now` unless the past is being
    * viewed or replayed.

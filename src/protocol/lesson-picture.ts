@@ -1,6 +1,7 @@
 /** What a step of a guided lesson draws and points at. See docs/reference/lesson-format.md. */
 
 import type { LessonText } from '#protocol/lesson-text.ts';
+import type { ObjectChoice } from '#protocol/data/objects.ts';
 
 /** Details of the cluster that stay hidden until a lesson asks for them. */
 export const PICTURE_DETAILS = [
@@ -17,7 +18,7 @@ export const PICTURE_DETAILS = [
 export type PictureDetail = (typeof PICTURE_DETAILS)[number];
 
 /** Panels below the cluster. A picture has at most one, so that it fits on a phone. */
-export const PICTURE_PANELS = ['log', 'keys', 'history', 'sizes', 'disks', 'safety'] as const;
+export const PICTURE_PANELS = ['log', 'keys', 'history', 'disks', 'safety'] as const;
 export type PicturePanel = (typeof PICTURE_PANELS)[number];
 
 export interface LessonPicture {
@@ -28,6 +29,8 @@ export interface LessonPicture {
   readonly panel: PicturePanel | undefined;
   /** Limits the `keys` and `history` panels. Empty for all keys. */
   readonly prefix: string;
+  /** Omitted if there are none. */
+  readonly objects?: readonly ObjectChoice[];
 }
 
 export interface LessonHighlight {

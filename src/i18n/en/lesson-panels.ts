@@ -66,14 +66,6 @@ export const englishLessonPanels = defineNamespace('lesson-panels', {
     },
     unchanged: 'has no stored changes',
   },
-  sizes: {
-    title: 'Database size',
-    inUse: 'in use',
-    free: 'free',
-    quota: (size: string): string => `quota ${size}`,
-    numbers: (size: string, inUse: string): string => `${size}, ${inUse} in use`,
-    defragmenting: 'defragmenting',
-  },
   disks: {
     title: 'Memory and disk',
     note: '* differs from the disk',

@@ -64,14 +64,6 @@ export const messages: typeof englishLessonPanels = {
     },
     unchanged: '没有已存储的变更',
   },
-  sizes: {
-    title: '数据库大小',
-    inUse: '已用',
-    free: '空闲',
-    quota: (size) => `配额 ${size}`,
-    numbers: (size, inUse) => `${size}，已用 ${inUse}`,
-    defragmenting: '正在整理碎片',
-  },
   disks: {
     title: '内存与磁盘',
     note: '* 与磁盘上的不同',

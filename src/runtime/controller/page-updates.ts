@@ -205,7 +205,7 @@ export class PageUpdates {
       isRewound,
       since: this.#travel.past.floor,
     };
-    return buildFrame(
+    const frame = buildFrame(
       shown.sim,
       facts,
       time,
@@ -213,5 +213,8 @@ export class PageUpdates {
       shown.details,
       shown.safety.view(),
     );
+    return shown.safety.clients.hasObjects(shown.sim.core.slots)
+      ? { ...frame, hasObjects: true }
+      : frame;
   }
 }

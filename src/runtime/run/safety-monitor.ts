@@ -34,6 +34,7 @@ import {
   type SafetyView,
 } from '#protocol/safety.ts';
 import type { Operations } from '#protocol/explain/operations.ts';
+import { ClientKnowledge, type Knowledge } from '#runtime/objects/client-knowledge.ts';
 
 const GROUPS = Object.entries(SAFETY_GROUPS) as readonly (readonly [
   SafetyGroup,
@@ -69,6 +70,8 @@ interface Memory {
   readonly state: Bytes;
   readonly blocks: readonly SavedBlock[];
   readonly operations: Operations;
+  /** An encoded {@link Knowledge}. Absent in older checkpoints. */
+  readonly knowledge?: Bytes;
 }
 
 interface LogEnd {
@@ -94,6 +97,7 @@ export interface LogRead {
 /** Mutable. One per run. */
 export class SafetyMonitor {
   readonly operations: OperationLog;
+  readonly clients: ClientKnowledge;
   readonly #checks: LiveChecks;
   readonly #logs: LogCells;
   readonly #sim: () => Simulator | undefined;
@@ -111,15 +115,22 @@ export class SafetyMonitor {
     this.operations = new OperationLog(
       memory?.operations ?? { since: Math.max(0, from?.played ?? 0), operations: [] },
     );
+    this.clients = new ClientKnowledge(memory?.knowledge && decodeAs<Knowledge>(memory.knowledge));
     this.#checks = new LiveChecks(
       sim,
       profile,
       { keeps: false, clockRateMax: 1 },
       {
-        opened: (operation) =>
-          this.operations.opened(operation, sim()?.core.slots[operation.member - 1]?.name),
-        closed: (operation) => this.operations.closed(operation),
-        watched: () => undefined,
+        opened: (operation) => {
+          this.operations.opened(operation, sim()?.core.slots[operation.member - 1]?.name);
+          this.clients.opened(operation);
+        },
+        closed: (operation) => {
+          this.operations.closed(operation);
+          this.clients.closed(operation, sim()?.core.slots[operation.member - 1]);
+        },
+        watched: (watch, answer) => this.clients.watched(watch, answer),
+        watchEnded: (watch, reason) => this.clients.watchEnded(watch, reason),
       },
     );
     this.#sim = sim;
@@ -152,6 +163,7 @@ export class SafetyMonitor {
       state: encodePlain(state),
       blocks,
       operations: this.operations.save(),
+      knowledge: encodePlain(this.clients.known),
     };
     return { safety: this.#checks.tracker.save(), safetyMemory: asSerializable(memory) };
   }

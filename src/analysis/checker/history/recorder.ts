@@ -76,12 +76,16 @@ interface Caller {
   readonly name: string;
 }
 
+/** Why a watch ended. The client `closed` it, or the member `canceled` it. */
+export type WatchEnd = 'closed' | 'disconnected' | 'canceled' | 'compacted';
+
 /** Callbacks invoked as operations and watch responses are recorded. */
 export interface HistoryHooks {
   opened(operation: Omit<Operation, 'outcome' | 'returnedAt'>): void;
   closed(operation: Operation): void;
   /** Called when a watcher is created or receives a response. */
   watched(watch: Watch, answer: RecordedWatchResponse | undefined): void;
+  watchEnded?(watch: Watch, reason: WatchEnd): void;
 }
 
 /** Records the history of one run. */
@@ -264,7 +268,12 @@ export class HistoryRecorder {
     else if (event.type === 'message') {
       this.#records++;
       this.#onWatchResponse(stream, event.body, at);
-    } else this.#streams.delete(key);
+    } else {
+      const reason =
+        event.type === 'cancel' ? 'closed' : event.type === 'end' ? 'canceled' : 'disconnected';
+      for (const watch of stream.byId.values()) this.#hooks.watchEnded?.(watch, reason);
+      this.#streams.delete(key);
+    }
   }
 
   #onWatchResponse(stream: OpenStream, body: Bytes, at: number): void {
@@ -288,6 +297,7 @@ export class HistoryRecorder {
         stream.byId.delete(id);
         if (response.compactRevision !== 0n)
           watch.compactRevision = Number(response.compactRevision);
+        this.#hooks.watchEnded?.(watch, response.compactRevision === 0n ? 'canceled' : 'compacted');
         continue;
       }
       const events: WatchedEvent[] = [];

@@ -105,6 +105,7 @@ export class LiveChecks {
           if (known !== undefined) this.#watches.watched(watch, answer, known);
           also?.watched(watch, answer);
         },
+        watchEnded: (watch, reason) => also?.watchEnded?.(watch, reason),
       },
       rules.keeps,
       (term, member) => this.#clusterOf(member)?.isRenewalBinding(term, sim()?.now ?? 0) ?? true,

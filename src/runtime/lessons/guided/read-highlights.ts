@@ -3,6 +3,7 @@
 import { LessonSyntaxError, listOf } from '#runtime/lessons/directives.ts';
 import type { LessonDirective } from '#runtime/lessons/lesson-lines.ts';
 import { highlightId, type LessonHighlight, type LessonPicture } from '#protocol/lesson-picture.ts';
+import type { ObjectChoice } from '#protocol/data/objects.ts';
 
 const PLAIN: ReadonlyMap<string, LessonHighlight['kind']> = new Map([
   ['members', 'member'],
@@ -16,6 +17,17 @@ const PLAIN: ReadonlyMap<string, LessonHighlight['kind']> = new Map([
   ['output', 'output'],
 ]);
 const NAMED = ['member', 'term', 'timer', 'value', 'row', 'client', 'key'] as const;
+/** The highlights that each object can show. */
+const IN_OBJECTS: Readonly<Record<ObjectChoice['type'], readonly LessonHighlight['kind'][]>> = {
+  locks: ['client'],
+  leases: ['client', 'key'],
+  watches: ['client', 'key', 'revision'],
+  quota: ['row'],
+  backups: ['row', 'key', 'revision'],
+  store: ['key', 'revision'],
+  cache: ['client', 'key'],
+  holder: ['key'],
+};
 const MEMBER = /(?<![\w-])etcd-\d+(?![\w-])/g;
 /** Matches "entry 9", "index 9", "entries 9 and 10" and "entries 9 to 11". */
 const ENTRY =
@@ -81,8 +93,10 @@ function readItem(item: string): LessonHighlight | undefined {
 /** Returns what a picture lacks in order to show a highlight. */
 export function missingPart(
   { kind }: LessonHighlight,
-  { hasCluster, details, valueKey, panel }: LessonPicture,
+  { hasCluster, details, valueKey, panel, objects = [] }: LessonPicture,
 ): string | undefined {
+  if (objects.some(({ type }) => kind === 'panel' || IN_OBJECTS[type].includes(kind)))
+    return undefined;
   const inCluster = (part: string, isShown: boolean): string | undefined =>
     hasCluster ? (isShown ? undefined : part) : 'cluster';
   const inPanel = (...panels: readonly string[]): string | undefined =>
@@ -103,7 +117,7 @@ export function missingPart(
     case 'quorum':
       return inCluster('quorum', details.includes('quorum'));
     case 'row':
-      return inPanel('log', 'sizes', 'disks');
+      return inPanel('log', 'quota', 'disks');
     case 'entry':
       return inPanel('log');
     case 'key':

@@ -1,7 +1,7 @@
 /** The etcdctl lock and elect commands. */
 
 import { encodeLossless, decodeLossless, prefixEnd, type Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/serializable.ts';
+import { isPlainRecord, type Serializable } from '#base/serializable.ts';
 import {
   RangeRequest,
   WatchCreateRequest,
@@ -148,6 +148,25 @@ function* hold(ctx: ScriptContext, data: Serializable): Script {
   if (onSessionEvent(ctx, claim.lease, event))
     return sessionExpired('listen' in ctx.flags ? 'elect: ' : '');
   return enterPhase('lock hold', claim);
+}
+
+/** Reads the claim of a running `lock` or `elect` from its state. Other programs have none. */
+export function lockProgressOf(
+  state: Serializable,
+):
+  | { readonly claim: Claim; readonly isAcquired: boolean; readonly isElection: boolean }
+  | undefined {
+  if (!isPlainRecord(state)) return undefined;
+  const { phase, data, flags, ask } = state;
+  if (typeof phase !== 'string' || !phase.startsWith('lock ') || !isPlainRecord(data))
+    return undefined;
+  // A holder only waits for events. Once it makes a call, it is releasing the lock.
+  const isIdle = isPlainRecord(ask) && ask['type'] === 'next';
+  return {
+    claim: claimOf(phase === 'lock run' ? data['claim'] : data),
+    isAcquired: isIdle && (phase === 'lock run' || phase === 'lock hold'),
+    isElection: isPlainRecord(flags) && 'listen' in flags,
+  };
 }
 
 /** State of `elect --listen`. An observer has a session too, hence `lease`. */

@@ -1,17 +1,21 @@
 /** The cluster view's card: the headline, the fault toolbar, the drawing and its caption. */
 
-import type { JSX, ReactNode } from 'react';
+import { lazy, type JSX, type ReactNode } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
-import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
+import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { FaultToolbar } from '#web/features/faults/FaultToolbar.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';
 import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
+
+const ObjectsStrip = lazy(async () => ({
+  default: (await import('#web/features/objects/ObjectsStrip.tsx')).ObjectsStrip,
+}));
 
 const VIEWS = ['ring', 'time', 'table'] as const;
 
@@ -84,6 +88,10 @@ export function ClusterFrame({ children }: { readonly children: ReactNode }): JS
 }
 
 export function ClusterCard(): JSX.Element {
+  // Lessons and examples choose their own objects.
+  const hasObjects = useAppState(
+    ({ frame, lesson }) => frame?.hasObjects === true && lesson === undefined,
+  );
   return (
     <ClusterFrame>
       <header className="cluster-header">
@@ -96,6 +104,11 @@ export function ClusterCard(): JSX.Element {
         </div>
       </header>
       <ClusterViewArea />
+      {hasObjects && (
+        <LazyPart>
+          <ObjectsStrip />
+        </LazyPart>
+      )}
       <EventCaption />
     </ClusterFrame>
   );

@@ -5,7 +5,7 @@ import type { GuidedView, TranscriptEntry } from '#protocol/lesson-picture.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import { sourceMember } from '#web/features/course/panels/members.ts';
 import { otherViolations } from '#web/features/course/panels/safety-properties.ts';
-import { sizeScale } from '#web/features/course/panels/size-scale.ts';
+import { sizeScale } from '#web/features/objects/drawing/quota-card.tsx';
 import {
   featuredEntries,
   lastChange,

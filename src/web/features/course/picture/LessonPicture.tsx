@@ -5,7 +5,7 @@ import type { LessonView } from '#protocol/lesson.ts';
 import { type GuidedView, type PicturePanel as PanelName } from '#protocol/lesson-picture.ts';
 import { DisksPanel } from '#web/features/course/panels/DisksPanel.tsx';
 import { SafetyPanel } from '#web/features/course/panels/SafetyPanel.tsx';
-import { SizesPanel } from '#web/features/course/panels/SizesPanel.tsx';
+import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
 import { LogPanel } from '#web/features/course/panels/log/LogPanel.tsx';
 import { HistoryPanel } from '#web/features/course/panels/store/HistoryPanel.tsx';
 import { KeysPanel } from '#web/features/course/panels/store/KeysPanel.tsx';
@@ -32,7 +32,6 @@ const PANELS: Readonly<Record<PanelName, ComponentType<PanelProps>>> = {
   log: LogPanel,
   keys: KeysPanel,
   history: HistoryPanel,
-  sizes: SizesPanel,
   disks: DisksPanel,
   safety: SafetyPanel,
 };
@@ -65,6 +64,7 @@ export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Eleme
       ) : (
         caption
       )}
+      <PictureObjects picture={guided.picture} highlights={guided.highlights} />
       <PicturePanel guided={guided} />
       {(!isNarrow || !hasCluster) && <Transcript guided={guided} />}
     </section>

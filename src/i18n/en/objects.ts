@@ -1,0 +1,93 @@
+/** English messages for the drawing of etcd's objects. */
+
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishObjects = defineNamespace('objects', {
+  title: 'Objects in etcd',
+  titles: {
+    locks: 'Locks',
+    leases: 'Leases',
+    watches: 'Watches',
+    quota: 'Database size',
+    backups: 'Copies of the data',
+    store: 'Stored in etcd',
+    cache: 'Store and cache',
+    holder: 'Lease object',
+  },
+  none: 'None',
+  unavailable: 'No member is running',
+  client: 'client',
+  frozen: (client: string): string => `${client} (frozen)`,
+  more: (count: number): string => `${count} more not shown`,
+  revision: (revision: number): string => `revision ${revision}`,
+  seconds: (seconds: number): string => `${seconds} s`,
+  down: 'down',
+  lock: {
+    title: (name: string): string => `Lock “${name}”`,
+    election: (name: string): string => `Election “${name}”`,
+    holder: (client: string): string => `etcd: held by ${client}`,
+    free: 'etcd: free',
+    states: {
+      holds: 'holds it',
+      waits: 'waits',
+      believes: 'believes it holds it',
+      lost: 'dropped out',
+    },
+    token: (revision: number): string => `create_revision ${revision}`,
+    lease: (seconds: number): string => `lease: ${seconds} s left`,
+    keyGone: 'its key is gone',
+    wroteUnprotected: 'wrote without the lock',
+  },
+  lease: {
+    title: (client: string, ttl: number): string => `${client} · TTL ${ttl} s`,
+    states: {
+      renewed: 'sending keep-alives',
+      running: 'no keep-alives',
+      expired: 'lease expired',
+      ended: 'lease ended early',
+    },
+    age: (seconds: number): string => `granted ${seconds} s ago`,
+    reset: (leader: string): string => `↻ restarted by new leader ${leader}`,
+    stopped: 'no leader is counting down',
+  },
+  watch: {
+    title: (client: string, key: string): string => `${client} watches ${key}`,
+    open: (member: string, revision: number): string =>
+      `open on ${member}, waiting for revision ${revision}`,
+    compacted: (revision: number): string => `canceled: revision ${revision} is compacted`,
+    states: { closed: 'stopped', disconnected: 'disconnected', canceled: 'canceled by etcd' },
+    events: {
+      received: '✓',
+      repeated: 'twice',
+      old: 'too old',
+      missed: 'missed',
+      pending: 'not received',
+    },
+    event: (revision: number, state: string): string => `rev ${revision} ${state}`,
+    compaction: (revision: number): string => `compacted at revision ${revision}`,
+  },
+  copies: {
+    cache: 'cache',
+    cacheOf: (client: string): string => `Cache of ${client}`,
+    acknowledged: 'client got OK',
+    wiped: 'no data on disk',
+    unlisted: 'nothing listed',
+    missing: 'missing',
+    stale: 'stale',
+    matches: '✓ matches etcd',
+    differs: 'differs from etcd',
+  },
+  quota: {
+    limit: (size: string): string => `quota ${size}`,
+    numbers: (size: string, inUse: string): string => `file ${size}, ${inUse} in use`,
+    defragmenting: 'defragmenting',
+    alarm: (name: string): string => `${name} alarm`,
+  },
+  holder: {
+    current: 'holder',
+    previous: 'previous holder',
+    unchanged: (seconds: number): string => `not renewed for ${seconds} s`,
+    duration: (seconds: number): string => `duration ${seconds} s`,
+    overdue: 'overdue, but still stored',
+  },
+});

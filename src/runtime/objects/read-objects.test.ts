@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import { courseText } from '#node/cli/testing/course-files.ts';
+import type { ObjectChoice } from '#protocol/data/objects.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+
+const SECOND = 1_000_000;
+
+/** Opens a lesson at the start of a 1-based step. */
+async function before(lesson: string, step: number): Promise<Page> {
+  const page = await new Page(new FakeStorage()).boot();
+  await page.controller.openLesson('', courseText(lesson), step - 1);
+  return page;
+}
+
+const read = async (page: Page, type: ObjectChoice['type'], argument = '') =>
+  (await page.controller.objects([{ type, argument }]))[0];
+
+it('tells the holder of a lock from a client that believes it is', async () => {
+  const page = await before('locks', 4);
+  const contenders = [
+    { client: 'alice', state: 'believes', isFrozen: true, token: 2 },
+    { client: 'bob', state: 'holds', write: { value: 'by-bob', isUnprotected: false } },
+  ];
+  expect(await read(page, 'locks')).toMatchObject({ locks: [{ name: 'mutex', contenders }] });
+  expect(await read(page, 'watches')).toMatchObject({ watches: [] });
+});
+
+it('shows that a new leader restarted a countdown', async () => {
+  expect(await read(await before('leases', 9), 'leases')).toMatchObject({
+    leases: [{ client: 'web', state: 'running', resetBy: expect.stringMatching(/etcd-[23]/) }],
+  });
+});
+
+it('keeps a deleted key in the cache of a client whose watch was compacted', async () => {
+  const page = await before('kubernetes-informers', 8);
+  expect(await read(page, 'watches')).toMatchObject({
+    watches: [{ state: 'compacted', nextRevision: 6, events: [{ revision: 4 }, { revision: 5 }] }],
+  });
+  expect(await read(page, 'cache', 'kube-apiserver')).toMatchObject({
+    cache: { revision: 5, items: { length: 3 } },
+    store: { revision: 8, items: { length: 2 } },
+  });
+});
+
+it('reads the contents of backups while no member is running', async () => {
+  const down = { content: 'down' };
+  expect(await read(await before('disaster-recovery', 5), 'backups')).toMatchObject({
+    acknowledged: { length: 3 },
+    copies: [
+      down,
+      down,
+      down,
+      { name: 'backup.db', content: { items: { length: 1 } } },
+      { name: 'survivor.db', content: { items: { length: 2 } } },
+    ],
+  });
+});
+
+it('marks an expired lease but not a revoked one, also after rewinding', async () => {
+  const page = await new Page(new FakeStorage()).boot();
+  await page.controller.setSpeed({ type: 'fixed', rate: 10 });
+  await page.run('play until leader; sleep 1', 60 * SECOND);
+  expect(page.frame.hasObjects).toBeUndefined();
+  const grant = "L=$(etcdctl lease grant 2 | cut -d' ' -f2); etcdctl put x fig --lease=$L";
+  await page.run(`${grant}; sleep 12`, 60 * SECOND);
+  const expired = { leases: [{ state: 'expired', keys: ['x'] }] };
+  expect(await read(page, 'leases')).toMatchObject(expired);
+  const then = page.frame.now;
+  await page.run(`sleep 1; ${grant}; etcdctl lease revoke $L; sleep 3`, 60 * SECOND);
+  expect(await read(page, 'leases')).toMatchObject({ leases: [] });
+  await page.controller.seek(then);
+  expect(await read(page, 'leases')).toMatchObject(expired);
+  expect(page.frame.hasObjects).toBe(true);
+});
