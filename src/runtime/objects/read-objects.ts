@@ -21,7 +21,7 @@ import { readLeaseObjects, readLocks } from '#runtime/objects/read-locks-and-lea
 import { readWatches } from '#runtime/objects/read-watches.ts';
 import type { Files } from '#sim/state/files.ts';
 import { fileReaderConfig } from '#sim/state/releases.ts';
-import { isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
+import { directoryOf, isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
 
 const ALL_KEYS = prefixRange(EMPTY_BYTES);
 
@@ -61,7 +61,11 @@ function snapshotFiles({ sim: { core } }: ReadableRun): readonly DataCopy[] {
 async function readBackups(run: ReadableRun, { writes }: Knowledge): Promise<ObjectView> {
   const members = run.sim.core.slots.map(async (member): Promise<DataCopy> => {
     const keys = isRunning(member) ? await readKeySet({ run, member }, ALL_KEYS) : undefined;
-    const content = keys ?? (isDataDirInitialized(member) ? 'down' : 'wiped');
+    // A restored directory moves to the member's disk only when the member starts.
+    const restored = run.sim.core.files.do({ type: 'list', path: directoryOf(member) });
+    const hasData =
+      isDataDirInitialized(member) || (restored.type === 'names' && restored.entries.length > 0);
+    const content = keys ?? (hasData ? 'down' : 'wiped');
     return { kind: 'member', name: member.name, content };
   });
   return {
