@@ -66,7 +66,9 @@ test.describe('network fault gestures', () => {
       { x: right.x + 60, y: y + 6 },
     ]);
     await expect(playground.lastLine).toHaveText('play partition etcd-1 / etcd-2,etcd-3');
-    await expect(playground.page.locator('.cut').getByText('partition')).toBeVisible();
+    await expect(
+      playground.page.locator('.cut').getByText('Minority · 1 of 3 · cannot commit'),
+    ).toBeVisible();
   });
 
   test('circling a member isolates it', async ({ playground }) => {

@@ -14,7 +14,7 @@ test('a stopped member keeps its value when its step is opened directly', async 
   await lesson.button('An error').click();
   await lesson.isSeen();
   await expect(summaryOf(page)).toHaveText('etcd, down, color: blue');
-  await expect(page.locator('.picture-client')).toContainText('context deadline exceeded');
+  await expect(page.locator('.picture-stage .client')).toContainText('context deadline exceeded');
   await lesson.open('what-is-etcd', 9);
   await expect(summaryOf(page)).toContainText('etcd-1, down, color: green');
   await expect(summaryOf(page)).toContainText(/etcd-2, \w+, color: gold/);
@@ -49,10 +49,8 @@ test('five members, their logs and the text fit on a phone in both languages', a
   const lesson = new LessonCard(page);
   await lesson.open('partitions', 3);
   const expectToFit = async (): Promise<void> => {
-    await expect(page.locator('.picture-member')).toHaveCount(5);
-    for (const part of await page
-      .locator('.picture-member, .picture-label > *, .picture-panel')
-      .all())
+    await expect(page.locator('.member-place')).toHaveCount(5);
+    for (const part of await page.locator('.member-place, .member-label > *, .picture-panel').all())
       await expect(part).toBeInViewport({ ratio: 0.99 });
     await expect(page.locator('.lesson-text')).toBeInViewport();
     await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(664);
@@ -60,6 +58,6 @@ test('five members, their logs and the text fit on a phone in both languages', a
   await expectToFit();
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: /^Language/ }).click();
-  await expect(page.locator('.picture-label').first()).toContainText('领导者');
+  await expect(page.locator('.member-label').first()).toContainText('领导者');
   await expectToFit();
 });

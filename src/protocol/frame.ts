@@ -313,6 +313,8 @@ export interface RunView {
    * Whether another tab owns the saved cluster, so that this tab runs its own without saving it.
    */
   readonly secondTab: boolean;
+  /** Set if a planted bug lets a minority commit or acknowledge writes. */
+  readonly ignoresQuorum?: true;
 }
 
 export type PlaybackSpeed =

@@ -26,6 +26,8 @@ export interface LessonPicture {
   readonly details: readonly PictureDetail[];
   /** The key whose value is drawn inside each member. */
   readonly valueKey: string | undefined;
+  /** The member whose view is drawn until the step is complete. The others' states are hidden. */
+  readonly seenBy?: string;
   readonly panel: PicturePanel | undefined;
   /** Limits the `keys` and `history` panels. Empty for all keys. */
   readonly prefix: string;

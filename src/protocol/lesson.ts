@@ -156,3 +156,7 @@ export interface LessonSheet {
 export type OpenLessonResult =
   | { readonly type: 'ok' }
   | { readonly type: 'error'; readonly line: number; readonly message: string };
+
+/** Returns the member to whose knowledge the picture is limited. The outcome reveals the rest. */
+export const viewerOf = ({ phase, guided }: LessonView): string | undefined =>
+  phase === 'standing' || phase === 'mistake' ? undefined : guided?.picture.seenBy;

@@ -62,7 +62,6 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/course/client-port.test.ts',
   'src/etcd/server/lease/forwarding.test.ts',
   'src/runtime/explain/why.test.ts',
-  'src/web/features/cluster/drawing/cluster-view-boxes.test.ts',
   'src/sim/clients/slow-client.test.ts',
   'src/runtime/controller/decision-point.test.ts',
   'src/node/conformance/etcd/recorded.test.ts',

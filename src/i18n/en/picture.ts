@@ -5,8 +5,6 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 export const englishPicture = defineNamespace('picture', {
   title: 'Picture',
   term: (term: number): string => `term ${term}`,
-  removed: 'removed',
-  newMember: 'new member',
   voters: (count: number): string => (count === 1 ? '1 voter' : `${count} voters`),
   empty: 'empty',
   noData: 'no data',
@@ -21,7 +19,6 @@ export const englishPicture = defineNamespace('picture', {
   splitQuorum: (running: number, voters: number, needed: number): string =>
     `${running} of ${voters} running, but no side has the ${needed} needed`,
   disputed: 'Members disagree on the number of voters',
-  side: (size: number, voters: number): string => `${size} of ${voters}`,
   message: {
     commit: (index: number): string => `commit index ${index}`,
     last: (index: number, term: number): string => `last entry ${index} (term ${term})`,
@@ -38,7 +35,6 @@ export const englishPicture = defineNamespace('picture', {
   },
   client: {
     name: 'client',
-    waiting: 'waiting…',
     watching: 'watching…',
     running: 'running…',
     crashed: 'crashed',

@@ -5,8 +5,6 @@ import type { PictureMessages } from '#i18n/en/picture.ts';
 export const messages: PictureMessages = {
   title: '图示',
   term: (term) => `任期 ${term}`,
-  removed: '已移除',
-  newMember: '新成员',
   voters: (count) => `${count} 个投票成员`,
   empty: '空',
   noData: '无数据',
@@ -20,7 +18,6 @@ export const messages: PictureMessages = {
   splitQuorum: (running, voters, needed) =>
     `运行中 ${running}/${voters}，但每一侧都不足 ${needed} 个`,
   disputed: '各成员记录的投票成员数不一致',
-  side: (size, voters) => `${voters} 个中的 ${size} 个`,
   message: {
     commit: (index) => `提交到 ${index}`,
     last: (index, term) => `最后条目 ${index}（任期 ${term}）`,
@@ -37,7 +34,6 @@ export const messages: PictureMessages = {
   },
   client: {
     name: '客户端',
-    waiting: '等待中…',
     watching: '监听中…',
     running: '运行中…',
     crashed: '已崩溃',

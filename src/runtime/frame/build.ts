@@ -3,6 +3,7 @@
  * affects the trace.
  */
 
+import type { BrokenRule } from '#base/broken-rule.ts';
 import { LOAD_PROGRAM } from '#terminal/load-settings.ts';
 import { releasesOf } from '#sim/state/releases.ts';
 import { loadStateOf } from '#sim/traffic/load-commands.ts';
@@ -105,9 +106,16 @@ export function buildFrame(
   };
 }
 
+const QUORUM_RULES = new Set<BrokenRule>([
+  'ack-alone',
+  'commit-without-majority',
+  'count-learners',
+]);
+
 function runView({ options, seed, core }: Simulator, facts: RunMetadata): RunView {
   return {
     ...facts,
+    ...(options.broken.some((rule) => QUORUM_RULES.has(rule)) && { ignoresQuorum: true }),
     profile: releasesOf(core).join(' + '),
     ...(options.preset && { preset: options.preset }),
     seed,

@@ -104,6 +104,8 @@ export function readPicture({ value, line }: LessonDirective): LessonPicture {
       picture = { ...picture, objects: [...(picture.objects ?? []), object] };
     else if (name === 'value' && argument !== undefined && extra.length === 0)
       picture = { ...picture, valueKey: argument };
+    else if (name === 'seen-by' && argument !== undefined && extra.length === 0)
+      picture = { ...picture, seenBy: argument };
     else if (panel === undefined || extra.length > 0 || (argument !== undefined && !takesPrefix)) {
       const known = [
         'cluster',

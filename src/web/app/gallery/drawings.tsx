@@ -5,7 +5,6 @@
 
 import type { JSX } from 'react';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
-import { isDown } from '#base/process-status.ts';
 import type { BookmarkView, BranchView } from '#protocol/controller.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
@@ -16,9 +15,6 @@ import { IncidentDrawing } from '#web/features/analysis/incident/drawing/Inciden
 import { incidentScene } from '#web/features/analysis/incident/drawing/incident-scene.ts';
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
 import { logScene } from '#web/features/log/drawing/log-scene.ts';
-import { MemberLabel } from '#web/features/cluster/drawing/MemberLabel.tsx';
-import { memberRole } from '#i18n/member-status.ts';
-import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import {
   BundleDrawing,
   MessageDrawing,
@@ -28,7 +24,6 @@ import { placeMessages, type MessageForm } from '#web/features/cluster/drawing/m
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { decisionPointScene } from '#web/features/timeline/drawing/decision-point-scene.ts';
 import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
@@ -36,6 +31,8 @@ import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts'
 import { TimelineStripDrawing } from '#web/features/timeline/drawing/TimelineStripDrawing.tsx';
 import { sampleIncident } from '#web/shared/testing/sample-incident.ts';
 import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
+import { MemberSample } from '#web/features/cluster/drawing/MemberSample.tsx';
+import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 
 export interface SampleDrawing {
   readonly name: string;
@@ -51,15 +48,7 @@ const member = (name: string, changed: Partial<MemberView>, now?: number): Sampl
   name: `member, ${name}`,
   draw: (messages) => (
     <svg width={120} height={130} viewBox="-60 -70 120 130">
-      <MemberDrawing
-        shape={{
-          member: sampleMember(1, changed),
-          radius: 36,
-          crown: crownAbove(36),
-        }}
-        termWord={messages.stage.term}
-        now={now}
-      />
+      <MemberSample member={sampleMember(1, changed)} radius={36} messages={messages} now={now} />
     </svg>
   ),
 });
@@ -93,8 +82,7 @@ function ring(count: number, width: number, height: number, messages: LocaleMess
       : [members.slice(0, 2).map(({ name }) => name), members.slice(2).map(({ name }) => name)];
   const scene = clusterViewScene(
     { members, clients: [], links: [], partition: sides },
-    width,
-    height,
+    { width, height, messages },
   );
   const inFlight = [
     sampleMessage({ from: 'etcd-2', to: 'etcd-1' }),
@@ -110,42 +98,11 @@ function ring(count: number, width: number, height: number, messages: LocaleMess
     still: false,
   });
   return (
-    <svg width={width} height={height}>
-      {scene.links.map((link) => (
-        <line
-          key={`${link.from}-${link.to}`}
-          className={link.severed ? 'link link-severed' : 'link'}
-          x1={link.a.x}
-          y1={link.a.y}
-          x2={link.b.x}
-          y2={link.b.y}
-        />
-      ))}
-      {scene.cuts.map((cut) => (
-        <g key={cut.path} className="cut">
-          <path d={cut.path} />
-        </g>
-      ))}
-      {scene.members.map((shape) => (
-        <g key={shape.member.name}>
-          <g transform={`translate(${shape.place.x} ${shape.place.y})`}>
-            <MemberDrawing shape={shape} termWord={messages.stage.term} now={undefined} />
-          </g>
-          <MemberLabel
-            ring={scene.ring}
-            label={shape.label}
-            name={shape.member.name}
-            role={memberRole(shape.member, messages)}
-            isDown={isDown(shape.member)}
-            indexes={messages.stage.indexes(shape.member.lastIndex, shape.member.commit)}
-            warnings=""
-          />
-        </g>
-      ))}
+    <ClusterDrawing scene={scene}>
       {shapes.map((shape) => (
         <MessageDrawing key={shape.message.id} shape={shape} label={shape.message.kind} />
       ))}
-    </svg>
+    </ClusterDrawing>
   );
 }
 
@@ -468,14 +425,7 @@ export const SAMPLE_DRAWINGS: readonly SampleDrawing[] = [
   member('follower with its timer', { timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 400),
   member('leader', { role: 'leader' }),
   member('leader without a quorum', { role: 'leader', leadsWithoutQuorum: true }),
-  member('candidate with votes', {
-    role: 'candidate',
-    votes: [
-      { name: 'a', vote: 'granted' },
-      { name: 'b', vote: 'refused' },
-      { name: 'c', vote: 'pending' },
-    ],
-  }),
+  member('candidate', { role: 'candidate' }),
   member('learner', { learner: true }),
   member('writing', { saving: true }),
   member('frozen', { life: 'frozen' }),

@@ -12,29 +12,38 @@ import {
 import { strokePath } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useLayout, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { ClusterViewClients } from '#web/features/cluster/ClusterViewClients.tsx';
-import { FrozenHatch } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { ClusterViewLinks } from '#web/features/cluster/ClusterViewLinks.tsx';
-import { ClusterViewMembers } from '#web/features/cluster/ClusterViewMembers.tsx';
 import { ClusterViewMessages, MessageLabels } from '#web/features/cluster/ClusterViewMessages.tsx';
 import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { TOUCH } from '#web/shared/styles/breakpoints.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
+import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
+import {
+  drawnClients,
+  USUAL_DETAILS,
+  type ClusterData,
+} from '#web/features/cluster/drawing/cluster-data.ts';
+import { CLUSTER_VIEW_PARTS } from '#web/features/cluster/ClusterViewParts.tsx';
 
 /** The user's client, which is shown even before the first request. */
 const USER: ClientView = { name: 'you', frozen: false, activity: undefined, endpoint: undefined };
 
-/** Returns the scene for the current frame at a given size. */
-export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
+/** Returns the scene for the current frame at a given size. `extra` adds to the frame's data. */
+export function useClusterViewScene(
+  size: Size,
+  extra?: Partial<ClusterData>,
+): ClusterViewScene | undefined {
   const members = useAppState((state) => state.frame?.members);
   const clients = useAppState((state) => state.frame?.clients);
   const links = useAppState((state) => state.frame?.links);
   const partition = useAppState((state) => state.frame?.partition);
   const { largeText } = useLayout();
   const touch = useMedia(TOUCH);
-  const cutLabel = useMessages().stage.cut;
+  const membership = useAppState((state) => state.frame?.membership);
+  const hidesVerdict = useAppState((state) => state.frame?.run.ignoresQuorum === true);
+  const choosing = useAppState((state) => state.choosing);
+  const messages = useMessages();
   const keep = useKeepUnchanged<ClusterViewScene>();
   return useMemo(() => {
     if (
@@ -45,16 +54,41 @@ export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
       size.width === 0
     )
       return undefined;
-    const present = clients.length === 0 ? [USER] : clients;
+    const present = drawnClients(
+      { members, clients: clients.length === 0 ? [USER] : clients },
+      messages,
+    );
+    const statuses = Object.fromEntries(
+      (choosing ?? []).map((name) => [name, messages.stage.sideB]),
+    );
     const scene = clusterViewScene(
-      { members, clients: present, links, partition },
-      size.width,
-      size.height,
-      { largeText, touch, cutLabel },
+      { members, clients: present, links, partition, membership, statuses, ...extra },
+      {
+        ...size,
+        hidesVerdict,
+        messages,
+        touch,
+        details: [...USUAL_DETAILS, 'buttons'],
+        size: largeText ? 'large' : undefined,
+      },
     );
     // A heartbeat changes one member's timer. The other members and the links must not rerender.
     return keep(scene);
-  }, [keep, members, clients, links, partition, size, largeText, touch, cutLabel]);
+  }, [
+    keep,
+    members,
+    clients,
+    links,
+    partition,
+    size,
+    largeText,
+    touch,
+    membership,
+    choosing,
+    hidesVerdict,
+    messages,
+    extra,
+  ]);
 }
 
 /** Draws the stroke in progress with a preview of its effect. */
@@ -87,27 +121,26 @@ function StrokeLine({
 
 export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
   const messages = useMessages();
-  const { ring } = scene;
   const [svg, setSvg] = useState<SVGSVGElement | null>(null);
   const stroke = useStroke(svg, scene);
   const menu = useMenu({ type: 'stage' });
   return (
-    <svg
+    <ClusterDrawing
+      scene={scene}
+      parts={CLUSTER_VIEW_PARTS}
       ref={setSvg}
       className="cluster-view-drawing"
-      width={ring.width}
-      height={ring.height}
+      width={scene.width}
+      height={scene.height}
+      // Unlike a smaller size, zoom is accounted for in pointer positions.
+      style={{ zoom: scene.scale }}
       role="group"
       aria-label={messages.stage.ring}
       onContextMenu={menu.onContextMenu}
     >
-      <FrozenHatch />
-      <ClusterViewLinks scene={scene} />
-      <ClusterViewClients scene={scene} />
-      <ClusterViewMembers scene={scene} />
       <MessageLabels scene={scene} />
       <ClusterViewMessages scene={scene} />
-      {stroke !== undefined && <StrokeLine stroke={stroke} width={ring.width} />}
-    </svg>
+      {stroke !== undefined && <StrokeLine stroke={stroke} width={scene.width} />}
+    </ClusterDrawing>
   );
 }

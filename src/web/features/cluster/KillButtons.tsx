@@ -36,10 +36,15 @@ export function KillButtons({ scene }: { readonly scene: ClusterViewScene }): JS
   const isPicking = useAppState(
     (state) => state.choosing !== undefined || expectedClickTarget(state) === 'member',
   );
+  const unstarted = useAppState(({ frame }) => frame?.membership?.unstarted);
   return (
     <div hidden={isPicking}>
-      {scene.members.map(({ member, label }) => {
-        if (label.button === undefined) return undefined;
+      {scene.members.map(({ member, label, text }) => {
+        // A removed member cannot rejoin, and one that was only added has no process to start.
+        const isGone =
+          text.life === 'absent' &&
+          (member.incarnation > 0 || unstarted?.includes(member.name) === true);
+        if (label.button === undefined || isGone) return undefined;
         const action = isDown(member) ? (member.incarnation === 0 ? 'start' : 'restart') : 'kill';
         return (
           <KillButton key={member.name} name={member.name} action={action} box={label.button} />

@@ -4,8 +4,10 @@ import type { CSSProperties, JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import type {
+  ClusterViewScene,
+  MemberShape,
+} from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import {
   useLayout,
   useActions,
@@ -23,15 +25,19 @@ const CARD = { width: 256, gap: 30 } as const;
 const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as const;
 
 function placeOf(shape: MemberShape, scene: ClusterViewScene): CSSProperties {
-  const { place, radius } = shape;
+  const { scale } = scene;
+  const place = { x: shape.place.x * scale, y: shape.place.y * scale };
+  const radius = shape.radius * scale;
   const right = place.x + radius + CARD.gap;
   const left =
-    right + CARD.width + 8 <= scene.ring.width ? right : place.x - radius - CARD.gap - CARD.width;
+    right + CARD.width + 8 <= scene.width * scale
+      ? right
+      : place.x - radius - CARD.gap - CARD.width;
   return {
     left: Math.max(8, left),
     top: 0,
     // Centers the card on the member, within the view. Percentages refer to the card's height.
-    translate: `0 clamp(8px, ${place.y}px - 50%, ${scene.ring.height - 8}px - 100%)`,
+    translate: `0 clamp(8px, ${place.y}px - 50%, ${scene.height * scale - 8}px - 100%)`,
   };
 }
 
@@ -74,7 +80,7 @@ export function MemberCard({
   const { member } = shape;
   const alone = useAppState((state) => state.frame?.members.length === 1);
   // If the card covers the ring, close it after an action so that the effect is visible.
-  const covers = useLayout().maxScale !== undefined || scene.ring.compact;
+  const covers = useLayout().maxScale !== undefined || scene.isCompact;
   const faults = formatMemberFaults(member, messages);
   const facts: readonly (readonly [string, string])[] = [
     [messages.member.term, String(member.term)],
@@ -85,9 +91,9 @@ export function MemberCard({
   ];
   return (
     <section
-      className={scene.ring.compact ? 'member-card member-card-sheet' : 'member-card'}
+      className={scene.isCompact ? 'member-card member-card-sheet' : 'member-card'}
       aria-label={member.name}
-      {...(scene.ring.compact ? {} : { style: placeOf(shape, scene) })}
+      {...(scene.isCompact ? {} : { style: placeOf(shape, scene) })}
     >
       <header>
         <h2>{member.name}</h2>

@@ -7,8 +7,6 @@ import { useState, type JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { commandLabel, COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
@@ -17,6 +15,7 @@ import { Legend } from '#web/features/cluster/Legend.tsx';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import { GlossaryList } from '#web/shared/glossary/GlossaryList.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { MemberSample } from '#web/features/cluster/drawing/MemberSample.tsx';
 
 type SampleName = 'leader' | 'follower' | 'candidate' | 'frozen' | 'dead' | 'stale';
 
@@ -48,15 +47,7 @@ function Samples(): JSX.Element {
       {SAMPLES.map(([name, member]) => (
         <li key={name}>
           <svg width={76} height={94} viewBox="-38 -56 76 94" aria-hidden>
-            <MemberDrawing
-              shape={{
-                member,
-                radius: 24,
-                crown: crownAbove(24),
-              }}
-              termWord={messages.stage.term}
-              now={30}
-            />
+            <MemberSample member={member} radius={24} messages={messages} now={30} />
           </svg>
           {messages.legend[name]}
         </li>

@@ -1,23 +1,18 @@
 /** The cluster view of a run on a student's code, made of the playground's drawings. */
 
-import { useMemo, type JSX, type ReactNode } from 'react';
+import { createContext, use, useMemo, type JSX, type ReactNode } from 'react';
 import { elementAt } from '#base/assert.ts';
-import { isDown } from '#base/process-status.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { clientViews, toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import { flightsAt, messageViews } from '#web/features/build-raft/replay/drawing/message-views.ts';
 import type { RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import type { Playback } from '#web/features/build-raft/replay/use-playback.ts';
-import { ClientDrawing } from '#web/features/cluster/ClientDrawing.tsx';
-import { SideShades } from '#web/features/cluster/drawing/shades/SideShades.tsx';
 import {
   clusterViewScene,
   type ClusterViewScene,
+  type MemberShape,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { MemberLabel } from '#web/features/cluster/drawing/MemberLabel.tsx';
 import { labelMessages } from '#web/features/cluster/drawing/message-label.ts';
 import { placeMessages } from '#web/features/cluster/drawing/message-place.ts';
 import {
@@ -26,11 +21,14 @@ import {
   MessageLabelDrawing,
 } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
-import { memberLabel, memberRole } from '#i18n/member-status.ts';
+import { memberLabel } from '#i18n/member-status.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { TOUCH } from '#web/shared/styles/breakpoints.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
+import { ClusterDrawing, type PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
+import { drawnClients, USUAL_DETAILS } from '#web/features/cluster/drawing/cluster-data.ts';
+import { MemberAlert } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 
 interface RunClusterProps {
   readonly index: RunIndex;
@@ -45,38 +43,6 @@ interface RunClusterProps {
 
 interface LayerProps extends Pick<RunClusterProps, 'index' | 'playback'> {
   readonly scene: ClusterViewScene;
-}
-
-function Links({ scene }: Pick<LayerProps, 'scene'>): JSX.Element {
-  const messages = useMessages();
-  return (
-    <g aria-hidden>
-      <SideShades shades={scene.shades} />
-      {scene.links.map(({ from, to, a, b, severed, idle }) => (
-        <line
-          key={from + to}
-          className={`link${severed ? ' link-severed' : ''}${idle ? ' link-idle' : ''}`}
-          x1={a.x}
-          y1={a.y}
-          x2={b.x}
-          y2={b.y}
-        />
-      ))}
-      {scene.cuts.map(({ path, label }) => (
-        <g key={path} className="cut">
-          {/* A nested svg clips the curve, which can end outside the drawing. */}
-          <svg>
-            <path d={path} />
-          </svg>
-          {label !== undefined && (
-            <text x={label.x} y={label.y} textAnchor={label.anchor}>
-              {messages.stage.cut}
-            </text>
-          )}
-        </g>
-      ))}
-    </g>
-  );
 }
 
 function Messages({ scene, index, playback }: LayerProps): JSX.Element {
@@ -116,45 +82,30 @@ function Messages({ scene, index, playback }: LayerProps): JSX.Element {
   );
 }
 
-interface MemberProps extends Pick<LayerProps, 'scene'> {
-  readonly shape: MemberShape;
-  readonly now: number;
-  /** Whether the selected event happened on this member. */
-  readonly isActing: boolean;
-  readonly isInvolved: boolean;
-}
+/** The member on which the selected event happened, and those involved in the violation. */
+const Marked = createContext<{ acting: string | false; involved: readonly string[] }>({
+  acting: false,
+  involved: [],
+});
 
-function Member({ scene, shape, now, isActing, isInvolved }: MemberProps): JSX.Element {
+function Member({ shape: { member, radius }, children }: PartProps<MemberShape>): JSX.Element {
   const messages = useMessages();
   const { involved } = useMessages(englishRunViewer);
-  const { member, place, radius, label } = shape;
+  const marked = use(Marked);
+  const isInvolved = marked.involved.includes(member.name);
   const description = [memberLabel(member, messages), ...(isInvolved ? [involved] : [])];
   return (
     <g role="img" aria-label={messages.clauses(description)}>
-      <g transform={`translate(${place.x} ${place.y})`}>
-        {(isInvolved || isActing) && (
-          <circle className={isInvolved ? 'run-involved' : 'run-acting'} r={radius + 13} />
-        )}
-        <MemberDrawing shape={shape} termWord={messages.stage.term} now={toMicros(now)} />
-        {isInvolved && (
-          <g className="member-alert" transform={`translate(${-radius} ${radius * 0.7})`}>
-            <circle r={7} />
-            <path d="M0 -4.5V1M0 2.5V4.5" />
-          </g>
-        )}
-      </g>
-      <MemberLabel
-        ring={scene.ring}
-        label={label}
-        name={member.name}
-        role={memberRole(member, messages)}
-        isDown={isDown(member)}
-        indexes={messages.stage.indexes(member.lastIndex, member.commit)}
-        warnings=""
-      />
+      {(isInvolved || marked.acting === member.name) && (
+        <circle className={isInvolved ? 'run-involved' : 'run-acting'} r={radius + 10} />
+      )}
+      {children}
+      {isInvolved && <MemberAlert radius={radius} />}
     </g>
   );
 }
+
+const PARTS = { Member };
 
 export function RunCluster(props: RunClusterProps): JSX.Element {
   const { index, playback, members, partition, involved, renderControls } = props;
@@ -162,15 +113,28 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
   const messages = useMessages();
   const [ref, { width, height }] = useSize<HTMLDivElement>();
   const touch = useMedia(TOUCH);
-  const cutLabel = messages.stage.cut;
   const scene = useMemo(() => {
     if (width === 0) return undefined;
     const clients = clientViews(index.clients, elementAt(index.records, position));
-    const frame = { members, clients, links: [], partition };
-    return clusterViewScene(frame, width, height, { touch, cutLabel });
-  }, [index, position, members, partition, width, height, touch, cutLabel]);
+    const data = {
+      members,
+      clients: drawnClients({ members, clients }, messages),
+      links: [],
+      partition,
+    };
+    return clusterViewScene(data, {
+      width,
+      height,
+      touch,
+      messages,
+      details: [...USUAL_DETAILS, 'buttons'],
+      // A student's minority may well commit.
+      hidesVerdict: true,
+    });
+  }, [index, position, members, partition, width, height, touch, messages]);
   const event = elementAt(index.events, position);
   const acting = !isPlaying && (event.type === 'handler' || event.type === 'crash') && event.member;
+  const marked = useMemo(() => ({ acting, involved }), [acting, involved]);
   return (
     <div className="run-ring">
       <div
@@ -179,32 +143,18 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
         style={{ minHeight: minClusterViewHeight(members.length, width) }}
       >
         {scene !== undefined && (
-          <svg
-            className="cluster-view-drawing"
-            width={width}
-            height={height}
-            role="group"
-            aria-label={messages.stage.ring}
-          >
-            <Links scene={scene} />
-            {scene.clients.map((shape) => (
-              <ClientDrawing key={shape.name} shape={shape} name={shape.name} />
-            ))}
-            {scene.members.map((shape) => {
-              const { name } = shape.member;
-              return (
-                <Member
-                  key={name}
-                  scene={scene}
-                  shape={shape}
-                  now={now}
-                  isActing={name === acting}
-                  isInvolved={involved.includes(name)}
-                />
-              );
-            })}
-            <Messages scene={scene} index={index} playback={playback} />
-          </svg>
+          <Marked value={marked}>
+            <ClusterDrawing
+              scene={scene}
+              parts={PARTS}
+              now={toMicros(now)}
+              className="cluster-view-drawing"
+              role="group"
+              aria-label={messages.stage.ring}
+            >
+              <Messages scene={scene} index={index} playback={playback} />
+            </ClusterDrawing>
+          </Marked>
         )}
       </div>
       {scene !== undefined && renderControls?.(scene)}

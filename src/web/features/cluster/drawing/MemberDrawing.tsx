@@ -1,20 +1,29 @@
-/**
- * Draws a member as a disc with its term inside, a ring for its role, and an overlay for its state.
- */
+/** Draws a member: a disc with its term, a ring for its role, marks for its state, and a label. */
 
 import { arc } from 'd3';
-import type { JSX } from 'react';
-import { isDown } from '#base/process-status.ts';
-import type { MemberView } from '#protocol/frame.ts';
+import { memo, type JSX, type ReactNode } from 'react';
+import type { LessonHighlight } from '#protocol/lesson-picture.ts';
+import { highlightProps, isPartOf } from '#web/shared/drawing/highlight.ts';
 import { round } from '#web/shared/drawing/point.ts';
-import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
+import {
+  clamp,
+  crownHeight,
+  grow,
+  rectOf,
+  textWidth,
+  truncate,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import {
+  lineBox,
+  type MemberLook,
+  type MemberShape,
+} from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { RING_GAP } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import { shortKey, type TextLine } from '#web/features/cluster/drawing/member-label.ts';
 
 /** Distance from the disc's edge to the middle of the role ring. */
-const RING = 7;
-/** Smallest radii that fit the word above the term, and a larger number, in pixels. */
-const WORD_RADIUS = 22;
-const LARGE_RADIUS = 32;
+const RING = 5;
 
 const drawArc = arc().digits(1);
 
@@ -23,23 +32,31 @@ const drawArc = arc().digits(1);
  * fraction.
  */
 export function timerArc(radius: number, left: number): string {
-  const endAngle = 2 * Math.PI * Math.min(1, Math.max(0, left));
+  const endAngle = 2 * Math.PI * clamp(left, 0, 1);
   const [innerRadius, outerRadius] = [radius + RING - 1.5, radius + RING + 1.5];
   return drawArc({ innerRadius, outerRadius, startAngle: 0, endAngle }) ?? '';
 }
 
-/**
- * Returns the remaining fraction (0 to 1) of a member's election timer, or undefined if it has
- * none.
- */
-export function timerLeft(member: Pick<MemberView, 'timer'>, now: number): number | undefined {
-  if (member.timer === undefined) return undefined;
-  const whole = member.timer.firesAt - member.timer.startedAt;
-  return whole <= 0 ? 0 : Math.min(1, Math.max(0, (member.timer.firesAt - now) / whole));
+export interface TimerProps {
+  readonly timer: NonNullable<MemberShape['timer']>;
+  readonly radius: number;
+}
+
+export function TimerArc({
+  timer,
+  radius,
+  now,
+}: TimerProps & { readonly now: number }): JSX.Element {
+  return (
+    <path
+      className="timer"
+      d={timerArc(radius, (timer.firesAt - now) / Math.max(1, timer.fullMicros))}
+    />
+  );
 }
 
 /** Draws a crown above the origin. It is hollow for a leader without a quorum. */
-export function Crown({ hollow }: { readonly hollow: boolean }): JSX.Element {
+function Crown({ hollow }: { readonly hollow: boolean }): JSX.Element {
   return (
     <path
       className={hollow ? 'crown crown-hollow' : 'crown'}
@@ -48,135 +65,158 @@ export function Crown({ hollow }: { readonly hollow: boolean }): JSX.Element {
   );
 }
 
-/** Defines the pattern that covers a frozen member. */
-export function FrozenHatch(): JSX.Element {
+export function MemberAlert({ radius }: { readonly radius: number }): JSX.Element {
   return (
-    <defs>
-      <pattern
-        id="frozen-hatch"
-        width={8}
-        height={8}
-        patternUnits="userSpaceOnUse"
-        patternTransform="rotate(45)"
-      >
-        <path className="hatch-line" d="M0 0V8" />
-      </pattern>
-    </defs>
-  );
-}
-
-export function RoleRing({
-  member,
-  radius,
-}: {
-  readonly member: MemberView;
-  readonly radius: number;
-}): JSX.Element | undefined {
-  if (isDown(member)) return undefined;
-  if (member.role === 'leader') {
-    const length = 2 * Math.PI * (radius + RING);
-    return (
-      <circle
-        className="ring ring-leader"
-        r={radius + RING}
-        {...(member.leadsWithoutQuorum ? { strokeDasharray: `${round(length / 10 - 6)} 6` } : {})}
-      />
-    );
-  }
-  if (member.role === 'follower') return <circle className="ring ring-track" r={radius + RING} />;
-  return <circle className="ring ring-candidate" r={radius + RING} strokeDasharray="4 5" />;
-}
-
-function Votes({
-  member,
-  radius,
-}: {
-  readonly member: MemberView;
-  readonly radius: number;
-}): JSX.Element {
-  const step = Math.min(12, (radius * 1.3) / Math.max(1, member.votes.length));
-  return (
-    <g
-      className="votes"
-      transform={`translate(${round((-step * (member.votes.length - 1)) / 2)} ${round(radius * 0.6)})`}
-    >
-      {member.votes.map((vote, at) => (
-        <g
-          key={vote.name}
-          transform={`translate(${round(at * step)} 0)`}
-          className={`vote-${vote.vote}`}
-        >
-          {vote.vote === 'refused' ? (
-            <path d="M-3 -3L3 3M3 -3L-3 3" />
-          ) : (
-            <circle r={round(Math.min(3.6, step / 2))} />
-          )}
-        </g>
-      ))}
+    <g className="member-alert" transform={`translate(${-radius} ${round(radius * 0.7)})`}>
+      <circle r={7} />
+      <path d="M0 -4.5V1M0 2.5V4.5" />
     </g>
   );
 }
 
-/** Draws the disc and term without the name. `termWord` appears above the number if it fits. */
+export const TextLines = memo(function TextLines({
+  lines,
+}: {
+  readonly lines: readonly TextLine[];
+}): JSX.Element {
+  return (
+    <>
+      {lines.map(({ kind, text, size, x, y }) => (
+        <text key={`${kind} ${y}`} className={kind} x={x} y={y} fontSize={size}>
+          {text}
+        </text>
+      ))}
+    </>
+  );
+});
+
+interface MemberProps {
+  readonly shape: Omit<MemberShape, 'label' | 'timer'>;
+  readonly look: MemberLook;
+}
+
+/** Draws the term or the stored value, below a word that says which it is. */
+function DiscText({ shape: { text, radius }, look }: MemberProps): JSX.Element | undefined {
+  if (text.life === 'unknown')
+    return (
+      <text className="term-number" y={round(radius * 0.3)} fontSize={round(radius * 0.85)}>
+        ?
+      </text>
+    );
+  const value = look.holdsValue ? text.value : undefined;
+  const content = value?.text ?? text.term?.toString();
+  if (content === undefined) return undefined;
+  const room = radius * (value ? 1.8 : 1.45);
+  const largest = value
+    ? value.isSet
+      ? radius / 2
+      : 13
+    : look.fonts.name > 15
+      ? 28
+      : clamp(radius * 0.72, 15, 28);
+  const size = Math.floor(clamp(room / textWidth(content, 1), value ? 12 : 8, largest));
+  const gap = radius > 24 ? 3 : 2;
+  const middle = round(5 - 0.38 * size);
+  return (
+    <>
+      <text className="term-word" y={middle - gap}>
+        {value
+          ? truncate(`${shortKey(value.key)}${value.isSet ? ' =' : ''}`, 12, room)
+          : look.termWord}
+      </text>
+      <text
+        className={value ? (value.isSet ? 'disc-value' : 'term-word') : 'term-number'}
+        y={round(middle + gap + 0.72 * size)}
+        fontSize={size}
+      >
+        {value ? truncate(content, size, room) : content}
+      </text>
+    </>
+  );
+}
+
+/** Draws a member around the origin. The children are its election timer. */
 export function MemberDrawing({
   shape,
-  termWord,
-  now,
-}: {
-  readonly shape: Pick<MemberShape, 'member' | 'radius' | 'crown'>;
-  readonly termWord: string | undefined;
-  readonly now: number | undefined;
+  look,
+  highlights,
+  children,
+}: MemberProps & {
+  readonly highlights: readonly LessonHighlight[];
+  readonly children: ReactNode;
 }): JSX.Element {
-  const { member, radius } = shape;
-  const down = isDown(member);
-  const electing = member.role === 'candidate' || member.role === 'pre-candidate';
-  const large = radius >= LARGE_RADIUS;
-  // A member that never started has no term.
-  const hasTerm = member.term > 0 || !down;
-  const hasVotes = electing && !down;
-  const hasWord = termWord !== undefined && radius >= (hasVotes ? LARGE_RADIUS : WORD_RADIUS);
-  const baseline = (large ? 8 : 6) + (hasWord ? 7 : 0) - (hasVotes ? 5 : 0);
-  const left = now === undefined ? undefined : timerLeft(member, now);
+  const { member, text, radius, place, lines } = shape;
+  const { role, life, lacksQuorum } = text;
+  const marks = (kind: LessonHighlight['kind']) =>
+    highlightProps(highlights, isPartOf(kind, member.name));
+  const term = life === 'up' || life === 'frozen' ? (text.term ?? 0) : 0;
+  const tag = lines.find(({ kind }) => kind === 'member-value');
+  const corner = round(radius * 0.8);
+  const hasUntoldFault =
+    text.notes.some(({ kind }) => kind === 'fault') &&
+    !lines.some(({ kind }) => kind === 'member-faults');
   return (
-    <g
-      className={`member ${termClass(down ? 0 : member.term)} life-${member.life} role-${member.role}`}
-    >
-      <RoleRing member={member} radius={radius} />
-      {left !== undefined && !down && <path className="timer" d={timerArc(radius, left)} />}
-      <circle className="disc" r={radius} />
-      {member.life === 'frozen' && <circle className="hatch" r={radius} />}
-      {hasWord && hasTerm && (
-        <text className="term-word" y={baseline - (large ? 23 : 16)}>
-          {termWord}
-        </text>
+    <g className={`member ${termClass(term)} life-${life} role-${role ?? 'none'}`}>
+      <circle className="halo" r={radius + RING_GAP} {...marks('member')} />
+      <g {...marks('timer')}>
+        <circle
+          className={`ring ring-${role === 'leader' ? role : role === 'candidate' || role === 'pre-candidate' ? 'candidate' : 'plain'}`}
+          r={radius + RING}
+          strokeDasharray={
+            lacksQuorum ? `${round((Math.PI * (radius + RING)) / 5 - 5)} 5` : undefined
+          }
+        />
+        {children}
+      </g>
+      <circle className="disc" r={radius} {...marks(look.holdsValue ? 'value' : 'term')} />
+      {life === 'frozen' && (
+        <>
+          {' '}
+          <pattern
+            id="frozen-hatch"
+            width={8}
+            height={8}
+            patternUnits="userSpaceOnUse"
+            patternTransform="rotate(45)"
+          >
+            <path className="hatch-line" d="M0 0V8" />
+          </pattern>
+          <circle className="hatch" r={radius} />
+        </>
       )}
-      {hasTerm && (
-        <text className={large ? 'term-number' : 'term-number term-number-small'} y={baseline}>
-          {member.term}
-        </text>
-      )}
-      {hasVotes && <Votes member={member} radius={radius} />}
-      {member.saving && !down && (
-        <g
-          className="member-saving"
-          transform={`translate(${round(radius * 0.74)} ${round(radius * 0.74)})`}
-        >
+      <DiscText shape={shape} look={look} />
+      {member.saving && life === 'up' && look.showsDisk && (
+        <g className="member-saving" transform={`translate(${corner} ${corner})`}>
           <rect x={-6} y={-6} width={12} height={12} rx={2} />
           <path d="M0 -3.5V1M-2.5 -1L0 1.5L2.5 -1M-3.5 3.8H3.5" />
         </g>
       )}
-      {member.life === 'crashed' && (
+      {(life === 'crashed' || life === 'dead') && (
         <path
           className="crashed-mark"
-          transform={`translate(${round(radius * 0.8)} ${round(-radius * 0.7)})`}
-          d="M2 -9L-4 1H4L-2 9"
+          transform={`translate(${corner} ${-corner})`}
+          d={life === 'dead' ? 'M-5 -5L5 5M5 -5L-5 5' : 'M2 -9L-4 1H4L-2 9'}
         />
       )}
-      {member.role === 'leader' && !down && (
-        <g transform={`translate(${shape.crown.x} ${shape.crown.y})`}>
-          <Crown hollow={member.leadsWithoutQuorum} />
+      {hasUntoldFault && <MemberAlert radius={radius} />}
+      {role === 'leader' && (
+        <g
+          transform={`rotate(${shape.tilt}) translate(0 ${-radius - RING_GAP}) scale(${round(crownHeight(radius) / 15)})`}
+        >
+          <Crown hollow={lacksQuorum} />
         </g>
       )}
+      <g className="member-label" transform={`translate(${-place.x} ${-place.y})`}>
+        {tag && (
+          <rect
+            className="value-tag"
+            rx={5}
+            {...rectOf(grow(lineBox(tag), 5, 3))}
+            {...marks('value')}
+          />
+        )}
+        <TextLines lines={lines} />
+      </g>
     </g>
   );
 }

@@ -1,174 +1,148 @@
-/** Positions clients in the free space along the edges of the view, starting at the top left. */
+/** Places the clients in the room that the members leave, and fits their texts. */
 
-import { range } from 'd3';
-import type { ClientView, MemberView } from '#protocol/frame.ts';
-import { isUser } from '#i18n/user.ts';
+import { range, sort } from 'd3';
 import { rounded, towards, type Point } from '#web/shared/drawing/point.ts';
-import { spaceAround, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
+import type { DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
 import {
   boxAt,
-  fontSizes,
+  clamp,
+  grow,
+  heightOf,
   isFree,
+  monoWidth,
   occupy,
   textWidth,
+  truncate,
+  widthOf,
+  wrap,
   type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import {
   RING_GAP,
   type Box,
-  type LabelPlace,
-  type MemberShape,
+  type MemberDisc,
 } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import type { Fonts, TextLine } from '#web/features/cluster/drawing/member-label.ts';
 
-/** A client's position. It does not depend on the client's activity. */
-export interface ClientSlot {
-  readonly name: string;
-  readonly place: Point;
-  readonly label: LabelPlace;
-  /** The space reserved for its mark and text. */
+export interface ClientShape extends DrawnClient {
+  /** The bounds of the figure and its text. */
   readonly box: Box;
-  /** Number of characters that fit in its activity label. */
-  readonly characters: number;
-  /** Number of characters that fit in its name. */
-  readonly nameCharacters: number;
+  /** The point on the box where messages start and end. */
+  readonly place: Point;
+  readonly lines: readonly TextLine[];
+  /** The corners of the line to its member. Empty if it has none. */
+  readonly link: readonly Point[];
 }
 
-export interface ClientShape extends ClientSlot {
-  readonly client: ClientView;
-  /** The line to the member that it is connected to. */
-  readonly link: readonly [Point, Point] | undefined;
-}
+/** The width of the figure, with the gap beside it, in pixels. */
+const FIGURE = 28;
+/** Space between a link and a member that it passes, in pixels. */
+const CLEARANCE = 18;
 
-/** Maximum clients drawn. More would be hard to distinguish. */
-const CLIENTS_MAX = 5;
-/** Half the size of a client's mark, with a margin, in pixels. */
-const MARK = 12;
-/** Distance from the baseline of the name to that of the activity, in pixels. */
-export const ACTIVITY_DROP = 17;
-/** Width of a monospaced character, relative to the font size. */
-const MONO = 0.61;
-
-/** An arrangement of a client's text. */
-interface Form {
-  /** Whether the text is below the mark, where the client's link does not cross it. */
-  readonly below: boolean;
-  readonly characters: number;
-  readonly nameCharacters: number;
-}
-
-/** From the most to the least spacious. */
-const FORMS: readonly Form[] = [
-  { below: true, characters: 24, nameCharacters: 24 },
-  { below: true, characters: 16, nameCharacters: 18 },
-  { below: false, characters: 14, nameCharacters: 14 },
-  { below: false, characters: 8, nameCharacters: 9 },
-  { below: false, characters: 0, nameCharacters: 9 },
-  { below: false, characters: 0, nameCharacters: 5 },
-];
-
-/** Truncates a name but keeps its end, which distinguishes clients of the same kind. */
-export const shortName = (name: string, most: number): string =>
-  name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name;
-
-/** Returns the first free slot down the left edge, or else down the right edge. */
-function findSlot(
-  ring: RingLayout,
-  space: Space,
-  name: string,
-  { below, characters, nameCharacters }: Form,
-): ClientSlot | undefined {
-  const fonts = fontSizes(ring.largeText);
-  const text = Math.max(
-    textWidth(shortName(name, nameCharacters), fonts.client),
-    characters * MONO * fonts.line,
-  );
-  const label = below ? { x: 2, y: 2 * MARK + fonts.client } : { x: 2 * MARK + 4, y: MARK + 5 };
-  const width = Math.max(2 * MARK, label.x + text) + 4;
-  const height = label.y + (characters > 0 ? ACTIVITY_DROP : 0) + 7;
-  const inset = ring.compact ? 6 : Math.max(16, ring.centre.x - ring.rx - 300);
-  // With enough room, the first client is level with the top member.
-  const level = below ? Math.max(4, (ring.slots[0]?.place.y ?? 0) - MARK) : 4;
-  const tops = [...range(level, ring.height, 6), ...range(level, 0, -6)];
-  for (const left of [inset, ring.width - inset - width])
-    for (const top of tops) {
-      const box = boxAt(left, top, width, height);
-      if (!isFree(box, space)) continue;
-      return {
-        name,
-        box,
-        place: rounded({ x: left + MARK, y: top + MARK }),
-        label: { ...rounded({ x: left + label.x, y: top + label.y }), anchor: 'start' },
-        characters,
-        nameCharacters,
-      };
-    }
-  return undefined;
-}
-
-/** Returns the names of the clients to draw, most important first: busy ones, and the user last. */
-export function rankClients(clients: readonly ClientView[]): readonly string[] {
-  const rank = ({ activity, name }: ClientView): number =>
-    activity !== undefined ? 0 : isUser(name) ? 2 : 1;
-  return clients
-    .toSorted((a, b) => rank(a) - rank(b))
-    .slice(0, CLIENTS_MAX)
-    .map(({ name }) => name);
-}
-
-/** Places all the named clients in the most spacious form that fits, or returns undefined. */
-export function clientSlots(
-  ring: RingLayout,
-  names: readonly string[],
-): readonly ClientSlot[] | undefined {
-  for (const form of FORMS) {
-    // A phone has little free space, so its clients stay close to the corners.
-    if (form.below && ring.compact) continue;
-    let space = spaceAround(ring);
-    const slots: ClientSlot[] = [];
-    for (const name of names) {
-      const slot = findSlot(ring, space, name, form);
-      if (slot === undefined) break;
-      slots.push(slot);
-      space = occupy(space, [slot.box]);
-    }
-    if (slots.length === names.length) return slots;
-  }
-  return undefined;
-}
+/** Returns the room for a client's name, request and outcome in a region of some width. */
+export const clientSize = ({ name, line }: Fonts, room: number) => ({
+  width: room < 600 ? 112 : 160,
+  height: name + 2 * line + 6,
+});
 
 /**
- * Matches an endpoint to a member by name or client URL, ignoring the scheme and treating localhost
- * as 127.0.0.1.
+ * Returns boxes for as many of `count` clients as fit along the sides of an area.
+ * @param reserved the boxes that the layout has kept free for the first clients
  */
-export function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
-  const address = (url: string): string =>
-    url
-      .replace(/^https?:\/\//, '')
-      .replace(/\/$/, '')
-      .replace(/^localhost:/, '127.0.0.1:');
-  return (
-    endpoint !== undefined &&
-    (endpoint === member.name ||
-      (member.clientUrl !== '' && address(endpoint) === address(member.clientUrl)))
-  );
+export function clientBoxes(
+  count: number,
+  area: Box,
+  reserved: readonly Box[],
+  space: Space,
+  fonts: Fonts,
+): readonly Box[] {
+  const { width, height } = clientSize(fonts, widthOf(area));
+  const boxes = reserved.slice(0, count);
+  const fits = (box: Box, own?: Box): boolean =>
+    box.left >= area.left &&
+    box.right <= area.right &&
+    isFree(
+      box,
+      occupy(
+        space,
+        boxes.filter((each) => each !== own).map((each) => grow(each, 3)),
+      ),
+    );
+  for (const top of range(area.top, area.bottom - height, 10))
+    for (const left of [area.left, area.right - width]) {
+      const box = boxAt(left, top, width, height);
+      if (boxes.length < count && fits(box)) boxes.push(box);
+    }
+  // Long requests and errors use the room beside their box.
+  for (const [at, box] of boxes.entries())
+    boxes[at] =
+      range(220, width, -12)
+        .map((wider) => ({ ...box, right: box.left + wider }))
+        .find((each) => fits(each, box)) ?? box;
+  return boxes;
 }
 
-/** Adds a client's current state to its slot. */
+/** Returns the points beside each disc that is in the way of a straight link, in order. */
+export function detours(from: Point, to: Point, discs: Space['discs']): readonly Point[] {
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const unit = { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
+  const along = ({ x, y }: Point): number => (x - from.x) * unit.x + (y - from.y) * unit.y;
+  return sort(discs, ({ place }) => along(place)).flatMap(({ place, radius }) => {
+    const across = (place.y - from.y) * unit.x - (place.x - from.x) * unit.y;
+    const isInTheWay = along(place) > 0 && along(place) < length && Math.abs(across) < radius + 4;
+    const offset = (across < 0 ? -1 : 1) * (radius + CLEARANCE);
+    return isInTheWay ? [{ x: place.x + offset * unit.y, y: place.y - offset * unit.x }] : [];
+  });
+}
+
+function clientLines(
+  { title, request, result, state }: DrawnClient,
+  slot: Box,
+  fonts: Fonts,
+): readonly TextLine[] {
+  const outcome = result === undefined ? '' : `${state === 'idle' ? '→ ' : ''}${result}`;
+  const mono = fonts.line - 1;
+  const beside = widthOf(slot) - FIGURE;
+  // The last line is below the figure, so it can start further left. A long error needs two lines.
+  const isLong = state === 'failed' && textWidth(outcome, fonts.line) > widthOf(slot);
+  const [head = ''] = wrap(outcome, fonts.line, beside);
+  const rows: readonly (readonly [kind: string, text: string, size: number])[] = [
+    ['client-name', title, fonts.name],
+    isLong
+      ? ['client-result', head, fonts.line]
+      : ['client-activity', request ?? '', Math.max(12, mono)],
+    ['client-result', isLong ? outcome.slice(head.length) : outcome, fonts.line],
+  ];
+  return rows
+    .filter(([, text]) => text !== '')
+    .map(([kind, whole, size], at, { length }) => {
+      const measure = kind === 'client-activity' ? monoWidth : textWidth;
+      const indent = at === 2 && measure(whole, size) > beside ? 0 : FIGURE;
+      const text = truncate(whole, size, widthOf(slot) - indent, measure);
+      const y = slot.top + fonts.name - 2 + (length === 1 ? 7 : at * (fonts.line + 2));
+      return { kind, text, size, x: slot.left + indent, y, width: Math.floor(measure(text, size)) };
+    });
+}
+
 export function clientShape(
-  slot: ClientSlot,
-  client: ClientView,
-  members: readonly MemberShape[],
+  client: DrawnClient,
+  slot: Box,
+  members: readonly MemberDisc[],
+  fonts: Fonts,
 ): ClientShape {
-  const target =
-    client.activity === undefined
-      ? undefined
-      : members.find(({ member }) => isEndpoint(member, client.endpoint));
-  return {
-    ...slot,
-    client,
-    link: target && [
-      rounded(towards(slot.place, target.place, 14)),
-      rounded(towards(target.place, slot.place, target.radius + RING_GAP)),
-    ],
-  };
+  const lines = clientLines(client, slot, fonts);
+  const right = Math.max(slot.left + FIGURE, ...lines.map(({ x, width }) => x + width));
+  const box = { ...slot, right, bottom: slot.top + (lines.length > 1 ? heightOf(slot) : 30) };
+  const target = members.find(({ member }) => member.name === client.member);
+  const aim = (target ?? members[0])?.place ?? { x: right, y: box.top };
+  const place = { x: clamp(aim.x, box.left - 3, right + 3), y: clamp(aim.y, box.top, box.bottom) };
+  if (target === undefined || client.request === undefined)
+    return { ...client, box, place, lines, link: [] };
+  const via = detours(
+    place,
+    aim,
+    members.filter((each) => each !== target),
+  );
+  const end = towards(aim, via.at(-1) ?? place, target.radius + RING_GAP);
+  return { ...client, box, place, lines, link: [place, ...via, end].map(rounded) };
 }

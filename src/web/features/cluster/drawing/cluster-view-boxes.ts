@@ -4,27 +4,13 @@
  */
 
 import type { Point } from '#web/shared/drawing/point.ts';
-import type {
-  Box,
-  LabelPlace,
-  MemberSlot,
+import {
+  RING_GAP,
+  RING_WIDTH,
+  type Box,
+  type LabelPlace,
+  type MemberSlot,
 } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-
-export interface FontSizes {
-  readonly name: number;
-  readonly line: number;
-  readonly client: number;
-  readonly cut: number;
-}
-
-/** Returns the font sizes in pixels, before scaling. They must match the stylesheets. */
-export const fontSizes = (largeText: boolean): FontSizes =>
-  largeText
-    ? { name: 20, line: 15, client: 20, cut: 15 }
-    : { name: 15, line: 13, client: 14, cut: 14 };
-
-/** A crown's half-width and height, in pixels. */
-const CROWN = { half: 11, height: 16 } as const;
 
 /** Returns the approximate width of a character in Inter, relative to the font size. */
 function characterWidth(character: string): number {
@@ -46,12 +32,27 @@ export function textBox(at: LabelPlace, text: string, size: number): Box {
   return { left, top: at.y - 0.8 * size, right: left + width, bottom: at.y + 0.22 * size };
 }
 
+/** Returns the width of a monospaced text in pixels. */
+export const monoWidth = (text: string, size: number): number =>
+  [...text].reduce((sum, character) => sum + (character < '\u2e80' ? 0.6 : 1) * size, 0);
+
 /** Shortens a text with an ellipsis if it is wider than `width` pixels. */
-export function truncate(text: string, size: number, width: number): string {
-  if (textWidth(text, size) <= width) return text;
-  const kept = [...text];
-  while (kept.length > 0 && textWidth(`${kept.join('')}…`, size) > width) kept.pop();
+export function truncate(text: string, size: number, width: number, measure = textWidth): string {
+  if (measure(text, size) <= width) return text;
+  // No character is narrower than a quarter of the font size.
+  const kept = [...text].slice(0, (4 * width) / size);
+  while (kept.length > 0 && measure(`${kept.join('')}…`, size) > width) kept.pop();
   return `${kept.join('')}…`;
+}
+
+/** Breaks a text after a separator into at most two lines of `width` pixels. */
+export function wrap(text: string, size: number, width: number, separator = ' '): string[] {
+  const parts = text.split(separator);
+  let count = parts.length;
+  while (count > 1 && textWidth(parts.slice(0, count).join(separator), size) > width) count--;
+  return [parts.slice(0, count), parts.slice(count)]
+    .map((line) => truncate(line.join(separator), size, width))
+    .filter((line) => line !== '');
 }
 
 export const boxAt = (left: number, top: number, width: number, height: number): Box => ({
@@ -65,14 +66,40 @@ export const boxAt = (left: number, top: number, width: number, height: number):
 export const discBox = ({ x, y }: Point, radius: number): Box =>
   boxAt(x - radius, y - radius, 2 * radius, 2 * radius);
 
+/** Returns the height of the crown on a disc, in pixels. */
+export const crownHeight = (radius: number): number => Math.min(20, Math.round(radius / 2));
+
 /** Returns the box of a member's crown. */
-export const crownBox = ({ place, crown }: Pick<MemberSlot, 'place' | 'crown'>): Box =>
-  boxAt(
-    place.x + crown.x - CROWN.half,
-    place.y + crown.y - CROWN.height,
-    2 * CROWN.half,
-    CROWN.height + 1,
-  );
+export function crownBox({ place, radius, tilt }: Omit<MemberSlot, 'label'>): Box {
+  const size = crownHeight(radius);
+  const [distance, angle] = [radius + RING_GAP + size / 2, (tilt * Math.PI) / 180];
+  const [x, y] = [place.x + distance * Math.sin(angle), place.y - distance * Math.cos(angle)];
+  return boxAt(x - 0.7 * size, y - size / 2, 1.4 * size, size);
+}
+
+export const widthOf = ({ left, right }: Box): number => right - left;
+export const heightOf = ({ top, bottom }: Box): number => bottom - top;
+
+/** Returns a box as the attributes of an SVG rectangle. */
+export const rectOf = (box: Box) => ({
+  x: box.left,
+  y: box.top,
+  width: widthOf(box),
+  height: heightOf(box),
+});
+
+/** Returns a box that is larger by `x` pixels at the sides, and by `y` at the top and bottom. */
+export const grow = (box: Box, x: number, y = x): Box =>
+  boxAt(box.left - x, box.top - y, widthOf(box) + 2 * x, heightOf(box) + 2 * y);
+
+export const contains = (outer: Box, box: Box): boolean =>
+  box.left >= outer.left &&
+  box.top >= outer.top &&
+  box.right <= outer.right &&
+  box.bottom <= outer.bottom;
+
+export const clamp = (value: number, least: number, most: number): number =>
+  Math.max(least, Math.min(value, most));
 
 export const overlap = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
@@ -83,9 +110,6 @@ export function touchesDisc(box: Box, centre: Point, radius: number): boolean {
   const y = Math.min(Math.max(centre.y, box.top), box.bottom);
   return (centre.x - x) ** 2 + (centre.y - y) ** 2 < radius ** 2;
 }
-
-/** Distance from a disc to the outer edge of its role ring, in pixels. */
-const RING_WIDTH = 9;
 
 /** A view and the parts of it that are taken. */
 export interface Space {
@@ -113,3 +137,9 @@ export const occupy = (space: Space, boxes: readonly Box[]): Space => ({
 /** Returns the boxes of a label's text and button. */
 export const labelBoxes = ({ box, button }: MemberSlot['label']): readonly Box[] =>
   button === undefined ? [box] : [box, button];
+
+/** Returns the boxes that a member needs around its disc. */
+export const slotBoxes = (slot: MemberSlot): readonly Box[] => [
+  ...labelBoxes(slot.label),
+  crownBox(slot),
+];

@@ -1,140 +1,342 @@
-/**
- * The static part of the cluster view: members, links, partition lines and clients. See
- * message-place.ts for messages.
- */
+/** The parts of a cluster drawing that stand still: regions, members, links and clients. */
 
-import { assertDefined } from '#base/assert.ts';
-import type { ClientView, Frame } from '#protocol/frame.ts';
+import { elementAt } from '#base/assert.ts';
+import { isUser } from '#i18n/user.ts';
+import type { MemberView } from '#protocol/frame.ts';
 import {
+  clientBoxes,
   clientShape,
-  clientSlots,
-  rankClients,
   type ClientShape,
-  type ClientSlot,
 } from '#web/features/cluster/drawing/client-layout.ts';
-import { fontSizes, occupy, type Space } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { cutCurves } from '#web/features/cluster/drawing/cut-line.ts';
-import { labelCuts, type CutShape } from '#web/features/cluster/drawing/cut-label.ts';
-import { linkShapes, type LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
-import { sideShades, type SideShade } from '#web/features/cluster/drawing/shades/side-shades.ts';
-import { between, round, rounded } from '#web/shared/drawing/point.ts';
 import {
-  layOutRing,
-  spaceAround,
-  type RingLayout,
-  type RingOptions,
-} from '#web/features/cluster/drawing/ring-layout.ts';
-import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+  USUAL_DETAILS,
+  type ClusterData,
+  type DrawnClient,
+  type SceneOptions,
+} from '#web/features/cluster/drawing/cluster-data.ts';
+import {
+  layOutCluster,
+  regionGap,
+  type ClusterLayout,
+  type LayoutNeeds,
+  type RegionLayout,
+} from '#web/features/cluster/drawing/cluster-layout.ts';
+import {
+  boxAt,
+  crownBox,
+  heightOf,
+  occupy,
+  slotBoxes,
+  textWidth,
+  widthOf,
+  wrap,
+  type Space,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import type {
+  Box,
+  MemberDisc,
+  MemberSlot,
+} from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  linkNotes,
+  linkShapes,
+  type LinkNote,
+  type LinkShape,
+} from '#web/features/cluster/drawing/link-shapes.ts';
+import {
+  labelLines,
+  memberText,
+  type Fonts,
+  type LabelStyle,
+  type MemberText,
+  type TextLine,
+} from '#web/features/cluster/drawing/member-label.ts';
+import {
+  sidesOf,
+  sideTitle,
+  withUnstarted,
+  type Side,
+} from '#web/features/cluster/drawing/membership.ts';
+import { COMPACT_WIDTH } from '#web/features/cluster/drawing/ring-layout.ts';
 
-export interface ClusterViewScene {
-  readonly ring: RingLayout;
+export interface MemberShape extends MemberSlot, MemberDisc {
+  readonly text: MemberText;
+  readonly lines: readonly TextLine[];
+  /** The election timer, if it is shown and running. */
+  readonly timer: { readonly firesAt: number; readonly fullMicros: number } | undefined;
+}
+
+/** A side of a partition. */
+export interface RegionShape {
+  readonly box: Box;
+  readonly lines: readonly TextLine[];
+}
+
+/** The settings that all members of a drawing share. */
+export interface MemberLook {
+  readonly fonts: Fonts;
+  readonly termWord: string;
+  /** Whether a disc holds the stored value, because terms are hidden. */
+  readonly holdsValue: boolean;
+  readonly showsDisk: boolean;
+}
+
+export interface ClusterViewScene extends Pick<ClusterLayout, 'width' | 'height' | 'scale'> {
+  /** Whether the view is as narrow as a phone. */
+  readonly isCompact: boolean;
+  /** The size that was asked for. Members glide to new places unless this changes. */
+  readonly viewport: string;
+  readonly look: MemberLook;
+  readonly regions: readonly RegionShape[];
+  /** The SVG path of the lines between the regions. */
+  readonly divider: string;
   readonly members: readonly MemberShape[];
   readonly links: readonly LinkShape[];
-  readonly cuts: readonly CutShape[];
-  readonly shades: readonly SideShade[];
+  readonly notes: readonly LinkNote[];
   readonly clients: readonly ClientShape[];
-  /** The note that all links share, which is shown only once. */
-  readonly everyLink: string;
-  /** The space that is left for the labels of messages. */
+  /** The space that is left for messages and tallies. */
   readonly space: Space;
 }
 
-export interface SceneOptions extends RingOptions {
-  /** The label of a partition line. */
-  readonly cutLabel?: string;
-}
+const CLIENTS_MAX = 5;
+/** Longer names are truncated. Relative to the font size. */
+const NAME_WIDTH_MAX = 7;
+/** A note that is wider than this, relative to the font size, gets a second line. */
+const NOTE_WIDTH_MAX = 11;
 
-/** A learner's radius relative to a voter's. */
-const LEARNER = 0.78;
-/** With more links than this, an identical note is shown once instead of on each link. */
-const NOTES_MAX = 2;
-/** Fraction of the distance that a note moves toward the center of a narrow ring. */
-const NOTE_INWARDS = 0.3;
-const CACHE_MAX = 32;
-
-/** Returns a cache for a layout search. Most frames change the scene, but not its geometry. */
-function createCache<T>(): (key: string, compute: () => T) => T {
-  const entries = new Map<string, { readonly value: T }>();
-  return (key, compute) => {
-    const entry = entries.get(key) ?? { value: compute() };
-    if (entries.size >= CACHE_MAX) entries.clear();
-    entries.set(key, entry);
-    return entry.value;
-  };
-}
-
-const cachedRing = createCache<RingLayout>();
-const cachedClients = createCache<readonly ClientSlot[] | undefined>();
-const cachedCurves = createCache<readonly CutShape['curve'][]>();
-const cachedCuts = createCache<Pick<ClusterViewScene, 'cuts' | 'space'>>();
-
-/** Places as many clients as fit, in their original order. */
-function placeClients(
-  ring: RingLayout,
-  ringKey: string,
-  clients: readonly ClientView[],
-): readonly ClientSlot[] {
-  for (let kept = rankClients(clients); kept.length > 0; kept = kept.slice(0, -1)) {
-    const names = clients.map(({ name }) => name).filter((name) => kept.includes(name));
-    const slots = cachedClients(ringKey + JSON.stringify(names), () => clientSlots(ring, names));
-    if (slots !== undefined) return slots;
-  }
-  return [];
-}
-
-/** Lays out a frame at `width` × `height` pixels. */
-export function clusterViewScene(
-  frame: Pick<Frame, 'members' | 'clients' | 'links' | 'partition'>,
-  width: number,
-  height: number,
-  options: SceneOptions = {},
-): ClusterViewScene {
-  const names = frame.members.map(({ name }) => name);
-  const ringKey = JSON.stringify([names, width, height, options]);
-  const ring = cachedRing(ringKey, () => layOutRing(names, width, height, options));
-  const members = frame.members.map((member, at): MemberShape => {
-    const { place, radius, label, crown } = assertDefined(ring.slots[at], 'a slot');
-    return { member, place, label, crown, radius: round(radius * (member.learner ? LEARNER : 1)) };
-  });
-
-  const slots = placeClients(ring, ringKey, frame.clients);
-  const clients = slots.map((slot) => {
-    const client = frame.clients.find(({ name }) => name === slot.name);
-    return clientShape(slot, assertDefined(client, slot.name), members);
-  });
-
-  const cutKey = ringKey + JSON.stringify(frame.partition);
-  const { cuts, space } = cachedCuts(cutKey + JSON.stringify(slots.map(({ name }) => name)), () => {
-    const free = occupy(
-      spaceAround(ring),
-      slots.map(({ box }) => box),
-    );
-    const curves = cachedCurves(cutKey, () => cutCurves(ring, names, frame.partition));
-    const shapes = labelCuts(curves, options.cutLabel ?? '', fontSizes(ring.largeText).cut, free);
-    const labels = shapes.flatMap(({ label }) => label?.box ?? []);
-    return { cuts: shapes, space: occupy(free, labels) };
-  });
-
-  // In a narrow view, names sit below the members, next to the outer links.
-  const links = linkShapes(members, frame).map((link) =>
-    ring.compact
-      ? { ...link, middle: rounded(between(link.middle, ring.centre, NOTE_INWARDS)) }
-      : link,
+/** Returns the label styles to try. Values and notes are never dropped. */
+function labelStyles(
+  data: ClusterData,
+  texts: readonly MemberText[],
+  options: SceneOptions,
+): readonly LabelStyle[] {
+  const { details = USUAL_DETAILS, size, noteLines = 0 } = options;
+  const hasIndexes = details.includes('indexes');
+  // Beside indexes, a warning gets a line only if there is room to spare.
+  const needed = hasIndexes ? Object.values(data.notes ?? {}) : texts.map(({ notes }) => notes);
+  const notes = Math.max(
+    noteLines,
+    ...needed.map(
+      (all) => all.length + Number(all.some(({ text }) => textWidth(text, 1) > NOTE_WIDTH_MAX)),
+    ),
   );
-  const [first] = links;
-  const alike =
-    links.length > NOTES_MAX &&
-    first !== undefined &&
-    first.note !== '' &&
-    links.every((link) => link.note === first.note);
+  const hasValue = data.values !== undefined && details.includes('terms');
+  const plain: LabelStyle = { role: 'inline', hasValue, hasIndexes: false, notes };
+  const [narrow, bare] = [
+    { ...plain, role: 'below' },
+    { ...plain, role: undefined },
+  ] as const;
+  if (size === 'thumbnail') return [{ ...bare, notes: 0 }];
+  if (!hasIndexes) return [plain, narrow];
+  const full = { ...plain, hasIndexes };
+  const spacious = { ...full, notes: notes + 1, isSpacious: true } as const;
+  const button = 'stacked';
+  const first: readonly LabelStyle[] =
+    details.includes('buttons') && size === undefined
+      ? [
+          { ...spacious, button },
+          { ...full, button },
+          { ...full, button: 'flat' },
+          { ...narrow, button },
+        ]
+      : [spacious];
+  return [...first, full, plain, narrow, bare];
+}
+
+/** Returns each side's clients. One that the partition does not list is beside its member. */
+function clientsBySide(
+  clients: readonly DrawnClient[],
+  sides: readonly Side[],
+): readonly (readonly DrawnClient[])[] {
+  const rank = ({ request, name }: DrawnClient): number =>
+    request === undefined ? 1 + Number(isUser(name)) : 0;
+  const kept = clients.toSorted((a, b) => rank(a) - rank(b)).slice(0, CLIENTS_MAX);
+  const sideOf = (client: DrawnClient): Side | undefined =>
+    sides.find(({ listed }) => listed.includes(client.name)) ??
+    sides.find(({ members }) => members.some(({ name }) => name === client.member)) ??
+    sides.at(-1);
+  return sides.map((side) =>
+    clients.filter((each) => kept.includes(each) && sideOf(each) === side),
+  );
+}
+
+/** Lays out the members, and moves them only if the clients that matter find no room otherwise. */
+function arrange(
+  needs: Omit<LayoutNeeds, 'groups'>,
+  sides: readonly Side[],
+  clients: readonly (readonly DrawnClient[])[],
+  matters: (client: DrawnClient) => boolean,
+  spare: number,
+) {
+  const attempt = (countOf: (own: readonly DrawnClient[]) => number) => {
+    const groups = sides.map(({ members }, at) => ({
+      members: members.length,
+      clients: countOf(elementAt(clients, at)),
+    }));
+    const layout = layOutCluster({ ...needs, groups });
+    const seats = layout.regions.flatMap(({ inner, title, slots, clients: reserved }, at) => {
+      const own = elementAt(clients, at);
+      const space = { ...layout, discs: slots, boxes: slots.flatMap(slotBoxes) };
+      const boxes = clientBoxes(
+        own.length,
+        { ...inner, top: title.bottom + 2 },
+        reserved,
+        space,
+        needs.fonts,
+      );
+      const seated =
+        boxes.length < own.length
+          ? own.toSorted((a, b) => Number(matters(b)) - Number(matters(a)))
+          : own;
+      return boxes.map((box, seat) => ({ box, client: elementAt(seated, seat) }));
+    });
+    return { layout, seats };
+  };
+  const [roomy, tight] = [attempt(() => spare), attempt(() => 0)];
+  // Room for a client that may come is not worth smaller text or fewer details.
+  const cost = ({ layout: { scale, style } }: typeof roomy): string =>
+    [scale, style.hasIndexes, !style.button, !style.role].join();
+  const usual = cost(roomy) === cost(tight) ? roomy : tight;
+  const isSeated = (client: DrawnClient): boolean =>
+    usual.seats.some((seat) => seat.client === client);
+  return clients.flat().filter(matters).every(isSeated)
+    ? usual
+    : attempt((own) => own.filter(matters).length);
+}
+
+/** Fits a side's title. It drops parts that do not fit, and keeps the count to the last. */
+function titleLines(
+  parts: readonly string[],
+  { title, inner }: RegionLayout,
+  size: number,
+): readonly TextLine[] {
+  const fitted = (some: readonly string[]): string[] =>
+    wrap(some.join(' · '), size, widthOf(inner) - 4, some.length > 1 ? ' · ' : ' ');
+  const most = Math.floor(heightOf(title) / size);
+  const texts =
+    [parts, parts.slice(1), parts.slice(0, 2), parts.slice(1, 2)]
+      .map(fitted)
+      .find((lines) => lines.length > 0 && lines.length <= most && !lines.join('').includes('…')) ??
+    fitted(parts).slice(0, most);
+  return texts.map((text, at) => ({
+    kind: 'side-title',
+    text,
+    size,
+    x: title.left,
+    y: title.top + size + at * (size + 2),
+    width: Math.floor(textWidth(text, size)),
+  }));
+}
+
+/** Returns a line on the left of and above each region that has a neighbor there. */
+function dividerOf(regions: readonly RegionShape[], gap: number): string {
+  return regions
+    .map(({ box: { left, top, right, bottom } }) => {
+      const first = elementAt(regions, 0).box;
+      return (
+        (left > first.left ? `M${left - gap / 2} ${top + 6}V${bottom - 6}` : '') +
+        (top > first.top ? `M${left + 6} ${top - gap / 2}H${right - 6}` : '')
+      );
+    })
+    .join('');
+}
+
+export const lineBox = ({ x, y, width, size }: TextLine): Box =>
+  boxAt(x, y - 0.82 * size, width, size);
+
+/** Lays out a cluster with the details that the options ask for. */
+export function clusterViewScene(data: ClusterData, options: SceneOptions): ClusterViewScene {
+  const { messages, details = USUAL_DETAILS, size } = options;
+  const network = data.seenBy === undefined ? data : { links: [], partition: [] };
+  const all = withUnstarted(data);
+  const texts = all.map((member) => memberText(member, data, details, messages));
+  const sides = sidesOf({ members: all, partition: network.partition });
+  const isCompact = options.width < COMPACT_WIDTH;
+  const fonts = size === 'large' ? { name: 20, line: 15 } : { name: isCompact ? 14 : 15, line: 13 };
+  const hasIndexes = details.includes('indexes');
+  const holdsValue = data.values !== undefined && !details.includes('terms');
+  const minRadius = holdsValue ? 26 : size === 'large' ? 23 : 17;
+  const widest = Math.max(0, ...texts.map(({ name }) => textWidth(name, 1)));
+  const needs = {
+    width: options.width,
+    height: options.height,
+    styles: labelStyles(data, texts, options),
+    fonts,
+    nameWidth: Math.ceil(Math.min(widest, NAME_WIDTH_MAX) * fonts.name),
+    minRadius,
+    buttonHeight: options.touch === true ? 44 : 26,
+  };
+  const matters = ({ request }: DrawnClient): boolean => request !== undefined || !hasIndexes;
+  const { layout, seats } = arrange(
+    needs,
+    sides,
+    clientsBySide(data.clients, sides),
+    matters,
+    size === 'thumbnail' ? 0 : 1,
+  );
+  const { width, height, scale } = layout;
+
+  const seated = sides.flatMap((side) => side.members);
+  const slots = layout.regions.flatMap((region) => region.slots);
+  const timerOf = ({ timer }: MemberView): MemberShape['timer'] =>
+    timer && {
+      firesAt: timer.firesAt,
+      fullMicros: options.fullRingMicros ?? timer.firesAt - timer.startedAt,
+    };
+  const members = all.map((member, at): MemberShape => {
+    const [slot, text] = [elementAt(slots, seated.indexOf(member)), elementAt(texts, at)];
+    const weight = member.learner
+      ? 0.7
+      : text.role === 'leader' || !details.includes('roles')
+        ? 1
+        : 0.85;
+    const radius = Math.max(minRadius, Math.round(slot.radius * weight));
+    const lines = labelLines(text, slot.label, layout.style, needs);
+    const isTimed = details.includes('timers') && text.life !== 'unknown';
+    return { ...slot, member, text, radius, lines, timer: isTimed ? timerOf(member) : undefined };
+  });
+  const regions = sides.flatMap((side, at) => {
+    const region = elementAt(layout.regions, at);
+    const title = sideTitle(side, sides, data, options).slice(0, size === 'thumbnail' ? 2 : 3);
+    return side.listed.length === 0
+      ? []
+      : { box: region.box, lines: titleLines(title, region, fonts.line) };
+  });
+  const clients = seats.map(({ client, box }) => clientShape(client, box, members, fonts));
+  const connected = members.filter(
+    ({ text, member }) =>
+      text.life !== 'absent' || (member.incarnation === 0 && sides.length === 1),
+  );
+  const links = linkShapes(connected, network).map((link) =>
+    data.seenBy === undefined ? link : { ...link, idle: false },
+  );
+  const space = {
+    width,
+    height,
+    discs: slots,
+    boxes: [
+      ...[...members, ...regions].flatMap(({ lines }) => lines.map(lineBox)),
+      ...slots.flatMap((slot) => [crownBox(slot), slot.label.button ?? []].flat()),
+      ...clients.map(({ box }) => box),
+    ],
+  };
+  const notes = linkNotes(links, space, fonts.line, messages);
   return {
-    ring,
+    width,
+    height,
+    scale,
+    isCompact,
+    viewport: `${options.width} ${options.height}`,
+    look: { fonts, termWord: messages.stage.term, holdsValue, showsDisk: hasIndexes },
+    regions,
+    divider: dividerOf(regions, regionGap(width)),
     members,
-    links: alike ? links.map((link) => ({ ...link, note: '' })) : links,
-    cuts,
-    shades: sideShades(members, frame.partition),
+    links,
+    notes,
     clients,
-    everyLink: alike ? first.note : '',
-    space,
+    space: occupy(
+      space,
+      notes.map(({ box }) => box),
+    ),
   };
 }

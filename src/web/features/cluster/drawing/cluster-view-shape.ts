@@ -1,7 +1,7 @@
 /** Shape types shared by the ring, its labels and the clients. */
 
 import type { MemberView } from '#protocol/frame.ts';
-import { round, type Point } from '#web/shared/drawing/point.ts';
+import type { Point } from '#web/shared/drawing/point.ts';
 
 /** A rectangle, in pixels. */
 export interface Box {
@@ -16,36 +16,30 @@ export interface LabelPlace extends Point {
   readonly anchor: 'start' | 'middle' | 'end';
 }
 
-/** The lines of a member's label. A line is undefined if there is no room for it. */
+/** The space reserved for a member's label, whatever the member's state is. */
 export interface LabelLayout {
-  /** The space reserved for the text, whatever the member's state is. */
   readonly box: Box;
-  readonly name: LabelPlace;
-  readonly role: LabelPlace | undefined;
-  readonly indexes: LabelPlace | undefined;
-  /** Faults and a missing quorum. */
-  readonly warnings: LabelPlace | undefined;
+  /** `middle` for a label below its member. */
+  readonly anchor: LabelPlace['anchor'];
   /** The hit area of the Kill or Restart button. */
   readonly button: Box | undefined;
 }
 
-/** A position on the ring. It does not depend on the state of the member that occupies it. */
+/** A position on a ring. It does not depend on the state of the member that occupies it. */
 export interface MemberSlot {
   readonly place: Point;
   readonly radius: number;
   readonly label: LabelLayout;
-  /** Offset from the member to the base of its crown. */
-  readonly crown: Point;
+  /** The crown's angle, in degrees clockwise from the top. It leans if something is in the way. */
+  readonly tilt: number;
 }
 
-export interface MemberShape extends MemberSlot {
+export interface MemberDisc extends Pick<MemberSlot, 'place' | 'radius'> {
   readonly member: MemberView;
 }
 
-export type MemberDisc = Pick<MemberShape, 'member' | 'place' | 'radius'>;
+/** Distance from a disc to the outer edge of its role ring, in pixels. */
+export const RING_WIDTH = 7;
 
 /** Gap between a disc and the ends of links and messages, which leaves room for the role ring. */
-export const RING_GAP = 11;
-
-/** Returns the offset of a crown directly above a disc. */
-export const crownAbove = (radius: number): Point => ({ x: 0, y: round(-radius - RING_GAP) });
+export const RING_GAP = 9;

@@ -2,226 +2,146 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
-import type { Point } from '#web/shared/drawing/point.ts';
-import { crosses } from '#web/features/cluster/drawing/cut-path.ts';
-import { cutCurves } from '#web/features/cluster/drawing/cut-line.ts';
-import {
-  MemberDrawing,
-  timerArc,
-  timerLeft,
-} from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { BundleDrawing, MessageDrawing } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { BUNDLE_FROM, placeMessages } from '#web/features/cluster/drawing/message-place.ts';
-import { layOutRing } from '#web/features/cluster/drawing/ring-layout.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import {
   sampleMember as member,
   sampleMembers as members,
   sampleMessage as message,
 } from '#web/shared/testing/samples.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
+import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
+import { english } from '#i18n/en/page.ts';
+import {
+  drawnClients,
+  type ClusterData,
+  type SceneOptions,
+} from '#web/features/cluster/drawing/cluster-data.ts';
+import { timerArc } from '#web/features/cluster/drawing/MemberDrawing.tsx';
+import { MemberSample } from '#web/features/cluster/drawing/MemberSample.tsx';
 
-const sceneOf = (count: number, width = 1000, height = 600) =>
+const sceneOf = (
+  count: number,
+  data: Partial<ClusterData> = {},
+  options: Partial<SceneOptions> = {},
+) =>
   clusterViewScene(
-    { members: members(count), clients: [], links: [], partition: [] },
-    width,
-    height,
+    { members: members(count), clients: [], links: [], partition: [], ...data },
+    { width: 1000, height: 600, messages: english, ...options },
   );
-const ringOf = (count: number, width = 1000, height = 600) =>
-  layOutRing(
-    members(count).map(({ name }) => name),
-    width,
-    height,
-  );
-const bothWays = (
-  from: string,
-  to: string,
-  setting: { readonly cut: boolean; readonly note: string },
-) => [
-  { from, to, ...setting },
-  { from: to, to: from, ...setting },
-];
 const draw = (changed: Partial<MemberView>, now?: number): string =>
   renderToStaticMarkup(
-    <MemberDrawing
-      shape={{
-        member: member(1, changed),
-        radius: 40,
-        crown: crownAbove(40),
-      }}
-      termWord="term"
-      now={now}
-    />,
+    <MemberSample member={member(1, changed)} radius={40} messages={english} now={now} />,
   );
+const sides = (text: string): string[][] =>
+  text.split('/').map((side) => [...side].map((number) => `etcd-${number}`));
+const cut = (from: number, to: number) => ({
+  from: `etcd-${from}`,
+  to: `etcd-${to}`,
+  cut: true,
+  note: '',
+});
+const titles = (...given: Parameters<typeof sceneOf>): string =>
+  sceneOf(...given)
+    .regions.map(({ lines }) => lines.map(({ text }) => text).join(' · '))
+    .join(' | ');
+const FIVE = {
+  voters: sides('12345').flat(),
+  learners: [],
+  quorum: 3,
+  unstarted: [],
+  removed: [],
+  voterCounts: {},
+};
 
 describe('ring', () => {
   it('places the first member at the top and continues clockwise', () => {
-    expect(ringOf(3).slots.map(({ place }) => place)).toMatchInlineSnapshot(`
-      [
-        {
-          "x": 500,
-          "y": 105,
-        },
-        {
-          "x": 793,
-          "y": 513,
-        },
-        {
-          "x": 207,
-          "y": 513,
-        },
-      ]
-    `);
-    expect(ringOf(1).slots).toHaveLength(1);
-    expect(ringOf(0).slots).toEqual([]);
-  });
-
-  it.each(
-    [1, 3, 5, 7].flatMap((count) =>
-      [
-        [1392, 650],
-        [925, 406],
-        [990, 260],
-        [358, 460],
-        [700, 300],
-      ].map(([width, height]) => [count, width ?? 0, height ?? 0] as const),
-    ),
-  )('keeps %i members in bounds and apart at %i × %i', (count, width, height) => {
-    const { slots } = ringOf(count, width, height);
-    slots.forEach(({ place: a, radius }, at) => {
-      expect(a.x).toBeGreaterThanOrEqual(radius);
-      expect(a.x).toBeLessThanOrEqual(width - radius);
-      expect(a.y).toBeGreaterThanOrEqual(radius);
-      expect(a.y).toBeLessThanOrEqual(height - radius);
-      for (const { place: b } of slots.slice(at + 1))
-        expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * radius);
-    });
-  });
-
-  it('links every pair of members and marks severed links', () => {
-    const scene = clusterViewScene(
-      {
-        members: members(5),
-        clients: [],
-        links: bothWays('etcd-1', 'etcd-3', { cut: true, note: '' }),
-        partition: [],
-      },
-      1000,
-      600,
-    );
-    expect(scene.links).toHaveLength(10);
-    expect(scene.links.filter((link) => link.severed).map((link) => [link.from, link.to])).toEqual([
-      ['etcd-1', 'etcd-3'],
+    const places = sceneOf(3).members.map(({ place }) => [
+      Math.sign(place.x - 500),
+      Math.sign(place.y - 300),
     ]);
+    expect(places).toEqual([
+      [0, -1],
+      [1, 1],
+      [-1, 1],
+    ]);
+    expect(sceneOf(0).members).toEqual([]);
   });
 
-  it('links a client to its endpoint by name or URL', () => {
-    const client = (endpoint: string | undefined) => ({
-      name: 'you',
-      frozen: false,
-      activity: 'put a b',
-      endpoint,
-    });
-    const linked = (endpoint: string | undefined): boolean =>
-      clusterViewScene(
-        { members: members(3), clients: [client(endpoint)], links: [], partition: [] },
-        1000,
-        600,
-      ).clients[0]?.link !== undefined;
-    expect(
-      ['etcd-2', '127.0.0.1:2479', 'http://localhost:2479', undefined, '127.0.0.1:9'].map(linked),
-    ).toEqual([true, true, true, false, false]);
+  it('links every pair of members and marks the directions that are cut', () => {
+    const { links } = sceneOf(3, { links: [cut(1, 3), cut(3, 1), cut(3, 2)] });
+    expect(links.map(({ severed, oneWay }) => oneWay ?? severed)).toEqual([false, true, 'back']);
   });
 
-  it('severs exactly the links that cross a partition', () => {
-    const partition = [
-      ['etcd-1', 'etcd-2'],
-      ['etcd-3', 'etcd-4', 'etcd-5'],
-    ];
-    const scene = clusterViewScene(
-      { members: members(5), clients: [], links: [], partition },
-      1000,
-      600,
+  it.each([
+    ['etcd-2', 2],
+    ['127.0.0.1:2479', 2],
+    ['http://localhost:2479', 2],
+    [undefined, 0],
+    ['127.0.0.1:9', 0],
+  ])('gives a client of %s a link with %i points', (endpoint, points) => {
+    const client = { name: 'you', frozen: false, activity: 'put a b', endpoint };
+    const clients = drawnClients({ members: members(3), clients: [client] }, english);
+    expect(sceneOf(3, { clients }).clients[0]?.link).toHaveLength(points);
+  });
+
+  it('dims the members that are not highlighted', () => {
+    const svg = renderToStaticMarkup(
+      <ClusterDrawing scene={sceneOf(3)} highlights={[{ kind: 'term', name: 'etcd-2' }]} />,
     );
-    expect(scene.links.filter((link) => link.severed)).toHaveLength(6);
+    expect(svg.match(/(?<=dimmed" data-member=")[^"]+/g)).toEqual(['etcd-1', 'etcd-3']);
+  });
+
+  it("looks the same to a member whatever the others' states and the network are", () => {
+    const others = [
+      member(2, { role: 'leader', term: 9, saving: true }),
+      member(3, { life: 'dead' }),
+    ];
+    const [calm, troubled] = [
+      {},
+      { members: [member(1), ...others], partition: sides('1/23'), links: [cut(2, 3)] },
+    ].map((data) =>
+      renderToStaticMarkup(<ClusterDrawing scene={sceneOf(3, { ...data, seenBy: 'etcd-1' })} />),
+    );
+    expect(troubled).toBe(calm);
   });
 });
 
 describe('partition', () => {
-  const ring = ringOf(5);
-  const names = members(5).map((each) => each.name);
-
-  it('is one line when each side is contiguous', () => {
-    expect(
-      cutCurves(ring, names, [
-        ['etcd-1', 'etcd-2'],
-        ['etcd-3', 'etcd-4', 'etcd-5'],
-      ]),
-    ).toMatchInlineSnapshot(`
-      [
-        {
-          "control": {
-            "x": 514.3,
-            "y": 316,
-          },
-          "from": {
-            "x": 256.6,
-            "y": 82.4,
-          },
-          "to": {
-            "x": 893.8,
-            "y": 425.3,
-          },
-        },
-      ]
-    `);
+  it.each([
+    [5, '235/14', 'Minority · 2 of 5 · cannot commit | Majority · 3 of 5', 6],
+    [4, '13/24', 'No majority · 2 of 4 · cannot commit | No majority · 2 of 4 · cannot commit', 4],
+    [5, '2/4/135', `${'Minority · 1 of 5 · cannot commit | '.repeat(2)}Majority · 3 of 5`, 7],
+    // A member that is on neither side reaches both.
+    [5, '12/34', '2 of 5 | 2 of 5', 4],
+    [3, '123', '', 0],
+  ])('of %i members into %s has the regions %j', (count, text, expected, across) => {
+    const data = { partition: sides(text) };
+    expect(titles(count, data)).toBe(expected);
+    expect(sceneOf(count, data).links.filter(({ isAcross }) => isAcross)).toHaveLength(across);
   });
 
-  it.each(['1,4/2,3,5', '1,3/2/4,5', '2/4/1,3,5', '1,3/2,4', '1,2,5/3,4,6,7'])(
-    'is one shade per side, and no line, for %s',
-    (text) => {
-      const partition = text.split('/').map((side) => side.split(',').map((n) => `etcd-${n}`));
-      const frame = {
-        members: members(partition.flat().length),
-        clients: [],
-        links: [],
-        partition,
-      };
-      const scene = clusterViewScene(frame, 1000, 600);
-      const nameAt = ({ x, y }: Point) =>
-        scene.members.find(({ place }) => place.x === x && place.y === y)?.member.name;
-      expect(scene.cuts).toEqual([]);
-      expect(scene.shades.map(({ discs }) => discs.map(nameAt))).toEqual(partition);
-    },
-  );
-
-  it.each([3, 4, 5, 6, 7])('crosses no working link if the sides of %i are neighbors', (count) => {
-    const all = members(count).map(({ name }) => name);
-    for (const [width, height] of [
-      [900, 420],
-      [358, 380],
-    ] as const)
-      for (const first of all.keys())
-        for (let size = 1; size <= count / 2; size++) {
-          const turned = [...all.slice(first), ...all.slice(0, first)];
-          const partition = [turned.slice(0, size), turned.slice(size)];
-          const frame = { members: members(count), clients: [], links: [], partition };
-          const { cuts, shades, links } = clusterViewScene(frame, width, height);
-          const crossed = links.filter(
-            ({ a, b, severed }) => !severed && cuts.some(({ curve }) => crosses(curve, a, b)),
-          );
-          expect([cuts.length, shades, crossed], `${partition.join(' / ')} at ${width}`).toEqual([
-            1,
-            [],
-            [],
-          ]);
-        }
+  it.each([
+    [{ life: 'dead' }, 'No majority · 2 of 5 running · cannot commit'],
+    [{ life: 'frozen' }, 'No majority · 2 of 5 running · cannot commit'],
+    [{ learner: true }, 'No majority · 2 of 4 · cannot commit'],
+  ] as const)('does not count a member with %j', (changed, title) => {
+    const data = { members: [...members(4), member(5, changed)], partition: sides('12/345') };
+    expect(titles(5, data).split(' | ')[1]).toBe(title);
   });
 
-  it('has no line with fewer than two sides', () => {
-    expect(cutCurves(ring, names, [])).toEqual([]);
-    expect(cutCurves(ring, names, [names])).toEqual([]);
+  it('makes no claim about a side that has another configuration', () => {
+    const membership = { ...FIVE, voterCounts: { 'etcd-1': 3, 'etcd-3': 5 } };
+    expect(titles(5, { membership, partition: sides('12/345') })).toBe(
+      'Different configuration | Majority · 3 of 5',
+    );
+  });
+
+  it('can withhold that a side cannot commit', () => {
+    expect(titles(3, { partition: sides('1/23') }, { hidesVerdict: true })).toBe(
+      'Minority · 1 of 3 | Majority · 2 of 3',
+    );
   });
 });
 
@@ -239,16 +159,16 @@ describe('message', () => {
     expect([start?.place, middle?.place, end?.place]).toMatchInlineSnapshot(`
       [
         {
-          "x": 526.9,
-          "y": 151,
+          "x": 524,
+          "y": 156.6,
         },
         {
-          "x": 642.4,
-          "y": 311.9,
+          "x": 626,
+          "y": 290,
         },
         {
-          "x": 758,
-          "y": 472.9,
+          "x": 728.1,
+          "y": 423.5,
         },
       ]
     `);
@@ -313,9 +233,7 @@ describe('message', () => {
 
 describe('member', () => {
   it('has a solid ring and a crown as leader', () => {
-    expect(draw({ role: 'leader' })).toMatchInlineSnapshot(
-      `"<g class="member term-2 life-up role-leader"><circle class="ring ring-leader" r="47"></circle><circle class="disc" r="40"></circle><text class="term-word" y="-8">term</text><text class="term-number" y="15">2</text><g transform="translate(0 -51)"><path class="crown" d="M-10 0V-13L-5 -6.5L0 -15L5 -6.5L10 -13V0Z"></path></g></g>"`,
-    );
+    expect(draw({ role: 'leader' })).toMatch(/ring-leader" r="45">.*class="crown"/);
   });
 
   it('has a dashed ring and a hollow crown as a leader without a quorum', () => {
@@ -325,30 +243,16 @@ describe('member', () => {
   });
 
   it('shows its remaining election timer as a follower', () => {
-    expect(timerLeft({ timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 250)).toBe(0.75);
-    expect(timerLeft({ timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 2000)).toBe(0);
-    expect(timerLeft({ timer: undefined }, 0)).toBeUndefined();
+    const timer = { startedAt: 0, firesAt: 1000, ticks: 10 };
+    expect(draw({ timer }, 250)).toContain(timerArc(40, 0.75));
+    expect(draw({ timer }, 2000)).toContain(timerArc(40, 0));
     expect(timerArc(40, 0.5)).toMatchInlineSnapshot(
-      `"M0,-48.5A48.5,48.5,0,1,1,0,48.5L0,45.5A45.5,45.5,0,1,0,0,-45.5Z"`,
-    );
-    expect(draw({ timer: { startedAt: 0, firesAt: 1000, ticks: 10 } }, 250)).toContain(
-      'class="timer"',
+      `"M0,-46.5A46.5,46.5,0,1,1,0,46.5L0,43.5A43.5,43.5,0,1,0,0,-43.5Z"`,
     );
   });
 
-  it('shows votes by shape as a candidate', () => {
-    const svg = draw({
-      role: 'candidate',
-      votes: [
-        { name: 'a', vote: 'granted' },
-        { name: 'b', vote: 'refused' },
-        { name: 'c', vote: 'pending' },
-      ],
-    });
-    expect(svg).toContain('vote-granted');
-    expect(svg).toContain('vote-refused');
-    expect(svg).toContain('vote-pending');
-    expect(svg).toContain('ring-candidate');
+  it('has a dashed ring as a candidate', () => {
+    expect(draw({ role: 'candidate' })).toContain('ring-candidate');
   });
 
   it('keeps its last term while it is down, and has none before it starts', () => {
@@ -359,7 +263,7 @@ describe('member', () => {
   it('has distinct marks when frozen, dead or crashed', () => {
     expect(draw({ life: 'frozen' })).toContain('class="hatch"');
     expect(draw({ life: 'dead', role: 'leader' })).toContain('term-0 life-dead');
-    expect(draw({ life: 'dead', role: 'leader' })).not.toContain('class="ring');
+    expect(draw({ life: 'dead', role: 'leader' })).not.toContain('ring-leader');
     expect(draw({ life: 'dead', role: 'leader' })).not.toContain('crown');
     expect(draw({ life: 'crashed' })).toContain('crashed-mark');
   });

@@ -1,8 +1,20 @@
 /** Layout of the links between members, including cuts and other faults. */
 
+import { mean } from 'd3';
+import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { Frame, LinkView } from '#protocol/frame.ts';
 import { between, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
-import { RING_GAP, type MemberDisc } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  isFree,
+  occupy,
+  textBox,
+  type Space,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import {
+  RING_GAP,
+  type Box,
+  type MemberDisc,
+} from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** A link between two members. `severed` means that both directions are cut. */
 export interface LinkShape {
@@ -13,11 +25,11 @@ export interface LinkShape {
   readonly severed: boolean;
   /** Set if only one direction is cut: `there` for `from` → `to`, and `back` for the reverse. */
   readonly oneWay: 'there' | 'back' | undefined;
+  /** Whether a partition separates the two members. The divider is drawn instead of the link. */
+  readonly isAcross: boolean;
   readonly idle: boolean;
   /** Other non-default settings, such as latency or loss. Empty if there are none. */
   readonly note: string;
-  /** Position of the note, near the middle of the link. */
-  readonly middle: Point;
 }
 
 /** Combines the notes of both directions. */
@@ -28,27 +40,8 @@ function noteOf(links: readonly LinkView[], a: string, b: string): string {
   return there === '' ? `← ${back}` : back === '' ? `→ ${there}` : `→ ${there} ← ${back}`;
 }
 
-function cutWay(links: readonly LinkView[], a: string, b: string): LinkShape['oneWay'] {
-  const there = links.some((link) => link.cut && link.from === a && link.to === b);
-  const back = links.some((link) => link.cut && link.from === b && link.to === a);
-  return there === back ? undefined : there ? 'there' : 'back';
-}
-
-/**
- * Returns whether two members are fully disconnected, by a partition or by cuts in both directions.
- */
-function isSevered(
-  links: readonly LinkView[],
-  sides: readonly (readonly string[])[],
-  a: string,
-  b: string,
-): boolean {
-  const sideA = sides.find((side) => side.includes(a));
-  if (sides.length > 1 && !(sideA?.includes(b) ?? false)) return true;
-  return [`${a} ${b}`, `${b} ${a}`].every((way) =>
-    links.some((link) => link.cut && `${link.from} ${link.to}` === way),
-  );
-}
+const isCut = (links: readonly LinkView[], from: string, to: string): boolean =>
+  links.some((link) => link.cut && link.from === from && link.to === to);
 
 /** Returns one link per pair of members. */
 export function linkShapes(
@@ -58,7 +51,7 @@ export function linkShapes(
   return shapes.flatMap((from, at) =>
     shapes.slice(at + 1).map((to): LinkShape => {
       const [one, other] = [from.member.name, to.member.name];
-      const severed = isSevered(links, partition, one, other);
+      const [there, back] = [isCut(links, one, other), isCut(links, other, one)];
       const a = towards(from.place, to.place, from.radius + RING_GAP);
       const b = towards(to.place, from.place, to.radius + RING_GAP);
       return {
@@ -66,13 +59,59 @@ export function linkShapes(
         to: other,
         a: rounded(a),
         b: rounded(b),
-        severed,
-        oneWay: severed ? undefined : cutWay(links, one, other),
+        severed: there && back,
+        oneWay: there === back ? undefined : there ? 'there' : 'back',
+        isAcross: partition.filter((side) => side.includes(one) || side.includes(other)).length > 1,
         idle: from.member.life !== 'up' || to.member.life !== 'up',
         note: noteOf(links, one, other),
-        // Off-center, since most links cross in the middle.
-        middle: rounded(between(a, b, 0.4)),
       };
     }),
   );
+}
+
+export interface LinkNote extends Point {
+  readonly text: string;
+  readonly box: Box;
+}
+
+/** Shortens a link's note: `→ 40ms ← 60ms` has no direction in a drawing. */
+const shortNote = (note: string): string =>
+  note
+    .replace(/^[→←] /, '')
+    .replace(' ← ', ' / ')
+    .replaceAll('ms..', '–')
+    .replaceAll('ms', ' ms');
+
+/** Places the links' notes where they cover nothing. A note that all links share appears once. */
+export function linkNotes(
+  links: readonly LinkShape[],
+  space: Space,
+  size: number,
+  { stage }: LocaleMessages,
+): readonly LinkNote[] {
+  const notes: LinkNote[] = [];
+  const add = (text: string, spots: readonly Point[]): void => {
+    const free = occupy(
+      space,
+      notes.map(({ box }) => box),
+    );
+    const note = [4, -10, 18, -24, 32]
+      .flatMap((drop) => spots.map(({ x, y }) => rounded({ x, y: y + drop })))
+      .map((at) => ({ ...at, text, box: textBox({ ...at, anchor: 'middle' }, text, size) }))
+      .find(({ box }) => isFree(box, free));
+    if (note !== undefined) notes.push(note);
+  };
+  const along = ({ a, b }: LinkShape): readonly Point[] =>
+    [0.5, 0.38, 0.62, 0.26, 0.74].map((share) => between(a, b, share));
+  const noted = links.filter(({ note, severed, isAcross }) => note !== '' && !severed && !isAcross);
+  const common = noted[0]?.note ?? '';
+  if (noted.length > 2 && links.every(({ note }) => note === common)) {
+    const middle = (axis: 'x' | 'y'): number =>
+      mean(noted, ({ a, b }) => (a[axis] + b[axis]) / 2) ?? 0;
+    add(stage.everyLink(shortNote(common)), [
+      { x: middle('x'), y: middle('y') },
+      ...noted.flatMap(along),
+    ]);
+  } else for (const link of noted) add(shortNote(link.note), along(link));
+  return notes;
 }

@@ -1,246 +1,240 @@
-/**
- * Positions the members' labels, buttons and crowns. Each label reserves room for the longest role
- * and for long indexes, so nothing moves when a member's state changes.
- */
+/** Decides what a drawing says about each member, and fits it into the member's label. */
 
-import { round, type Point } from '#web/shared/drawing/point.ts';
+import { isDown } from '#base/process-status.ts';
+import type { MemberView } from '#protocol/frame.ts';
+import type { LocaleMessages } from '#i18n/en/page.ts';
+import { memberRole, memberWarnings } from '#i18n/member-status.ts';
+import { round } from '#web/shared/drawing/point.ts';
+import type {
+  ClusterData,
+  ClusterDetail,
+  MemberNote,
+  StoredValue,
+} from '#web/features/cluster/drawing/cluster-data.ts';
 import {
-  boxAt,
-  crownBox,
-  isFree,
-  labelBoxes,
-  occupy,
-  type FontSizes,
-  type Space,
+  heightOf,
+  monoWidth,
+  textWidth,
+  truncate,
+  widthOf,
+  wrap,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import {
-  crownAbove,
-  RING_GAP,
-  type Box,
-  type LabelLayout,
-  type LabelPlace,
-  type MemberSlot,
-} from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import type { LabelLayout } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import { isRemoved } from '#web/features/cluster/drawing/membership.ts';
 
-type Line = 'name' | 'role' | 'indexes' | 'warnings';
-
-/** The content and arrangement of a label. */
-export interface LabelStyle {
-  /** From top to bottom. */
-  readonly lines: readonly Line[];
-  /** Whether the role is on the same line as the name. */
-  readonly inlineRole?: true;
-  /** Where the button goes, relative to a label that is beside its member. */
-  readonly button?: 'below' | 'beside';
+/** Font sizes in pixels, before scaling. */
+export interface Fonts {
+  readonly name: number;
+  readonly line: number;
 }
 
-/** The sizes that all labels of a ring share, in pixels. */
-export interface LabelMetrics {
-  readonly fonts: FontSizes;
-  readonly nameWidth: number;
-  readonly buttonHeight: number;
+/** A member with only the details that are asked for. */
+export interface MemberText {
+  readonly name: string;
+  /** Its role, or a word such as `down`. */
+  readonly status: string | undefined;
+  /** An `absent` member has been removed or has not started. */
+  readonly life: MemberView['life'] | 'absent' | 'unknown';
+  readonly role: MemberView['role'] | undefined;
+  readonly lacksQuorum: boolean;
+  readonly term: number | undefined;
+  readonly value: StoredValue | undefined;
+  readonly indexes: string | undefined;
+  readonly notes: readonly MemberNote[];
 }
 
-/** Width reserved for the role, relative to its font size. */
-const ROLE_WIDTH = 7.1;
-/** Width reserved for `log 999 · commit 999`, relative to the font size of the role. */
-const INDEXES_WIDTH = 10.9;
-const BUTTON_WIDTH = 60;
-/** Gap between the parts of a label, in pixels. */
-const GAP = 6;
-/** Minimum distance from a label to the side of the view, in pixels. */
-const EDGE = 3;
-/** Gap between a disc and its label, in pixels. */
-const DISC_GAP = RING_GAP + 2;
+/** etcd names a member `default` unless it is given a name. */
+export const shownMemberName = (name: string): string => (name === 'default' ? 'etcd' : name);
 
-/** Labels with the button below them have room for more line spacing. */
-const lineHeight = (line: Line, style: LabelStyle, { fonts }: LabelMetrics): number =>
-  (line === 'name' ? fonts.name : fonts.line) + (style.button === 'below' ? 4 : 1);
-
-/** Returns the size of a label's text. */
-export function labelSize(
-  style: LabelStyle,
-  metrics: LabelMetrics,
-): { readonly width: number; readonly height: number } {
-  const { fonts, nameWidth } = metrics;
-  const role = ROLE_WIDTH * fonts.line;
-  const widths: Readonly<Record<Line, number>> = {
-    name: style.inlineRole === true ? nameWidth + GAP + role : nameWidth,
-    role,
-    indexes: INDEXES_WIDTH * fonts.line,
-    warnings: role,
-  };
+export function memberText(
+  member: MemberView,
+  data: ClusterData,
+  details: readonly ClusterDetail[],
+  messages: LocaleMessages,
+): MemberText {
+  const { stage } = messages;
+  const { name, life, learner } = member;
+  const isKnown = (data.seenBy ?? name) === name;
+  const isNew = life === 'dead' && member.incarnation === 0;
+  const removed = isRemoved(member, data);
+  const own = <T>(all: Readonly<Record<string, T>> = {}): T | undefined =>
+    isKnown && Object.hasOwn(all, name) ? all[name] : undefined;
+  const shows = (detail: ClusterDetail): boolean => isKnown && !isNew && details.includes(detail);
+  const lacksQuorum = member.leadsWithoutQuorum && shows('quorum') && data.seenBy === undefined;
+  const warnings = isKnown
+    ? memberWarnings({ ...member, leadsWithoutQuorum: lacksQuorum }, messages)
+    : '';
+  const status = removed
+    ? stage.removed
+    : shows('roles') || life !== 'up' || learner
+      ? memberRole(member, messages)
+      : undefined;
   return {
-    width: Math.ceil(Math.max(...style.lines.map((line) => widths[line]))),
-    height: style.lines.reduce((sum, line) => sum + lineHeight(line, style, metrics), 0),
+    // The cluster knows only the ID of a member until it starts.
+    name:
+      data.membership?.unstarted.includes(name) === true && /^[\da-f]{12,16}$/.test(name)
+        ? learner
+          ? stage.newLearner
+          : stage.newMember
+        : details.includes('indexes')
+          ? name
+          : shownMemberName(name),
+    status: isKnown ? (own(data.statuses) ?? status) : undefined,
+    // A removed member that is still running can still act, and even lead.
+    life: isKnown ? (isNew || (removed && isDown(member)) ? 'absent' : life) : 'unknown',
+    role: shows('roles') && !isDown(member) ? member.role : undefined,
+    lacksQuorum,
+    term: shows('terms') && (member.term > 0 || !isDown(member)) ? member.term : undefined,
+    value: isNew ? undefined : own(data.values),
+    indexes: shows('indexes') ? stage.indexes(member.lastIndex, member.commit) : undefined,
+    notes: [
+      ...(own(data.notes) ?? []),
+      ...(warnings === '' ? [] : [{ kind: 'fault' as const, text: warnings }]),
+    ],
   };
 }
 
-/** Returns how far a label and its button extend from the side of a disc. */
-export const labelReach = (style: LabelStyle, metrics: LabelMetrics): number =>
-  DISC_GAP + labelSize(style, metrics).width + (style.button === 'beside' ? GAP + BUTTON_WIDTH : 0);
+/** The content and arrangement of all labels of a drawing. */
+export interface LabelStyle {
+  /** Whether the role is beside the name or below it. */
+  readonly role: 'inline' | 'below' | undefined;
+  readonly hasValue: boolean;
+  readonly hasIndexes: boolean;
+  readonly notes: number;
+  readonly button?: 'stacked' | 'flat';
+  /** Whether the style is worth its room only if the discs stay large. */
+  readonly isSpacious?: true;
+}
 
-/** Positions the lines of a label in its box. The name is always on the anchored side. */
-function fillBox(
-  { box, anchor, button }: Candidate,
+/** Widths of the longest role or vote, and of `log 999 · commit 999`, relative to the font size. */
+const ROLE_WIDTH = 7.1;
+const NOTE_WIDTH = 8;
+const INDEXES_WIDTH = 10.9;
+const GAP = 5;
+/** The height of a line and of a value's tag, beyond the font size. */
+const LEADING = 2;
+const TAG_LEADING = 9;
+
+interface Metrics {
+  readonly fonts: Fonts;
+  readonly nameWidth: number;
+}
+
+/** Returns the room for the longest texts of a style. */
+export function labelSize(
+  { role, hasValue, hasIndexes, notes }: LabelStyle,
+  { fonts, nameWidth }: Metrics,
+) {
+  const widest = hasIndexes
+    ? INDEXES_WIDTH
+    : hasValue || notes > 0
+      ? NOTE_WIDTH
+      : role
+        ? ROLE_WIDTH
+        : 0;
+  const lines = Number(role === 'below') + Number(hasIndexes) + notes;
+  return {
+    labelWidth: Math.ceil(
+      Math.max(
+        widest * fonts.line,
+        nameWidth + (role === 'inline' ? GAP + ROLE_WIDTH * fonts.line : 0),
+      ),
+    ),
+    labelHeight:
+      fonts.name +
+      LEADING +
+      lines * (fonts.line + LEADING) +
+      (hasValue ? fonts.name + TAG_LEADING : 0),
+  };
+}
+
+/** A line of text, from the left end of its baseline. Its kind is its CSS class. */
+export interface TextLine {
+  readonly kind: string;
+  readonly text: string;
+  readonly size: number;
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+}
+
+/** Returns the last part of a key's path. */
+export const shortKey = (key: string): string =>
+  key.split('/').findLast((part) => part !== '') ?? key;
+
+type Part = Omit<TextLine, 'x' | 'y'>;
+
+/** Positions a member's texts in its label. */
+export function labelLines(
+  member: MemberText,
+  { box, anchor, button }: LabelLayout,
   style: LabelStyle,
-  metrics: LabelMetrics,
-): LabelLayout {
-  const x = { start: box.left, middle: (box.left + box.right) / 2, end: box.right }[anchor];
-  const places: Partial<Record<Line, LabelPlace>> = {};
-  let top = box.top;
-  for (const line of style.lines) {
-    const size = line === 'name' ? metrics.fonts.name : metrics.fonts.line;
-    places[line] = { x: round(x), y: round(top + 0.82 * size), anchor };
-    top += lineHeight(line, style, metrics);
+  { fonts, nameWidth }: Metrics,
+): readonly TextLine[] {
+  const room = widthOf(box);
+  const part = (
+    kind: string,
+    whole: string,
+    most = room,
+    size = fonts.line,
+    measure = textWidth,
+  ): Part => {
+    const text = truncate(whole, size, most, measure);
+    return { kind, text, size, width: round(measure(text, size)) };
+  };
+  const name = part('member-name', member.name, nameWidth, fonts.name);
+  const rest = style.role === 'inline' ? room - name.width - GAP : room;
+  const isFailed = ['dead', 'crashed', 'frozen'].includes(member.life);
+  // Without a line of its own, a warning replaces the role, which the ring and crown also show.
+  const warning = isFailed ? undefined : member.notes.slice(style.notes).at(-1);
+  const status = warning?.text ?? member.status;
+  const kind = warning ? 'member-faults' : isFailed ? 'member-role member-down' : 'member-role';
+  const role = status === undefined || style.role === undefined ? [] : [part(kind, status, rest)];
+  const rows = style.role === 'below' && role.length > 0 ? [[name], role] : [[name, ...role]];
+  if (style.hasValue && member.value !== undefined) {
+    const { key, text, isSet } = member.value;
+    const whole = `${shortKey(key)}${isSet ? '=' : ': '}${text}`;
+    const size = monoWidth(whole, fonts.name) <= room - 12 ? fonts.name : fonts.line;
+    rows.push([
+      part(
+        'member-value',
+        monoWidth(whole, size) <= room - 12 ? whole : text,
+        room - 12,
+        size,
+        monoWidth,
+      ),
+    ]);
   }
-  const { name = { x, y: top, anchor }, role, indexes, warnings } = places;
-  const offset = (anchor === 'end' ? -1 : 1) * (metrics.nameWidth + GAP);
-  const inline = style.inlineRole === true ? { ...name, x: round(x + offset) } : undefined;
-  return { box, name, role: inline ?? role, indexes, warnings, button };
-}
-
-/** A possible position of a label. */
-interface Candidate extends Pick<LabelLayout, 'box' | 'button'> {
-  readonly anchor: LabelPlace['anchor'];
-}
-
-type Disc = Space['discs'][number];
-
-const clamp = (value: number, most: number): number =>
-  Math.round(Math.max(0, Math.min(value, most)));
-
-/** Yields the possible positions of a member's label, best first. */
-function* candidates(
-  { place, radius }: Disc,
-  outward: 1 | -1,
-  prefersBelow: boolean,
-  style: LabelStyle,
-  metrics: LabelMetrics,
-  space: Space,
-): Generator<Candidate> {
-  const { width, height } = labelSize(style, metrics);
-  const { buttonHeight } = metrics;
-  // Large discs are in roomy views, where the label can keep more distance.
-  const reach = radius + DISC_GAP + (radius > 24 ? 3 : 0);
-  /** Returns a box that starts `distance` pixels to one side of the member's center. */
-  const aside = (side: number, distance: number, top: number, w: number, h: number): Box =>
-    boxAt(Math.round(place.x + (side > 0 ? distance : -distance - w)), top, w, h);
-  const buttonAside = (side: number, distance: number, middle: number): Box => {
-    const top = clamp(middle - buttonHeight / 2, space.height - buttonHeight);
-    return aside(side, distance, top, BUTTON_WIDTH, buttonHeight);
-  };
-
-  const beside = (side: number, shift: number, distance = reach): Candidate => {
-    const stacked = style.button === 'below' || (style.button !== undefined && prefersBelow);
-    const whole = height + (stacked ? buttonHeight : 0);
-    // The warnings are usually empty, so center the other lines on the member.
-    const blank = style.lines[0] === 'warnings' ? -8 : 0;
-    // Tall letters rise above the box, so a name keeps its distance from the top of the view.
-    const least = style.lines[0] === 'name' ? EDGE : 0;
-    const top = Math.max(least, clamp(place.y - whole / 2 + blank + shift, space.height - whole));
-    // A button beside the text comes first, so that the unused width is on the outside.
-    const indent = style.button === undefined || stacked ? 0 : BUTTON_WIDTH + GAP;
-    const button = stacked
-      ? aside(side, distance, top + height, BUTTON_WIDTH, buttonHeight)
-      : buttonAside(side, distance, top + height / 2);
-    return {
-      box: aside(side, distance + indent, top, width, height),
-      anchor: side > 0 ? 'start' : 'end',
-      button: style.button === undefined ? undefined : button,
-    };
-  };
-
-  const stackedOn = (top: number, shift: number): Candidate => {
-    // A line with both name and role is not centered, so that the name stays in place.
-    const inline = place.x + width / 2 > space.width ? 'end' : 'start';
-    const anchor = style.inlineRole === true ? inline : 'middle';
-    const wanted = place.x - width * { start: 0.37, middle: 0.5, end: 0.63 }[anchor];
-    const left = EDGE + clamp(wanted + outward * shift - EDGE, space.width - width - 2 * EDGE);
-    return {
-      box: boxAt(left, Math.round(top), width, height),
-      anchor,
-      button: style.button === undefined ? undefined : buttonAside(outward, reach, place.y - 6),
-    };
-  };
-
-  const shifts = [0, -8, 8, -16, 16];
-  const isTop = space.discs.every((other) => other.place.y >= place.y);
-  if (prefersBelow && !isTop)
-    for (const shift of [0, 12, 24]) yield stackedOn(place.y + radius + RING_GAP, shift);
-  // Moving outward clears the next disc without taking space from the next label.
-  for (const shift of shifts)
-    for (const extra of [0, 8, 16]) yield beside(outward, shift, reach + extra);
-  // Only the shortest labels may move inside the ring or above their member.
-  if (style.lines.length > 2) return;
-  for (const shift of [0, 12, -12]) yield stackedOn(place.y - radius - RING_GAP - height, shift);
-  for (const shift of shifts) yield beside(-outward, shift);
-}
-
-/** Returns the first candidate that overlaps nothing. With `force`, falls back to the best one. */
-function firstFree(all: Iterable<Candidate>, space: Space, force: boolean): Candidate | undefined {
-  let best: Candidate | undefined;
-  for (const each of all) {
-    if (isFree(each.box, space) && (each.button === undefined || isFree(each.button, space)))
-      return each;
-    best ??= each;
+  if (style.hasIndexes && member.indexes !== undefined) {
+    // Long indexes get smaller type, because a shortened number would be wrong.
+    const size = Math.min(fonts.line, Math.floor(room / textWidth(member.indexes, 1)));
+    rows.push([part('member-indexes', member.indexes, room, size)]);
   }
-  return force ? best : undefined;
-}
-
-/** Crown positions to try, in degrees from vertical. Positive is outward. */
-const CROWN_ANGLES = [0, 30, 45, -30, -45, 60, -60, 75, -75, 90, -90];
-
-/** Places the crown above the member, or off to the side if something is in the way. */
-function crownPlace(disc: Disc, outward: number, space: Space): Point | undefined {
-  const others = { ...space, discs: space.discs.filter((other) => other !== disc) };
-  const foot = disc.radius + RING_GAP;
-  return CROWN_ANGLES.map((degrees) => {
-    const angle = (degrees * Math.PI) / 180;
-    return {
-      x: round(outward * (foot + 9) * Math.sin(angle)),
-      y: round(-foot * Math.cos(angle) + 6 * Math.sin(angle) ** 4),
-    };
-  }).find((crown) => isFree(crownBox({ place: disc.place, crown }), others));
-}
-
-/** Where labels go, and what to do if one does not fit. */
-export interface LabelPlacement {
-  readonly centre: Point;
-  /** Whether labels go below their members rather than beside them. */
-  readonly below: boolean;
-  /** Whether to accept overlaps rather than give up. */
-  readonly force: boolean;
-}
-
-/** Gives each disc in `space` a label and a crown. Returns undefined if they do not all fit. */
-export function placeLabels(
-  space: Space,
-  style: LabelStyle,
-  metrics: LabelMetrics,
-  { centre, below, force }: LabelPlacement,
-): readonly MemberSlot[] | undefined {
-  const outward = ({ place }: Disc): 1 | -1 => (place.x >= centre.x - 1 ? 1 : -1);
-  let rest = space;
-  const labeled: (readonly [Disc, LabelLayout])[] = [];
-  for (const disc of space.discs) {
-    const found = firstFree(
-      candidates(disc, outward(disc), below, style, metrics, space),
-      rest,
-      force,
+  let spare = style.notes - member.notes.length;
+  for (const note of member.notes.slice(0, style.notes)) {
+    const texts = spare > 0 ? wrap(note.text, fonts.line, room) : [note.text];
+    spare -= texts.length - 1;
+    rows.push(
+      ...texts.map((text) => [part(note.kind === 'fault' ? 'member-faults' : 'member-note', text)]),
     );
-    if (found === undefined) return undefined;
-    const label = fillBox(found, style, metrics);
-    labeled.push([disc, label]);
-    rest = occupy(rest, labelBoxes(label));
   }
-  const slots: MemberSlot[] = [];
-  for (const [disc, label] of labeled) {
-    const crown = crownPlace(disc, outward(disc), rest);
-    if (crown === undefined && !force) return undefined;
-    const slot = { ...disc, label, crown: crown ?? crownAbove(disc.radius) };
-    slots.push(slot);
-    rest = occupy(rest, [crownBox(slot)]);
-  }
-  return slots;
+  let height = 0;
+  const lines = rows.flatMap((row) => {
+    const width = row.reduce((sum, each) => sum + each.width + GAP, -GAP);
+    const size = Math.max(...row.map((each) => each.size));
+    const leading = row[0]?.kind === 'member-value' ? TAG_LEADING : LEADING;
+    const y = height + leading / 2 + 0.82 * size;
+    height += size + leading;
+    const left =
+      box.left +
+      (room - width) * { start: 0, middle: 0.5, end: 1 }[anchor] +
+      (leading === LEADING ? 0 : { start: 6, middle: 0, end: -6 }[anchor]);
+    return row.map((each, at) => ({ ...each, x: round(left + at * (name.width + GAP)), y }));
+  });
+  // The text stays close to the disc above it, or to the button below it.
+  const drop = anchor === 'middle' ? 0 : button?.top === box.bottom ? 1 : 0.5;
+  return lines.map((line) => ({
+    ...line,
+    y: round(line.y + box.top + drop * (heightOf(box) - height)),
+  }));
 }

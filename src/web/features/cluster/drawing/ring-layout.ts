@@ -1,56 +1,31 @@
-/**
- * Lays out members clockwise from the top. It tries label styles from the most to the least
- * detailed, and returns the largest ring on which every label fits.
- */
+/** Arranges a group of members clockwise in a box, with links as long as their labels allow. */
 
-import { range, scaleLinear } from 'd3';
-import { assertDefined } from '#base/assert.ts';
-import { round, type Point } from '#web/shared/drawing/point.ts';
+import { range } from 'd3';
+import { elementAt } from '#base/assert.ts';
+import type { Point } from '#web/shared/drawing/point.ts';
 import {
   boxAt,
+  clamp,
+  contains,
   crownBox,
-  fontSizes,
+  crownHeight,
+  grow,
+  heightOf,
   labelBoxes,
-  textWidth,
-  type Space,
+  overlap,
+  touchesDisc,
+  widthOf,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { RING_GAP, type MemberSlot } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import {
-  labelReach,
-  labelSize,
-  placeLabels,
-  type LabelMetrics,
-  type LabelStyle,
-} from '#web/features/cluster/drawing/member-label.ts';
+  RING_GAP,
+  RING_WIDTH,
+  type Box,
+  type LabelLayout,
+  type MemberSlot,
+} from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
-interface Ellipse {
-  readonly centre: Point;
-  readonly rx: number;
-  readonly ry: number;
-}
-
-/** The ring's geometry for a given view size. */
-export interface RingLayout extends Ellipse {
-  readonly width: number;
-  readonly height: number;
-  readonly largeText: boolean;
-  /** Whether the view is as narrow as a phone. */
-  readonly compact: boolean;
-  /** Width reserved for a member's name, in pixels. */
-  readonly nameWidth: number;
-  /** Each member's angle, in radians clockwise from the top. */
-  readonly angles: readonly number[];
-  readonly slots: readonly MemberSlot[];
-}
-
-export interface RingOptions {
-  /** Whether text is sized for a projector. Members then have no buttons. */
-  readonly largeText?: boolean;
-  /** Whether buttons must be large enough for a finger. */
-  readonly touch?: boolean;
-}
-
-const COMPACT_WIDTH = 620;
+/** A narrower view is laid out for a phone. */
+export const COMPACT_WIDTH = 620;
 /** Maximum member count for the shortest layouts. */
 const FEW = 3;
 const MANY = 6;
@@ -95,159 +70,241 @@ export function fittingScale(
   return SCALE_MIN;
 }
 
-/** Returns the angle of member `at` of `count`, in radians clockwise from the top. */
-export function ringAngle(at: number, count: number): number {
-  return (2 * Math.PI * at) / Math.max(1, count);
+/** The sizes that all members of a drawing share, in pixels. */
+export interface MemberSize {
+  readonly radius: number;
+  readonly labelWidth: number;
+  readonly labelHeight: number;
+  /** Zero if members have no buttons. */
+  readonly buttonHeight: number;
+  /** Whether a button goes between a disc and the label beside it, instead of below the label. */
+  readonly isFlat: boolean;
 }
 
-/** Returns the point at an angle, `scale` radii from the ring's center. */
-export function ringPoint(ring: Ellipse, angle: number, scale: number): Point {
+export interface Ring {
+  readonly slots: readonly MemberSlot[];
+  /** The length of the shortest link in pixels, reduced for a less regular arrangement. */
+  readonly score: number;
+}
+
+const BUTTON_WIDTH = 58;
+/** The largest ring. Beyond this size, the eye has to travel too far. */
+const SPAN_MAX = { x: 520, y: 340 } as const;
+/** Links that are longer than this are no better. */
+const LINK_MAX = 190;
+const TILTS = [0, 45, -45, 90, -90];
+
+/** Positions with x from −1 to 1 and y from 0 to 1, and how much the shape is preferred. */
+type Shape = readonly [points: readonly Point[], weight: number];
+
+function shapesOf(count: number): readonly Shape[] {
+  if (count === 1) return [[[{ x: 0, y: 0.5 }], 1]];
+  const all = range(count);
+  const zigzag = all.map((at) => ({ x: at % 2 === 0 ? 1 : -1, y: at / (count - 1) }));
+  if (count === 2)
+    return [
+      [[-1, 1].map((x) => ({ x, y: 0.5 })), 1],
+      [zigzag, 0.9],
+    ];
+  const last = Math.floor(count / 2);
+  const angle = (at: number): number => (2 * Math.PI * at) / count;
+  const widest = Math.max(...all.map((at) => Math.sin(angle(at))));
+  const ring = all.map((at) => ({
+    x: Math.round((100 * Math.sin(angle(at))) / widest) / 100,
+    y: (1 - Math.cos(angle(at))) / (1 - Math.cos(angle(last))),
+  }));
+  // Evenly spaced rows and a diamond need less height, and two columns need less width.
+  const rows = ring.map(({ x }, at) => ({ x, y: Math.min(at, count - at) / last }));
+  const diamond = rows.map(({ x, y }) => ({
+    x: Math.sign(x) * (1 - (y < 0.5 ? 2 : 1.6) * Math.abs(y - 0.5)),
+    y,
+  }));
+  const half = Math.ceil(count / 2);
+  const columns = all.map((at) => {
+    const y = (at < half ? at : count - 1 - at + (count % 2) / 2) / (half - 1);
+    return { x: (at < half ? 1 : -1) * (1 - 2 * (y - 0.5) ** 2), y };
+  });
+  return count === 3
+    ? [
+        [ring, 1],
+        [zigzag, 0.6],
+      ]
+    : [
+        [ring, 1],
+        [rows, 0.85],
+        [diamond, 0.5],
+        [columns, 0.6],
+      ];
+}
+
+/** Rules for which labels go below their members. The others go beside them, facing outward. */
+const LABEL_RULES: readonly (readonly [isBelow: (unit: Point) => boolean, weight: number])[] = [
+  [({ y }) => y > 0, 1],
+  [() => false, 0.95],
+  [({ y }) => y > 0.99, 0.9],
+  [({ y }) => y > 0 && y < 0.99, 0.8],
+  [() => true, 0.7],
+];
+
+function labelAt(
+  { x, y }: Point,
+  isLeft: boolean,
+  isBelow: boolean,
+  size: MemberSize,
+): LabelLayout {
+  const { radius, labelWidth, labelHeight, buttonHeight, isFlat } = size;
+  const reach = radius + RING_GAP + 3;
+  const aside = (distance: number, top: number, width: number, height: number): Box =>
+    boxAt(isLeft ? x - distance - width : x + distance, Math.round(top), width, height);
+  const buttonAt = (top: number): Box | undefined =>
+    buttonHeight === 0 ? undefined : aside(reach, top, BUTTON_WIDTH, buttonHeight);
+  const button = buttonAt(y - buttonHeight / 2);
+  if (isBelow)
+    return {
+      box: boxAt(x - labelWidth / 2, y + radius + RING_GAP, labelWidth, labelHeight),
+      anchor: 'middle',
+      button,
+    };
+  const anchor = isLeft ? 'end' : 'start';
+  if (isFlat)
+    return {
+      box: aside(reach + BUTTON_WIDTH + 6, y - labelHeight / 2, labelWidth, labelHeight),
+      anchor,
+      button,
+    };
+  const box = aside(reach, y - (labelHeight + buttonHeight) / 2, labelWidth, labelHeight);
+  return { box, anchor, button: buttonAt(box.bottom) };
+}
+
+/** Returns the bounds of a member at the origin, with its label, button and crown. */
+function footprint(isLeft: boolean, isBelow: boolean, size: MemberSize): Box {
+  const { box, button = box } = labelAt({ x: 0, y: 0 }, isLeft, isBelow, size);
+  const reach = size.radius + RING_GAP;
   return {
-    x: round(ring.centre.x + ring.rx * scale * Math.sin(angle)),
-    y: round(ring.centre.y - ring.ry * scale * Math.cos(angle)),
+    left: Math.min(box.left, button.left, -reach),
+    right: Math.max(box.right, button.right, reach),
+    top: Math.min(box.top, button.top, -reach - crownHeight(size.radius) - 1),
+    bottom: Math.max(box.bottom, button.bottom, reach),
   };
 }
 
-/** Returns angles that put the members in evenly spaced rows, which a short view needs. */
-function rowAngles(count: number): readonly number[] {
-  const last = Math.floor(count / 2);
-  const rise = scaleLinear([0, last], [1, Math.cos(ringAngle(last, count))]);
-  return range(count).map((at) =>
-    at <= last ? Math.acos(rise(at)) : 2 * Math.PI - Math.acos(rise(count - at)),
-  );
-}
-
-/** A label style, and the smallest disc that is worth accepting to get it. */
-type Choice = readonly [style: LabelStyle, minRadius: number];
-
-/** Disc radii to try, in pixels. A two-digit term is legible in the smallest. */
-const RADII = [42, 37, 32, 27, 24, 22, 20, 18, 16, 14];
-const NAME_ONLY: LabelStyle = { lines: ['name'] };
-const PAGE_CHOICES: readonly Choice[] = [
-  [{ lines: ['warnings', 'name', 'indexes'], inlineRole: true, button: 'below' }, 22],
-  [{ lines: ['name', 'indexes', 'warnings'], inlineRole: true, button: 'beside' }, 14],
-  [{ lines: ['name', 'indexes', 'warnings'], inlineRole: true }, 14],
-  [{ lines: ['name', 'role', 'indexes', 'warnings'] }, 18],
-  [{ lines: ['name', 'role', 'warnings'] }, 18],
-  [{ lines: ['name', 'role'] }, 14],
-  [NAME_ONLY, 14],
-];
-const LARGE_TEXT_CHOICES: readonly Choice[] = [
-  [{ lines: ['name', 'role', 'indexes', 'warnings'] }, 22],
-  [{ lines: ['name', 'indexes', 'warnings'], inlineRole: true }, 20],
-  [{ lines: ['name', 'role', 'warnings'] }, 20],
-  [{ lines: ['name', 'role'] }, 16],
-  [NAME_ONLY, 14],
-];
-
-/** Maximum ratio of the ring's width to its height, by its vertical radius. */
-const maxAspect = scaleLinear([90, 130, 220], [2.2, 1.8, 1.35]).clamp(true);
-/** Minimum gap between two discs, by their radius. Larger discs must leave room for messages. */
-const minGap = scaleLinear([14, 42], [18, 100]);
-/** Padding above and below the ring, by the height that the view has to spare. */
-const padding = scaleLinear([0, 300], [0, 36]).clamp(true);
-/** Height of a crown above its disc, in pixels. */
-const CROWN_ROOM = 27;
-/** Distance that a narrow ring may move left to make room for the top label, in pixels. */
-const LEAN = 12;
-/** Longer names are truncated. Relative to the font size. */
-const NAME_WIDTH_MAX = 7;
-
-interface Attempt extends Ellipse {
-  readonly angles: readonly number[];
-  readonly radius: number;
-  readonly below: boolean;
-}
-
-/** Yields the rings to try for a label style and a disc radius, best first. */
-function* attempts(
-  { count, width, height }: { count: number; width: number; height: number },
-  style: LabelStyle,
-  metrics: LabelMetrics,
-  radius: number,
-): Generator<Attempt> {
-  const even = range(count).map((at) => ringAngle(at, count));
-  const reach = labelReach(style, metrics);
-  if (count <= 1) {
-    const x = Math.min(width / 2, width - reach - radius - 1);
-    for (const below of [false, true])
-      yield { centre: { x, y: height / 2 }, rx: 0, ry: 0, angles: even, radius, below };
-    return;
+/** Adds crowns to the members. Returns undefined if anything overlaps. */
+function crowned(
+  members: readonly Omit<MemberSlot, 'tilt'>[],
+  area: Box,
+  taken: readonly Box[],
+): readonly MemberSlot[] | undefined {
+  const boxes = [...taken];
+  const missesDiscs = (box: Box, own?: Point): boolean =>
+    members.every(
+      ({ place, radius }) => place === own || !touchesDisc(box, place, radius + RING_WIDTH),
+    );
+  const fits = (box: Box, own: Point): boolean =>
+    contains(area, box) && !boxes.some((other) => overlap(box, other)) && missesDiscs(box, own);
+  if (!taken.every((box) => missesDiscs(box))) return undefined;
+  for (const { place, label } of members) {
+    if (!labelBoxes(label).every((box) => fits(box, place))) return undefined;
+    // Labels that touch look like a single label.
+    boxes.push(...labelBoxes({ ...label, box: grow(label.box, 2) }));
   }
-  const pad = Math.round(padding(height - minClusterViewHeight(count, width)));
-  const lowest = -Math.cos(ringAngle(Math.floor(count / 2), count));
-  // Labels below the members leave a gap if their first line is empty.
-  for (const below of style.button === 'below' ? [false] : [false, true])
-    for (const angles of count > 4 ? [even, rowAngles(count)] : [even]) {
-      const widest = count === 2 ? 0.5 : Math.max(...angles.map((angle) => Math.sin(angle)));
-      const top = pad + CROWN_ROOM + radius;
-      const bottom = pad + radius + (below ? RING_GAP + labelSize(style, metrics).height + 1 : 9);
-      const tallest = (height - top - bottom) / (1 + lowest);
-      const room = (width / 2 - radius - (below ? RING_GAP : reach + 4)) / widest;
-      const most = Math.min(room, tallest * maxAspect(tallest));
-      // A narrow ring beside its labels is worse than a wide one above them.
-      if (most < Math.min(tallest * 0.7, width / 5, 140)) continue;
-      for (const rx of below ? range(most, most * 0.5, -6) : [most, most - 12])
-        for (const lean of below && (room - rx) * widest >= LEAN ? [0, LEAN] : [0]) {
-          const ry = Math.min(tallest, rx * 1.25);
-          const y = top + ry + ((tallest - ry) * (1 + lowest)) / 2;
-          yield { centre: { x: width / 2 - lean, y }, rx, ry, angles, radius, below };
+  const slots: MemberSlot[] = [];
+  for (const member of members) {
+    const tilt = TILTS.find((each) => fits(crownBox({ ...member, tilt: each }), member.place));
+    if (tilt === undefined) return undefined;
+    slots.push({ ...member, tilt });
+    boxes.push(crownBox({ ...member, tilt }));
+  }
+  return slots;
+}
+
+/** Stretches a shape over an area. `share` narrows it. Each member stays inside the area. */
+function stretch(
+  points: readonly Point[],
+  prints: readonly Box[],
+  area: Box,
+  share: number,
+): readonly Point[] | undefined {
+  const edge = (isOnIt: (y: number) => boolean, side: 'top' | 'bottom'): number =>
+    Math.max(
+      ...prints.map((box, at) => (isOnIt(elementAt(points, at).y) ? Math.abs(box[side]) : 0)),
+    );
+  const [above, below] = [
+    edge((y) => y <= 0.5, 'top'),
+    edge((y) => y > 0.99 || (points.length < 3 && y > 0), 'bottom'),
+  ];
+  const room = heightOf(area) - above - below;
+  const isLevel = points.every(({ y }) => y === 0.5);
+  // A flatter ring would look like a line.
+  if (room < (isLevel ? 0 : 20 * Math.min(points.length, 4))) return undefined;
+  // Many members or tall labels need a larger ring, and would otherwise fit at no scale.
+  const least = (points.length * Math.max(...prints.map(heightOf))) / 2;
+  const spanY = Math.min(
+    room - Math.max(0, room - Math.max(170, least)) / 4,
+    Math.max(SPAN_MAX.y, least),
+    1.1 * widthOf(area),
+  );
+  const wanted = isLevel ? 280 : points.length === 2 ? 160 : (1.3 + 0.3 * points.length) * spanY;
+  const spanX = share * Math.min(wanted, Math.max(SPAN_MAX.x, 1.5 * least), widthOf(area));
+  return points.map(({ x, y }, at) => {
+    const { left, right } = elementAt(prints, at);
+    return {
+      x: Math.round(
+        clamp(
+          (area.left + area.right + x * spanX) / 2,
+          area.left - left + 1,
+          area.right - right - 1,
+        ),
+      ),
+      y: Math.round(area.top + above + (room - spanY) / 2 + y * spanY),
+    };
+  });
+}
+
+/** Returns the length of the shortest link. It counts for less if a link passes behind a disc. */
+function shortestLink(places: readonly Point[], radius: number): number {
+  let [shortest, weight] = [LINK_MAX, 1];
+  for (const [at, a] of places.entries())
+    for (const b of places.slice(at + 1)) {
+      const [dx, dy] = [b.x - a.x, b.y - a.y];
+      const length = Math.sqrt(dx * dx + dy * dy);
+      shortest = Math.min(shortest, length - 2 * (radius + RING_WIDTH));
+      const isInLine = (c: Point): boolean =>
+        c !== a && c !== b && Math.abs((c.x - a.x) * dy - (c.y - a.y) * dx) < radius * length;
+      if (places.length < MANY && places.some(isInLine)) weight = 0.3;
+    }
+  return shortest * weight;
+}
+
+/**
+ * Returns the best arrangement of `count` members that avoids the boxes that are taken.
+ * @param areas the parts of the view to try, most central first
+ */
+export function layOutRing(
+  count: number,
+  size: MemberSize,
+  areas: readonly Box[],
+  taken: readonly Box[],
+): Ring | undefined {
+  if (count === 0) return { slots: [], score: LINK_MAX };
+  const { radius } = size;
+  let best: Ring | undefined;
+  for (const [points, shapeWeight] of shapesOf(count))
+    for (const [isBelow, ruleWeight] of LABEL_RULES) {
+      const prints = points.map((unit) => footprint(unit.x < 0, isBelow(unit), size));
+      for (const [order, area] of areas.entries())
+        for (const share of [1, 0.75]) {
+          const places = stretch(points, prints, area, share);
+          if (places === undefined) continue;
+          const most = shortestLink(places, radius) * shapeWeight * ruleWeight * (1 - order / 20);
+          if (most <= (best?.score ?? 0)) continue;
+          const members = places.map((place, at) => {
+            const unit = elementAt(points, at);
+            return { place, radius, label: labelAt(place, unit.x < 0, isBelow(unit), size) };
+          });
+          const slots = crowned(members, area, taken);
+          const score = slots?.some(({ tilt }) => tilt !== 0) === true ? most / 2 : most;
+          if (slots !== undefined && score > (best?.score ?? 0)) best = { slots, score };
         }
     }
+  return best;
 }
-
-/** Lays out the named members in a view of `width` × `height` pixels. */
-export function layOutRing(
-  names: readonly string[],
-  width: number,
-  height: number,
-  { largeText = false, touch = false }: RingOptions = {},
-): RingLayout {
-  const fonts = fontSizes(largeText);
-  const widest = Math.max(0, ...names.map((name) => textWidth(name, 1)));
-  const nameWidth = Math.ceil(Math.min(widest, NAME_WIDTH_MAX) * fonts.name);
-  const metrics = { fonts, nameWidth, buttonHeight: touch ? ROW : 26 };
-  const view = { width, height, largeText, nameWidth, compact: width < COMPACT_WIDTH };
-  const size = { count: names.length, width, height };
-  // The top left corner is kept for the first client.
-  const corner = boxAt(0, 0, 36 + 3 * fonts.client, 36);
-
-  const fit = (attempt: Attempt, style: LabelStyle, force = false): RingLayout | undefined => {
-    const { centre, rx, ry, angles, radius, below } = attempt;
-    const discs = angles.map((angle) => ({ place: ringPoint(attempt, angle, 1), radius }));
-    const apart = 2 * radius + minGap(radius);
-    const isCramped = discs.some(({ place: a }, at) =>
-      discs.slice(at + 1).some(({ place: b }) => Math.hypot(a.x - b.x, a.y - b.y) < apart),
-    );
-    if (isCramped && !force) return undefined;
-    const space = { width, height, discs, boxes: [corner] };
-    const slots = placeLabels(space, style, metrics, { centre, below, force });
-    return slots && { ...view, centre, rx, ry, angles, slots };
-  };
-
-  const maxRadius = Math.max(24, Math.min(width * 0.07, height * 0.125));
-  for (const [style, minRadius] of largeText ? LARGE_TEXT_CHOICES : PAGE_CHOICES)
-    for (const radius of RADII.filter((each) => each >= minRadius && each <= maxRadius))
-      for (const attempt of attempts(size, style, metrics, radius)) {
-        const ring = fit(attempt, style);
-        if (ring !== undefined) return ring;
-      }
-  // The view is too small for this many members, so names may overlap.
-  const fallback = {
-    centre: { x: width / 2, y: height / 2 + 8 },
-    rx: Math.max(0, width / 2 - nameWidth - 30),
-    ry: Math.max(0, height / 2 - 34),
-    angles: names.map((_, at) => ringAngle(at, names.length)),
-    radius: 14,
-    below: false,
-  };
-  return assertDefined(fit(fallback, NAME_ONLY, true), 'a ring that allows overlaps');
-}
-
-/** Returns the space that the members, their labels and their crowns leave free. */
-export const spaceAround = ({ width, height, slots }: RingLayout): Space => ({
-  width,
-  height,
-  discs: slots,
-  boxes: slots.flatMap((slot) => [...labelBoxes(slot.label), crownBox(slot)]),
-});

@@ -4,11 +4,11 @@ import { sampleMembers } from '#web/shared/testing/samples.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { pulledLatency, readStroke, strokePath } from '#web/features/cluster/drawing/stroke.ts';
+import { english } from '#i18n/en/page.ts';
 
 const scene = clusterViewScene(
   { members: sampleMembers(5), clients: [], links: [], partition: [] },
-  1000,
-  600,
+  { width: 1000, height: 600, messages: english },
 );
 const place = (number: number): Point => scene.members[number - 1]?.place ?? { x: 0, y: 0 };
 const straight = (a: Point, b: Point, steps = 12): readonly Point[] =>

@@ -3,7 +3,7 @@ import { isDown } from '#base/process-status.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
-import { highlightProps } from '#web/features/course/highlight.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { isRowOf } from '#web/features/course/panels/members.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 

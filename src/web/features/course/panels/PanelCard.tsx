@@ -1,7 +1,7 @@
 import type { JSX, ReactNode } from 'react';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { Card } from '#web/shared/components/Card.tsx';
-import { highlightProps } from '#web/features/course/highlight.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import '#web/features/course/panels/panels.css';
 
 interface PanelCardProps {

@@ -9,7 +9,7 @@ import {
   type GuidedView,
   type TranscriptEntry,
 } from '#protocol/lesson-picture.ts';
-import { highlightProps } from '#web/features/course/highlight.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import {
   featuredEntries,
   lastChange,

@@ -1,40 +1,35 @@
 /** The read-only drawing of the cluster in a guided lesson. */
 
-import { useMemo, type JSX } from 'react';
-import type { MemberStates } from '#protocol/data/member-states.ts';
-import type { Frame } from '#protocol/frame.ts';
-import type { LessonView } from '#protocol/lesson.ts';
+import { useMemo, type JSX, type ReactNode } from 'react';
+import type { Frame, MemberView } from '#protocol/frame.ts';
+import { viewerOf, type LessonView } from '#protocol/lesson.ts';
 import type { GuidedView, LessonPicture } from '#protocol/lesson-picture.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useSize, type Size } from '#web/shared/hooks/use-size.ts';
-import { FrozenHatch } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { highlightProps } from '#web/features/course/highlight.ts';
-import { boxStyle } from '#web/features/course/picture/drawing/box-style.ts';
-import { clientTexts, shownClients } from '#web/features/course/picture/drawing/client-text.ts';
-import {
-  labelLines,
-  memberText,
-  describeMember,
-} from '#web/features/course/picture/drawing/member-text.ts';
-import {
-  isDisputed,
-  quorumBanner,
-  withUnstarted,
-  sidesOf,
-} from '#web/features/course/picture/drawing/membership.ts';
+import { highlightProps, isPartOf } from '#web/shared/drawing/highlight.ts';
+import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
 import { isShown, messageTexts } from '#web/features/course/picture/drawing/message-text.ts';
-import { NetworkDrawing } from '#web/features/course/picture/NetworkDrawing.tsx';
-import { layOutPicture } from '#web/features/course/picture/drawing/picture-layout.ts';
-import {
-  pictureScene,
-  type PictureScene,
-} from '#web/features/course/picture/drawing/picture-scene.ts';
 import { MemberButtons } from '#web/features/course/picture/MemberButtons.tsx';
-import { ClientCards, ClientLinks } from '#web/features/course/picture/PictureClients.tsx';
-import { MemberDiscs, MemberLabels } from '#web/features/course/picture/PictureMembers.tsx';
 import { PictureMessages } from '#web/features/course/picture/PictureMessages.tsx';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
 import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
+import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
+import type { MemberNote } from '#web/features/cluster/drawing/cluster-data.ts';
+import {
+  clusterViewScene,
+  type ClusterViewScene,
+} from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { sidesOf, withUnstarted } from '#web/features/cluster/drawing/membership.ts';
+import { LiveTimer } from '#web/features/cluster/LiveTimer.tsx';
+import { fullRingMicros } from '#web/features/course/picture/drawing/full-ring.ts';
+import {
+  describeMember,
+  memberNotes,
+  quorumBanner,
+  storedValues,
+} from '#web/features/course/picture/drawing/member-text.ts';
+import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
+import { useNow } from '#web/shared/hooks/use-now.ts';
 
 /** The smallest drawing, in pixels, whose labels can have an optional line. */
 const ROOMY = { width: 620, height: 340 } as const;
@@ -46,7 +41,6 @@ interface PictureProps {
 
 interface StageProps extends PictureProps {
   readonly frame: Frame;
-  readonly states: MemberStates | undefined;
   readonly size: Size;
 }
 
@@ -54,24 +48,24 @@ const MESSAGES_MAX = 8;
 
 interface SummaryProps {
   readonly frame: Frame;
-  readonly scene: PictureScene;
+  readonly scene: ClusterViewScene;
   readonly picture: LessonPicture;
 }
 
 /** The text alternative of the drawing, for screen readers. */
 function PictureSummary({ frame, scene, picture }: SummaryProps): JSX.Element {
   const words = usePictureWords();
-  const sides = sidesOf(frame);
+  const sides = sidesOf(frame).filter(({ listed }) => listed.length > 0);
   // Timers and messages change too fast to be read while time runs.
   const isPaused = !frame.playing;
-  const members = scene.members.map(({ text, member: { timer } }) =>
-    isPaused && timer !== undefined && picture.details.includes('timers')
-      ? `${describeMember(text)}, ${words.page.stage.timeout(timer.firesAt - frame.now)}`
-      : describeMember(text),
+  const members = scene.members.map(({ text, timer }) =>
+    isPaused && timer !== undefined
+      ? `${describeMember(text, words)}, ${words.page.stage.timeout(timer.firesAt - frame.now)}`
+      : describeMember(text, words),
   );
   const cuts =
     sides.length > 1
-      ? [words.picture.partition(sides.map((side) => side.join(', ')))]
+      ? [words.picture.partition(sides.map((side) => side.listed.join(', ')))]
       : frame.links.filter(({ cut }) => cut).map(({ from, to }) => words.picture.cut(from, to));
   const messages = (isPaused ? frame.messages : [])
     .filter((message) => isShown(message, picture))
@@ -89,92 +83,96 @@ function PictureSummary({ frame, scene, picture }: SummaryProps): JSX.Element {
   );
 }
 
-function Stage({ lesson, guided, frame, states, size }: StageProps): JSX.Element {
+/** Returns the scene of a step. Its unchanged parts keep their identity. */
+function useScene(
+  { lesson, guided, frame, size }: StageProps,
+  seenBy: string | undefined,
+): ClusterViewScene {
   const words = usePictureWords();
   const { picture, highlights } = guided;
-  const { links, partition } = frame;
-  const members = useMemo(() => withUnstarted(frame.members, states), [frame.members, states]);
+  const { details, valueKey } = picture;
+  const { members, membership, links, partition } = frame;
+  const states = useMemberStates(valueKey);
+  const showsTime = highlights.some(({ kind }) => kind === 'timer');
+  const now = useNow(showsTime);
+  const keep = useKeepUnchanged<ClusterViewScene>();
   const isRoomy = size.width >= ROOMY.width && size.height >= ROOMY.height;
-  const texts = useMemo(
-    () =>
-      members.map((member) =>
-        memberText(member, { members, picture, states, words, isRoomy, highlights }),
-      ),
-    [members, picture, states, words, isRoomy, highlights],
+  const notesOf = (member: MemberView): readonly MemberNote[] => {
+    const notes = memberNotes(member, { members, membership, picture, words, isRoomy, highlights });
+    if (member.timer === undefined || !highlights.some(isPartOf('timer', member.name)))
+      return notes;
+    const millis = Math.round(Math.max(0, member.timer.firesAt - now) / 1000);
+    return [{ kind: 'note', text: words.picture.timeLeft(millis) }, ...notes];
+  };
+  return keep(
+    clusterViewScene(
+      {
+        members,
+        membership,
+        links,
+        partition,
+        seenBy,
+        clients: clientTexts(frame, guided, words),
+        values:
+          valueKey === undefined
+            ? undefined
+            : storedValues(valueKey, states?.values ?? {}, words.picture),
+        notes: Object.fromEntries(members.map((member) => [member.name, notesOf(member)])),
+      },
+      {
+        ...size,
+        details,
+        messages: words.page,
+        noteLines: Number(showsTime) + Number(details.includes('votes')),
+        // The verdict could give away the answer, or be false.
+        hidesVerdict: lesson.phase === 'asking' || frame.run.ignoresQuorum === true,
+        fullRingMicros: fullRingMicros(members, frame.run.electionMicros),
+      },
+    ),
   );
-  const clientCount = shownClients(frame, guided).length;
-  const lines = labelLines(
-    texts,
-    { picture, isRoomy },
-    highlights.some(({ kind }) => kind === 'timer'),
-  );
-  const hasValues = picture.valueKey !== undefined;
-  const layout = useMemo(
-    () =>
-      layOutPicture(
-        { members: members.length, clients: clientCount, lines, hasValues },
-        size.width,
-        size.height,
-      ),
-    [members.length, clientCount, lines, hasValues, size],
-  );
-  const isRow = new Set(layout.clients.map(({ box }) => box.top)).size === 1;
-  const clients = clientTexts(frame, guided, words, isRow);
-  // A side's share of the voters means nothing while the members count them differently.
-  const hasShares =
-    picture.details.includes('quorum') && states !== undefined && !isDisputed(members, states);
-  const voters = hasShares ? states.voters : undefined;
-  const { playing, messages, now } = frame;
-  const paused = useMemo(
-    () =>
-      playing ? undefined : { now, messages: messages.filter((each) => isShown(each, picture)) },
-    [playing, now, messages, picture],
-  );
-  const scene = useMemo(
-    () => pictureScene(layout, { members, links, partition, paused }, texts, voters, words),
-    [layout, members, links, partition, paused, texts, voters, words],
-  );
-  const { width, height, scale, isCompact } = layout;
+}
+
+/** The summary already describes the members. */
+const Member = ({ children }: { readonly children: ReactNode }): JSX.Element => (
+  <g aria-hidden>{children}</g>
+);
+const PARTS = { Member, Timer: LiveTimer };
+
+function Stage(props: StageProps): JSX.Element {
+  const { lesson, guided } = props;
+  const { picture, highlights } = guided;
+  const seenBy = viewerOf(lesson);
+  const scene = useScene(props, seenBy);
+  const frame = useMemo(() => {
+    if (seenBy === undefined) return props.frame;
+    const messages = props.frame.messages.filter(
+      ({ to, lost }) => to === seenBy && lost === undefined,
+    );
+    return { ...props.frame, messages, links: [], partition: [] };
+  }, [props.frame, seenBy]);
+  const { width, height, scale } = scene;
   return (
-    <div
-      className={isCompact ? 'picture-stage picture-compact' : 'picture-stage'}
-      style={{ width, height, scale: String(scale) }}
-    >
+    <div className="picture-stage" style={{ width, height, scale: String(scale) }}>
       <PictureSummary frame={frame} scene={scene} picture={picture} />
-      <svg aria-hidden>
-        <FrozenHatch />
-        <NetworkDrawing scene={scene} highlights={highlights} />
-        <ClientLinks scene={scene} clients={clients} />
-        <MemberDiscs scene={scene} guided={guided} />
-      </svg>
-      <MemberLabels scene={scene} guided={guided} />
-      {scene.notes.map(({ kind, text, box }) => (
-        <span
-          key={`${box.left} ${box.top}`}
-          className="picture-note"
-          style={boxStyle(box)}
-          data-note={kind}
-          {...highlightProps(highlights, (each) => kind === 'side' && each.kind === 'quorum')}
-        >
-          {text}
-        </span>
-      ))}
-      <ClientCards scene={scene} clients={clients} highlights={highlights} />
-      <svg aria-hidden>
-        <PictureMessages frame={frame} scene={scene} clients={clients} guided={guided} />
-      </svg>
+      <ClusterDrawing
+        scene={scene}
+        highlights={highlights}
+        parts={PARTS}
+        width={width}
+        height={height}
+      >
+        <g aria-hidden>
+          <PictureMessages frame={frame} scene={scene} guided={guided} />
+        </g>
+      </ClusterDrawing>
       <MemberButtons scene={scene} lesson={lesson} />
     </div>
   );
 }
 
-function QuorumCount({
-  guided,
-  frame,
-  states,
-}: Pick<StageProps, 'guided' | 'frame' | 'states'>): JSX.Element {
+function QuorumCount({ guided, frame }: Pick<StageProps, 'guided' | 'frame'>): JSX.Element {
   const { picture } = usePictureWords();
-  const banner = states && quorumBanner(frame, states, picture);
+  const banner = frame.membership && quorumBanner(frame, frame.membership, picture);
   return (
     <p className="picture-quorum">
       {banner !== undefined && (
@@ -191,20 +189,15 @@ function QuorumCount({
 
 export function ClusterPicture({ lesson, guided }: PictureProps): JSX.Element {
   const frame = useAppState((state) => state.frame);
-  const states = useMemberStates(guided.picture.valueKey);
   const [area, size] = useSize<HTMLDivElement>();
   return (
     <>
       {frame !== undefined && guided.picture.details.includes('quorum') && (
-        <QuorumCount guided={guided} frame={frame} states={states} />
+        <QuorumCount guided={guided} frame={frame} />
       )}
-      <div
-        ref={area}
-        className="picture-area"
-        data-members={frame && withUnstarted(frame.members, states).length}
-      >
+      <div ref={area} className="picture-area" data-members={frame && withUnstarted(frame).length}>
         {frame !== undefined && size.width > 0 && size.height > 0 && (
-          <Stage lesson={lesson} guided={guided} frame={frame} states={states} size={size} />
+          <Stage lesson={lesson} guided={guided} frame={frame} size={size} />
         )}
       </div>
     </>

@@ -6,29 +6,30 @@ import type { TaskActionView } from '#protocol/lesson-picture.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
-import { discBox } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { boxStyle } from '#web/features/course/picture/drawing/box-style.ts';
 import { describeMember } from '#web/features/course/picture/drawing/member-text.ts';
-import { HALO, type PictureLayout } from '#web/features/course/picture/drawing/picture-layout.ts';
-import type {
-  PictureMember,
-  PictureScene,
-} from '#web/features/course/picture/drawing/picture-scene.ts';
 import { actionsFor } from '#web/features/course/picture/member-actions.ts';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
+import type {
+  ClusterViewScene,
+  MemberShape,
+} from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { RING_GAP } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 const MENU_WIDTH = 220;
 
-const styleOf = ({ place, radius }: PictureMember) => boxStyle(discBox(place, radius + HALO));
+function styleOf({ place, radius }: MemberShape) {
+  const reach = radius + RING_GAP + 1;
+  return { left: place.x - reach, top: place.y - reach, width: 2 * reach, height: 2 * reach };
+}
 
 interface ActionButtonProps {
-  readonly shape: PictureMember;
-  readonly layout: PictureLayout;
+  readonly shape: MemberShape;
+  readonly scene: ClusterViewScene;
   readonly actions: readonly TaskActionView[];
 }
 
-function ActionButton({ shape, layout, actions }: ActionButtonProps): JSX.Element {
+function ActionButton({ shape, scene, actions }: ActionButtonProps): JSX.Element {
   const { attemptTask } = useActions();
   const label = usePictureWords().picture.actionsFor(shape.text.name);
   const button = useRef<HTMLButtonElement>(null);
@@ -37,11 +38,11 @@ function ActionButton({ shape, layout, actions }: ActionButtonProps): JSX.Elemen
   const { x, y } = shape.place;
   const position = {
     width: MENU_WIDTH,
-    left: Math.max(4, Math.min(x - MENU_WIDTH / 2, layout.width - MENU_WIDTH - 4)),
+    left: Math.max(4, Math.min(x - MENU_WIDTH / 2, scene.width - MENU_WIDTH - 4)),
     // The menu opens toward the middle, where it has the most room.
-    ...(y <= layout.height / 2
+    ...(y <= scene.height / 2
       ? { top: y + shape.radius }
-      : { bottom: layout.height - y + shape.radius }),
+      : { bottom: scene.height - y + shape.radius }),
   };
   const close = (byKey: boolean): void => {
     setOpen(false);
@@ -87,7 +88,7 @@ function Verdict({
   shape,
   lesson,
 }: {
-  readonly shape: PictureMember;
+  readonly shape: MemberShape;
   readonly lesson: LessonView;
 }): JSX.Element | undefined {
   const { picture } = usePictureWords();
@@ -108,11 +109,12 @@ export function MemberButtons({
   scene,
   lesson,
 }: {
-  readonly scene: PictureScene;
+  readonly scene: ClusterViewScene;
   readonly lesson: LessonView;
 }): JSX.Element {
+  const words = usePictureWords();
   const { answerLesson } = useActions();
-  const controlOf = (shape: PictureMember): JSX.Element | undefined => {
+  const controlOf = (shape: MemberShape): JSX.Element | undefined => {
     const { name } = shape.member;
     if (lesson.click === 'member' && lesson.phase !== 'asking')
       return <Verdict key={name} shape={shape} lesson={lesson} />;
@@ -123,13 +125,13 @@ export function MemberButtons({
           variant="plain"
           className="picture-button picture-choice"
           style={styleOf(shape)}
-          aria-label={describeMember(shape.text)}
+          aria-label={describeMember(shape.text, words)}
           onClick={() => answerLesson(name)}
         />
       );
     const actions = lesson.phase === 'doing' ? actionsFor(name, lesson.guided?.actions ?? []) : [];
     if (actions.length === 0) return undefined;
-    return <ActionButton key={name} shape={shape} layout={scene.layout} actions={actions} />;
+    return <ActionButton key={name} shape={shape} scene={scene} actions={actions} />;
   };
   return <>{scene.members.map(controlOf)}</>;
 }

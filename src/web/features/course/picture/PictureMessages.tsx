@@ -11,15 +11,14 @@ import {
 } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { placeMessages, type MessageEnds } from '#web/features/cluster/drawing/message-place.ts';
 import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
-import { highlightProps } from '#web/features/course/highlight.ts';
-import type { ClientText } from '#web/features/course/picture/drawing/client-text.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import {
   isShown,
   placeLabels,
   type PictureLabel,
 } from '#web/features/course/picture/drawing/message-text.ts';
-import type { PictureScene } from '#web/features/course/picture/drawing/picture-scene.ts';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 
 interface GlyphsProps {
   readonly ends: MessageEnds;
@@ -47,7 +46,6 @@ function Glyphs({ ends, messages, guided, isPlaying }: GlyphsProps): JSX.Element
     >
       {glyphs.map(({ key, place, form, lost }) => (
         <g key={key} transform={`translate(${place.x} ${place.y})`}>
-          <circle className="picture-halo" r={12} />
           {lost ? (
             <path className="msg-cross" d="M-5 -5L5 5M5 -5L-5 5" />
           ) : (
@@ -76,15 +74,14 @@ function Pointer({ label }: { readonly label: PictureLabel }): JSX.Element | und
 
 interface MessagesProps {
   readonly frame: Frame;
-  readonly scene: PictureScene;
-  readonly clients: readonly ClientText[];
+  readonly scene: ClusterViewScene;
   readonly guided: GuidedView;
 }
 
-export function PictureMessages({ frame, scene, clients, guided }: MessagesProps): JSX.Element {
+export function PictureMessages({ frame, scene, guided }: MessagesProps): JSX.Element {
   const words = usePictureWords();
   const { picture } = guided;
-  const { layout, members, space } = scene;
+  const { members, space } = scene;
   const messages = useMemo(
     () => frame.messages.filter((message) => isShown(message, picture)),
     [frame.messages, picture],
@@ -92,12 +89,12 @@ export function PictureMessages({ frame, scene, clients, guided }: MessagesProps
   const ends = {
     members,
     clients: frame.clients.flatMap(({ name }) => {
-      const slot = layout.clients[clients.findIndex(({ id }) => id === shownClientName(name))];
+      const slot = scene.clients.find((each) => each.name === shownClientName(name));
       return slot === undefined ? [] : [{ name, place: slot.place }];
     }),
   };
   const playback = frame.playing ? { rate: frame.rate } : { pausedAt: frame.now };
-  const repeats = !layout.isCompact && members.length <= 3;
+  const repeats = !scene.isCompact && members.length <= 3;
   const isHighlighted = guided.highlights.some(({ kind }) => kind === 'messages');
   const labels = placeLabels(messages, {
     ends,

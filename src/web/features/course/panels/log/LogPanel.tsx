@@ -4,7 +4,7 @@ import { useState, type JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { GuidedView, LessonHighlight } from '#protocol/lesson-picture.ts';
-import { highlightProps } from '#web/features/course/highlight.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { logLayout, type LogLayout } from '#web/features/course/panels/log/log-layout.ts';
 import {
   countCopies,

@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
-import { highlightProps } from '#web/features/course/highlight.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import type { LogLayout } from '#web/features/course/panels/log/log-layout.ts';
 import type { RowPart } from '#web/features/course/panels/log/log-rows.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';

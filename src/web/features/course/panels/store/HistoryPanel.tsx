@@ -5,7 +5,7 @@ import { utf8 } from '#base/bytes.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import { prefixRange } from '#protocol/data/key-range.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
-import { highlightProps } from '#web/features/course/highlight.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { useSourceMember } from '#web/features/course/panels/members.ts';
 import {
   historyRows,

@@ -7,7 +7,7 @@ import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { DataSource, LeaseRow, RangeQueryResult } from '#protocol/data/data.ts';
 import { prefixRange } from '#protocol/data/key-range.ts';
 import type { GuidedView } from '#protocol/lesson-picture.ts';
-import { highlightProps } from '#web/features/course/highlight.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { useSourceMember } from '#web/features/course/panels/members.ts';
 import { highlightedKeys, keyRows } from '#web/features/course/panels/store/key-rows.ts';
 import {

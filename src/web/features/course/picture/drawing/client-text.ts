@@ -8,20 +8,10 @@ import {
 } from '#protocol/lesson-picture.ts';
 import type { PictureMessages } from '#i18n/en/picture.ts';
 import { isGenericClient } from '#i18n/user.ts';
-import { isEndpoint } from '#web/features/cluster/drawing/client-layout.ts';
 import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
-import { CLIENTS_MAX } from '#web/features/course/picture/drawing/picture-layout.ts';
+import { isEndpoint, type DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
 
-export interface ClientText {
-  /** As returned by `shownClientName`. */
-  readonly id: string;
-  readonly name: string;
-  readonly state: 'idle' | 'pending' | 'frozen' | 'failed';
-  readonly request: string | undefined;
-  readonly result: string | undefined;
-  /** The member that it is talking to, or last talked to. */
-  readonly member: string | undefined;
-}
+const CLIENTS_MAX = 4;
 
 type ClientFrame = Pick<Frame, 'now' | 'clients' | 'members'>;
 
@@ -98,10 +88,10 @@ function clientText(
   requests: readonly TranscriptEntry[],
   frame: ClientFrame,
   { page, picture: { client: words } }: PictureWords,
-): ClientText {
+): DrawnClient {
   const { now, clients, members } = frame;
   const entries = requests.filter(({ client }) => client === id);
-  const name = isGenericClient(id) ? words.name : id;
+  const title = isGenericClient(id) ? words.name : id;
   const busy = clients.findLast((each) => shownClientName(each.name) === id && isBusy(each));
   const started = entries.filter(({ at }) => at <= now);
   // An earlier result would look like the response to a request that this step has yet to send.
@@ -109,8 +99,10 @@ function clientText(
   const entry = started.findLast((each) => each.isCurrent || !isAboutToSend);
   const request = (entry && requestOf(entry.line)) ?? busy?.activity;
   const result = entry && resultOf(entry, now, words);
-  const member = members.find((each) => isEndpoint(each, busy?.endpoint ?? entry?.member))?.name;
-  const base = { id, name, request, member };
+  // A client that is about to send already stands on its member's side of a partition.
+  const endpoint = busy?.endpoint ?? (entry ?? entries.find((each) => each.isCurrent))?.member;
+  const member = members.find((each) => isEndpoint(each, endpoint))?.name;
+  const base = { name: id, title, request, member };
   if (busy?.frozen === true) return { ...base, state: 'frozen', result: page.lives.frozen };
   if ((entry?.killedAt ?? Infinity) <= now)
     return { ...base, state: 'failed', result: words.crashed };
@@ -127,7 +119,7 @@ function clientText(
       entry === undefined ||
       request?.includes('keep-alive') === true ||
       acquiredLock(entry, frame) !== undefined;
-    return { ...base, state: 'pending', result: isBackground ? words.running : words.waiting };
+    return { ...base, state: 'pending', result: isBackground ? words.running : page.stage.waiting };
   }
   const isEmptyRead = entry !== undefined && entry.at < now && request?.startsWith('get ') === true;
   return {
@@ -142,7 +134,7 @@ type ClientStep = Pick<GuidedView, 'transcript' | 'highlights'>;
 const isRequest = ({ line }: TranscriptEntry): boolean => requestOf(line) !== undefined;
 
 /** Returns the clients that are active, or that the step uses or points at. */
-export function shownClients(
+function shownClients(
   frame: ClientFrame,
   { transcript, highlights }: ClientStep,
 ): readonly string[] {
@@ -154,13 +146,12 @@ export function shownClients(
   return [...wanted].slice(0, CLIENTS_MAX);
 }
 
-/** Describes the shown clients in the order of their slots, which form a row or a column. */
+/** Describes the shown clients from left to right. */
 export function clientTexts(
   frame: ClientFrame,
   step: ClientStep,
   words: PictureWords,
-  isRow: boolean,
-): readonly ClientText[] {
+): readonly DrawnClient[] {
   const requests = step.transcript.filter(isRequest);
   // Members run clockwise, so the last ones are on the left. This order keeps links from crossing.
   const rank = (id: string): number => {
@@ -170,9 +161,7 @@ export function clientTexts(
   };
   // A client without a request in the transcript started before the first step, and gets -1.
   const arrival = (id: string): number => requests.findIndex(({ client }) => client === id);
-  // Earlier clients come first in reading order, but a column's slots run from the bottom up.
-  const byArrival = (a: string, b: string): number =>
-    (isRow ? 1 : -1) * (arrival(a) - arrival(b) || a.localeCompare(b));
+  const byArrival = (a: string, b: string): number => arrival(a) - arrival(b) || a.localeCompare(b);
   return shownClients(frame, step)
     .toSorted((a, b) => rank(b) - rank(a) || byArrival(a, b))
     .map((id) => clientText(id, requests, frame, words));

@@ -1,6 +1,6 @@
 /** Chooses the messages of a lesson's picture, words their labels and finds room for them. */
 
-import { groups, sort } from 'd3';
+import { groups, mean, sort } from 'd3';
 import { isDown } from '#base/process-status.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import type { LessonPicture } from '#protocol/lesson-picture.ts';
@@ -21,7 +21,6 @@ import {
 } from '#web/features/cluster/drawing/message-place.ts';
 import { freeBoxNear } from '#web/features/course/picture/drawing/free-box.ts';
 import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
-import { centerOf, DOT_RADIUS } from '#web/features/course/picture/drawing/picture-scene.ts';
 
 const CLIENT_KINDS: ReadonlySet<MessageView['kind']> = new Set(['call', 'reply', 'watch-event']);
 /** With more labels than this, the learner cannot tell which one the text is about. */
@@ -106,7 +105,10 @@ function outward(
   [a, b]: readonly [Point, Point],
   { members }: MessageEnds,
 ): readonly [Point, Point] {
-  const center = centerOf(members);
+  const center = {
+    x: mean(members, ({ place }) => place.x) ?? 0,
+    y: mean(members, ({ place }) => place.y) ?? 0,
+  };
   const isCenterOnRight = (b.x - a.x) * (center.y - a.y) > (b.y - a.y) * (center.x - a.x);
   return isCenterOnRight ? [b, a] : [a, b];
 }
@@ -164,7 +166,7 @@ export function placeLabels(
         });
   let space = occupy(
     free,
-    dots.map((place) => discBox(place, DOT_RADIUS)),
+    dots.map((place) => discBox(place, 10)),
   );
   const labels: PictureLabel[] = [];
   const used = new Set<string>();

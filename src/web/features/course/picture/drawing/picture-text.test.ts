@@ -1,15 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import type { MemberStates } from '#protocol/data/member-states.ts';
-import type { ClientView, MemberView, MessageView } from '#protocol/frame.ts';
+import type { ClientView, MembershipView, MemberView, MessageView } from '#protocol/frame.ts';
 import type { LessonPicture, PictureDetail, TranscriptEntry } from '#protocol/lesson-picture.ts';
 import { englishPicture } from '#i18n/en/picture.ts';
 import { english } from '#i18n/en/page.ts';
 import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
 import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
 import { fullRingMicros } from '#web/features/course/picture/drawing/full-ring.ts';
-import { describeMember, memberText } from '#web/features/course/picture/drawing/member-text.ts';
-import { quorumBanner, withUnstarted } from '#web/features/course/picture/drawing/membership.ts';
+import {
+  describeMember,
+  memberNotes,
+  quorumBanner,
+  storedValues,
+} from '#web/features/course/picture/drawing/member-text.ts';
 import { isShown, messageTexts } from '#web/features/course/picture/drawing/message-text.ts';
+import { memberText } from '#web/features/cluster/drawing/member-label.ts';
+import { withUnstarted } from '#web/features/cluster/drawing/membership.ts';
 
 const words = { page: english, picture: englishPicture };
 const pictureOf = (
@@ -25,7 +31,8 @@ const pictureOf = (
 });
 
 describe('a member', () => {
-  const known: MemberStates = {
+  const known: MembershipView & Pick<MemberStates, 'values'> = {
+    unstarted: [],
     voters: ['etcd-1', 'etcd-2', 'etcd-3'],
     learners: [],
     quorum: 2,
@@ -38,11 +45,25 @@ describe('a member', () => {
     picture: LessonPicture,
     states = known,
   ): string[] =>
-    members.map((each) =>
-      describeMember(
-        memberText(each, { members, picture, states, words, isRoomy: true, highlights: [] }),
-      ),
-    );
+    members.map((each) => {
+      const context = {
+        members,
+        picture,
+        membership: states,
+        words,
+        isRoomy: true,
+        highlights: [],
+      };
+      const data = {
+        ...context,
+        clients: [],
+        links: [],
+        partition: [],
+        notes: { [each.name]: memberNotes(each, context) },
+        values: storedValues(picture.valueKey ?? '', states.values, englishPicture),
+      };
+      return describeMember(memberText(each, data, picture.details, english), words);
+    });
 
   it('has only a name and a status unless the picture asks for more', () => {
     const members = [
@@ -146,15 +167,19 @@ describe('a member', () => {
     expect(described(members, pictureOf(['votes']))[1]).toBe(expected);
   });
 
-  it('is drawn once, from the moment that it is added', () => {
+  it('is drawn from the moment that it is added', () => {
     const id = 'b152d4e2f69c7f29';
-    const states = { ...known, voters: [...known.voters, id], learners: ['etcd-5'] };
-    const members = withUnstarted(sampleMembers(3), states);
+    const states = {
+      ...known,
+      voters: [...known.voters, id],
+      learners: [`a${id.slice(1)}`],
+      unstarted: [id, `a${id.slice(1)}`],
+    };
+    const members = withUnstarted({ members: sampleMembers(3), membership: states });
     expect(described(members, pictureOf(['roles']), states).slice(3)).toEqual([
       'new member, not started',
-      'etcd-5, learner, not started',
+      'new learner, not started',
     ]);
-    expect(withUnstarted([...sampleMembers(3), sampleMember(4, { id })], states)).toHaveLength(5);
   });
 
   it.each([
@@ -278,9 +303,8 @@ describe('a client', () => {
       { now, clients, members: sampleMembers(3) },
       { transcript, highlights: [] },
       words,
-      true,
-    ).map(({ name, request, result, member }) =>
-      [name, request, result, member].filter(Boolean).join(' | '),
+    ).map(({ title, request, result, member }) =>
+      [title, request, result, member].filter(Boolean).join(' | '),
     );
 
   it('waits until the response arrives', () => {
@@ -325,9 +349,8 @@ describe('a client', () => {
       { now: 30, clients: [], members: [] },
       { transcript: [entry('put a b', 'OK', { client })], highlights: [] },
       { ...words, picture },
-      true,
     );
-    expect(texts.map(({ name }) => name)).toEqual(['客户端']);
+    expect(texts.map(({ title }) => title)).toEqual(['客户端']);
   });
 
   it.each([
@@ -354,14 +377,11 @@ describe('a client', () => {
     ]);
   });
 
-  it.each([
-    ['to the right of', true, ['web', 'proxy']],
-    ['below', false, ['proxy', 'web']],
-  ])('is placed %s an earlier client of the same member', (_, isRow, slots) => {
+  it('is placed after an earlier client of the same member', () => {
     const transcript = ['web', 'proxy'].map((client) => entry('put a b', 'OK', { client }));
     const frame = { now: 30, clients: [], members: sampleMembers(3) };
-    const texts = clientTexts(frame, { transcript, highlights: [] }, words, isRow);
-    expect(texts.map(({ name }) => name)).toEqual(slots);
+    const texts = clientTexts(frame, { transcript, highlights: [] }, words);
+    expect(texts.map(({ title }) => title)).toEqual(['web', 'proxy']);
   });
 
   it('is hidden if only an earlier step used it', () => {
@@ -373,6 +393,6 @@ describe('a client', () => {
       entry('put a b', 'OK\n', { isCurrent: false }),
       entry('get a', 'a\nb\n', { at: 40 }),
     ];
-    expect(shown(30, transcript)).toEqual(['anna']);
+    expect(shown(30, transcript)).toEqual(['anna | etcd-2']);
   });
 });

@@ -1,19 +1,16 @@
 /** Links between members. Clicking one opens its menu, and dragging it sideways adds latency. */
 
-import { memo, useRef, useState, type JSX, type PointerEvent } from 'react';
+import { useRef, useState, type JSX, type PointerEvent } from 'react';
 import type { Selection } from '#protocol/selection.ts';
 import { linkLine } from '#web/store/command-lines.ts';
-import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import type { LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
-import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { OneWay } from '#web/features/cluster/drawing/OneWay.tsx';
-import { SideShades } from '#web/features/cluster/drawing/shades/SideShades.tsx';
 import { pulledLatency } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
 import { pointOn } from '#web/shared/hooks/pointer-position.ts';
+import type { PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 
 /** Drags shorter than this many pixels count as clicks. */
 const CLICK = 8;
@@ -36,13 +33,8 @@ const isLink = (selection: Selection | undefined, link: LinkShape): boolean =>
   ((selection.from === link.from && selection.to === link.to) ||
     (selection.from === link.to && selection.to === link.from));
 
-const LinkHit = memo(function LinkHit({
-  link,
-  messages,
-}: {
-  readonly link: LinkShape;
-  readonly messages: LocaleMessages;
-}): JSX.Element {
+export function LinkHit({ shape: link, children }: PartProps<LinkShape>): JSX.Element {
+  const messages = useMessages();
   const { openMenu, say } = useActions();
   const pointing = useHoverHighlight({ type: 'link', from: link.from, to: link.to });
   const selected = useAppState(
@@ -69,7 +61,7 @@ const LinkHit = memo(function LinkHit({
   return (
     <g
       data-hit="link"
-      className={`link-group${selected || pull !== undefined ? ' link-selected' : ''}`}
+      className={`link-group${selected || pull !== undefined ? ' link-selected' : ''}${pulled ? ' link-pulled' : ''}`}
       onContextMenu={menu.onContextMenu}
       {...pointing}
       onPointerDown={(event) => {
@@ -104,20 +96,8 @@ const LinkHit = memo(function LinkHit({
         {messages.controls.menuOf.link(link.from, link.to) +
           (link.note === '' ? '' : `: ${link.note}`)}
       </title>
-      <line
-        className={`link${link.severed ? ' link-severed' : ''}${link.idle ? ' link-idle' : ''}${pulled ? ' link-pulled' : ''}`}
-        x1={link.a.x}
-        y1={link.a.y}
-        x2={link.b.x}
-        y2={link.b.y}
-      />
+      {children}
       <line className="link-hit" x1={link.a.x} y1={link.a.y} x2={link.b.x} y2={link.b.y} />
-      <OneWay link={link} />
-      {link.note !== '' && (
-        <text className="link-note" x={link.middle.x} y={link.middle.y - 5}>
-          {link.note}
-        </text>
-      )}
       {pull !== undefined && pulled && (
         <g className="pull">
           <path
@@ -130,47 +110,4 @@ const LinkHit = memo(function LinkHit({
       )}
     </g>
   );
-});
-
-/** Renders links, partition lines and the label shared by all links. */
-export const ClusterViewLinks = memo(function ClusterViewLinks({
-  scene,
-}: {
-  readonly scene: ClusterViewScene;
-}): JSX.Element {
-  const messages = useMessages();
-  const { ring } = scene;
-  return (
-    <g aria-hidden>
-      <SideShades shades={scene.shades} />
-      {scene.links.map((link) => (
-        <LinkHit key={`${link.from}-${link.to}`} link={link} messages={messages} />
-      ))}
-      {scene.cuts.map((cut) => (
-        <g key={cut.path} className="cut">
-          <path d={cut.path} />
-          {cut.label !== undefined && (
-            <text x={cut.label.x} y={cut.label.y} textAnchor={cut.label.anchor}>
-              {messages.stage.cut}
-            </text>
-          )}
-        </g>
-      ))}
-      {scene.everyLink !== '' && (
-        <text className="link-note link-note-all" x={ring.centre.x} y={ring.centre.y + 5}>
-          {/* A narrow ring has room for only half the label per line. */}
-          {ring.compact ? (
-            <>
-              <tspan dy={-9}>{messages.stage.everyLink('')}</tspan>
-              <tspan x={ring.centre.x} dy={18}>
-                {scene.everyLink}
-              </tspan>
-            </>
-          ) : (
-            messages.stage.everyLink(scene.everyLink)
-          )}
-        </text>
-      )}
-    </g>
-  );
-});
+}

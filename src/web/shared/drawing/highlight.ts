@@ -10,3 +10,9 @@ export function highlightProps(
   const ids = highlights.filter(matches).map((each) => encodeURIComponent(highlightId(each)));
   return ids.length === 0 ? {} : { 'data-highlight': ids.join(' ') };
 }
+
+/** Returns a test for the highlights of one part of a member or client. */
+export const isPartOf =
+  (kind: LessonHighlight['kind'], name: string) =>
+  (highlight: LessonHighlight): boolean =>
+    highlight.kind === kind && (highlight.name ?? name) === name;

@@ -1,0 +1,250 @@
+/**
+ * Divides a view among the sides of a partition, and finds the most detailed labels and the largest
+ * discs that fit. The members' states play no part, so nothing moves when they change.
+ */
+
+import { range, sum } from 'd3';
+import { elementAt } from '#base/assert.ts';
+import { clientSize } from '#web/features/cluster/drawing/client-layout.ts';
+import {
+  boxAt,
+  clamp,
+  grow,
+  heightOf,
+  widthOf,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import type { Box, MemberSlot } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  labelSize,
+  type Fonts,
+  type LabelStyle,
+} from '#web/features/cluster/drawing/member-label.ts';
+import {
+  COMPACT_WIDTH,
+  layOutRing,
+  type MemberSize,
+} from '#web/features/cluster/drawing/ring-layout.ts';
+
+interface Group {
+  readonly members: number;
+  /** The number of clients to keep room for. */
+  readonly clients: number;
+}
+
+export interface LayoutNeeds {
+  readonly width: number;
+  readonly height: number;
+  readonly groups: readonly Group[];
+  /** From the most to the least detailed. */
+  readonly styles: readonly LabelStyle[];
+  readonly fonts: Fonts;
+  readonly nameWidth: number;
+  readonly minRadius: number;
+  readonly buttonHeight: number;
+}
+
+export interface RegionLayout {
+  readonly box: Box;
+  /** Empty if there is no partition. */
+  readonly title: Box;
+  /** The part of the box that members and clients may use. */
+  readonly inner: Box;
+  readonly clients: readonly Box[];
+  readonly slots: readonly MemberSlot[];
+}
+
+export interface ClusterLayout {
+  /** In drawing units, which are pixels before scaling. */
+  readonly width: number;
+  readonly height: number;
+  /** Less than 1 if the drawing has to shrink to fit. */
+  readonly scale: number;
+  readonly style: LabelStyle;
+  readonly regions: readonly RegionLayout[];
+}
+
+/** The gap between two regions, which holds the divider. */
+export const regionGap = (width: number): number => (width < COMPACT_WIDTH ? 10 : 24);
+const RADII = [20, 23, 26, 30, 34, 39, 44];
+/** The length that a message needs to be seen traveling. Larger discs must leave this much. */
+const GOOD_LINK = 85;
+const SHRINK = 0.92;
+/** The width of the longest title, relative to its font size. */
+const TITLE_WIDTH = 19;
+
+/** Splits a length in proportion to the weights. Returns the parts' starts and ends. */
+function split(
+  from: number,
+  to: number,
+  weights: readonly number[],
+  gap: number,
+): readonly (readonly [number, number])[] {
+  const unit = (to - from + gap) / sum(weights);
+  const start = (at: number): number => Math.round(from + unit * sum(weights.slice(0, at)));
+  return weights.map((_, at) => [start(at), start(at + 1) - gap]);
+}
+
+/** Returns the groups' boxes, in rows of `columns`. */
+function regionBoxes({ width, height, groups }: LayoutNeeds, columns: number): readonly Box[] {
+  const gap = regionGap(width);
+  const rows = range(0, groups.length, columns).map((at) =>
+    groups.slice(at, at + columns).map(({ members }) => Math.min(members, 5) + 1.5),
+  );
+  const edge = groups.length > 1 ? Math.round(gap * 0.6) : 0;
+  const heights = rows.map((row) => Math.max(...row));
+  return split(Math.min(edge, 4), height - Math.min(edge, 4), heights, gap).flatMap(
+    ([top, bottom], row) =>
+      split(edge, width - edge, elementAt(rows, row), gap).map(([left, right]) => ({
+        left,
+        top,
+        right,
+        bottom,
+      })),
+  );
+}
+
+interface Scored<T> {
+  readonly value: T;
+  readonly score: number;
+}
+
+const bestOf = <T>(all: readonly (Scored<T> | undefined)[]): Scored<T> | undefined =>
+  all.reduce((best, each) => ((each?.score ?? 0) > (best?.score ?? 0) ? each : best), undefined);
+
+function layOutRegion(
+  box: Box,
+  group: Group,
+  size: MemberSize,
+  { groups, fonts, width }: LayoutNeeds,
+): Scored<RegionLayout> | undefined {
+  const isSide = groups.length > 1;
+  const pad = width < COMPACT_WIDTH ? 4 : 14;
+  // In a wide view, clients stay near the members.
+  const inner = grow(box, -Math.max(pad, isSide ? 0 : Math.round(widthOf(box) / 2 - 480)), -2);
+  const titleWidth = Math.min(widthOf(inner) - 4, TITLE_WIDTH * fonts.line);
+  const lines = titleWidth < TITLE_WIDTH * fonts.line ? 2 : 1;
+  const title = boxAt(
+    inner.left + 2,
+    inner.top + 4,
+    isSide ? titleWidth : 0,
+    isSide ? lines * (fonts.line + 3) : 0,
+  );
+  const client = clientSize(fonts, widthOf(inner));
+  const columns = clamp(Math.floor(widthOf(inner) / client.width), 1, Math.max(1, group.clients));
+  // Clients form a row along the top, or a column on the left.
+  return bestOf(
+    [...new Set([columns, 1])].map((across) => {
+      const step = across === 1 ? 0 : Math.floor((widthOf(inner) - client.width) / (across - 1));
+      const clients = range(group.clients).map((at) =>
+        boxAt(
+          inner.left + (at % across) * step,
+          title.bottom + 2 + Math.floor(at / across) * (client.height + 4),
+          client.width,
+          client.height,
+        ),
+      );
+      if (!clients.every(({ right, bottom }) => right <= inner.right && bottom <= inner.bottom))
+        return undefined;
+      const below = { ...inner, top: isSide ? title.bottom : inner.top };
+      const last = clients.at(-1);
+      const areas = [
+        below,
+        ...(last === undefined
+          ? []
+          : [
+              { ...below, left: inner.left + client.width / 2 },
+              { ...below, left: inner.left + client.width },
+              { ...inner, top: last.bottom },
+            ]),
+      ].filter(
+        (area) =>
+          widthOf(area) * heightOf(area) >
+          group.members * (size.labelWidth * size.labelHeight + (2 * size.radius + 14) ** 2),
+      );
+      const ring = layOutRing(group.members, size, areas, clients);
+      return (
+        ring && { value: { box, title, inner, clients, slots: ring.slots }, score: ring.score }
+      );
+    }),
+  );
+}
+
+function layOutRegions(
+  needs: LayoutNeeds,
+  style: LabelStyle,
+  radius: number,
+): Scored<readonly RegionLayout[]> | undefined {
+  const { groups, width, height } = needs;
+  const buttonHeight = style.button === undefined ? 0 : needs.buttonHeight;
+  const size = {
+    ...labelSize(style, needs),
+    radius,
+    buttonHeight,
+    isFlat: style.button === 'flat',
+  };
+  const rows = groups.length > 2 || width < 2 * height ? [1, 2, 3] : [1];
+  return bestOf(
+    [...new Set(rows.map((count) => Math.ceil(groups.length / count)))].map((columns, order) => {
+      const value: RegionLayout[] = [];
+      let score = Infinity;
+      for (const [at, box] of regionBoxes(needs, columns).entries()) {
+        const region =
+          widthOf(box) < 6 * needs.fonts.line
+            ? undefined
+            : layOutRegion(box, elementAt(groups, at), size, needs);
+        if (region === undefined) return undefined;
+        value.push(region.value);
+        score = Math.min(score, region.score);
+      }
+      return { value, score: score * (order === 0 ? 1 : 0.8) };
+    }),
+  );
+}
+
+function search(asked: LayoutNeeds): ClusterLayout {
+  const largest = Math.max(...asked.groups.map(({ members }) => members));
+  for (let scale = 1; ; scale *= scale > 0.5 ? SHRINK : 0.7) {
+    const [width, height] = [
+      Math.floor(Math.max(asked.width, 1) / scale),
+      Math.floor(Math.max(asked.height, 1) / scale),
+    ];
+    const needs = { ...asked, width, height };
+    // Buttons do not shrink with the drawing.
+    for (const style of scale === 1
+      ? needs.styles
+      : needs.styles.slice(-2).filter(({ button }) => button === undefined)) {
+      const smallest = style.isSpacious === true ? 26 : needs.minRadius;
+      let found = layOutRegions(needs, style, smallest);
+      if (
+        found === undefined ||
+        found.score < (style.isSpacious === true ? 60 : largest > 5 ? 0 : 20)
+      )
+        continue;
+      const longest = found.score;
+      for (const radius of RADII.filter(
+        (each) => each > smallest && each <= Math.max(26, Math.min(width / 12, height / 7.5)),
+      )) {
+        const larger = layOutRegions(needs, style, radius);
+        if (
+          larger === undefined ||
+          larger.score < Math.min(GOOD_LINK, longest * 0.75) * (radius > 23 ? 1 : 0.8)
+        )
+          break;
+        found = larger;
+      }
+      return { width, height, scale, style, regions: found.value };
+    }
+  }
+}
+
+const CACHE_MAX = 64;
+const cache = new Map<string, ClusterLayout>();
+
+/** Returns a layout without overlaps. It is cached, because few frames change the geometry. */
+export function layOutCluster(needs: LayoutNeeds): ClusterLayout {
+  const key = JSON.stringify(needs);
+  const layout = cache.get(key) ?? search(needs);
+  if (cache.size >= CACHE_MAX) cache.clear();
+  cache.set(key, layout);
+  return layout;
+}
