@@ -64,13 +64,13 @@ async function journey(playground: Playground, input: Input): Promise<void> {
   const { page, requestForm: form, answers, watches } = playground;
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
   const copies = page.getByRole('table', { name: 'Each member’s copy of the keys' });
-  const values = copies.getByRole('row', { name: /^color/ }).getByRole('cell');
+  const values = copies.getByRole('row', { name: /^fruit/ }).getByRole('cell');
   const log = page.getByRole('table', { name: 'Raft log' });
   const put = async (value: string): Promise<void> => {
     await input.press(button('Put'));
     await input.fill(form.getByLabel('Value'), value);
     await input.press(button('Send'));
-    await expect(answers).toContainText(`put color ${value} → OK`);
+    await expect(answers).toContainText(`put fruit ${value} → OK`);
   };
 
   await page.goto('./');
@@ -81,9 +81,9 @@ async function journey(playground: Playground, input: Input): Promise<void> {
 
   // The form is prefilled, so the first click works.
   await input.press(button('Send'));
-  await expect(answers).toContainText('put color blue → OK');
+  await expect(answers).toContainText('put fruit fig → OK');
   await expect(answers).toBeInViewport({ ratio: 0.9 });
-  await expect(values).toHaveText(['blue', 'blue', 'blue']);
+  await expect(values).toHaveText(['fig', 'fig', 'fig']);
   await input.press(button('Watch'));
   await input.press(button('Send'));
   await expect(watches).toContainText('Watching');
@@ -91,34 +91,34 @@ async function journey(playground: Playground, input: Input): Promise<void> {
   const first = await playground.waitForLeader();
   await input.press(button('Kill the leader'));
   const second = await playground.waitForLeader({ after: first.term, timeout: 60_000 });
-  await put('green');
-  await expect(watches).toContainText('green');
+  await put('kiwi');
+  await expect(watches).toContainText('kiwi');
 
   // Three members cannot survive a partition while one is down, so restart it first.
   await input.press(button(`Restart ${first.leader}`));
-  await expect(values).toHaveText(['green', 'green', 'green']);
+  await expect(values).toHaveText(['kiwi', 'kiwi', 'kiwi']);
   // The member serves no clients until this entry is committed, and a partition could discard it.
   const published = new RegExp(`publish ${first.leader}, committed`);
   await expect(log.getByRole('cell', { name: published }).first()).toBeAttached();
   await input.press(button('Partition the network'));
   await input.chooseInMenu(page.getByRole('menuitem', { name: 'Isolate the leader' }));
   await playground.waitForLeader({ after: second.term, timeout: 60_000 });
-  await put('red');
-  await expect(values.filter({ hasText: 'stale' })).toHaveText([/green/]);
+  await put('pear');
+  await expect(values.filter({ hasText: 'stale' })).toHaveText([/kiwi/]);
 
   await input.press(button('Get'));
   await input.select(form.getByRole('combobox', { name: 'Member' }), `to ${second.leader}`);
   await input.select(form.getByLabel('Consistency'), 'Serializable');
   await input.press(button('Send'));
-  await expect(answers).toContainText(/get color.*green.*This result is stale/);
+  await expect(answers).toContainText(/get fruit.*kiwi.*This result is stale/);
 
   await input.press(button('Repair everything'));
-  await expect(values).toHaveText(['red', 'red', 'red']);
+  await expect(values).toHaveText(['pear', 'pear', 'pear']);
   // The seed decides whether the watch was on the isolated member, which then canceled it.
-  await expect(watches).toContainText(/PUT red|Watch ended color · no leader/);
+  await expect(watches).toContainText(/PUT pear|Watch ended fruit · no leader/);
   if (await button('Watch again').isVisible()) await input.press(button('Watch again'));
-  await put('gold');
-  await expect(watches).toContainText('PUT gold');
+  await put('mango');
+  await expect(watches).toContainText('PUT mango');
   await expect(page.getByText('All 3 logs match')).toBeVisible();
   const entries = (name: string): Promise<readonly string[]> =>
     log
@@ -129,7 +129,7 @@ async function journey(playground: Playground, input: Input): Promise<void> {
       );
   await expect(async () => {
     const logs = await Promise.all(['etcd-1', 'etcd-2', 'etcd-3'].map(entries));
-    expect(logs[0]).toContainEqual(expect.stringMatching(/color=red, committed, applied/));
+    expect(logs[0]).toContainEqual(expect.stringMatching(/fruit=pear, committed, applied/));
     expect(logs).toEqual([logs[0], logs[0], logs[0]]);
   }).toPass({ timeout: 30_000 });
 }
@@ -142,6 +142,35 @@ test.describe('on a laptop', () => {
 
   test('the same journey works with the keyboard alone', ({ playground, page }) =>
     journey(playground, keyboard(page)));
+});
+
+test('the suggestions lead through a write, a crash and a partition in the paper’s Raft', async ({
+  playground,
+  page,
+}) => {
+  const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
+  await playground.open();
+  await button('Raft paper').click();
+  await expect(playground.member('etcd-5')).toBeVisible();
+  await playground.setSpeed('2×');
+  for (const name of [
+    'Try it: write a key',
+    'Now kill this leader',
+    'Now bring it back',
+    'Now split the network',
+    'Now heal the network',
+  ])
+    await button(name).click();
+  await expect(page.getByText('All 5 logs match')).toBeVisible();
+  await expect(page.getByRole('cell', { name: /^index 2\b.*fruit=fig/ })).toHaveCount(5);
+  await expect(page.locator('.suggested-action')).toBeHidden();
+
+  await button('etcd 3.5').click();
+  await button('Keep it').click();
+  await expect(button('Raft paper')).toHaveAttribute('aria-pressed', 'true');
+  await button('etcd 3.5').click();
+  await button('Replace it').click();
+  await expect(playground.member('etcd-5')).toBeHidden();
 });
 
 test.describe('on a phone', () => {

@@ -215,7 +215,7 @@ test.describe('time controls', () => {
     // Seed 7, just before its first election.
     await page.goto(`./#${pausedLink(newRunSpec(7, defaultRunOptions()), 500_000, {})}`);
     await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBe(0.5);
-    await page.getByLabel('Step size').selectOption({ label: 'one state change' });
+    await playground.setStepSize('state');
 
     // Role and term of each member after each step. Exactly one member changes at a time.
     const states = [
@@ -251,6 +251,7 @@ test.describe('time controls', () => {
     page,
   }) => {
     await playground.open();
+    await playground.toggleTimeMenu();
     await page.getByRole('button', { name: 'Breakpoints' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('textbox', { name: 'Condition' }).fill('leader(');

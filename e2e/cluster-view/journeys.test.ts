@@ -54,8 +54,8 @@ test.describe('a new user', () => {
       new RegExp(`follower, term ${String(second.term)}, up`),
       { timeout: 15_000 },
     );
-    const answer = await playground.request('get', 'color', { through: first.leader });
-    await expect(answer).toContainText('blue');
+    const answer = await playground.request('get', 'fruit', { through: first.leader });
+    await expect(answer).toContainText('fig');
   });
 
   test('freezes a member and thaws it', async ({ playground }) => {

@@ -44,7 +44,7 @@ async function chooseAppend(playground: Playground): Promise<void> {
   const { page } = playground;
   await page.goto(`./#${LINK}`);
   await expect.poll(async () => playground.seconds(), { timeout: 30_000 }).toBe(OPENS_AT / 1e6);
-  await page.getByLabel('Step size').selectOption({ label: 'one message' });
+  await playground.setStepSize('message');
   await expect(async () => {
     if ((await appends(page).count()) === 0) await step(playground);
     await expect(appends(page).first()).toBeAttached({ timeout: 500 });
@@ -108,7 +108,7 @@ test('duplicating a message puts a second copy in flight', async ({ playground, 
   const before = await same.count();
   await press(page, 'Duplicate');
   await expect(playground.lastLine).toHaveText(/^play message \d+ --duplicate$/);
-  await page.getByLabel('Step size').selectOption({ label: 'one event' });
+  await playground.setStepSize('event');
   await step(playground);
   await expect(same).toHaveCount(before + 1);
 });

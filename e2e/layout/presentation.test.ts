@@ -93,7 +93,9 @@ test('a presentation clicker steps through an election one state change at a tim
   await page.keyboard.press(leader.slice(-1));
   await page.keyboard.press('k');
   await expect(playground.member(leader)).toHaveAccessibleName(/down/);
+  await playground.toggleTimeMenu();
   await expect(page.getByLabel('Step size')).toHaveValue('state');
+  await playground.toggleTimeMenu();
   // The timeline may have focus, and it handles these keys differently outside presentation mode.
   await playground.timeline.focus();
   let presses = 0;

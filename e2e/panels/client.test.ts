@@ -10,13 +10,13 @@ test('the default target keeps a put and a watch working across the loss of the 
   await page.goto(`./#${runToFragment(newRunSpec(7, defaultRunOptions()))}`);
   const send = playground.requestForm.getByRole('button', { name: 'Send' });
   await send.click();
-  await expect(playground.answers).toContainText('put color blue → OK · revision 2', {
+  await expect(playground.answers).toContainText('put fruit fig → OK · revision 2', {
     timeout: 30_000,
   });
   await playground.setSpeed('1×');
-  const watch = await playground.request('watch', 'color');
-  await expect(await playground.request('put', 'color', { value: 'red' })).toContainText('OK');
-  await expect(watch).toContainText('PUT red · revision 3');
+  const watch = await playground.request('watch', 'fruit');
+  await expect(await playground.request('put', 'fruit', { value: 'pear' })).toContainText('OK');
+  await expect(watch).toContainText('PUT pear · revision 3');
 
   // While paused, the second put is certain to be sent before the election.
   await playground.pause();
@@ -24,15 +24,15 @@ test('the default target keeps a put and a watch working across the loss of the 
   await expect(
     page.locator('.key-table').getByRole('columnheader', { name: 'down' }),
   ).toBeVisible();
-  const put = await playground.request('put', 'color', { value: 'green' });
+  const put = await playground.request('put', 'fruit', { value: 'kiwi' });
   await expect(put).toContainText('Waiting for a leader');
   await playground.resume();
   await expect(put).toContainText('OK · revision 4', { timeout: 30_000 });
-  await expect(watch).toContainText('PUT green · revision 4');
+  await expect(watch).toContainText('PUT kiwi · revision 4');
   // The follower's copy is also stale until it has applied the put.
-  await expect(page.locator('.key-table').getByRole('cell', { name: 'green' })).toHaveCount(2);
+  await expect(page.locator('.key-table').getByRole('cell', { name: 'kiwi' })).toHaveCount(2);
   await expect(
-    page.locator('.key-table').getByRole('cell', { name: 'red stale' }),
+    page.locator('.key-table').getByRole('cell', { name: 'pear stale' }),
   ).toBeInViewport();
   expect(await axeViolations(page, { part: '.client-panel' })).toEqual([]);
 
@@ -47,24 +47,24 @@ test('a member that is cut off serves a stale serializable read and times out a 
   await playground.openCluster(1);
   const { leader } = await playground.waitForLeader();
   const follower = leader === 'etcd-1' ? 'etcd-2' : 'etcd-1';
-  await playground.request('put', 'color', { value: 'blue' });
-  await expect(page.locator('.key-table').getByRole('cell', { name: 'blue' })).toHaveCount(3);
+  await playground.request('put', 'fruit', { value: 'fig' });
+  await expect(page.locator('.key-table').getByRole('cell', { name: 'fig' })).toHaveCount(3);
   await playground.type(`play isolate ${follower}`);
-  await expect(await playground.request('put', 'color', { value: 'red' })).toContainText('OK');
+  await expect(await playground.request('put', 'fruit', { value: 'pear' })).toContainText('OK');
 
   const panel = page.getByRole('region', { name: 'Client', exact: true });
-  const read = await playground.request('get', 'color', { through: follower });
+  const read = await playground.request('get', 'fruit', { through: follower });
   await expect(panel).toContainText(`${follower} is cut off from the majority.`);
   await playground.setSpeed('as fast as possible');
   await expect(read).toContainText('context deadline exceeded', { timeout: 30_000 });
   await playground.setSpeed('1×');
   await expect(page.locator('.log-card')).toContainText(`${follower} is behind`);
-  await panel.getByRole('button', { name: 'blue stale' }).click();
-  await expect(read).toContainText(`blue · from ${follower} · revision 2`);
+  await panel.getByRole('button', { name: 'fig stale' }).click();
+  await expect(read).toContainText(`fig · from ${follower} · revision 2`);
   await expect(read).toContainText('This result is stale');
 
   await playground.type((await panel.locator('.request-command').textContent()) ?? '');
-  await expect(playground.output).toContainText(/--consistency=s\s*color\s*blue/);
+  await expect(playground.output).toContainText(/--consistency=s\s*fruit\s*fig/);
 });
 
 test('a lost quorum names the way out and leaves the table in view', async ({
@@ -73,15 +73,15 @@ test('a lost quorum names the way out and leaves the table in view', async ({
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await playground.openCluster(1);
-  await expect(await playground.request('put', 'color', { value: 'blue' })).toContainText('OK');
-  const watch = await playground.request('watch', 'color');
+  await expect(await playground.request('put', 'fruit', { value: 'fig' })).toContainText('OK');
+  const watch = await playground.request('watch', 'fruit');
   await page.getByRole('button', { name: 'Kill etcd-1' }).click();
   await page.getByRole('button', { name: 'Partition the network' }).click();
   await page.getByRole('menuitem', { name: 'Isolate a follower (leaves no quorum)' }).click();
   await playground.setSpeed('as fast as possible');
   const panel = page.getByRole('region', { name: 'Client', exact: true });
   await expect(panel).toContainText('No quorum. Restart etcd-1', { timeout: 30_000 });
-  const put = await playground.request('put', 'color', { value: 'red' });
+  const put = await playground.request('put', 'fruit', { value: 'pear' });
   await expect(put).toContainText('Error', { timeout: 30_000 });
   await expect(watch).toContainText('Watch ended');
   await expect(panel.getByRole('table')).toBeInViewport({ ratio: 0.99 });
@@ -95,18 +95,18 @@ test('n focuses the form, whose draft survives a change of tab', async ({ playgr
   await key.fill('my key');
   await playground.openPanel('Terminal');
   await playground.openRequests();
-  await expect(page.locator('.request-command')).toContainText("put 'my key' blue");
+  await expect(page.locator('.request-command')).toContainText("put 'my key' fig");
 });
 
 test('a watch from before a reload does not block new requests', async ({ playground, page }) => {
   await playground.open();
-  const watch = await playground.request('watch', 'color');
-  await playground.request('put', 'color', { value: 'red' });
-  await expect(watch).toContainText('PUT red');
+  const watch = await playground.request('watch', 'fruit');
+  await playground.request('put', 'fruit', { value: 'pear' });
+  await expect(watch).toContainText('PUT pear');
   await playground.pause();
   await page.reload();
   await playground.waitForLeader();
   await playground.pause();
   await playground.resume();
-  await expect(await playground.request('get', 'color')).toContainText('red', { timeout: 30_000 });
+  await expect(await playground.request('get', 'fruit')).toContainText('pear', { timeout: 30_000 });
 });

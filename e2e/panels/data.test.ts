@@ -7,6 +7,12 @@ import { expect, test, type Playground } from '../support/playground.ts';
 /** Opens a view in the Data tab. */
 async function openView(playground: Playground, name: string): Promise<void> {
   const { page } = playground;
+  if (await page.getByRole('dialog').isVisible()) await page.keyboard.press('Escape');
+  if (name === 'Members') {
+    await playground.member('etcd-1').click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Add or remove members' }).click();
+    return expect(page.getByRole('dialog')).toContainText('quorum is');
+  }
   await playground.openPanel('Details');
   await page.getByRole('tab', { name: 'Data' }).click();
   const buttons = page.getByRole('navigation', { name: 'Data views' });
@@ -244,6 +250,7 @@ test('a learner can be added, started and promoted after catching up', async ({
     await expect(
       page.getByText('Error: etcdserver: unhealthy cluster', { exact: true }),
     ).toBeVisible();
+    await expect(page.getByText('connected for five seconds. Restart')).toBeVisible();
     await page.waitForTimeout(1000);
     await page.getByRole('button', { name: 'Add etcd-4 as a learner' }).click();
     await expect(said).toHaveText(/done|failed/);
@@ -269,6 +276,7 @@ test('leadership can be transferred, and a dead member is replaced by removing i
   // etcd considers a member healthy only after five seconds of virtual time.
   const handed = await playground.seconds();
   await expect.poll(() => playground.seconds(), { timeout: 30_000 }).toBeGreaterThan(handed + 6);
+  await page.keyboard.press('Escape');
   await playground.clickMemberAction(leader, 'Kill');
   await openView(playground, 'Members');
   await page.getByRole('button', { name: `Replace ${leader}` }).click();

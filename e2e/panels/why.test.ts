@@ -296,7 +296,7 @@ test('an in-flight message can be clicked and dropped', async ({ playground, pag
   await playground.pause();
   await playground.type('etcdctl put a 1');
   // Step one message at a time until an uncovered one is in flight between members.
-  await page.getByLabel('Step size').selectOption({ label: 'one message' });
+  await playground.setStepSize('message');
   let append = await findVisibleAppend(page);
   await expect(async () => {
     if (append === undefined) await page.getByRole('button', { name: 'Step', exact: true }).click();

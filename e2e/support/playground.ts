@@ -318,6 +318,16 @@ export class Playground {
   async setSpeed(label: string): Promise<void> {
     await this.page.getByLabel('Speed').selectOption({ label });
   }
+
+  async toggleTimeMenu(): Promise<void> {
+    await this.page.getByRole('button', { name: 'More time controls' }).click();
+  }
+
+  async setStepSize(size: 'event' | 'message' | 'state' | 'term'): Promise<void> {
+    await this.toggleTimeMenu();
+    await this.page.getByLabel('Step size').selectOption(size);
+    await this.toggleTimeMenu();
+  }
 }
 
 /** Options for `test.use` that enable animations, as most users see them. */

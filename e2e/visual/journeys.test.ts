@@ -12,7 +12,7 @@ type StepSize = 'message' | 'state' | 'term';
 
 async function step(playground: Playground, size?: StepSize): Promise<void> {
   const { page } = playground;
-  if (size !== undefined) await page.getByLabel('Step size').selectOption(size);
+  if (size !== undefined) await playground.setStepSize(size);
   const before = await playground.seconds();
   await page
     .getByRole('region', { name: 'Time' })

@@ -56,8 +56,8 @@ async function faults(): Promise<void> {
 
 async function terminal(): Promise<void> {
   await user.press('Terminal');
-  await user.type('etcdctl get color');
-  await user.reads('[aria-label="Terminal output"]', /^blue$/m);
+  await user.type('etcdctl get fruit');
+  await user.reads('[aria-label="Terminal output"]', /^fig$/m);
   await step('terminal');
 }
 

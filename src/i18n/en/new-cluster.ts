@@ -4,6 +4,7 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishNewCluster = defineNamespace('new-cluster', {
   more: 'More settings',
+  changeMembers: 'Add or remove members instead',
   profile: 'etcd version',
   snapshotCount: 'Entries between snapshots',
   snapshotDefault: 'etcd default',

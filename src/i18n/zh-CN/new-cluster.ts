@@ -4,6 +4,7 @@ import type { englishNewCluster } from '#i18n/en/new-cluster.ts';
 
 export const messages: typeof englishNewCluster = {
   more: '更多设置',
+  changeMembers: '改为添加或移除成员',
   profile: 'etcd 版本',
   snapshotCount: '快照间隔（条目数）',
   snapshotDefault: '与 etcd 相同',

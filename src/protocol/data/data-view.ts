@@ -25,6 +25,8 @@ const NEEDS: Readonly<Partial<Record<DataView, keyof DataFlags>>> = {
 /** Returns the views that a data source supports. */
 export function viewsOf(flags: DataFlags): readonly DataView[] {
   return DATA_VIEWS.filter((view) => {
+    // A simulated cluster's members are managed from the cluster view.
+    if (view === 'members') return !flags.faults;
     const need = NEEDS[view];
     return need === undefined || flags[need];
   });

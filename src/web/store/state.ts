@@ -48,6 +48,15 @@ export interface RequestDraft {
   readonly serializable: boolean;
 }
 
+/** The form is prefilled, so that a visitor's first click works. */
+export const FIRST_REQUEST: RequestDraft = {
+  method: 'put',
+  key: 'fruit',
+  value: 'fig',
+  prefix: false,
+  serializable: false,
+};
+
 /** A request from the Client panel, with its output. */
 export interface RequestState extends RecordedOutput {
   readonly id: number;
@@ -259,6 +268,8 @@ export interface PlaygroundState {
     | 'snapshot'
     | 'help'
     | 'new'
+    | 'preset'
+    | 'members'
     | 'branches'
     | 'compare'
     | 'share'
@@ -313,13 +324,7 @@ export function initialPlaygroundState(
     updateReady: false,
     terminals: INITIAL_TABS,
     requests: [],
-    requestDraft: {
-      method: 'put',
-      key: 'color',
-      value: 'blue',
-      prefix: false,
-      serializable: false,
-    },
+    requestDraft: FIRST_REQUEST,
     data: INITIAL_DATA_STATE,
     lastCommand: undefined,
     needsTime: false,

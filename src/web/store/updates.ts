@@ -1,12 +1,12 @@
 /** Applies updates from the simulation worker to the state. */
 
 import type { Notice, TerminalEvent, Update, RestoredWatch } from '#protocol/controller.ts';
-import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { isCourseLesson } from '#protocol/course/outline.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
+import { withMilestones } from '#web/store/milestones.ts';
 import {
   withAnswers,
   withStep,
@@ -274,17 +274,6 @@ function keepsLastCommand(state: PlaygroundState, update: Update, fresh: boolean
   return !isOpened && state.lastCommand?.line.startsWith('play new') === true;
 }
 
-/** Waits for the response, because the point of a put is to watch it complete. */
-const completesPut = ({ fact }: FeedItem): boolean =>
-  fact.type === 'answered' && fact.ok && /^put\b/.test(fact.label);
-
-/**
- * Adds the things that the user has now done at least once. Playback slows down for a newcomer's
- * first put. Returns the same array if there are no new ones.
- */
-const withMilestones = (seen: readonly string[], items: readonly FeedItem[]): readonly string[] =>
-  seen.includes('put') || !items.some(completesPut) ? seen : [...seen, 'put'];
-
 /** Applies an update to the state. A new run (a different generation) starts with an empty feed. */
 export function withUpdate(state: PlaygroundState, update: Update): PlaygroundState {
   const fresh =
@@ -294,7 +283,11 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
   // Replayed events do not count toward milestones.
   const seen = update.feedReset
     ? state.preferences.seen
-    : withMilestones(state.preferences.seen, update.feed);
+    : withMilestones(
+        state.preferences.seen,
+        update.feed,
+        (update.lesson ?? state.lesson) ? undefined : frame,
+      );
   const noticed = update.notices.map((notice, at) => ({
     id: (state.notices.at(-1)?.id ?? 0) + 1 + at,
     notice,

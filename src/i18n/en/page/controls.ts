@@ -124,6 +124,8 @@ export const englishControls = {
     member: 'Member panel',
     data: 'Data panel',
     safety: 'Safety panel',
+    members: 'Add or remove members',
+    preset: 'Switch between etcd and the Raft paper',
     newCluster: 'New cluster',
     branches: 'Branches',
     share: 'Share this run',

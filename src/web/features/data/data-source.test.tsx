@@ -71,8 +71,8 @@ const cluster = (changed: Partial<ClusterRow>): ClusterQueryResult => ({
 });
 
 describe('data views', () => {
-  it('shows all views for a source that supports everything', () => {
-    expect(viewsOf(EVERYTHING)).toEqual(DATA_VIEWS);
+  it('shows all views of a simulated cluster except its members, which have a dialog', () => {
+    expect(viewsOf(EVERYTHING)).toEqual(DATA_VIEWS.filter((view) => view !== 'members'));
     const html = render(EVERYTHING, <DataViews />);
     for (const name of ['Keys', 'Watchers', 'Load']) expect(html).toContain(`>${name}</button>`);
   });

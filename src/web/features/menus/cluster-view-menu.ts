@@ -85,8 +85,9 @@ export function clusterViewGroups(frame: Frame, messages: LocaleMessages): MenuG
       ...menus.map((type) => submenuItem(type, messages.faults[type].text, { type })),
       ...presetEntries(['calm'], frame, messages),
     ],
-    (['undo', 'bookmark', 'breakpoints', 'view', 'table', 'newCluster', 'share'] as const).map(
-      (id) => commandMenuItem(id, messages),
+    (['members', 'preset', 'newCluster'] as const).map((id) => commandMenuItem(id, messages)),
+    (['undo', 'bookmark', 'breakpoints', 'view', 'table', 'share'] as const).map((id) =>
+      commandMenuItem(id, messages),
     ),
   ];
 }

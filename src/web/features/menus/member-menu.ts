@@ -11,6 +11,7 @@ import {
   submenuItem,
   shellMenuItem,
   whyMenuItem,
+  commandMenuItem,
   type MenuGroups,
   type MenuEntry,
 } from '#web/shared/menu/menu-entry.ts';
@@ -74,6 +75,7 @@ export function memberGroups(view: MemberView, frame: Frame, messages: LocaleMes
               run: ({ actions }: Playground) => actions.takeOver(name),
             },
           ]),
+      commandMenuItem('members', messages),
       {
         id: 'details',
         text: entries.details,

@@ -10,20 +10,12 @@ import { BREAKPOINTS, TOUCH } from '#web/shared/styles/breakpoints.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { isPast, isAtRecordedEnd } from '#web/features/timeline/is-past.ts';
-import {
-  PlaybackButtons,
-  SpeedChoice,
-  StepSizeChoice,
-} from '#web/features/timeline/PlaybackControls.tsx';
+import { PlaybackButtons, SpeedChoice } from '#web/features/timeline/PlaybackControls.tsx';
 import { Timeline } from '#web/features/timeline/Timeline.tsx';
-import {
-  BranchesButton,
-  TimelineMenu,
-  TimelineTools,
-} from '#web/features/timeline/TimelineTools.tsx';
+import { BranchesButton, TimelineMenu } from '#web/features/timeline/TimelineTools.tsx';
 import '#web/features/timeline/timeline.css';
 
-/** Matches screens on which the less common controls move into a menu. */
+/** Matches screens on which the status line has no room for buttons. */
 const COMPACT = `${TOUCH}, (width <= ${BREAKPOINTS.width.tablet}px)`;
 
 function Clock(): JSX.Element {
@@ -96,7 +88,6 @@ export function TimelineCard(): JSX.Element {
         <PlaybackButtons />
         <div className="transport-choices">
           <SpeedChoice />
-          {!isCompact && <StepSizeChoice />}
         </div>
       </div>
       <div className="timeline-now">{isCompact && past ? <PresentButton /> : <Clock />}</div>
@@ -109,13 +100,7 @@ export function TimelineCard(): JSX.Element {
           {size.width > 0 && <Timeline width={size.width} />}
         </div>
       </div>
-      {isCompact ? (
-        <TimelineMenu />
-      ) : (
-        <div className="timeline-tools">
-          <TimelineTools variant="outline" />
-        </div>
-      )}
+      <TimelineMenu isCompact={isCompact} />
     </Card>
   );
 }

@@ -1,4 +1,4 @@
-/** The timeline's less common controls, and the menu that holds them on small screens. */
+/** The timeline's less common controls, and the menu that holds them. */
 
 import { useId, useState, type JSX } from 'react';
 import { Button, type ButtonProps } from '#web/shared/components/Button.tsx';
@@ -7,7 +7,7 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 import { LastCommand } from '#web/features/timeline/LastCommand.tsx';
 import { StepSizeChoice } from '#web/features/timeline/PlaybackControls.tsx';
 
-type ToolProps = Pick<ButtonProps, 'variant' | 'className' | 'popoverTarget'>;
+type ToolProps = Pick<ButtonProps, 'className' | 'popoverTarget'>;
 
 /** Opens the list of branches and bookmarks, if there are any. */
 export function BranchesButton(props: ToolProps): JSX.Element | undefined {
@@ -23,7 +23,7 @@ export function BranchesButton(props: ToolProps): JSX.Element | undefined {
   );
 }
 
-export function TimelineTools(props: ToolProps): JSX.Element {
+function TimelineTools(props: ToolProps): JSX.Element {
   const messages = useMessages();
   const breakpoints = useAppState((state) => state.breakpoints.length);
   return (
@@ -39,7 +39,7 @@ export function TimelineTools(props: ToolProps): JSX.Element {
   );
 }
 
-export function TimelineMenu(): JSX.Element {
+export function TimelineMenu({ isCompact }: { readonly isCompact: boolean }): JSX.Element {
   const messages = useMessages();
   const id = useId();
   const [isOpen, setOpen] = useState(false);
@@ -68,7 +68,7 @@ export function TimelineMenu(): JSX.Element {
       >
         {isOpen && (
           <>
-            <LastCommand />
+            {isCompact && <LastCommand />}
             <CommandButton id="undo" {...item}>
               {messages.controls.commands.undo}
             </CommandButton>

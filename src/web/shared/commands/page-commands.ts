@@ -190,6 +190,8 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   details: panel('details', 'e'),
   terminal: panel('terminal', 't'),
   ...TAB_COMMANDS,
+  members: dialog('members'),
+  preset: { run: ({ actions }) => actions.switchPreset(false) },
   newCluster: dialog('new'),
   branches: dialog('branches'),
   share: dialog('share'),

@@ -57,7 +57,7 @@ describe('a request without a chosen member', () => {
 
   it('waits for the election if there is no leader, and is then sent once', () => {
     const { actions, executed, store } = opened(leaderless(true));
-    expect(previewOf(store.getState()).line).toBe('etcdctl --endpoints=$LEADER put color blue');
+    expect(previewOf(store.getState()).line).toBe('etcdctl --endpoints=$LEADER put fruit fig');
     actions.request(PUT, undefined);
     actions.request(PUT, undefined);
     expect(executed()).toEqual([]);

@@ -19,6 +19,7 @@ const SIZES = [1, 3, 5, 7] as const;
 
 /** Advanced settings, initialized to etcd's defaults. */
 interface AdvancedOptions {
+  readonly isPaper: boolean;
   readonly profile: EtcdVersion;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
@@ -28,11 +29,19 @@ interface AdvancedOptions {
   readonly latency: string;
 }
 
-const preVoteOf = (profile: EtcdVersion): boolean => releaseOf(profile).preVote;
+/** Returns the election settings that a cluster has unless the command overrides them. */
+const electionDefaults = (
+  profile: EtcdVersion,
+  isPaper: boolean,
+): Pick<AdvancedOptions, 'isPaper' | 'preVote' | 'checkQuorum'> => ({
+  isPaper,
+  preVote: !isPaper && releaseOf(profile).preVote,
+  checkQuorum: !isPaper,
+});
+
 const DEFAULTS: AdvancedOptions = {
   profile: '3.5',
-  preVote: true,
-  checkQuorum: true,
+  ...electionDefaults('3.5', false),
   enableV2: false,
   async: false,
   snapshotCount: '',
@@ -40,13 +49,15 @@ const DEFAULTS: AdvancedOptions = {
 };
 
 function inputOf(nodes: number, seed: string, more: AdvancedOptions): NewClusterInput {
-  const { profile } = more;
+  const { profile, isPaper } = more;
+  const usual = electionDefaults(profile, isPaper);
   return {
+    preset: isPaper ? 'paper' : undefined,
     nodes,
     seed: /^\d{1,15}$/.test(seed) ? Number(seed) : undefined,
     profile: profile === DEFAULTS.profile ? undefined : profile,
-    preVote: more.preVote === preVoteOf(profile) ? undefined : more.preVote,
-    checkQuorum: more.checkQuorum ? undefined : false,
+    preVote: more.preVote === usual.preVote ? undefined : more.preVote,
+    checkQuorum: more.checkQuorum === usual.checkQuorum ? undefined : more.checkQuorum,
     enableV2: more.enableV2 ? true : undefined,
     storage: more.async ? 'async' : undefined,
     snapshotCount: /^[1-9]\d{0,8}$/.test(more.snapshotCount)
@@ -72,7 +83,7 @@ function VersionField({ more, change }: MoreProps): JSX.Element {
         onChange={(profile) =>
           change({
             profile,
-            preVote: preVoteOf(profile),
+            preVote: electionDefaults(profile, more.isPaper).preVote,
             ...(releaseOf(profile).hasV2 ? {} : { enableV2: false }),
           })
         }
@@ -132,11 +143,15 @@ function MoreSettings({ more, change }: MoreProps): JSX.Element {
 
 export function NewClusterDialog(): JSX.Element {
   const messages = useMessages();
+  const words = useMessages(englishNewCluster);
   const { newRun } = useActions();
   const run = useAppState((state) => state.frame?.run);
   const [nodes, setNodes] = useState<number>(run === undefined || run.nodes === 0 ? 3 : run.nodes);
   const [seed, setSeed] = useState(String(run?.seed ?? 1));
-  const [more, setMore] = useState(DEFAULTS);
+  const [more, setMore] = useState({
+    ...DEFAULTS,
+    ...electionDefaults(DEFAULTS.profile, run?.preset === 'paper'),
+  });
   const change = (part: Partial<AdvancedOptions>): void => setMore({ ...more, ...part });
   const input = inputOf(nodes, seed, more);
   const submit = (event: SubmitEvent): void => {
@@ -146,7 +161,12 @@ export function NewClusterDialog(): JSX.Element {
   return (
     <Dialog title={messages.header.newCluster}>
       <Stack as="form" gap={12} align="start" className="new-cluster" onSubmit={submit}>
-        <p>{messages.actions.newExplained}</p>
+        <p>
+          {messages.actions.newExplained}{' '}
+          <CommandButton id="members" variant="link" size="inline">
+            {words.changeMembers}
+          </CommandButton>
+        </p>
         <fieldset>
           <legend>{messages.actions.membersLabel}</legend>
           {SIZES.map((size) => (
@@ -163,6 +183,14 @@ export function NewClusterDialog(): JSX.Element {
             </label>
           ))}
         </fieldset>
+        <label className="check">
+          <input
+            type="checkbox"
+            checked={more.isPaper}
+            onChange={({ target }) => change(electionDefaults(more.profile, target.checked))}
+          />
+          <span>{messages.navigation.preset.explained}</span>
+        </label>
         <VersionField more={more} change={change} />
         <label className="field field-small">
           <span>{messages.actions.seed}</span>

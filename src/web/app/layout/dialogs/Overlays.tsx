@@ -1,6 +1,7 @@
 /** Dialogs, menus, tooltips and other parts that have no place in a layout. */
 
 import { lazy, Suspense, useEffect, type JSX } from 'react';
+import { ConfirmDialog } from '#web/shared/components/ConfirmDialog.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { GlossaryTooltip } from '#web/shared/glossary/GlossaryTooltip.tsx';
@@ -38,6 +39,24 @@ const SheetDialog = lazy(async () => ({
 const NewClusterDialog = lazy(async () => ({
   default: (await import('#web/app/layout/dialogs/NewClusterDialog.tsx')).NewClusterDialog,
 }));
+const MembersDialog = lazy(async () => ({
+  default: (await import('#web/app/layout/dialogs/MembersDialog.tsx')).MembersDialog,
+}));
+
+function PresetDialog(): JSX.Element {
+  const { navigation, actions } = useMessages();
+  const { switchPreset, show } = useActions();
+  return (
+    <ConfirmDialog
+      title={navigation.preset.confirm}
+      cancelText={navigation.preset.keep}
+      confirmText={navigation.preset.replace}
+      onAnswer={(agreed) => (agreed ? switchPreset(true) : show(undefined))}
+    >
+      <p>{actions.newExplained}</p>
+    </ConfirmDialog>
+  );
+}
 
 function FailedDialog({ message }: { readonly message: JSX.Element }): JSX.Element {
   return <Dialog title={useMessages().failedPart.title}>{message}</Dialog>;
@@ -85,6 +104,8 @@ function Dialogs(): JSX.Element {
     <Suspense>
       {dialog === 'help' && <HelpDialog />}
       {dialog === 'new' && <NewClusterDialog />}
+      {dialog === 'preset' && <PresetDialog />}
+      {dialog === 'members' && <MembersDialog />}
       {dialog === 'palette' && <Palette />}
       {dialog === 'breakpoints' && <BreakpointsDialog />}
       {dialog === 'branches' && <BranchesDialog />}

@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
+import { SuggestedAction } from '#web/app/layout/parts/SuggestedAction.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
@@ -9,7 +10,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
-import { ClusterCard } from '#web/app/layout/parts/ClusterCard.tsx';
+import { ClusterCard, PresetSwitch } from '#web/app/layout/parts/ClusterCard.tsx';
 import { LogSection, ShowLogButton } from '#web/app/layout/parts/LogSection.tsx';
 import { PanelCard } from '#web/app/layout/parts/PanelCard.tsx';
 import { SideColumn, UpperPanelSplitter } from '#web/app/layout/parts/SideColumn.tsx';
@@ -68,7 +69,7 @@ export function PlaygroundLayout(): JSX.Element {
           </SideColumn>
         }
       >
-        <ClusterCard />
+        <ClusterCard settings={<PresetSwitch />} action={<SuggestedAction />} />
         <LogSection whenClosed={<ShowLogButton />} />
       </Workspace>
       <TimelineSection />

@@ -35,11 +35,38 @@ export function ViewSwitch(): JSX.Element {
   );
 }
 
+export function PresetSwitch(): JSX.Element | undefined {
+  const { navigation, runSummary } = useMessages();
+  const { switchPreset } = useActions();
+  const run = useAppState((state) => state.frame?.run);
+  if (run === undefined) return undefined;
+  const isPaper = run.preset === 'paper';
+  return (
+    <Segmented
+      aria-label={navigation.preset.title}
+      className="preset-switch"
+      value={isPaper}
+      options={[
+        [false, runSummary.release(run.profile)],
+        [
+          true,
+          <span key="paper" title={navigation.preset.explained}>
+            {navigation.preset.paper}
+          </span>,
+        ],
+      ]}
+      onChange={(wantsPaper) => wantsPaper !== isPaper && switchPreset(false)}
+    />
+  );
+}
+
 /** Summarizes the run, and opens the dialog for a new one. */
 function RunButton(): JSX.Element | undefined {
   const { runSummary, header } = useMessages();
   const run = useAppState((state) => state.frame?.run);
+  const membership = useAppState((state) => state.frame?.membership);
   if (run === undefined) return undefined;
+  const count = membership ? membership.voters.length + membership.learners.length : run.nodes;
   const seed = runSummary.seed(run.seed);
   return (
     <CommandButton
@@ -52,8 +79,8 @@ function RunButton(): JSX.Element | undefined {
     >
       <span className="visually-hidden">{header.newCluster} </span>
       <span>
-        {runSummary.members(run.nodes)} · <span className="visually-hidden">{seed} · </span>
-        {runSummary.release(run.profile)}
+        {runSummary.members(count)}
+        <span className="visually-hidden">{` · ${seed} · ${runSummary.release(run.profile)}`}</span>
       </span>
     </CommandButton>
   );
@@ -87,7 +114,14 @@ export function ClusterFrame({ children }: { readonly children: ReactNode }): JS
   );
 }
 
-export function ClusterCard(): JSX.Element {
+interface ClusterCardProps {
+  /** Goes beside the button for a new cluster. */
+  readonly settings?: ReactNode;
+  /** Goes beside the caption. */
+  readonly action?: ReactNode;
+}
+
+export function ClusterCard({ settings, action }: ClusterCardProps): JSX.Element {
   // Lessons and examples choose their own objects.
   const hasObjects = useAppState(
     ({ frame, lesson }) => frame?.hasObjects === true && lesson === undefined,
@@ -100,7 +134,10 @@ export function ClusterCard(): JSX.Element {
         <div className="cluster-bar">
           <FaultToolbar />
           <ViewSwitch />
-          <RunButton />
+          <div className="cluster-settings">
+            {settings}
+            <RunButton />
+          </div>
         </div>
       </header>
       <ClusterViewArea />
@@ -109,7 +146,10 @@ export function ClusterCard(): JSX.Element {
           <ObjectsStrip />
         </LazyPart>
       )}
-      <EventCaption />
+      <div className="cluster-footer">
+        <EventCaption />
+        {action}
+      </div>
     </ClusterFrame>
   );
 }

@@ -184,7 +184,7 @@ function SlowStart(): JSX.Element {
   );
 }
 
-function PausedBar(): JSX.Element {
+export function PausedBar(): JSX.Element {
   const { transport } = useMessages();
   const { play } = useActions();
   return (

@@ -22,6 +22,7 @@ import {
   useFlags,
 } from '#web/features/data/parts/use-data.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { outputText } from '#web/store/terminal/terminal-history.ts';
 
 const FIRST_PEER_PORT = 2380;
 const PORTS_APART = 100;
@@ -263,6 +264,9 @@ export function MembersView(): JSX.Element {
             <span className="quiet">{messages.members.asked(cluster.member)}</span>
           </p>
           <RunLine run={last} quiet={faults} />
+          {last !== undefined && outputText(last.output).includes('unhealthy cluster') && (
+            <p>{messages.members.unhealthyExplained}</p>
+          )}
           {writes && (
             <>
               <h3>{messages.members.steps}</h3>
