@@ -9,7 +9,7 @@ import {
   clusterViewScene,
   type ClusterViewScene,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { strokePath } from '#web/features/cluster/drawing/stroke.ts';
+import { pathThrough } from '#web/shared/drawing/point.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useLayout, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClusterViewMessages, MessageLabels } from '#web/features/cluster/ClusterViewMessages.tsx';
@@ -111,7 +111,7 @@ function StrokeLine({
   const right = at.x > width - 260;
   return (
     <g className={`stroke stroke-${meaning.type}`}>
-      <path d={strokePath(points)} />
+      <path d={pathThrough(points)} />
       <text x={right ? at.x - 8 : at.x + 14} y={at.y - 14} textAnchor={right ? 'end' : 'start'}>
         {text}
       </text>

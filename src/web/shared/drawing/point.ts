@@ -38,3 +38,7 @@ export function offsetRight(point: Point, a: Point, b: Point, distance: number):
 export function rounded(point: Point): Point {
   return { x: round(point.x), y: round(point.y) };
 }
+
+/** Returns the SVG path data of straight lines through the points. */
+export const pathThrough = (points: readonly Point[]): string =>
+  points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${round(x)},${round(y)}`).join('');

@@ -1,7 +1,6 @@
 /** The playback controls and the timeline of a run on a student's code. */
 
 import { useCallback, useEffect, useMemo, useRef, type JSX } from 'react';
-import { scaleLinear } from 'd3';
 import { elementAt } from '#base/assert.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
@@ -13,7 +12,11 @@ import { toMicros } from '#web/features/build-raft/replay/drawing/member-views.t
 import { positionAt, type RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { timelineItems } from '#web/features/build-raft/replay/drawing/timeline-items.ts';
 import type { Playback, Speed } from '#web/features/build-raft/replay/use-playback.ts';
-import { coarseTimes, timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
+import {
+  coarseTimes,
+  timelineScene,
+  timeScale,
+} from '#web/features/timeline/drawing/timeline-scene.ts';
 import { TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import { TransportIcon } from '#web/features/timeline/drawing/TransportIcon.tsx';
 import { useScrubbing } from '#web/features/timeline/use-scrubbing.ts';
@@ -72,7 +75,7 @@ function Slider({
   const [coarseHead, coarseNow] = isGrowing ? coarseTimes(head, now) : [head, 0];
   const scene = useMemo(() => {
     // A finished run fills the timeline, however short or long it is.
-    const whole = scaleLinear([0, Math.max(SPAN_MIN, coarseHead)], [0, width - END_ROOM]);
+    const whole = timeScale([0, Math.max(SPAN_MIN, coarseHead)], width - END_ROOM);
     return timelineScene(items, coarseNow, width, coarseHead, 0, [], isGrowing ? undefined : whole);
   }, [items, coarseNow, width, coarseHead, isGrowing]);
   // The playground checks guarantees, while this page speaks of rules.

@@ -1,9 +1,9 @@
 /** Tests how strokes drawn over the ring are interpreted. */
 import { describe, expect, it } from 'vitest';
 import { sampleMembers } from '#web/shared/testing/samples.ts';
-import type { Point } from '#web/shared/drawing/point.ts';
+import { pathThrough, type Point } from '#web/shared/drawing/point.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { pulledLatency, readStroke, strokePath } from '#web/features/cluster/drawing/stroke.ts';
+import { pulledLatency, readStroke } from '#web/features/cluster/drawing/stroke.ts';
 import { english } from '#i18n/en/page.ts';
 
 const scene = clusterViewScene(
@@ -76,11 +76,11 @@ describe('stroke', () => {
 
   it('renders as an SVG path with rounded coordinates', () => {
     expect(
-      strokePath([
-        { x: 1.4, y: 2 },
+      pathThrough([
+        { x: 1.44, y: 2 },
         { x: 3, y: 4.6 },
       ]),
-    ).toBe('M1,2L3,5');
+    ).toBe('M1.4,2L3,4.6');
   });
 });
 

@@ -3,7 +3,7 @@
  * or the links it crosses.
  */
 
-import { line as lineOf, pairs, polygonContains, sum } from 'd3';
+import { pairs, polygonContains, sum } from 'd3';
 import type { Point } from '#web/shared/drawing/point.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 
@@ -112,11 +112,3 @@ export function pulledLatency(distance: number): number {
   const digit = 10 ** Math.max(0, Math.floor(Math.log10(millis)) - 1);
   return Math.round(millis / digit) * digit * 1000;
 }
-
-const drawLine = lineOf<Point>(
-  ({ x }) => x,
-  ({ y }) => y,
-).digits(0);
-
-/** Returns the SVG path data of a stroke. */
-export const strokePath = (points: readonly Point[]): string => drawLine(points) ?? '';

@@ -1,7 +1,6 @@
 /** Renders the timeline as SVG. */
 
 import { memo, useId, type JSX } from 'react';
-import { symbol, symbolDiamond2 } from 'd3';
 import { round } from '#web/shared/drawing/point.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
@@ -20,7 +19,7 @@ const AXIS_TEXT = HEIGHT - 3;
 /** Top and bottom (px) of curves drawn over the bands, inset so that strokes are not clipped. */
 export const TIMELINE_ROWS = [1, BAND - 1] as const;
 
-const DIAMOND = symbol(symbolDiamond2, 40).digits(1)() ?? '';
+const DIAMOND = 'M0,-4L4,0L0,4L-4,0Z';
 
 /** Width needed for the label on discarded history, in px. */
 const PAST_WORDS = 120;

@@ -3,9 +3,8 @@
  * the outcome, and the top edge means all did.
  */
 
-import { curveLinear, line, scaleLinear } from 'd3';
 import type { DecisionPointResult, ReplayVariant } from '#protocol/explain/decision-point.ts';
-import { round } from '#web/shared/drawing/point.ts';
+import { round, pathThrough } from '#web/shared/drawing/point.ts';
 import type { LinePoints } from '#web/features/timeline/drawing/band-label.ts';
 import { timelineDomain, timelineScale } from '#web/features/timeline/drawing/timeline-scene.ts';
 
@@ -27,13 +26,10 @@ export function decisionPointScene(
   { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
   rows: readonly [top: number, bottom: number],
 ): DecisionPointScene {
-  const x = timelineScale(head, now, width).clamp(true);
-  const y = scaleLinear([0, 1], [rows[1], rows[0]]);
+  const scale = timelineScale(head, now, width);
   const [from, to] = timelineDomain(head, now);
-  const drawn = line<Decided['curves'][number]['points'][number]>(
-    (point) => round(x(point.at)),
-    (point) => round(y(point.yes / point.of)),
-  ).curve(curveLinear);
+  const x = (at: number): number => scale(Math.max(from, Math.min(at, to)));
+  const y = (share: number): number => rows[1] * (1 - share) + rows[0] * share;
   return {
     lines: curves.map(({ line: name, points }) => {
       // Keep only the nearest offscreen point on each side.
@@ -42,7 +38,7 @@ export function decisionPointScene(
       );
       return {
         line: name,
-        path: drawn(seen) ?? '',
+        path: pathThrough(seen.map(({ at, yes, of }) => ({ x: x(at), y: y(yes / of) }))),
         points: seen.map(({ at, yes, of }) => [x(at), y(yes / of)] as const),
       };
     }),

@@ -3,7 +3,7 @@
  * The layout changes only in steps, so that just the playhead is rendered in every frame.
  */
 
-import { scaleLinear, type ScaleLinear } from 'd3';
+import { ticks as roundTicks } from 'd3';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { RelatedTime, RelatedSide } from '#protocol/explain/why.ts';
@@ -44,7 +44,7 @@ export interface TimelineScene {
   readonly commands: readonly { readonly x: number; readonly label: string }[];
   readonly ticks: readonly { readonly x: number; readonly label: string }[];
   /** Maps virtual time (µs) to px. */
-  readonly scale: ScaleLinear<number, number>;
+  readonly scale: TimeScale;
   /**
    * Position of the earliest seekable time, or undefined if it is out of view or no history was
    * discarded.
@@ -91,13 +91,22 @@ export function coarseTimes(head: number, now: number): readonly [head: number, 
   return [Math.ceil(head / step) * step, Math.floor(now / PAGE) * PAGE];
 }
 
-/** Returns the scale from virtual time (µs) to px. */
-export const timelineScale = (
-  head: number,
-  now: number,
-  width: number,
-): ScaleLinear<number, number> =>
-  scaleLinear(timelineDomain(head, now), [0, Math.max(1, width - TIMELINE_EDGE)]);
+/** Maps virtual time (µs) to px. */
+interface TimeScale {
+  (at: number): number;
+  readonly invert: (x: number) => number;
+  readonly ticks: (count: number) => readonly number[];
+}
+
+/** d3's scales would add its color and number formatting to the initial download. */
+export const timeScale = ([from, to]: readonly [number, number], width: number): TimeScale =>
+  Object.assign((at: number) => ((at - from) / (to - from)) * width, {
+    invert: (x: number) => from + (x / width) * (to - from),
+    ticks: (count: number) => roundTicks(from, to, count),
+  });
+
+export const timelineScale = (head: number, now: number, width: number): TimeScale =>
+  timeScale(timelineDomain(head, now), Math.max(1, width - TIMELINE_EDGE));
 
 function bandsOf(
   terms: readonly Term[],
