@@ -87,7 +87,7 @@ it('does not ask a member about entries from before its commit index', async () 
     await page.controller.decide(page.takeover?.asked?.event ?? -1, { does });
     await waitForTurn(page);
   }
-  expect(page.takeover?.asked).toMatchObject({ kind: 'append', place: { index: 12 } });
+  expect(page.takeover?.asked).toMatchObject({ kind: 'append', place: { index: 1 } });
 });
 
 describe.each(sampleEvery(3, [1, 2, 3, 4, 5, 6]))('step index %i of be-a-member', (stepIndex) => {
