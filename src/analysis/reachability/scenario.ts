@@ -11,7 +11,7 @@ import {
 } from '#analysis/reachability/run.ts';
 import type { RunStep, SketchScenario } from '#analysis/reachability/steps.ts';
 
-/** A new cluster writes its own entries, up to term 2, before the sketched ones. */
+/** Without the paper preset, a cluster first writes its own entries, up to term 2. */
 const TERMS_BEFORE = 2;
 
 /**
@@ -20,10 +20,7 @@ const TERMS_BEFORE = 2;
  */
 const FILLING = "filling=$(head -c 1048576 /dev/zero | tr '\\0' x)";
 
-/**
- * The total of the pauses that keep the steps apart on the playground's timeline. The run must end
- * before 5 s, when a leader checks the cluster version and may append an entry.
- */
+/** The total of the pauses that keep the steps apart on the playground's timeline. */
 const PAUSES_MILLIS = 2000;
 
 const nameOf = (member: number): string => `etcd-${member + 1}`;
@@ -39,6 +36,7 @@ class Writer {
   readonly #isForPlayground: boolean;
   readonly #pauseMillis: number;
   readonly #offset: number;
+  readonly #termsBefore: number;
   /** Entries, as `TERM INDEX`, that must not be sent together with their predecessor. */
   readonly #alone: ReadonlySet<string>;
   readonly #terms: number[];
@@ -59,7 +57,8 @@ class Writer {
     this.#emptyEntry = emptyEntry;
     // Each member adds a membership change and a publish entry. The first leader adds its empty
     // entry and the cluster version.
-    this.#offset = 2 * drawing.length + (emptyEntry ? 2 : 0);
+    this.#offset = isForPlayground ? 0 : 2 * drawing.length + (emptyEntry ? 2 : 0);
+    this.#termsBefore = isForPlayground ? 0 : TERMS_BEFORE;
     this.#alone = new Set(
       run.flatMap(({ log, before, reaches }) =>
         reaches
@@ -67,11 +66,11 @@ class Writer {
           .map(({ length }) => `${log[length] ?? 0} ${length + 1}`),
       ),
     );
-    this.#terms = drawing.map(() => TERMS_BEFORE);
+    this.#terms = drawing.map(() => this.#termsBefore);
   }
 
   get scenario(): SketchScenario {
-    const bootstrap = { entries: this.#offset, terms: TERMS_BEFORE };
+    const bootstrap = { entries: this.#offset, terms: this.#termsBefore };
     return { lines: this.#lines, steps: this.#steps, bootstrap };
   }
 
@@ -90,32 +89,36 @@ class Writer {
 
   begin(): void {
     const flags = [
-      '--prevote=false',
-      '--check-quorum=false',
+      this.#isForPlayground ? '--preset paper' : '--prevote=false --check-quorum=false',
       '--election-timeout 300s',
       ...(this.#emptyEntry ? [] : ['--break no-empty-entry']),
     ];
     const names = this.#drawing.map(({ name }, member) => `${nameOf(member)} is ${name}`);
     this.#lines.push(
       `# ${names.join(', ')}.`,
-      `# The cluster bootstraps with ${this.#offset} entries, up to term ${TERMS_BEFORE}: entry 1 of term 1 is entry ${this.#offset + 1} of term ${TERMS_BEFORE + 1} here.`,
+      ...(this.#isForPlayground
+        ? []
+        : [
+            `# The cluster bootstraps with ${this.#offset} entries, up to term ${this.#termsBefore}: entry 1 of term 1 is entry ${this.#offset + 1} of term ${this.#termsBefore + 1} here.`,
+          ]),
       ...(this.#emptyEntry
         ? []
         : [
             "# Leaders skip etcd's empty entry, because one leader in the sketch has no entry from its term.",
           ]),
       `play new --nodes ${this.#drawing.length} --seed 1 ${flags.join(' ')}`,
-      'play timeout etcd-1',
-      `play until "applied = ${this.#offset} on all" --within 30s`,
+      ...(this.#isForPlayground
+        ? ['play run 100ms']
+        : ['play timeout etcd-1', `play until "applied = ${this.#offset} on all" --within 30s`]),
       'play isolate all',
       ...(this.#alone.size === 0 ? [] : [FILLING]),
     );
-    this.#leading.add(0);
+    if (!this.#isForPlayground) this.#leading.add(0);
   }
 
   term({ term, leader, voters, before, log, reaches }: LeaderTermPlan): void {
     this.#lines.push('', `# Term ${term}: ${this.#drawing[leader]?.name ?? ''} leads.`);
-    this.#elect(leader, voters, term + TERMS_BEFORE);
+    this.#elect(leader, voters, term + this.#termsBefore);
     let length = this.#emptyEntry ? before + 1 : before;
     this.#complete({
       type: 'elect',
@@ -215,7 +218,7 @@ class Writer {
   }
 
   #entry(member: number, log: readonly number[], entry: number): string {
-    return `entry ${entry + this.#offset} = ${(log[entry - 1] ?? 0) + TERMS_BEFORE} on ${nameOf(member)}`;
+    return `entry ${entry + this.#offset} = ${(log[entry - 1] ?? 0) + this.#termsBefore} on ${nameOf(member)}`;
   }
 
   /** Makes members campaign unsuccessfully until they reach their sketched terms. */
@@ -227,7 +230,7 @@ class Writer {
       );
       if (this.#leading.delete(member))
         this.#lines.push(`play timeout ${nameOf(member)} --step-down`);
-      for (let now = this.#terms[member] ?? 0; now < term + TERMS_BEFORE; now++)
+      for (let now = this.#terms[member] ?? 0; now < term + this.#termsBefore; now++)
         this.#lines.push(`play timeout ${nameOf(member)}`);
       this.#complete({ type: 'campaign', member, term });
     }
@@ -251,7 +254,8 @@ class Writer {
             ];
       if (leads !== undefined) conditions.push(`role = leader on ${nameOf(member)}`);
       const own = leads ?? term;
-      if (own !== undefined) conditions.push(`term = ${own + TERMS_BEFORE} on ${nameOf(member)}`);
+      if (own !== undefined)
+        conditions.push(`term = ${own + this.#termsBefore} on ${nameOf(member)}`);
       if (conditions.length > 0)
         this.#lines.push(`play until "${conditions.join(' and ')}" --within 1ms`);
     }
@@ -271,7 +275,8 @@ class Writer {
 
 /**
  * Returns a scenario that ends in the sketched state.
- * @param isForPlayground whether to pause between the steps, use one client and heal the network
+ * @param isForPlayground whether to use the paper preset, whose numbers match the sketch, and to
+ * pause between the steps, use one client and heal the network
  */
 export function scenarioOf(
   drawing: StateSketch,

@@ -139,5 +139,7 @@ export const englishReachability = defineNamespace('reachability', {
   bookmark: (number: number, step: RunStep): string =>
     `Step ${number}: ${step.type === 'stop' ? 'members go down' : `etcd-${step.member + 1} ${STEP_ACTIONS[step.type]}`}`,
   renumbered: (first: string, { entries: count, terms }: SketchScenario['bootstrap']): string =>
-    `Each step becomes a bookmark on the timeline. In the playground, ${first === 'etcd-1' ? '' : `${first} is named etcd-1, `}indexes are ${count} higher and terms are ${terms} higher, because a new cluster first writes its own entries.`,
+    count === 0
+      ? `Each step becomes a bookmark on the timeline.${first === 'etcd-1' ? '' : ` In the playground, ${first} is named etcd-1.`}`
+      : `Each step becomes a bookmark on the timeline. In the playground, ${first === 'etcd-1' ? '' : `${first} is named etcd-1, `}indexes are ${count} higher and terms are ${terms} higher, because a new cluster first writes its own entries.`,
 });

@@ -160,5 +160,7 @@ export const messages: typeof englishReachability = {
   bookmark: (number, step) =>
     `第 ${number} 步：${step.type === 'stop' ? '成员停止' : `etcd-${step.member + 1} ${STEP_ACTIONS[step.type]}`}`,
   renumbered: (first, { entries: count, terms }) =>
-    `每一步都会成为时间线上的书签。在模拟集群中，${first === 'etcd-1' ? '' : `${first} 名为 etcd-1，`}索引大 ${count}，任期大 ${terms}，因为新集群会先写入自己的条目。`,
+    count === 0
+      ? `每一步都会成为时间线上的书签。${first === 'etcd-1' ? '' : `在模拟集群中，${first} 名为 etcd-1。`}`
+      : `每一步都会成为时间线上的书签。在模拟集群中，${first === 'etcd-1' ? '' : `${first} 名为 etcd-1，`}索引大 ${count}，任期大 ${terms}，因为新集群会先写入自己的条目。`,
 };

@@ -11,6 +11,7 @@ function stepsOf(text: string): readonly ReplayedStep[] {
   const result = checkAndReplay(sketchFromText(text));
   if (result.type !== 'possible') throw new Error(result.type);
   if (result.replay.type === 'error') throw new Error(result.replay.message);
+  expect(result.bootstrap).toEqual({ entries: 0, terms: 0 });
   return result.replay.steps;
 }
 
