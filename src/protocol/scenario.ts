@@ -8,6 +8,8 @@ export const SCENARIO_IDS = [
   'leader-killed',
   'two-leaders',
   'log-truncated',
+  'paper-figure-7',
+  'paper-figure-8',
   'snapshot-installed',
   'quorum-lost',
   'stale-read',

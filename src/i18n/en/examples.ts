@@ -8,6 +8,8 @@ const SUMMARIES: Readonly<Record<ExampleId, string>> = {
   'leader-killed': 'The leader fails, and a follower wins the election for the next term.',
   'two-leaders':
     'A partition leaves the old leader with a minority while the majority elects a new one.',
+  'paper-figure-7': 'A new leader repairs the six follower logs from the Raft paper.',
+  'paper-figure-8': 'An entry from an earlier term reaches a majority, and is still overwritten.',
   'log-truncated':
     'When a partition heals, the new leader overwrites an entry that was never committed.',
   'snapshot-installed':

@@ -20,6 +20,8 @@ export const messages: typeof englishExamples = {
   summaries: {
     'leader-killed': '领导者宕机，一个跟随者赢得下一任期的选举。',
     'two-leaders': '网络分区把旧领导者留在少数派一侧，多数派选出了新领导者。',
+    'paper-figure-7': '新领导者修复 Raft 论文中六个跟随者的日志。',
+    'paper-figure-8': '更早任期的条目到达了多数派，却仍然被覆盖。',
     'log-truncated': '网络恢复后，新领导者覆盖了从未提交的条目。',
     'snapshot-installed': '成员需要的条目在它宕机期间已被压缩，于是它收到一个快照。',
     'quorum-lost': '三个成员宕机两个，发给最后一个的写入超时。',
