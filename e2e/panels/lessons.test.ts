@@ -224,6 +224,29 @@ test.describe('a guided lesson', () => {
     await expect(page).not.toHaveURL(/what-is-etcd/);
   });
 
+  test('pauses and scrubs an animation, but only after the answer', async ({ page }) => {
+    const lesson = new LessonCard(page);
+    await lesson.open('replicating-a-write', 2);
+    const scrubber = lesson.card.getByRole('slider', { name: 'Position' });
+    await expect(scrubber).toBeHidden();
+    await lesson.finishStep();
+    const picture = page.locator('.lesson-picture');
+    await expect(picture).toContainText('OK');
+    await lesson.button('Slow').click();
+    await scrubber.press('Home');
+    await scrubber.press('ArrowRight');
+    await expect(picture).not.toContainText('OK');
+    await expect(scrubber).toHaveValue('1');
+    for (const label of [/^Pause/, /^Play/]) {
+      await page.keyboard.press('Space');
+      await expect(lesson.button(label)).toBeVisible();
+    }
+    await expect(lesson.result).toContainText('it will never be undone');
+    await page.keyboard.press('Enter');
+    await lesson.isAt(3);
+    await expect(lesson.text).toBeFocused();
+  });
+
   test('takes a double press of the right arrow for a single one', async ({ page }) => {
     const lesson = new LessonCard(page);
     await lesson.open('terms-and-elections');

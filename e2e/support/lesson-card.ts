@@ -72,6 +72,8 @@ export class LessonCard {
     const scrollOn = (): Promise<boolean> =>
       this.card.locator('.lesson-next').evaluate(async (button: HTMLElement) => {
         await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+        // Presses Play now, because a test needs no time to read.
+        document.querySelector<HTMLElement>('button:has(.lesson-countdown)')?.click();
         const { move } = button.dataset;
         if (move === 'more') button.click();
         return move === 'next' && button.ariaDisabled === 'false';

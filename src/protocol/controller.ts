@@ -16,6 +16,7 @@ import type { Explainer } from '#protocol/explain/explainer.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { Frame, LogCell, PlaybackSpeed } from '#protocol/frame.ts';
 import type { SpaceTimeData, HistoryQuery } from '#protocol/space-time.ts';
+import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import type { LessonSummary, LessonSheet, LessonView, OpenLessonResult } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type {
@@ -396,6 +397,8 @@ export interface LessonControls {
   goToStep(step: number): Promise<void>;
   /** Jumps to the end of the current step, and reveals its answer or solution. */
   skipStep(): Promise<void>;
+  /** Controls the current step's animation, if it has one. */
+  controlAnimation(command: AnimationCommand): Promise<void>;
   /**
    * Runs an action or a typed command in a guided task.
    * @param lines in scenario syntax

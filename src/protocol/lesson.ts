@@ -3,6 +3,7 @@
  * answers are determined by running the simulation.
  */
 
+import type { AnimationView } from '#protocol/lesson-animation.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView, PictureView } from '#protocol/lesson-picture.ts';
 
@@ -101,6 +102,8 @@ export interface LessonView {
   readonly guided?: GuidedView;
   /** Set if the header has a `picture:`, which adds to the playground's own views. */
   readonly illustration?: PictureView;
+  /** Set once a guided step has something to play, which is never before its answer or action. */
+  readonly animation?: AnimationView;
 }
 
 /** A lesson's entry in the course list. */

@@ -13,6 +13,7 @@ export const englishPlayer = defineNamespace('player', {
   kinds: { see: 'Observe', predict: 'Predict', do: 'Practice', understand: 'Summary' },
   back: 'Back',
   replay: 'Replay',
+  animation: { title: 'Animation', playNow: 'Play now', position: 'Position', slow: 'Slow' },
   skip: 'Skip',
   nextLesson: 'Next lesson',
   finish: 'Finish',
@@ -65,6 +66,7 @@ export const englishPlayer = defineNamespace('player', {
     next: 'Next step, or try again after a mistake',
     forward: 'Skip to the result, then go to the next step',
     back: 'Previous step',
+    pause: 'Play or pause the animation',
     replay: 'Replay the step',
   },
   /** Formats an action's 1-based position in a task's solution. */

@@ -46,6 +46,7 @@ export function lessonControls(session: Session): LessonControls {
       }),
     goToStep: (step) => withGuide((open) => open.begin(step)),
     skipStep: () => withGuide((open) => open.skip()),
+    controlAnimation: (command) => withGuide(async (open) => open.control?.(command)),
     attemptTask: (lines) => withGuide(async (open) => open.attempt?.(lines)),
     showWay: () => withGuide((open) => open.showWay()),
     keepLessonCluster: () => withGuide(() => session.keepLessonRun()),

@@ -16,7 +16,7 @@ const waitForTurn = (page: Page) =>
     () =>
       page.takeover?.asked !== undefined ||
       (page.lesson?.phase !== 'playing' && !page.frame.playing),
-    WAIT_MAX,
+    WAIT_MAX + (page.lesson?.animation?.readingMicros ?? 0),
   );
 
 async function decideCorrectly(page: Page): Promise<number> {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { courseText } from '#node/cli/testing/course-files.ts';
+import { timeAtShare } from '#protocol/lesson-animation.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -129,6 +130,100 @@ action: Get
 etcdctl get a`);
     expect(await attempt(page, 'etcdctl get b')).toEqual(['doing', 'unmet']);
     expect(await attempt(page, 'etcdctl get --prefix ""')).toEqual(['standing', undefined]);
+  });
+});
+
+describe('an animation', () => {
+  const WRITES = `lesson: Writes
+${CLUSTER}
+play run 10ms
+see: ${'word '.repeat(20)}
+picture: roles
+play kill etcd-3
+at etcd-1: etcdctl put a 1
+at etcd-1: etcdctl put b 2
+play run 300ms
+predict: Is there a leader?
+answer: Yes
+  if: leader
+answer: No
+  if: not leader
+play run 1s`;
+  const timeAt = (page: Page, share: number) =>
+    timeAtShare(page.lesson?.animation?.tempo ?? [], share);
+  const seek = (page: Page, share: number) =>
+    page.controller.controlAnimation({ type: 'seek', at: timeAt(page, share) });
+  const toggle = (page: Page) => page.controller.controlAnimation({ type: 'toggle' });
+
+  it('waits for new text to be read, but not after Replay', async () => {
+    const page = await open(WRITES);
+    await page.tab.passExactly(2.9 * SECOND);
+    expect(lives(page)).toEqual(['up', 'up', 'up']);
+    await page.tab.passExactly(0.3 * SECOND);
+    expect(lives(page)).toEqual(['up', 'up', 'dead']);
+    expect(page.lesson?.animation?.readingMicros).toBe(0);
+    await page.controller.goToStep(0);
+    expect(page.lesson?.animation?.readingMicros).toBe(0);
+  });
+
+  it('starts at once, slows down and pauses on request', async () => {
+    const page = await open(WRITES);
+    await toggle(page);
+    await page.tab.passExactly(0.1 * SECOND);
+    const { rate } = page.frame;
+    await page.controller.controlAnimation({ type: 'speed', isSlow: true });
+    await page.tab.passExactly(0.1 * SECOND);
+    expect(rate / page.frame.rate).toBeCloseTo(3);
+    await toggle(page);
+    const { now } = page.frame;
+    await page.tab.passExactly(SECOND);
+    expect(page.frame).toMatchObject({ now, playing: false });
+  });
+
+  it('shows the same moments in both directions, and plays on from any of them', async () => {
+    const page = await open(WRITES);
+    const moments = new Map<number, unknown>();
+    const moment = () => page.frame.members.map((each) => [each.life, each.lastIndex, each.commit]);
+    for (const share of [0, 0.3, 0.6, 0.3, 0.999, 1, 0.999, 0, 0.6]) {
+      await seek(page, share);
+      expect(page.frame.now).toBe(timeAt(page, share));
+      expect(moment()).toEqual(moments.get(share) ?? moment());
+      moments.set(share, moment());
+    }
+    for (const share of [0.3, 0.999, 1]) {
+      await seek(page, share);
+      await toggle(page);
+      expect([page.frame.playing, page.lesson?.phase]).toEqual([true, 'standing']);
+      await page.until(() => !page.frame.playing, 8 * SECOND);
+      expect([moment(), page.lesson?.isAnew]).toEqual([moments.get(1), false]);
+    }
+  });
+
+  it('does not exist before a question is answered, and keeps the answer afterward', async () => {
+    const page = await open(WRITES, 1);
+    const { now } = page.frame;
+    await page.controller.controlAnimation({ type: 'seek', at: now + SECOND / 2 });
+    await toggle(page);
+    expect(page.lesson?.animation).toBeUndefined();
+    expect(page.frame).toMatchObject({ now, playing: false });
+    await page.controller.answerLesson('1');
+    expect(page.lesson?.animation?.readingMicros).toBe(0);
+    await seek(page, 1);
+    await seek(page, 0);
+    expect(page.lesson).toMatchObject({ phase: 'standing', chosen: '1' });
+  });
+
+  it.each([false, true])('lets a rewound task continue (playing: %s)', async (isPlaying) => {
+    const page = await open(TASK.replace('\nplay kill etcd-3', '$&\nplay run 1s'));
+    for (const line of ['play kill etcd-3', 'etcdctl put a 1']) {
+      await attempt(page, line);
+      await seek(page, 0.4);
+      expect(page.frame.isRewound).toBe(true);
+      if (isPlaying) await toggle(page);
+    }
+    await page.controller.nextStep();
+    expect(page.lesson).toMatchObject({ stepIndex: 1, isAnew: false });
+    expect(await page.keys('etcd-1')).toMatchObject([{ key: 'a' }]);
   });
 });
 

@@ -21,6 +21,7 @@ import {
 } from '#runtime/lessons/lesson-state.ts';
 import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
+import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 
@@ -127,6 +128,7 @@ export abstract class LessonGuide implements Guide {
   async #enter(): Promise<void> {
     const [step, run, { playback }] = [this.step, this.#run, this.session];
     playback.inLesson = true;
+    playback.delayMicros = 0;
     playback.tempo = undefined;
     playback.pace =
       step.pace === undefined ? { type: 'adaptive' } : { type: 'fixed', rate: step.pace };
@@ -165,6 +167,15 @@ export abstract class LessonGuide implements Guide {
     playback.until = to;
     if (this.#run !== undefined) this.session.resume(this.#run);
     await this.passed();
+  }
+
+  /** Restarts the run at a time in the step, with the rest of the step's commands still to come. */
+  protected async reopenAt(time: number): Promise<LiveRun> {
+    const { spec } = this.playedStep;
+    const commands = spec.commands.filter(({ at }) => at <= time);
+    this.#run = await this.session.openAt({ ...spec, commands }, time);
+    this.#run.sim.scheduleTentative(spec.commands.slice(commands.length));
+    return this.#run;
   }
 
   /** Finishes the lesson step if time has reached its end. */
@@ -253,13 +264,21 @@ export abstract class LessonGuide implements Guide {
   /** Plays the learner's move. Only guided lessons have moves. */
   attempt?(move: readonly string[]): Promise<void>;
 
+  /** Controls the step's animation. Unguided lessons have the playground's controls instead. */
+  control?(command: AnimationCommand): Promise<void>;
+
   /** Jumps to the end of the step, revealing its answer or solution. */
   async skip(): Promise<void> {
     if (this.state.phase === 'asking') await this.choose('');
     else await this.showWay();
+    await this.runTo(this.session.playback.until);
+  }
+
+  /** Returns from the past, and runs to a time in the step at once. */
+  protected async runTo(until: number | undefined): Promise<void> {
     const run = this.session.leavePast();
-    const { until } = this.session.playback;
     if (run === undefined || until === undefined) return;
+    this.session.playback.delayMicros = 0;
     await run.host.gather();
     while ((run.sim.nextStepAt() ?? Infinity) <= until && (await run.runNextStep()))
       await this.session.stops(run);
@@ -317,6 +336,7 @@ export abstract class LessonGuide implements Guide {
     this.session.handBack();
     playback.until = undefined;
     playback.tempo = undefined;
+    playback.delayMicros = 0;
     playback.inLesson = false;
     playback.pace = this.#pace;
     updates.lesson = undefined;

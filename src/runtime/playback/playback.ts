@@ -60,6 +60,8 @@ export class Playback {
   inLesson = false;
   /** Replaces the selected speed with a rate for each virtual time. */
   tempo: ((now: number) => number) | undefined;
+  /** Wall µs of playing that pass before virtual time starts to move. */
+  delayMicros = 0;
 
   constructor(now: () => number) {
     this.#now = now;
@@ -134,6 +136,8 @@ export class Playback {
     const wall = this.#now();
     let elapsed = Math.min(ELAPSED_MAX, wall - (this.#lastWall ?? wall));
     this.#lastWall = wall;
+    this.delayMicros = Math.max(0, this.delayMicros - elapsed);
+    if (this.delayMicros > 0) return 0;
     let played = 0;
     const work = this.#pace.type === 'fastest' ? WORK_FASTEST_MICROS : WORK_MICROS;
     for (let goesOn = true; goesOn && this.#now() - wall <= work;) {

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
 import { guidedViewOf, NO_MOVES } from '#runtime/lessons/guided/guided-view.ts';
-import { tempoOf } from '#runtime/lessons/guided/tempo.ts';
+import { playingMicros, rateAt, timeAtShare } from '#protocol/lesson-animation.ts';
+import { readingMicrosOf, tempoOf } from '#runtime/lessons/guided/tempo.ts';
 import { enterLessonStep } from '#runtime/lessons/lesson-state.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
@@ -137,17 +138,35 @@ it('translates only some lines of a snippet', () => {
 
 describe('the tempo', () => {
   it('slows down only while messages are in flight', () => {
-    const rate = tempoOf([0, 1e6], [[5e5, 5.2e5]], undefined);
-    expect([0, 5e5, 5.2e5].map(rate)).toEqual([1, 1 / 100, 1]);
+    const tempo = tempoOf([0, 1e6], [[5e5, 5.2e5]], undefined);
+    expect([0, 5e5, 5.2e5].map((at) => rateAt(tempo, at))).toEqual([1, 1 / 100, 1]);
   });
 
   it('speeds through idle time before it hurries messages', () => {
-    const rate = tempoOf([0, 60.02e6], [[0, 2e4]], 1 / 100);
-    expect([0, 2e4].map(rate)).toEqual([1 / 100, 12]);
+    const tempo = tempoOf([0, 60.02e6], [[0, 2e4]], 1 / 100);
+    expect([0, 2e4].map((at) => rateAt(tempo, at))).toEqual([1 / 100, 12]);
   });
 
   it('fits a step that is always busy into seven seconds', () => {
-    expect(tempoOf([0, 14e6], [[0, 14e6]], undefined)(0)).toBe(2);
+    expect(playingMicros(tempoOf([0, 14e6], [[0, 14e6]], undefined))).toBe(7e6);
+  });
+
+  it('divides the scrubber by playing time, and leaves out earlier moves', () => {
+    const tempo = tempoOf(
+      [1e6, 3.02e6],
+      [
+        [0, 1e4],
+        [2e6, 2.02e6],
+      ],
+      undefined,
+    );
+    const times = [0, 0.25, 0.5, 0.75, 1].map((share) => timeAtShare(tempo, share));
+    expect(times).toEqual([1e6, 2e6, 2.01e6, 2.02e6, 3.02e6]);
+  });
+
+  it('waits in proportion to the text, up to a limit', () => {
+    const texts = ['Two words', '两个词语', 'word '.repeat(20), 'word '.repeat(200)];
+    expect(texts.map((en) => readingMicrosOf({ en }))).toEqual([3e5, 3e5, 3e6, 6e6]);
   });
 });
 

@@ -10,6 +10,7 @@ export function LessonKeys(): JSX.Element {
     ['Enter', keys.next],
     ['→', keys.forward],
     ['←', keys.back],
+    ['Space', keys.pause],
     ['R', keys.replay],
   ];
   return (

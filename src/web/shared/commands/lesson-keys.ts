@@ -44,8 +44,10 @@ export function lessonKeyHandler(key: string, playground: Playground): Handler |
   const { lesson } = state;
   if (lesson === undefined || state.choosing !== undefined) return undefined;
   if (/^[1-9]$/.test(key)) return numberKey(Number(key), lesson, playground);
-  const { stepIndex, phase, guided } = lesson;
+  const { stepIndex, phase, guided, animation } = lesson;
   const { hasAudience } = layoutOptionsOf(state);
+  const toggle = animation && (() => void actions.controlAnimation({ type: 'toggle' }));
+  if (key === ' ') return toggle;
   if (key === 'R' || (key === 'Enter' && phase === 'mistake'))
     return () => actions.goToStep(stepIndex);
   const reveal = phase === 'asking' && hasAudience ? actions.revealAnswer : undefined;
@@ -53,6 +55,8 @@ export function lessonKeyHandler(key: string, playground: Playground): Handler |
   if (key === 'Enter') return advance;
   // When an unguided lesson is presented, the clicker steps through time.
   const move = !hasAudience ? ARROWS[key] : guided && CLICKER[key];
+  // A clicker has no other key that could start an animation.
+  if (move === 'forward' && hasAudience && animation?.readingMicros) return toggle;
   if (move === 'forward') return advance ?? actions.skipStep;
   return move === 'back' && stepIndex > 0 ? () => actions.goToStep(stepIndex - 1) : undefined;
 }

@@ -25,6 +25,12 @@ function isTyping(target: EventTarget | null): boolean {
 const isClickerInPoll = ({ key, target }: KeyboardEvent): boolean =>
   key.startsWith('Page') && target instanceof Element && target.matches('.lesson-hands input');
 
+/** A lesson's scrubber keeps only the keys that move its thumb. */
+const passesScrubber = ({ key, target }: KeyboardEvent): boolean =>
+  !/^(Arrow|Home|End)/.test(key) &&
+  target instanceof Element &&
+  target.matches('.lesson-playback *');
+
 /** Returns true for a control that reacts to Space and Enter. A chosen answer no longer does. */
 function isButton(target: EventTarget | null): boolean {
   const control =
@@ -140,7 +146,7 @@ export function useKeyboard(): void {
         return;
       }
       if (store.getState().dialog !== undefined) return;
-      if (isTyping(event.target) && !isClickerInPoll(event)) return;
+      if (isTyping(event.target) && !isClickerInPoll(event) && !passesScrubber(event)) return;
       if ((event.key === ' ' || event.key === 'Enter') && isButton(event.target)) return;
       if ((event.key === 'Home' || event.key === 'End') && handlesNavigationKeys(event.target))
         return;

@@ -8,6 +8,7 @@ import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { withAnswers } from '#web/store/saved/course-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
+import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
 import {
   COURSE_LESSONS,
@@ -185,6 +186,12 @@ export function lessonActions(tools: ActionContext) {
     },
     goToStep: (step: number) => send(controller.goToStep(step)),
     skipStep: () => send(controller.skipStep()),
+    /** Resolves once the command has been handled, or its failure has been reported. */
+    controlAnimation: (command: AnimationCommand) => {
+      const handled = controller.controlAnimation(command);
+      send(handled);
+      return handled.catch(() => undefined);
+    },
     attemptTask: (lines: readonly string[]) => send(controller.attemptTask(lines)),
     showWay: () => send(controller.showWay()),
     /** Leaves the lesson, and saves its cluster in place of the user's previous one. */

@@ -22,6 +22,7 @@ import {
 } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
+import { AnimationControls } from '#web/features/course/card/AnimationControls.tsx';
 import { Answers } from '#web/features/course/card/Answers.tsx';
 import { CardFooter } from '#web/features/course/card/CardFooter.tsx';
 import { DrillLoss } from '#web/features/course/card/DrillSolutions.tsx';
@@ -208,6 +209,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
       </div>
       <MoreBelow below={below} />
       <PhoneTranscript lesson={lesson} isPinned />
+      {lesson.animation && <AnimationControls key={`${name} ${stepIndex}`} {...lesson.animation} />}
       <CardFooter lesson={lesson} below={below} />
     </Card>
   );
