@@ -13,11 +13,11 @@ test('a stopped member keeps its value when its step is opened directly', async 
   await lesson.open('what-is-etcd', 3);
   await lesson.button('An error').click();
   await lesson.isSeen();
-  await expect(summaryOf(page)).toHaveText('etcd, down, color: blue');
+  await expect(summaryOf(page)).toHaveText('etcd, down, fruit: fig');
   await expect(page.locator('.picture-stage .client')).toContainText('context deadline exceeded');
   await lesson.open('what-is-etcd', 9);
-  await expect(summaryOf(page)).toContainText('etcd-1, down, color: green');
-  await expect(summaryOf(page)).toContainText(/etcd-2, \w+, color: gold/);
+  await expect(summaryOf(page)).toContainText('etcd-1, down, fruit: pear');
+  await expect(summaryOf(page)).toContainText(/etcd-2, \w+, fruit: mango/);
 });
 
 test('a member can be chosen by keyboard, and the answer is marked', async ({ page }) => {
@@ -31,7 +31,7 @@ test('a member can be chosen by keyboard, and the answer is marked', async ({ pa
   await lesson.isSeen();
   await expect(picture.getByRole('img', { name: 'etcd-3: your answer' })).toBeVisible();
   await expect(picture.getByRole('img', { name: 'etcd-1: correct answer' })).toBeVisible();
-  await expect(summaryOf(page)).toContainText('RequestVote · term 2 from etcd-1 to etcd-2');
+  await expect(summaryOf(page)).toContainText('RequestVote · term 1 from etcd-1 to etcd-2');
 });
 
 test("a member's menu runs the task's action", async ({ page }) => {

@@ -166,8 +166,8 @@ test.describe('a task', () => {
   test('explains a wrong action, and can be tried again in the right order', async ({ page }) => {
     const lesson = new LessonCard(page);
     await lesson.open('replicating-a-write', 6);
-    const [put, kill] = [lesson.button('Put color'), lesson.button('Kill etcd-3')];
-    await expect(put).toContainText('etcdctl put color green');
+    const [put, kill] = [lesson.button('Put x'), lesson.button('Kill etcd-3')];
+    await expect(put).toContainText('etcdctl put x kiwi');
     await expect(kill).not.toContainText('play');
     await put.click();
     await expect(lesson.result).toContainText('proves nothing', LESSON_PATIENCE);
@@ -198,7 +198,7 @@ test.describe('a task', () => {
     await lesson.button('Type a command').click();
     await page.keyboard.type('play kil leader\n');
     await expect(lesson.result).toContainText('The command was not run', LESSON_PATIENCE);
-    await page.keyboard.type('etcdctl put color blue\n');
+    await page.keyboard.type('etcdctl put fruit fig\n');
     await lesson.isSeen();
     // The field is gone, but the focus stays in the card.
     await expect(lesson.card).toBeFocused();
@@ -387,7 +387,7 @@ test.describe('a guided lesson', () => {
     await page.getByRole('button', { name: 'Share' }).click();
     await page.getByRole('button', { name: 'Print lesson plan' }).click();
     const plan = page.getByRole('dialog').getByRole('article');
-    await expect(plan).toContainText('✓ Put color etcdctl put color blue', LESSON_PATIENCE);
+    await expect(plan).toContainText('✓ Put fruit etcdctl put fruit fig', LESSON_PATIENCE);
     await expect(plan).toContainText('get only reads');
     await expect(plan).toContainText('In real etcd: Production clusters');
     await expect(plan).not.toContainText(/\*\*|`/);
@@ -407,7 +407,7 @@ test.describe('continuing in the playground', () => {
     await expect(lesson.card).toBeHidden();
     await expect(page).not.toHaveURL(/lesson=|beat=/);
     await page.reload();
-    await expect(page.locator('.log-card')).toContainText('color', LESSON_PATIENCE);
+    await expect(page.locator('.log-card')).toContainText('fig', LESSON_PATIENCE);
     await page.getByRole('link', { name: 'Course', exact: true }).click();
     await page.locator('a[href*="replicating-a-write"][href*="beat=4"]').first().click();
     await lesson.isAt(4);
@@ -421,7 +421,7 @@ test.describe('continuing in the playground', () => {
     await lesson.button('Open in the playground').click();
     await expect.poll(() => second.evaluate('typeof history.state?.run')).toBe('string');
     await second.reload();
-    await expect(second.locator('.log-card')).toContainText('color', LESSON_PATIENCE);
+    await expect(second.locator('.log-card')).toContainText('fig', LESSON_PATIENCE);
   });
 
   test("returns to the user's own cluster through the Playground link", async ({
@@ -452,7 +452,7 @@ test.describe('continuing in the playground', () => {
     const lesson = new LessonCard(page);
     await lesson.open('replicating-a-write', 4);
     await lesson.button('Open in the playground').click();
-    await expect(page.locator('.log-card')).toContainText('color');
+    await expect(page.locator('.log-card')).toContainText('fig');
     await page.getByRole('button', { name: 'Restore previous cluster' }).click();
     await expect(page.locator('.log-card')).toContainText('mine');
   });
