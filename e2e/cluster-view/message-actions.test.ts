@@ -74,7 +74,8 @@ test('labels a message with its Raft name and lists all of its fields', async ({
   page,
 }) => {
   await chooseAppend(playground);
-  await expect(page.locator('.message-label').first()).toHaveText('AppendEntries · entry 9');
+  await expect(page.locator('.message-label').last()).toHaveText('AppendEntries');
+  await expect(appends(page).locator('.entry-label').first()).toHaveText('a=1');
   const said = await fields(page);
   const [, sender, receiver] =
     /^AppendEntries from (\S+) to (etcd-\d)/.exec(

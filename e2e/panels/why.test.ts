@@ -56,7 +56,7 @@ const findVisibleAppend = async (
 ): Promise<{ readonly x: number; readonly y: number } | undefined> =>
   page.evaluate(() => {
     for (const message of document.querySelectorAll('[data-hit="message"]')) {
-      const box = message.querySelector('.msg-append')?.getBoundingClientRect();
+      const box = message.querySelector('.msg-append, .entry-term')?.getBoundingClientRect();
       if (box === undefined) continue;
       const [x, y] = [box.left + box.width / 2, box.top + box.height / 2];
       if (message.contains(document.elementFromPoint(x, y))) return { x, y };

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Frame } from '#protocol/frame.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
+import { leaderTally } from '#runtime/frame/tallies.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -48,5 +50,51 @@ describe("a leader's tally", () => {
   it('counts the confirmations of a pending read', async () => {
     const { tallies } = await after(slow('<'), PUT.replace('put x pear', 'get x'), 'sleep 0.1');
     expect(tallies).toMatchObject([{ subject: 'read', counted: 2, quorum: 3 }]);
+  });
+});
+
+/** Returns the tally of `a`, which leads term 4 with the voters `b` and `c`. */
+function tallyOf(a: Partial<MemberView>, b: Partial<MemberView>, sizeOnOthers = 3) {
+  const base = { ...DEFAULT_MEMBER_VIEW, term: 4, vote: 'a' };
+  const leader: MemberView = { ...base, name: 'a', role: 'leader', ...a };
+  const voters = [leader, { ...base, name: 'b', ...b }, { ...base, name: 'c', term: 3 }];
+  const sizeOn = (each: MemberView): number => (each === leader ? 3 : sizeOnOthers);
+  return leaderTally({ leader, voters, size: 3, sizeOn, isCutOff: () => false });
+}
+
+describe('the tally of a leader of three', () => {
+  it('counts only the votes of its own term and configuration', () => {
+    expect(tallyOf({}, {})).toMatchObject({ counted: 2, uncounted: 0, voters: 3 });
+    expect(tallyOf({}, {}, 5)).toBeUndefined();
+  });
+
+  it('shows its win even if a voter voted again for a second leader', () => {
+    expect(tallyOf({ leadsWithoutQuorum: true }, { role: 'leader', vote: 'b' })?.counted).toBe(2);
+  });
+
+  it("neither counts a learner nor commits an earlier term's entry on a majority", () => {
+    const cell = { index: 2, term: 2, kind: 'normal', label: 'x=fig', stable: true } as const;
+    const log = {
+      ...DEFAULT_MEMBER_VIEW.log,
+      cells: [{ ...cell, committed: false, applied: false }],
+    };
+    const peer = {
+      state: 'replicate',
+      match: 2,
+      next: 3,
+      inflight: 0,
+      paused: false,
+      active: true,
+    } as const;
+    const progress = [
+      { ...peer, name: 'b' },
+      { ...peer, name: 'learner' },
+    ];
+    expect(tallyOf({ log, progress }, { log })).toMatchObject({
+      term: 2,
+      counted: 2,
+      quorum: 2,
+      outcome: 'earlier-term',
+    });
   });
 });

@@ -14,6 +14,10 @@ interface Leadership {
   readonly voters: readonly MemberView[];
   /** The number of voters, including those that have not started. */
   readonly size: number;
+  /** The number of voters in each member's own configuration. */
+  readonly sizeOn: (member: MemberView) => number;
+  /** Returns whether the link to a member is cut in either direction. */
+  readonly isCutOff: (member: MemberView) => boolean;
 }
 
 /** Returns whether any client is waiting for a read. */
@@ -46,16 +50,25 @@ function entryTally({ leader, voters, size }: Leadership, cell: LogCell): TallyV
   };
 }
 
-function electionResult({ leader, voters, size }: Leadership): TallyView | undefined {
+/** Returns whether a term has a second leader, which takes a broken rule. */
+const hasRival = ({ leader, voters }: Leadership): boolean =>
+  voters.some((each) => each !== leader && each.role === 'leader' && each.term === leader.term);
+
+function electionResult(leadership: Leadership): TallyView | undefined {
+  const { leader, voters, size, sizeOn } = leadership;
   const empty = emptyTally(leader, 'vote', size);
+  const votes = voters.filter((each) => hasVotedFor(each, leader));
+  // If its voters count differently, the configuration has changed since the election.
+  if (votes.some((each) => sizeOn(each) !== size)) return undefined;
+  // A member that voted twice keeps only one of its votes, but each winner had a quorum.
+  if (votes.length < empty.quorum && !hasRival(leadership)) return undefined;
   // A candidate stops counting as soon as it has a quorum.
-  const late = voters.filter((each) => hasVotedFor(each, leader)).length - empty.quorum;
-  if (late < 0) return undefined;
-  return { ...empty, counted: empty.quorum, uncounted: late, outcome: 'reached' };
+  const uncounted = Math.max(0, votes.length - empty.quorum);
+  return { ...empty, counted: empty.quorum, uncounted, outcome: 'reached' };
 }
 
-function leaderTally(core: SimState, leadership: Leadership): TallyView | undefined {
-  const { leader, voters, size } = leadership;
+export function leaderTally(leadership: Leadership): TallyView | undefined {
+  const { leader, voters, size, isCutOff } = leadership;
   // The no-op and etcd's own entries would replace the result of an election at once.
   const writes = leader.log.cells.filter(({ kind }) => kind === 'normal' || kind === 'conf-change');
   // A new leader may not know yet that its predecessor committed an entry.
@@ -65,13 +78,9 @@ function leaderTally(core: SimState, leadership: Leadership): TallyView | undefi
   if (pending !== undefined) return entryTally(leadership, pending);
 
   // An old success would suggest that a leader that is cut off still has its majority.
-  const reachable = voters.filter(
-    ({ life, number }) =>
-      life === 'up' &&
-      !core.links.isCut(leader.number, number) &&
-      !core.links.isCut(number, leader.number),
-  );
-  if (leader.leadsWithoutQuorum || reachable.length * 2 <= size) return undefined;
+  const reachable = voters.filter((each) => each.life === 'up' && !isCutOff(each));
+  const isStale = leader.leadsWithoutQuorum || reachable.length * 2 <= size;
+  if (isStale && !hasRival(leadership)) return undefined;
   const last = writes.at(-1);
   if (last?.term !== leader.term) return electionResult(leadership);
   // A membership change was committed by the voters that it replaced.
@@ -83,16 +92,27 @@ export function talliesOf(
   members: readonly MemberView[],
   details: ReadonlyMap<number, MemberDetail>,
 ): readonly TallyView[] {
+  const { links } = core;
+  const voterIds = ({ number }: MemberView) => simMemberOf(core, number).status?.voters ?? [];
   return members.flatMap((member) => {
     if (member.life !== 'up') return [];
     if (member.role !== 'leader') return voteTally(member, members) ?? [];
-    const ids = simMemberOf(core, member.number).status?.voters ?? [];
+    const ids = voterIds(member);
     const readAcks = details.get(member.number)?.readAcks;
     if (readAcks !== undefined && isReading(core))
       return { ...emptyTally(member, 'read', ids.length), counted: readAcks };
     const voters = members.filter(({ number }) =>
       ids.some((id) => core.slotById.get(id)?.actor === number),
     );
-    return leaderTally(core, { leader: member, voters, size: ids.length }) ?? [];
+    return (
+      leaderTally({
+        leader: member,
+        voters,
+        size: ids.length,
+        sizeOn: (each) => voterIds(each).length,
+        isCutOff: ({ number }) =>
+          links.isCut(member.number, number) || links.isCut(number, member.number),
+      }) ?? []
+    );
   });
 }

@@ -11,6 +11,7 @@ import '#web/shared/styles/parts.css';
 import '#web/shared/styles/drawing.css';
 import '#web/shared/styles/controls.css';
 import '#web/features/cluster/cluster-view.css';
+import '#web/features/cluster/drawing/flight/flight.css';
 import '#web/shared/styles/terminal.css';
 import '#web/shared/styles/presentation-mode.css';
 import '#web/shared/styles/presenting.css';

@@ -17,10 +17,10 @@ import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
 import { logScene } from '#web/features/log/drawing/log-scene.ts';
 import {
   BundleDrawing,
-  MessageDrawing,
   MessageGlyph,
-} from '#web/features/cluster/drawing/MessageDrawing.tsx';
-import { placeMessages, type MessageForm } from '#web/features/cluster/drawing/message-place.ts';
+} from '#web/features/cluster/drawing/flight/MessageDrawing.tsx';
+import { FlightLayer } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
+import type { MessageForm } from '#web/features/cluster/drawing/flight/message-place.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
@@ -94,14 +94,9 @@ function ring(count: number, width: number, height: number, messages: LocaleMess
       lost: { at: 0.4, reason: 'cut' },
     }),
   ];
-  const { shapes } = placeMessages(scene, { messages: inFlight, crowd: [] }, 3000, {
-    still: false,
-  });
   return (
     <ClusterDrawing scene={scene}>
-      {shapes.map((shape) => (
-        <MessageDrawing key={shape.message.id} shape={shape} label={shape.message.kind} />
-      ))}
+      <FlightLayer scene={scene} now={3000} messages={inFlight} words={messages} />
     </ClusterDrawing>
   );
 }

@@ -12,7 +12,7 @@ import {
 import { pathThrough } from '#web/shared/drawing/point.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
 import { useLayout, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { ClusterViewMessages, MessageLabels } from '#web/features/cluster/ClusterViewMessages.tsx';
+import { InteractiveFlights } from '#web/features/cluster/LiveFlights.tsx';
 import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
@@ -138,8 +138,7 @@ export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JS
       aria-label={messages.stage.ring}
       onContextMenu={menu.onContextMenu}
     >
-      <MessageLabels scene={scene} />
-      <ClusterViewMessages scene={scene} />
+      <InteractiveFlights scene={scene} />
       {stroke !== undefined && <StrokeLine stroke={stroke} width={scene.width} />}
     </ClusterDrawing>
   );

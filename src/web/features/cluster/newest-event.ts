@@ -128,20 +128,15 @@ function moved(
 
 /** Chooses among the events that led up to a paused moment, or to the target of a jump. */
 function latest(items: readonly FeedItem[], now: number): FeedItem | undefined {
-  const end = items.at(-1)?.at ?? now;
+  const told = items.filter((item) => weightOf(item) > 0);
+  const end = told.at(-1)?.at ?? now;
   // A step stops at its own events. At any later time, their outcome matters more.
-  const start = end === now ? end : end - EPISODE_MICROS;
-  const recent = items.filter(({ at }) => at >= start);
-  let best = mostImportant(recent);
-  for (let next = best; next !== undefined && end !== now;) {
-    best = next;
-    next = mostImportant(
-      withoutAftermath(best, recent.slice(recent.indexOf(best) + 1)).filter(
-        (each) => weightOf(each) > 2,
-      ),
-    );
-  }
-  return best;
+  const recent = end === now ? [] : told.filter(({ at }) => at >= end - EPISODE_MICROS);
+  const outcome = recent.find(
+    (item, at) =>
+      OUTCOMES.has(item.fact.type) && withoutAftermath(item, recent.slice(at + 1)).length === 0,
+  );
+  return outcome ?? mostImportant(told.filter(({ at }) => at === end));
 }
 
 /** Chooses among the new events while time runs. Returns undefined to keep the shown one. */

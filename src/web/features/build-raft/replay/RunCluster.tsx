@@ -13,13 +13,8 @@ import {
   type ClusterViewScene,
   type MemberShape,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { labelMessages } from '#web/features/cluster/drawing/message-label.ts';
-import { placeMessages } from '#web/features/cluster/drawing/message-place.ts';
-import {
-  BundleDrawing,
-  MessageDrawing,
-  MessageLabelDrawing,
-} from '#web/features/cluster/drawing/MessageDrawing.tsx';
+import { FlightLayer } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
+import { voteTally } from '#protocol/tally.ts';
 import { minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
 import { memberLabel } from '#i18n/member-status.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -48,37 +43,21 @@ interface LayerProps extends Pick<RunClusterProps, 'index' | 'playback'> {
 function Messages({ scene, index, playback }: LayerProps): JSX.Element {
   const messages = useMessages();
   const { position, now, isPlaying } = playback;
-  const options = { still: useMedia('(prefers-reduced-motion: reduce)') };
+  const still = useMedia('(prefers-reduced-motion: reduce)');
   const flights = useMemo(() => flightsAt(index, position), [index, position]);
-  const views = messageViews(index, flights, now);
-  const seen = { messages: views, crowd: [] };
-  const { shapes, bundles } = placeMessages(scene, seen, toMicros(now), options);
-  const pace = isPlaying ? { rate: 0 } : { pausedAt: toMicros(now) };
+  const tallies = useMemo(() => {
+    const members = scene.members.map(({ member }) => member);
+    return members.flatMap((member) => voteTally(member, members) ?? []);
+  }, [scene]);
   return (
-    <g className="messages" aria-hidden>
-      {labelMessages(scene, views, pace, messages, options).map((label) => (
-        <MessageLabelDrawing key={label.id} label={label} />
-      ))}
-      {bundles.map((bundle) => (
-        <BundleDrawing
-          key={bundle.key}
-          bundle={bundle}
-          label={messages.stage.bundle(bundle.count, bundle.from, bundle.to)}
-        />
-      ))}
-      {shapes.map((shape) => {
-        const { id, from, to, kind, name = messages.kinds[kind] } = shape.message;
-        const isReceived = !isPlaying && flights[id]?.received === position;
-        return (
-          <MessageDrawing
-            key={id}
-            shape={shape}
-            label={messages.stage.message(name, from, to)}
-            emphasis={isReceived ? 'selected' : 'none'}
-          />
-        );
-      })}
-    </g>
+    <FlightLayer
+      {...{ scene, tallies, still }}
+      words={messages}
+      now={toMicros(now)}
+      messages={messageViews(index, flights, now)}
+      rate={isPlaying ? 0 : undefined}
+      emphasisOf={(id) => (!isPlaying && flights[id]?.received === position ? 'selected' : 'none')}
+    />
   );
 }
 

@@ -143,3 +143,30 @@ export const slotBoxes = (slot: MemberSlot): readonly Box[] => [
   ...labelBoxes(slot.label),
   crownBox(slot),
 ];
+
+/** Returns the point of a box that is closest to a given point. */
+export const nearestIn = ({ left, top, right, bottom }: Box, { x, y }: Point): Point => ({
+  x: clamp(x, left, right),
+  y: clamp(y, top, bottom),
+});
+
+/** Directions in degrees, clockwise from the right. The straight ones are preferred. */
+const AROUND = [0, 180, 270, 90, 345, 195, 15, 165, 320, 220, 40, 140, 290, 250, 70, 110];
+
+/** Returns boxes of one size in all directions from a point, each at least `distance` away. */
+export const boxesAround = (
+  { x, y }: Point,
+  distance: number,
+  { width, height }: { readonly width: number; readonly height: number },
+): readonly Box[] =>
+  AROUND.map((degrees) => {
+    const [dx, dy] = [Math.cos((degrees * Math.PI) / 180), Math.sin((degrees * Math.PI) / 180)];
+    const start = (part: number, length: number): number =>
+      part * (distance + 1) + ((clamp(2 * part, -1, 1) - 1) * length) / 2;
+    return boxAt(
+      Math.round(x + start(dx, width)),
+      Math.round(y + start(dy, height)),
+      width,
+      height,
+    );
+  });

@@ -2,8 +2,11 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { MemberView, MessageView } from '#protocol/frame.ts';
-import { BundleDrawing, MessageDrawing } from '#web/features/cluster/drawing/MessageDrawing.tsx';
-import { BUNDLE_FROM, placeMessages } from '#web/features/cluster/drawing/message-place.ts';
+import {
+  BundleDrawing,
+  MessageDrawing,
+} from '#web/features/cluster/drawing/flight/MessageDrawing.tsx';
+import { BUNDLE_FROM, placeMessages } from '#web/features/cluster/drawing/flight/message-place.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import {
   sampleMember as member,
@@ -193,15 +196,6 @@ describe('message', () => {
 
   it('is not drawn if an endpoint is missing', () => {
     expect(at(2000, { to: 'nobody' })).toEqual([]);
-  });
-
-  it('shows up to three entry boxes and a count of the rest', () => {
-    const [shape] = at(2000, { entries: 5 });
-    const svg = renderToStaticMarkup(
-      <svg>{shape !== undefined && <MessageDrawing shape={shape} label="append" />}</svg>,
-    );
-    expect(svg.match(/<rect/g)).toHaveLength(3);
-    expect(svg).toContain('+2');
   });
 
   it('is bundled by direction and kind under heavy traffic, unless it was lost', () => {

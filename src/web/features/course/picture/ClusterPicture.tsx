@@ -8,9 +8,13 @@ import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useSize, type Size } from '#web/shared/hooks/use-size.ts';
 import { highlightProps, isPartOf } from '#web/shared/drawing/highlight.ts';
 import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
-import { isShown, messageTexts } from '#web/features/course/picture/drawing/message-text.ts';
+import {
+  isShown,
+  messageParts,
+  shownTallies,
+} from '#web/features/course/picture/drawing/lesson-flights.ts';
 import { MemberButtons } from '#web/features/course/picture/MemberButtons.tsx';
-import { PictureMessages } from '#web/features/course/picture/PictureMessages.tsx';
+import { LiveFlights } from '#web/features/cluster/LiveFlights.tsx';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
 import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
 import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
@@ -69,11 +73,10 @@ function PictureSummary({ frame, scene, picture }: SummaryProps): JSX.Element {
       : frame.links.filter(({ cut }) => cut).map(({ from, to }) => words.picture.cut(from, to));
   const messages = (isPaused ? frame.messages : [])
     .filter((message) => isShown(message, picture))
-    .flatMap((message) =>
-      messageTexts(message, picture, words)
-        .slice(0, 1)
-        .map((text) => words.page.stage.message(text, message.from, message.to)),
-    );
+    .flatMap((message) => {
+      const text = messageParts(message, picture, words).join(' · ');
+      return text === '' ? [] : words.page.stage.message(text, message.from, message.to);
+    });
   return (
     <ul className="visually-hidden" aria-label={words.page.stage.ring}>
       {[...new Set([...members, ...cuts, ...messages.slice(0, MESSAGES_MAX)])].map((line) => (
@@ -141,6 +144,7 @@ const PARTS = { Member, Timer: LiveTimer };
 function Stage(props: StageProps): JSX.Element {
   const { lesson, guided } = props;
   const { picture, highlights } = guided;
+  const words = usePictureWords();
   const seenBy = viewerOf(lesson);
   const scene = useScene(props, seenBy);
   const frame = useMemo(() => {
@@ -161,9 +165,16 @@ function Stage(props: StageProps): JSX.Element {
         width={width}
         height={height}
       >
-        <g aria-hidden>
-          <PictureMessages frame={frame} scene={scene} guided={guided} />
-        </g>
+        <LiveFlights
+          scene={scene}
+          highlights={highlights}
+          messages={frame.messages.filter((message) => isShown(message, picture))}
+          crowd={undefined}
+          tallies={shownTallies(frame.tallies ?? [], picture, seenBy)}
+          hasTerms={picture.details.includes('terms') || picture.details.includes('squares')}
+          partsOf={(message) => messageParts(message, picture, words)}
+          {...((seenBy !== undefined || !picture.details.includes('messages')) && { losses: [] })}
+        />
       </ClusterDrawing>
       <MemberButtons scene={scene} lesson={lesson} />
     </div>

@@ -4,7 +4,7 @@ import type { JSX } from 'react';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import { textWidth } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
+import { MessageGlyph } from '#web/features/cluster/drawing/flight/MessageDrawing.tsx';
 import type { SpaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 
 const [ROW, FONT, GLYPH] = [24, 13, 14];

@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { isDown } from '#base/process-status.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
+import { MessageGlyph } from '#web/features/cluster/drawing/flight/MessageDrawing.tsx';
 import type {
   FlightBundle,
   FlightLine,
@@ -11,7 +11,7 @@ import type {
 import type { SpaceTimeLane, LaneSpan } from '#web/features/space-time/drawing/space-time-lanes.ts';
 import type { SpaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
-import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
+import { distinctKeys } from '#web/shared/drawing/distinct-keys.ts';
 
 /** Half the height of a lane's band for each role, in px. */
 const HALF: Readonly<Record<LaneSpan['role'], number>> = {

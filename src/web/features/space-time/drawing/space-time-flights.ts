@@ -1,7 +1,10 @@
 /** Message lines in the space-time diagram. Lines too close to distinguish are bundled. */
 
 import type { FlightRecord } from '#protocol/space-time.ts';
-import { messageForm, type MessageForm } from '#web/features/cluster/drawing/message-place.ts';
+import {
+  messageForm,
+  type MessageForm,
+} from '#web/features/cluster/drawing/flight/message-place.ts';
 import { round, type Point } from '#web/shared/drawing/point.ts';
 import type { AxisTimeRange } from '#web/features/space-time/drawing/space-time-scale.ts';
 

@@ -3,13 +3,13 @@
 import { elementAt } from '#base/assert.ts';
 import type { Json, RaftMessage } from '#protocol/build-raft/handler.ts';
 import type { RunEvent } from '#protocol/build-raft/run.ts';
-import type { MessageView } from '#protocol/frame.ts';
+import type { EntryView, MessageView } from '#protocol/frame.ts';
 import { HEALTHY_DELAY_MS, type Flight } from '#web/features/build-raft/replay/drawing/flights.ts';
-import { toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
+import { operationLabel, toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import type { RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { clip } from '#web/features/build-raft/replay/drawing/value-text.ts';
 
-type Appearance = Pick<MessageView, 'kind' | 'name' | 'entries' | 'fields'>;
+type Appearance = Pick<MessageView, 'kind' | 'name' | 'entries' | 'carried' | 'fields'>;
 
 const NAME_MAX = 24;
 const CLIENT_TIMEOUT_MS = 1000;
@@ -28,6 +28,21 @@ const isHeartbeat = ({ type, entries }: RaftMessage): boolean =>
 const indexField = (index: Json | undefined): MessageView['fields'] =>
   typeof index === 'number' ? [['index', String(index)]] : [];
 
+const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
+  typeof value === 'object' ? { ...value } : {};
+
+/** Describes an entry in a message, unless the student gave it a different shape. */
+function entryOf(entry: unknown, previous: Json | undefined): EntryView | undefined {
+  const { term, command } = fieldsOf(entry);
+  if (typeof term !== 'number' || typeof previous !== 'number') return undefined;
+  const position = { index: previous + 1, term };
+  if (command === null) return { ...position, kind: 'empty', label: '' };
+  const { type, key, value = '' } = fieldsOf(fieldsOf(command)['operation']);
+  const isOperation = type === 'put' || type === 'append' || type === 'get';
+  if (!isOperation || typeof key !== 'string' || typeof value !== 'string') return undefined;
+  return { ...position, kind: 'normal', label: operationLabel({ type, key, value }) };
+}
+
 function appearanceOf(content: Flight['content'], sender: RunEvent): Appearance {
   const plain = { entries: 0, fields: [] };
   if (content === 'request') return { ...plain, kind: 'call' };
@@ -39,7 +54,13 @@ function appearanceOf(content: Flight['content'], sender: RunEvent): Appearance 
   if (isHeartbeat(content)) return { ...plain, kind: 'heartbeat' };
   if (type === 'AppendEntries') {
     const count = Array.isArray(entries) ? entries.length : 0;
-    return { kind: 'append', entries: count, fields: indexField(prevLogIndex) };
+    const first = Array.isArray(entries) ? entryOf(entries[0], prevLogIndex) : undefined;
+    return {
+      kind: 'append',
+      entries: count,
+      fields: indexField(prevLogIndex),
+      ...(first && { carried: [first] }),
+    };
   }
   if (type === 'AppendEntriesReply' && typeof success === 'boolean') {
     if (!success) return { ...plain, kind: 'append-nack' };

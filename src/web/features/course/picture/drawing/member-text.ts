@@ -42,33 +42,11 @@ function isCurrentElection(term: number, members: readonly MemberView[]): boolea
   return !wasWon && !running.some(({ role }) => role === 'pre-candidate');
 }
 
-function voteNotes(member: MemberView, context: TextContext): string[] {
-  const { members, membership, words } = context;
-  const { tally, preTally, refusals, votedFor, refused } = words.picture;
-  const count = (state: string): number => member.votes.filter(({ vote }) => vote === state).length;
-  if (member.votes.length > 0)
-    return [
-      (member.role === 'pre-candidate' ? preTally : tally)(count('granted'), member.votes.length),
-      ...(count('refused') > 0 ? [refusals(count('refused'))] : []),
-    ];
+function voteNotes(member: MemberView, { members, words }: TextContext): string[] {
+  const { votedFor, refused } = words.picture;
+  // Candidates and leaders have a meter instead.
+  if (member.role !== 'follower') return [];
   const isCurrent = isCurrentElection(member.term, members);
-  if (member.role === 'leader') {
-    // A leader drops its tally, but each voter still has its vote.
-    const votes = members.filter(({ term, vote }) => term === member.term && vote === member.name);
-    if (!isCurrent || membership === undefined) return [];
-    if (isDisputed(context)) {
-      // If its voters count differently, its configuration has changed since the election.
-      const voters = membership.voterCounts[member.name] ?? 0;
-      const isAgreed = votes.every(({ name }) => membership.voterCounts[name] === voters);
-      return isAgreed && 2 * votes.length > voters ? [tally(votes.length, voters)] : [];
-    }
-    const hasRival = members.some(
-      (each) => each.name !== member.name && each.role === 'leader' && each.term === member.term,
-    );
-    // A member that voted twice keeps only one of its votes, but each winner had a quorum.
-    const won = hasRival ? Math.max(votes.length, membership.quorum) : votes.length;
-    return won >= membership.quorum ? [tally(won, membership.voters.length)] : [];
-  }
   if (isCurrent && member.vote !== undefined) return [votedFor(shownMemberName(member.vote))];
   const candidate = members.find(
     (each) =>

@@ -13,7 +13,7 @@ import {
   quorumBanner,
   storedValues,
 } from '#web/features/course/picture/drawing/member-text.ts';
-import { isShown, messageTexts } from '#web/features/course/picture/drawing/message-text.ts';
+import { isShown, messageParts } from '#web/features/course/picture/drawing/lesson-flights.ts';
 import { memberText } from '#web/features/cluster/drawing/member-label.ts';
 import { withUnstarted } from '#web/features/cluster/drawing/membership.ts';
 
@@ -103,7 +103,7 @@ describe('a member', () => {
     ]);
   });
 
-  it('shows granted and refused votes on both sides', () => {
+  it('shows granted and refused votes on the voters', () => {
     const votes = [
       { name: 'etcd-1', vote: 'granted' },
       { name: 'etcd-2', vote: 'granted' },
@@ -117,43 +117,10 @@ describe('a member', () => {
       sampleMember(4),
     ];
     expect(described(members, pictureOf(['votes']))).toEqual([
-      'etcd-1, 2 of 4 votes, 1 refused',
+      'etcd-1',
       'etcd-2, voted for etcd-1',
       'etcd-3, refused etcd-1',
       'etcd-4',
-    ]);
-  });
-
-  it('counts only the votes of its own term once it is the leader', () => {
-    const members = [
-      sampleMember(1, { role: 'leader', vote: 'etcd-1' }),
-      sampleMember(2, { vote: 'etcd-1' }),
-      sampleMember(3, { vote: 'etcd-1', term: 1 }),
-    ];
-    expect(described(members, pictureOf(['votes']))[0]).toBe('etcd-1, 2 of 3 votes');
-    const disputed = { ...known, voterCounts: { 'etcd-1': 5, 'etcd-2': 3 } };
-    expect(described(members, pictureOf(['votes']), disputed)[0]).toBe('etcd-1');
-  });
-
-  it('has a tally out of its own voters if it won while the configurations differ', () => {
-    const members = [4, 2, 2, 4, 4].map((vote, at) =>
-      sampleMember(at + 1, { vote: `etcd-${vote}`, role: vote === at + 1 ? 'leader' : 'follower' }),
-    );
-    const voterCounts = { 'etcd-1': 5, 'etcd-2': 3, 'etcd-3': 3, 'etcd-4': 5, 'etcd-5': 5 };
-    const texts = described(members, pictureOf(['votes']), { ...known, voterCounts });
-    expect([texts[1], texts[3]]).toEqual(['etcd-2, 2 of 3 votes', 'etcd-4, 3 of 5 votes']);
-  });
-
-  it('has a tally as either leader of a term in which a member voted twice', () => {
-    const members = [
-      sampleMember(1, { vote: 'etcd-3' }),
-      sampleMember(2, { role: 'leader', vote: 'etcd-2' }),
-      sampleMember(3, { role: 'leader', vote: 'etcd-3' }),
-    ];
-    expect(described(members, pictureOf(['votes']))).toEqual([
-      'etcd-1, voted for etcd-3',
-      'etcd-2, 2 of 3 votes',
-      'etcd-3, 2 of 3 votes',
     ]);
   });
 
@@ -232,31 +199,33 @@ describe('a message', () => {
     ['commit', '7'],
   ] as const;
   const textsOf = (changed: Partial<MessageView>, rest: Partial<LessonPicture> = {}) =>
-    messageTexts(sampleMessage({ fields, term: 3, ...changed }), pictureOf([], rest), words);
+    messageParts(sampleMessage({ fields, term: 3, ...changed }), pictureOf([], rest), words);
 
   it.each([
-    [{ kind: 'append' }, ['AppendEntries · entry 9', 'entry 9']],
-    [{ kind: 'append', entries: 3 }, ['AppendEntries · entries 9–11', 'entries 9–11']],
-    [{ kind: 'append', entries: 0 }, ['AppendEntries · commit index 7', 'commit index 7']],
+    [{ kind: 'append' }, ['AppendEntries', 'entry 9']],
+    [{ kind: 'append', entries: 3 }, ['AppendEntries', 'entries 9–11']],
+    [{ kind: 'append', entries: 0 }, ['AppendEntries', 'commit index 7']],
     [{ kind: 'append-ack' }, ['has entry 8']],
-    [{ kind: 'append-nack' }, ['AppendEntries rejected', 'rejected']],
-    [{ kind: 'vote' }, ['RequestVote · term 3', 'RequestVote']],
+    [{ kind: 'append-nack' }, ['rejected']],
+    [{ kind: 'vote' }, ['RequestVote', 'term 3']],
     [{ kind: 'vote-grant' }, ['vote granted']],
     [{ kind: 'snapshot' }, ['snapshot']],
     [{ kind: 'call' }, []],
-  ] as const)('%j has the labels %j', (message, texts) => {
+  ] as const)('%j has the label parts %j', (message, texts) => {
     expect(textsOf(message)).toEqual(texts);
   });
 
   it('names only the term if it tells an outdated leader to step down', () => {
-    expect(textsOf({ kind: 'append-ack', fields: [['index', '0']] })[0]).toBe('response · term 3');
+    expect(textsOf({ kind: 'append-ack', fields: [['index', '0']] }).join(' · ')).toBe(
+      'response · term 3',
+    );
   });
 
   it('names the log position that it is checked against if the log is shown', () => {
-    expect(textsOf({ kind: 'vote' }, { panel: 'log' })[0]).toBe(
+    expect(textsOf({ kind: 'vote' }, { panel: 'log' }).join(' · ')).toBe(
       'RequestVote · term 3 · last entry 8 (term 2)',
     );
-    expect(textsOf({ kind: 'append' }, { panel: 'log' })[0]).toBe(
+    expect(textsOf({ kind: 'append' }, { panel: 'log' }).join(' · ')).toBe(
       'AppendEntries · entry 9 · after 8 (term 2)',
     );
   });

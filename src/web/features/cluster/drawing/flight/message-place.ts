@@ -1,7 +1,17 @@
 /** Positions messages between sender and receiver according to virtual time. */
 
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import { shownClientName } from '#protocol/lesson-picture.ts';
+import { discBox, isFree, type Space } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
-import { offsetRight, between, round, towards, type Point } from '#web/shared/drawing/point.ts';
+import {
+  offsetRight,
+  between,
+  round,
+  rounded,
+  towards,
+  type Point,
+} from '#web/shared/drawing/point.ts';
 import { RING_GAP, type MemberDisc } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** Message shapes. Several message kinds can share one. */
@@ -19,7 +29,7 @@ export type MessageForm =
   | 'other';
 
 /** The members and clients that messages travel between. */
-export interface MessageEnds {
+interface MessageEnds {
   readonly members: readonly MemberDisc[];
   readonly clients: readonly { readonly name: string; readonly place: Point }[];
 }
@@ -28,6 +38,7 @@ export interface MessageShape {
   readonly message: MessageView;
   readonly form: MessageForm;
   readonly place: Point;
+  readonly path: readonly [Point, Point];
   /** Whether the message was lost at this position. */
   readonly lost: boolean;
 }
@@ -106,12 +117,14 @@ function endOf(
 ): { readonly place: Point; readonly gap: number } | undefined {
   const shape = scene.members.find(({ member }) => member.name === name);
   if (shape !== undefined) return { place: shape.place, gap: shape.radius + RING_GAP };
-  const client = scene.clients.find((each) => each.name === name);
+  const client =
+    scene.clients.find((each) => each.name === name) ??
+    scene.clients.find((each) => each.name === shownClientName(name));
   return client && { place: client.place, gap: 14 };
 }
 
 /** Returns the start and end of a message's path, or undefined if one of them is not drawn. */
-export function messagePath(
+function messagePath(
   scene: MessageEnds,
   { from, to }: Pick<MessageView, 'from' | 'to'>,
 ): readonly [Point, Point] | undefined {
@@ -155,6 +168,7 @@ export function placeMessages(
       message,
       form: FORMS[message.kind],
       place: { x: round(place.x), y: round(place.y) },
+      path,
       lost,
     });
   }
@@ -214,4 +228,44 @@ function bundled(
     });
   }
   return { shapes: alone, bundles };
+}
+
+export type Loss = Extract<FeedEvent, { readonly type: 'message-lost' }>;
+
+/** How long a lost message leaves a mark, in virtual µs. */
+const MARK_MICROS = 2_000_000;
+/** After these events, an older mark could blame a link that works. */
+const CLEARS_MARKS: ReadonlySet<FeedEvent['type']> = new Set([
+  'healed',
+  'partitioned',
+  'link-changed',
+  'started',
+]);
+
+/** Returns the latest loss on each link that has recently lost a message. */
+export function recentLosses(feed: readonly FeedItem[], now: number): readonly Loss[] {
+  const stale = feed.findLastIndex(
+    ({ at, fact }) => at < now - MARK_MICROS || CLEARS_MARKS.has(fact.type),
+  );
+  const byLink = new Map<string, Loss>();
+  for (const { fact } of feed.slice(stale + 1))
+    if (fact.type === 'message-lost') byLink.set(`${fact.from} ${fact.to}`, fact);
+  return [...byLink.values()];
+}
+
+/** Returns a free place on the path of each lost message, close to where it ended. */
+export function placeLosses(
+  scene: MessageEnds,
+  losses: readonly Loss[],
+  space: Space,
+): readonly Pick<MessageShape, 'place' | 'path'>[] {
+  return losses.flatMap((loss) => {
+    const path = messagePath(scene, loss);
+    if (path === undefined) return [];
+    const end = loss.reason === 'dead' || loss.reason === 'tls' ? 0.92 : 0.5;
+    const place = [0, 0.1, 0.2, 0.3]
+      .map((back) => rounded(offsetRight(between(...path, end - back), ...path, KEEP_RIGHT)))
+      .find((each) => isFree(discBox(each, 6), space));
+    return place === undefined ? [] : { place, path };
+  });
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
+import { distinctKeys } from '#web/shared/drawing/distinct-keys.ts';
 
 it('gives duplicated messages unique keys and leaves the first key unchanged', () => {
   const keys = distinctKeys([7, 8, 7, 7, 9]);

@@ -1,0 +1,85 @@
+/** Connects the layer of messages and tallies to the live run. */
+
+import { useMemo, type JSX } from 'react';
+import type { MessageView } from '#protocol/frame.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  usePage,
+} from '#web/shared/hooks/playground-context.ts';
+import { useHoverHighlight } from '#web/shared/hooks/use-hover-highlight.ts';
+import { useNow } from '#web/shared/hooks/use-now.ts';
+import type { PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
+import {
+  FlightLayer,
+  type FlightLayerProps,
+} from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
+import { recentLosses } from '#web/features/cluster/drawing/flight/message-place.ts';
+
+type LiveProps = Pick<FlightLayerProps, 'scene'> & Partial<FlightLayerProps>;
+
+/** Draws the current frame on every animation frame. The props replace the frame's own data. */
+export function LiveFlights(props: LiveProps): JSX.Element | undefined {
+  const words = useMessages();
+  const { ticker } = usePage();
+  const frame = useAppState((state) => state.frame);
+  const feed = useAppState((state) => state.feed);
+  const losses = useMemo(() => recentLosses(feed, frame?.now ?? 0), [feed, frame]);
+  const now = useNow((props.messages ?? frame?.messages ?? []).length > 0);
+  if (frame === undefined) return undefined;
+  const { messages, crowd, tallies, playing, rate } = frame;
+  return (
+    <FlightLayer
+      {...{ words, now, messages, crowd, tallies, losses }}
+      rate={playing ? rate : undefined}
+      // Nothing moves in a paused frame, so it shows the true positions even with reduced motion.
+      still={playing && ticker.still()}
+      {...props}
+    />
+  );
+}
+
+/** A message's hit area for hover, click and the context menu. */
+function MessageHit({ shape: { id }, children }: PartProps<MessageView>): JSX.Element {
+  const { select, openMenu } = useActions();
+  const pointing = useHoverHighlight({ type: 'message', id });
+  return (
+    <g
+      data-hit="message"
+      className="message-hit"
+      onClick={() => select({ type: 'message', id })}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        event.stopPropagation();
+        openMenu({ type: 'message', id }, event.clientX, event.clientY);
+      }}
+      {...pointing}
+    >
+      {children}
+    </g>
+  );
+}
+
+/** Adds selection and menus, and marks the causes and effects of the selected item. */
+export function InteractiveFlights({ scene }: Pick<LiveProps, 'scene'>): JSX.Element {
+  const { causes, effects } = useAppState((state) => state.related);
+  const selected = useAppState((state) =>
+    state.selected?.type === 'message' ? state.selected.id : undefined,
+  );
+  return (
+    <LiveFlights
+      scene={scene}
+      Message={MessageHit}
+      emphasisOf={(id) =>
+        id === selected
+          ? 'selected'
+          : causes.has(id)
+            ? 'cause'
+            : effects.has(id)
+              ? 'effect'
+              : 'none'
+      }
+    />
+  );
+}

@@ -1,0 +1,116 @@
+/** The top layer of a cluster drawing: tallies, messages in flight and the marks of lost ones. */
+
+import { useMemo, type ComponentType, type JSX } from 'react';
+import type { MessageOverflowView, MessageView, TallyView } from '#protocol/frame.ts';
+import type { LessonHighlight } from '#protocol/lesson-picture.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
+import { distinctKeys } from '#web/shared/drawing/distinct-keys.ts';
+import type { PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import {
+  labelMessages,
+  type LabelOptions,
+} from '#web/features/cluster/drawing/flight/message-label.ts';
+import {
+  placeLosses,
+  placeMessages,
+  type Loss,
+} from '#web/features/cluster/drawing/flight/message-place.ts';
+import {
+  BundleDrawing,
+  LostMark,
+  MessageDrawing,
+  MessageLabel,
+  type Emphasis,
+} from '#web/features/cluster/drawing/flight/MessageDrawing.tsx';
+import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
+import { TallyMeter } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
+
+export interface FlightLayerProps
+  extends
+    Pick<LabelOptions, 'words' | 'partsOf'>,
+    Partial<Pick<LabelOptions, 'rate' | 'hasTerms'>> {
+  readonly scene: ClusterViewScene;
+  /** Virtual µs. */
+  readonly now: number;
+  readonly messages: readonly MessageView[];
+  readonly crowd?: readonly MessageOverflowView[] | undefined;
+  readonly tallies?: readonly TallyView[] | undefined;
+  readonly losses?: readonly Loss[];
+  /** Whether the user prefers reduced motion. */
+  readonly still?: boolean;
+  readonly highlights?: readonly LessonHighlight[];
+  readonly emphasisOf?: (id: number) => Emphasis;
+  /** Wraps each message, such as to make it clickable. */
+  readonly Message?: ComponentType<PartProps<MessageView>>;
+}
+
+export function FlightLayer(props: FlightLayerProps): JSX.Element {
+  const { scene, now, messages, tallies, words, rate, partsOf, emphasisOf, Message } = props;
+  const { crowd = [], losses = [], highlights = [], still = false, hasTerms = true } = props;
+  // The meters do not render again when only the time changes.
+  const [meters, space] = useMemo(() => {
+    const placed = placeMeters(scene, tallies ?? []);
+    const drawn = placed.meters.map((meter) => (
+      <TallyMeter key={meter.tally.member} {...{ meter, words, hasTerms }} />
+    ));
+    return [drawn, placed.space] as const;
+  }, [scene, tallies, words, hasTerms]);
+  const { shapes, bundles } = placeMessages(scene, { messages, crowd }, now, { still });
+  const labeled = labelMessages(shapes, space, {
+    words,
+    rate,
+    hasTerms,
+    partsOf,
+    isCompact: scene.isCompact,
+  });
+  const keys = distinctKeys(labeled.map(({ message }) => message.id));
+  const titleOf = (name: string): string =>
+    scene.clients.find((each) => each.name === name)?.title ?? name;
+  const endsOf = ({ from, to }: Pick<MessageView, 'from' | 'to'>) =>
+    [titleOf(from), titleOf(to)] as const;
+  return (
+    <>
+      {meters}
+      <g
+        className="messages"
+        aria-hidden
+        {...highlightProps(
+          highlights,
+          ({ kind }) => kind === 'messages' && shapes.length + bundles.length > 0,
+        )}
+      >
+        {placeLosses(scene, losses, space).map((mark) => (
+          <LostMark key={`${mark.place.x} ${mark.place.y}`} {...mark} />
+        ))}
+        {bundles.map((bundle) => (
+          <BundleDrawing
+            key={bundle.key}
+            bundle={bundle}
+            label={words.stage.bundle(bundle.count, ...endsOf(bundle))}
+          />
+        ))}
+        {labeled.map((shape, at) => {
+          const { message } = shape;
+          const title = words.stage.message(
+            message.name ?? words.kinds[message.kind],
+            ...endsOf(message),
+          );
+          const drawing = (
+            <MessageDrawing
+              shape={shape}
+              label={title}
+              emphasis={emphasisOf?.(message.id) ?? 'none'}
+            />
+          );
+          return (
+            <g key={keys[at]}>
+              {Message === undefined ? drawing : <Message shape={message}>{drawing}</Message>}
+              <MessageLabel shape={shape} />
+            </g>
+          );
+        })}
+      </g>
+    </>
+  );
+}

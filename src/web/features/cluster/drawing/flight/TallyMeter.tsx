@@ -1,0 +1,140 @@
+/** Draws a tally: a cell for each voter, the line that a quorum reaches, and the count in words. */
+
+import type { JSX } from 'react';
+import type { LocaleMessages } from '#i18n/en/page.ts';
+import type { TallyView } from '#protocol/frame.ts';
+import { round } from '#web/shared/drawing/point.ts';
+import { termClass } from '#web/shared/drawing/term-color.ts';
+import {
+  nearestIn,
+  rectOf,
+  textWidth,
+  truncate,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import type { MeterShape } from '#web/features/cluster/drawing/flight/tally-layout.ts';
+
+const FONT = 12.5;
+const LINE = 15;
+
+/** Returns a tally's state in a short and a long form. */
+function stateOf(tally: TallyView, words: LocaleMessages['tally']): readonly [string, string] {
+  const { subject, outcome, counted, uncounted, quorum, voters } = tally;
+  if (outcome === 'earlier-term')
+    return [words.oldTerm, words.ofOldTerm(words.count.entry(counted + uncounted))];
+  if (outcome === 'reached')
+    return subject === 'entry'
+      ? [words.committed, words.committed]
+      : [words.elected, words.electedWith(counted, voters)];
+  // "1 copy" would contradict the logs while acknowledgments are in flight.
+  const count = words.count[subject === 'entry' && uncounted > 0 ? 'read' : subject](counted);
+  return [count, words.needs(count, quorum)];
+}
+
+/** Words a tally. The entry's value is shortened if the text would be wider than `width` pixels. */
+export function tallyText(
+  tally: TallyView,
+  { tally: words }: LocaleMessages,
+  width = Infinity,
+): string {
+  const [, state] = stateOf(tally, words);
+  // A value names its entry, unless it could be mistaken for a count.
+  const name =
+    tally.subject === 'read' ? words.read : tally.entry?.label.replace(/^[^=]*=(?=\p{L})/u, '');
+  if (name === undefined) return state;
+  return words.about(truncate(name, FONT, width - textWidth(words.about('', state), FONT)), state);
+}
+
+function linesOf({ tally, form, box }: MeterShape, words: LocaleMessages): readonly string[] {
+  const { width } = rectOf(box);
+  const [short] = stateOf(tally, words.tally);
+  if (form !== 'wrapped')
+    return { full: [tallyText(tally, words, width)], compact: [short], cells: [] }[form];
+  const fits = (line: string): boolean => textWidth(line, FONT) <= width;
+  // Break at the last punctuation mark that leaves two lines that fit.
+  const parts = tallyText(tally, words, 1.6 * width).split(/(?<=[:,] |[：，])/);
+  const broken = parts.map((_, at) => [
+    parts
+      .slice(0, at + 1)
+      .join('')
+      .trim(),
+    parts.slice(at + 1).join(''),
+  ]);
+  return broken.findLast((lines) => lines.every(fits))?.filter((line) => line !== '') ?? [short];
+}
+
+interface CellsProps {
+  readonly tally: Pick<TallyView, 'voters' | 'quorum' | 'counted' | 'uncounted' | 'refused'>;
+  readonly width: number;
+  readonly height: number;
+}
+
+export function TallyCells({ tally, width, height }: CellsProps): JSX.Element {
+  const { voters, quorum, counted, uncounted, refused } = tally;
+  const gap = width / voters > 16 ? 4 : 2;
+  const step = (width - gap) / voters;
+  const size = round(step - gap);
+  return (
+    <>
+      {Array.from({ length: voters }, (_, at) => {
+        const x = round(at * step + (at < quorum ? 0 : 2 * gap));
+        const state = at < counted ? 'counted' : at < counted + uncounted ? 'uncounted' : 'missing';
+        return at < voters - refused ? (
+          <rect
+            key={at}
+            className="tally-cell"
+            data-state={state}
+            x={x}
+            width={size}
+            height={height}
+            rx={gap - 1}
+          />
+        ) : (
+          <path
+            key={at}
+            className="msg-cross"
+            d={`M${x + size / 2 - 3} ${height / 2 - 3}l6 6m0 -6l-6 6`}
+          />
+        );
+      })}
+      <path className="tally-quorum" d={`M${round(quorum * step + gap / 2)} -3v${height + 6}`} />
+    </>
+  );
+}
+
+interface MeterProps {
+  readonly meter: MeterShape;
+  readonly words: LocaleMessages;
+  readonly hasTerms: boolean;
+}
+
+export function TallyMeter({ meter, words, hasTerms }: MeterProps): JSX.Element {
+  const { tally, box, anchor } = meter;
+  const { x, y, width, height } = rectOf(box);
+  const lines = linesOf(meter, words);
+  const isRoomy = height - lines.length * LINE > 30;
+  const cellHeight = isRoomy ? 13 : 8;
+  const top = y + (height - cellHeight - lines.length * LINE) / 2 - Math.min(lines.length, 1);
+  const cells = Math.min(width - 12, tally.voters * 28);
+  const end = nearestIn(box, anchor);
+  return (
+    <g
+      className={`tally ${termClass(hasTerms ? tally.term : 0)}`}
+      role="img"
+      aria-label={words.clauses([tallyText(tally, words), tally.member])}
+    >
+      <path
+        className="flight-pointer"
+        d={`M${round(anchor.x)} ${round(anchor.y)}L${round(end.x)} ${round(end.y)}`}
+      />
+      <rect className="tally-card" {...{ x, y, width, height }} rx={7} />
+      <g transform={`translate(${x + (width - cells) / 2} ${top})`}>
+        <TallyCells tally={tally} width={cells} height={cellHeight} />
+      </g>
+      {lines.map((line, at) => (
+        <text key={line} x={x + width / 2} y={top + cellHeight + 1 + (at + 1) * LINE}>
+          {line}
+        </text>
+      ))}
+    </g>
+  );
+}

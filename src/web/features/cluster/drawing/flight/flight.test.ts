@@ -1,0 +1,108 @@
+import { describe, expect, it } from 'vitest';
+import { english } from '#i18n/en/page.ts';
+import type { FeedEvent } from '#protocol/feed.ts';
+import type { MessageView, TallyView } from '#protocol/frame.ts';
+import { emptyTally } from '#protocol/tally.ts';
+import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
+import { overlap } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { bodyBox, labelMessages } from '#web/features/cluster/drawing/flight/message-label.ts';
+import { placeMessages, recentLosses } from '#web/features/cluster/drawing/flight/message-place.ts';
+import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
+import { tallyText } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
+
+const entry = { index: 2, term: 1, kind: 'normal', label: 'x=pear' } as const;
+const append = sampleMessage({ entries: 1, carried: [entry] });
+const votes = { ...emptyTally(sampleMember(1), 'vote', 5), counted: 2 };
+const copies: TallyView = { ...votes, subject: 'entry', entry };
+const SLOW = 0.001;
+
+function layOut(
+  messages: readonly MessageView[],
+  rate?: number,
+  { count = 3, width = 860, now = 3000 } = {},
+) {
+  const data = { members: sampleMembers(count), clients: [], links: [], partition: [] };
+  const scene = clusterViewScene(data, { width, height: 400, messages: english });
+  const { meters, space } = placeMeters(scene, [copies]);
+  const { shapes } = placeMessages(scene, { messages, crowd: [] }, now, { still: false });
+  const options = { words: english, rate, hasTerms: true, isCompact: scene.isCompact };
+  return { scene, meters, labeled: labelMessages(shapes, space, options) };
+}
+const texts = (...given: Parameters<typeof layOut>): readonly string[] =>
+  layOut(...given).labeled.flatMap(({ label }) => label?.text ?? []);
+
+describe('a message', () => {
+  it('shows its name, its first entry and the number of further ones', () => {
+    expect(layOut([{ ...append, entries: 3 }], SLOW).labeled).toMatchObject([
+      { chip: { term: 1, label: 'x=pear +2' }, label: { text: 'AppendEntries' } },
+    ]);
+  });
+
+  it('has a neutral chip until a leader appends its entry', () => {
+    const forward = sampleMessage({ kind: 'forward', carried: [{ ...entry, term: 0 }] });
+    expect(layOut([forward]).labeled[0]?.chip).toMatchObject({ term: undefined, label: 'x=pear' });
+  });
+
+  it('is named as a heartbeat only while time is paused', () => {
+    const heartbeat = sampleMessage({ kind: 'heartbeat', entries: 0 });
+    expect(texts([heartbeat], SLOW)).toEqual([]);
+    expect(texts([heartbeat])).toEqual(['Heartbeat']);
+  });
+
+  it('has no name if messages are too fast or too many to read', () => {
+    expect(texts([append], 1)).toEqual([]);
+    expect(
+      texts(
+        Array.from({ length: 25 }, () => append),
+        SLOW,
+      ),
+    ).toEqual([]);
+  });
+
+  it('leaves one mark per link when lost, until time passes or the network heals', () => {
+    const lost: FeedEvent = {
+      type: 'message-lost',
+      from: 'a',
+      to: 'b',
+      kind: 'MsgApp',
+      reason: 'cut',
+    };
+    const item = { seq: 1, id: 1, cause: 0, at: 0, member: 'a', term: 1, fact: lost };
+    expect(recentLosses([item, item], 1_000_000)).toEqual([lost]);
+    expect(recentLosses([item], 3_000_000)).toEqual([]);
+    expect(recentLosses([item, { ...item, fact: { type: 'healed' } }], 0)).toEqual([]);
+  });
+});
+
+it.each([3, 5, 9])('shows a write and its meter without overlaps among %i members', (count) => {
+  const messages = sampleMembers(count)
+    .slice(1)
+    .map(({ name }, id) => sampleMessage({ ...append, id, to: name }));
+  for (const width of [358, 860])
+    for (const now of [1500, 3000, 4500]) {
+      const { scene, meters, labeled } = layOut(messages, undefined, { count, width, now });
+      const chips = labeled.filter(({ chip }) => chip?.label !== undefined).map(bodyBox);
+      const own = [
+        ...chips,
+        ...meters.map(({ box }) => box),
+        ...labeled.flatMap(({ label }) => label?.box ?? []),
+      ];
+      const all = [...own, ...scene.space.boxes];
+      expect(
+        own.filter((box) => all.some((other) => other !== box && overlap(box, other))),
+      ).toEqual([]);
+      expect([meters.length, chips.length > 0]).toEqual([1, true]);
+    }
+});
+
+it.each<[string, TallyView]>([
+  ['2 votes, 3 needed', votes],
+  ['elected with 3 of 5', { ...votes, counted: 3, outcome: 'reached' }],
+  ['pear: 2 copies, 3 needed', copies],
+  ['a=1: 2 copies, 3 needed', { ...copies, entry: { ...entry, label: 'a=1' } }],
+  ['pear: 2 confirmed, 3 needed', { ...copies, uncounted: 3 }],
+  ['pear: 3 copies, but old term', { ...copies, counted: 3, outcome: 'earlier-term' }],
+])('words a tally as "%s"', (text, tally) => {
+  expect(tallyText(tally, english)).toBe(text);
+});

@@ -1,0 +1,100 @@
+/** Finds room for each tally's meter beside its member. Lengths are in pixels. */
+
+import type { TallyView } from '#protocol/frame.ts';
+import { between, towards, type Point } from '#web/shared/drawing/point.ts';
+import {
+  boxesAround,
+  contains,
+  discBox,
+  grow,
+  isFree,
+  nearestIn,
+  occupy,
+  touchesDisc,
+  type Space,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { RING_GAP, type Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+
+/** The sizes do not depend on the text, so that a meter stays in place while it counts. */
+const METERS = [
+  { form: 'full', width: 184, height: 46, cost: 0 },
+  { form: 'wrapped', width: 120, height: 52, cost: 25 },
+  { form: 'compact', width: 88, height: 36, cost: 110 },
+  { form: 'cells', width: 60, height: 20, cost: 400 },
+] as const;
+const DISTANCES = [3, 16, 32, 50, 72];
+/** Points along a link that a meter should leave free for messages. */
+const ALONG = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8];
+/**
+ * The costs of covering one such point, of standing behind a label, and of being closer to another
+ * member. Like the cost of a smaller form, each is added to the distance from the member.
+ */
+const COST = { covering: 16, behind: 50, misleading: 150 } as const;
+
+function gapTo(box: Box, point: Point): number {
+  const { x, y } = nearestIn(box, point);
+  return Math.hypot(x - point.x, y - point.y);
+}
+
+export interface MeterShape {
+  readonly tally: TallyView;
+  readonly form: (typeof METERS)[number]['form'];
+  readonly box: Box;
+  /** The point on the member's ring that the meter is attached to. */
+  readonly anchor: Point;
+}
+
+function placeMeter(
+  tally: TallyView,
+  scene: ClusterViewScene,
+  space: Space,
+): MeterShape | undefined {
+  const own = scene.members.find(({ member }) => member.name === tally.member);
+  if (own === undefined) return undefined;
+  const { place, radius } = own;
+  const side = scene.regions.find(({ box }) => contains(box, discBox(place, 1)));
+  const traffic = [...scene.members, ...scene.clients]
+    .filter((other) => other !== own)
+    .flatMap((other) => ALONG.map((share) => between(place, other.place, share)));
+  const penaltyOf = (box: Box, anchor: Point): number => {
+    const pointer = between(anchor, nearestIn(box, place), 0.5);
+    const gap = gapTo(box, place);
+    return (
+      COST.covering * traffic.filter((each) => touchesDisc(box, each, 12)).length +
+      COST.behind * Number(space.boxes.some((each) => touchesDisc(each, pointer, 6))) +
+      COST.misleading * Number(scene.members.some((each) => gapTo(box, each.place) < gap))
+    );
+  };
+  let best: MeterShape | undefined;
+  let least = Infinity;
+  for (const size of METERS.slice(scene.isCompact ? 1 : 0))
+    for (const distance of DISTANCES) {
+      const base = distance + size.cost;
+      if (base >= least) break;
+      for (const box of boxesAround(place, radius + RING_GAP + distance, size)) {
+        if (!isFree(grow(box, 2), space) || (side && !contains(side.box, box))) continue;
+        const anchor = towards(place, nearestIn(box, place), radius + RING_GAP - 2);
+        const cost = base + penaltyOf(box, anchor);
+        if (cost >= least) continue;
+        [best, least] = [{ tally, form: size.form, box, anchor }, cost];
+      }
+    }
+  return best;
+}
+
+/** Returns the meters that fit, and the space that they leave. */
+export function placeMeters(
+  scene: ClusterViewScene,
+  tallies: readonly TallyView[],
+): { readonly meters: readonly MeterShape[]; readonly space: Space } {
+  const meters: MeterShape[] = [];
+  let { space } = scene;
+  for (const tally of tallies) {
+    const meter = placeMeter(tally, scene, space);
+    if (meter === undefined) continue;
+    meters.push(meter);
+    space = occupy(space, [meter.box]);
+  }
+  return { meters, space };
+}

@@ -1,0 +1,70 @@
+/** Chooses the messages and tallies of a lesson's picture, and words the messages in detail. */
+
+import type { MessageView, TallyView } from '#protocol/frame.ts';
+import type { LessonPicture } from '#protocol/lesson-picture.ts';
+import { messageForm } from '#web/features/cluster/drawing/flight/message-place.ts';
+import type { PictureWords } from '#web/features/course/picture/drawing/member-text.ts';
+
+const CLIENT_KINDS: ReadonlySet<MessageView['kind']> = new Set(['call', 'reply', 'watch-event']);
+
+/** Returns whether the picture draws a message. Client requests are always drawn. */
+export const isShown = ({ kind }: MessageView, { details }: LessonPicture): boolean =>
+  CLIENT_KINDS.has(kind) ||
+  details.includes(messageForm(kind) === 'heartbeat' ? 'heartbeats' : 'messages');
+
+/** Returns a message's name, followed by details in order of importance. */
+export function messageParts(
+  { kind, term, entries, fields }: MessageView,
+  { details, panel }: LessonPicture,
+  { page, picture }: PictureWords,
+): readonly string[] {
+  const field = (name: string): number => Number(fields.find(([key]) => key === name)?.[1]);
+  const { message: words } = picture;
+  const ifTerms = details.includes('terms') ? [picture.term(term)] : [];
+  const ifLog = (text: typeof words.last): string[] =>
+    panel === 'log' ? [text(field('index'), field('logTerm'))] : [];
+  switch (kind) {
+    case 'append': {
+      if (entries === 0) return ['AppendEntries', words.commit(field('commit'))];
+      const carried = page.stage.entries(field('index') + 1, field('index') + entries);
+      return ['AppendEntries', carried, ...ifLog(words.previous)];
+    }
+    case 'append-ack':
+      // A member tells an outdated leader its term with an acknowledgment of nothing.
+      return field('index') === 0
+        ? [words.response, picture.term(term)]
+        : [words.stored(field('index'))];
+    case 'append-nack':
+      return [words.rejected];
+    case 'vote':
+      return ['RequestVote', picture.term(term), ...ifLog(words.last)];
+    case 'pre-vote':
+      return ['PreVote', ...ifLog(words.last)];
+    case 'vote-refusal':
+      return [words.voteRefused];
+    case 'heartbeat':
+      return [words.heartbeat, ...ifTerms];
+    case 'snapshot':
+      return [words.snapshot];
+    case 'forward':
+      return [words.forwarded];
+    default:
+      return CLIENT_KINDS.has(kind) ? [] : [page.kinds[kind]];
+  }
+}
+
+/** Returns the tallies whose subject the picture has introduced. */
+export function shownTallies(
+  tallies: readonly TallyView[],
+  { details, panel }: LessonPicture,
+  seenBy: string | undefined,
+): readonly TallyView[] {
+  const hasCopies = panel === 'log' || details.includes('messages') || details.includes('quorum');
+  const shown = tallies.filter(({ subject }) =>
+    subject === 'vote' || subject === 'pre-vote' ? details.includes('votes') : hasCopies,
+  );
+  if (seenBy === undefined) return shown;
+  // A member knows only its own count.
+  const own = shown.find(({ member }) => member === seenBy);
+  return own === undefined ? [] : [{ ...own, uncounted: 0 }];
+}
