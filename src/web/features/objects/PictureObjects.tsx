@@ -4,7 +4,7 @@ import { useState, type JSX } from 'react';
 import { englishObjects } from '#i18n/en/objects.ts';
 import type { ObjectChoice } from '#protocol/data/objects.ts';
 import type { LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts';
-import { highlightProps } from '#web/features/course/highlight.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { ObjectsDrawing } from '#web/features/objects/drawing/ObjectsDrawing.tsx';
 import { largestFile } from '#web/features/objects/drawing/quota-card.tsx';
 import { useObjects } from '#web/features/objects/use-objects.ts';

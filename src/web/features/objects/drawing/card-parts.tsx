@@ -5,7 +5,7 @@ import type { englishObjects } from '#i18n/en/objects.ts';
 import type { KeyItem, ObjectClient } from '#protocol/data/objects.ts';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { textWidth, truncate } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import { highlightProps } from '#web/features/course/highlight.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
 
 export type ObjectWords = typeof englishObjects;
 
