@@ -59,6 +59,20 @@ describe('the paper preset', () => {
     );
   });
 
+  it('does not serve an older revision after a power loss', () => {
+    afterWrite(
+      '--nodes 3',
+      'play disk 2 --tear 0; play isolate 2; play kill 2 --power-loss; play restart 2',
+      'play run 50ms; play kill 2; play restart 2',
+      '&read at etcd-2: etcdctl get x --consistency=s',
+      'play run 100ms',
+      until('applied = 1 on etcd-2 and outcome read = running'),
+      'play heal',
+      'wait read',
+      'expect fig',
+    );
+  });
+
   it('recovers with --force-new-cluster', () => {
     afterWrite(
       '',

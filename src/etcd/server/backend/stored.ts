@@ -13,7 +13,7 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
  * Returns a stored index. Without a record, as on a disk from an older release, the file is assumed
  * to contain every committed entry. `--force-new-cluster` discards the entries after those.
  */
-export function storedIndex(
+function storedIndex(
   { info, config, loop }: ServerState,
   which: 'applied' | 'consistentIndex',
 ): number {

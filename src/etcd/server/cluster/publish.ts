@@ -4,7 +4,6 @@
  */
 
 import { logStorageChange, reportNewerVersion } from '#etcd/server/cluster/version-monitor.ts';
-import { storedIndex } from '#etcd/server/backend/stored.ts';
 import { decodeLossless } from '#base/bytes.ts';
 import type { Request } from '#etcd/api/gen/raft-internal.ts';
 import type { EventId, NodeId } from '#base/brand.ts';
@@ -77,11 +76,17 @@ export function canSkipPublish({ config, info, machine, self }: ServerState): bo
   return known !== undefined && valueOf(known) === valueOf(config);
 }
 
-/** Starts serving clients once a member that does not publish has rebuilt its database. */
+/**
+ * Starts serving clients once the member has applied as much as it had before a restart, so that
+ * its revision never appears to decrease. In etcd, waiting for the publish has that effect.
+ */
 export function serveWithoutPublish(server: ServerState): void {
   if (server.loop.isServing || !canSkipPublish(server)) return;
-  const stored = Math.min(storedIndex(server, 'applied'), server.log.lastIndex());
-  if (server.machine.appliedIndex >= stored) startServing(server, server.out.cause);
+  const { config, info, log, loop, machine } = server;
+  const before = info.database?.applied ?? loop.recoveredCommit;
+  // With a broken rule, applied entries can be lost for good.
+  const needed = config.broken.length > 0 ? Math.min(before, log.lastIndex()) : before;
+  if (machine.appliedIndex >= needed) startServing(server, server.out.cause);
 }
 
 function startServing(server: ServerState, cause: EventId): void {

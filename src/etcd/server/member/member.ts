@@ -111,7 +111,7 @@ export class Member {
   /** The inputs of the database metadata last reported to the simulator. */
   #reportedDatabase:
     | (Pick<DatabaseMetadata, 'snapshotIndex' | 'version'> &
-        Pick<ServerState['machine'], 'confState'> & { readonly changes: number })
+        Pick<ServerState['machine'], 'confState'> & { readonly progress: number })
     | undefined;
 
   private constructor(parts: ServerState) {
@@ -243,17 +243,17 @@ export class Member {
     const { cluster, confState, appliedIndex: applied } = this.#parts.machine;
     const { snapshotIndex } = this.#parts.loop;
     const { version } = cluster;
-    // A preset cluster also stores published attributes, so that a restart need not repeat them.
-    const changes = this.#parts.config.presetCluster === undefined ? 0 : cluster.changes;
+    // A preset cluster reports every entry: see `canSkipPublish` and `serveWithoutPublish`.
+    const progress = this.#parts.config.presetCluster === undefined ? 0 : applied;
     const reportedCluster = this.#reportedDatabase;
     if (
       reportedCluster?.confState === confState &&
-      reportedCluster.changes === changes &&
+      reportedCluster.progress === progress &&
       reportedCluster.version === version &&
       reportedCluster.snapshotIndex === snapshotIndex
     )
       return undefined;
-    this.#reportedDatabase = { confState, version, snapshotIndex, changes };
+    this.#reportedDatabase = { confState, version, snapshotIndex, progress };
     return {
       applied,
       snapshotIndex,
