@@ -35,6 +35,10 @@ export interface LessonPicture {
   readonly objects?: readonly ObjectChoice[];
 }
 
+/** Returns whether a picture has a drawing, which leaves a phone no room for the transcript. */
+export const hasDrawing = ({ hasCluster, objects }: LessonPicture): boolean =>
+  hasCluster || objects !== undefined;
+
 export interface LessonHighlight {
   readonly kind:
     | 'member'

@@ -116,7 +116,7 @@ export type ObjectView =
       readonly acknowledged: readonly KeyItem[];
       readonly copies: readonly DataCopy[];
     }
-  | { readonly type: 'store'; readonly store: KeySet }
+  | { readonly type: 'store'; readonly prefix: string; readonly store: KeySet }
   | {
       readonly type: 'cache';
       readonly client: string;

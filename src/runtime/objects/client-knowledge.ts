@@ -138,10 +138,7 @@ export class ClientKnowledge {
       const result = results[i];
       if (action.type === 'put') {
         const { key, value } = action;
-        for (const lease of known.leases) {
-          const others = lease.keys.filter((each) => each !== key);
-          lease.keys = lease.id === action.lease ? [...others, key].slice(-ITEMS_MAX) : others;
-        }
+        this.#attach(key, action.lease);
         if (action.lease === 0n)
           append(known.writes, { client, at, key, value: value.slice(0, VALUE_BYTES), revision });
       } else if (result?.type === 'delete' && result.deleted > 0) {
@@ -150,9 +147,20 @@ export class ClientKnowledge {
           lease.keys = lease.keys.filter((key) => !isInRange(key, action.range));
       } else if (action.type === 'range' && result?.type === 'range') {
         const { range, keysOnly, countOnly } = action;
+        // The transaction that claims a lock is not decoded, but the holder reads its key.
+        const [kv] = result.kvs;
+        if (kv && kv.lease !== 0n && lockNameOf(kv.key, kv.lease.toString(16)) !== undefined)
+          this.#attach(kv.key, kv.lease);
         if (range.end !== undefined && !keysOnly && !countOnly && !result.more)
           this.#listed({ client, range }, action.revision || revision, result.kvs);
       }
+    }
+  }
+
+  #attach(key: string, id: bigint): void {
+    for (const lease of this.known.leases) {
+      if (lease.keys.includes(key)) lease.keys = lease.keys.filter((each) => each !== key);
+      if (lease.id === id) lease.keys = [...lease.keys, key].slice(-ITEMS_MAX);
     }
   }
 

@@ -26,6 +26,13 @@ it('tells the holder of a lock from a client that believes it is', async () => {
   expect(await read(page, 'watches')).toMatchObject({ watches: [] });
 });
 
+it('keeps a client that wrote after losing its lock, once its command has ended', async () => {
+  const page = await new Page(new FakeStorage()).boot();
+  await page.controller.openLesson('', courseText('locks').replace(/^---$[^]*/m, 'see: Done.'), 4);
+  const contenders = [{ state: 'lost', write: { isUnprotected: true } }, { state: 'holds' }];
+  expect(await read(page, 'locks')).toMatchObject({ locks: [{ contenders }] });
+});
+
 it('shows that a new leader restarted a countdown', async () => {
   expect(await read(await before('leases', 9), 'leases')).toMatchObject({
     leases: [{ client: 'web', state: 'running', resetBy: expect.stringMatching(/etcd-[23]/) }],

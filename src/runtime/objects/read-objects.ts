@@ -134,7 +134,7 @@ export async function readObject(
       return source ? readHolder(source, argument) : unavailable;
     case 'store': {
       const store = source && (await readKeySet(source, prefixRange(utf8(argument))));
-      return store ? { type, store } : unavailable;
+      return store ? { type, prefix: argument, store } : unavailable;
     }
   }
 }

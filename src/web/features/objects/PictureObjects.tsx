@@ -12,7 +12,7 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
 /** The drawing is laid out at most this wide, and magnified to fill a wider space. */
-const WIDTH_MAX = { alone: 580, shared: 800 } as const;
+const WIDTH_MAX = { alone: 500, shared: 620, sideBySide: 800 } as const;
 const WIDTH_MIN = 320;
 
 interface PictureObjectsProps {
@@ -40,8 +40,8 @@ function ChosenObjects({
   const peakBytes = usePeak(
     largestFile(objects.flatMap((each) => (each.type === 'quota' ? each.databases : []))),
   );
-  const widthMax =
-    WIDTH_MAX[picture.hasCluster || picture.panel !== undefined ? 'shared' : 'alone'];
+  const isAlone = !picture.hasCluster && picture.panel === undefined;
+  const widthMax = WIDTH_MAX[isAlone ? 'alone' : choices.length > 1 ? 'sideBySide' : 'shared'];
   return (
     <section
       ref={ref}

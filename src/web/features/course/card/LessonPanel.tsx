@@ -40,6 +40,7 @@ import { PathEnd } from '#web/features/course/page/PathEnd.tsx';
 import { Transcript } from '#web/features/course/panels/Transcript.tsx';
 import '#web/shared/styles/prompt-panel.css';
 import '#web/features/course/card/lesson.css';
+import { hasDrawing } from '#protocol/lesson-picture.ts';
 
 const Turn = lazy(async () => ({
   default: (await import('#web/features/takeover/Turn.tsx')).Turn,
@@ -72,7 +73,7 @@ function PhoneTranscript({
   readonly isPinned: boolean;
 }): JSX.Element | undefined {
   const isNarrow = useMedia(NARROW);
-  if (!isNarrow || guided?.picture.hasCluster !== true) return undefined;
+  if (!isNarrow || guided === undefined || !hasDrawing(guided.picture)) return undefined;
   const isHighlighted = guided.highlights.some(({ kind }) => kind === 'output');
   return isHighlighted === isPinned ? <Transcript guided={guided} /> : undefined;
 }

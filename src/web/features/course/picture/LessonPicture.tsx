@@ -2,7 +2,11 @@
 
 import type { JSX, ComponentType } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
-import { type GuidedView, type PicturePanel as PanelName } from '#protocol/lesson-picture.ts';
+import {
+  hasDrawing,
+  type GuidedView,
+  type PicturePanel as PanelName,
+} from '#protocol/lesson-picture.ts';
 import { DisksPanel } from '#web/features/course/panels/DisksPanel.tsx';
 import { SafetyPanel } from '#web/features/course/panels/SafetyPanel.tsx';
 import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
@@ -66,7 +70,7 @@ export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Eleme
       )}
       <PictureObjects picture={guided.picture} highlights={guided.highlights} />
       <PicturePanel guided={guided} />
-      {(!isNarrow || !hasCluster) && <Transcript guided={guided} />}
+      {(!isNarrow || !hasDrawing(guided.picture)) && <Transcript guided={guided} />}
     </section>
   );
 }

@@ -57,7 +57,7 @@ function cardsOf(
     case 'watches':
       return [watchesCard(object, context)];
     case 'store':
-      return [storeCard(object.store, context)];
+      return [storeCard(object, context)];
     case 'cache':
       return [cacheCard(object, context)];
     case 'backups':

@@ -33,10 +33,17 @@ const keysOf = (items: readonly KeyItem[]): readonly string[] => [
 const find = (set: Pick<KeySet, 'items'> | undefined, key: string): KeyItem | undefined =>
   set?.items.find((item) => item.key === key);
 
-export function storeCard({ items, revision, hasMore }: KeySet, context: CardContext): ObjectCard {
+export function storeCard(
+  { prefix, store: { items, revision, hasMore } }: Extract<ObjectView, { type: 'store' }>,
+  context: CardContext,
+): ObjectCard {
   const { words } = context;
   const [title, note, room] = [words.titles.store, words.revision(revision), context.width - 48];
-  if (items.length === 0) return { ...remarkCard(title, words.none, context), note };
+  if (items.length === 0)
+    return {
+      ...remarkCard(title, prefix === '' ? words.none : words.noKey(prefix), context),
+      note,
+    };
   const widths = items.map((item) => Math.min(room, chipWidth(itemText(item))));
   const places = rowPlaces(widths, room);
   const body = (

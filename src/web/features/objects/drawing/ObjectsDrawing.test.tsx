@@ -1,0 +1,37 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it } from 'vitest';
+import { englishObjects } from '#i18n/en/objects.ts';
+import type { KeySet, ObjectView } from '#protocol/data/objects.ts';
+import { ObjectsDrawing } from '#web/features/objects/drawing/ObjectsDrawing.tsx';
+
+const textsOf = (object: ObjectView): readonly string[] =>
+  renderToStaticMarkup(
+    <ObjectsDrawing objects={[object]} now={0} width={380} words={englishObjects} />,
+  )
+    .split(/<[^>]+>/)
+    .filter(Boolean);
+
+const keySet = (keys: readonly string[], hasMore = false): KeySet => ({
+  revision: 3,
+  items: keys.map((key) => ({ key, value: 'fig', revision: 2 })),
+  hasMore,
+});
+
+it.each([[['NOSPACE']], [[]]])("puts the alarms %j beside a member's sizes", (alarms) => {
+  const size = { file: 20_000, inUse: 10_000, quota: -1 };
+  const databases = [{ member: 'etcd-1', alarms, size, isDefragmenting: false }];
+  const texts = textsOf({ type: 'quota', databases });
+  expect(texts.slice(texts.indexOf('etcd-1') + 1)).toEqual(['file 20 kB, 10 kB in use', ...alarms]);
+});
+
+it('marks the stale and the missing keys of a cache', () => {
+  const [cache, store] = [keySet(['x', 'y']), keySet(['y', 'z'])];
+  expect(textsOf({ type: 'cache', client: 'anna', cache, store })).toEqual(
+    expect.arrayContaining(['differs from etcd', 'x=fig · stale', 'y=fig', 'z · missing']),
+  );
+});
+
+it.each([undefined, keySet(['a'], true)])('does not judge a cache by the store %j', (store) => {
+  const texts = textsOf({ type: 'cache', client: 'anna', cache: keySet(['x']), store });
+  expect(texts.join(' ')).not.toMatch(/stale|missing|differs|matches/);
+});
