@@ -16,7 +16,7 @@ export const englishObjects = defineNamespace('objects', {
   },
   none: 'None',
   noKey: (prefix: string): string => `No “${prefix}” key`,
-  unavailable: 'No member is running',
+  unavailable: 'Cannot be read',
   client: 'client',
   frozen: (client: string): string => `${client} (frozen)`,
   more: (count: number): string => `${count} more not shown`,
@@ -52,7 +52,7 @@ export const englishObjects = defineNamespace('objects', {
     stopped: 'no leader is counting down',
   },
   watch: {
-    title: (client: string, key: string): string => `${client} watches ${key}`,
+    title: (client: string, key: string): string => `${client}: watch ${key}`,
     open: (member: string, revision: number): string =>
       `open on ${member}, waiting for revision ${revision}`,
     compacted: (revision: number): string => `canceled: revision ${revision} is compacted`,

@@ -16,7 +16,7 @@ export const messages: typeof englishObjects = {
   },
   none: '无',
   noKey: (prefix) => `没有“${prefix}”键`,
-  unavailable: '没有正在运行的成员',
+  unavailable: '无法读取',
   client: '客户端',
   frozen: (client) => `${client}（已冻结）`,
   more: (count) => `另有 ${count} 项未显示`,

@@ -132,5 +132,5 @@ export type ObjectView =
       readonly updates: readonly KeyItem[];
       readonly changedAt: number | undefined;
     }
-  /** No member is running, so the object cannot be read. */
+  /** No member is running, or its store fails the read. */
   | { readonly type: 'unavailable'; readonly of: ObjectChoice['type'] };

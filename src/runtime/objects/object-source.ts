@@ -60,7 +60,8 @@ export async function readKeySet(
 ): Promise<KeySet | undefined> {
   const query = { type: 'keys', ...range, revision: 0, limit: ITEMS_MAX } as const;
   const read = await run.ask(member.actor, query);
-  return read && { revision: read.revision, items: read.keys.map(storedItem), hasMore: read.more };
+  if (read?.error !== '') return undefined;
+  return { revision: read.revision, items: read.keys.map(storedItem), hasMore: read.more };
 }
 
 /** Returns the latest changes, oldest first. */
