@@ -112,6 +112,7 @@ export function readPicture({ value, line }: LessonDirective): LessonPicture {
         'no-cluster',
         ...PICTURE_DETAILS,
         'value KEY',
+        'seen-by MEMBER',
         ...PICTURE_PANELS,
         ...OBJECT_SYNTAX,
       ];

@@ -25,6 +25,7 @@ import {
   type ClusterData,
 } from '#web/features/cluster/drawing/cluster-data.ts';
 import { CLUSTER_VIEW_PARTS } from '#web/features/cluster/ClusterViewParts.tsx';
+import { useUserOutcome } from '#web/features/cluster/use-user-outcome.ts';
 
 /** The user's client, which is shown even before the first request. */
 const USER: ClientView = { name: 'you', frozen: false, activity: undefined, endpoint: undefined };
@@ -42,6 +43,7 @@ export function useClusterViewScene(
   const touch = useMedia(TOUCH);
   const membership = useAppState((state) => state.frame?.membership);
   const hidesVerdict = useAppState((state) => state.frame?.run.ignoresQuorum === true);
+  const outcome = useUserOutcome();
   const choosing = useAppState((state) => state.choosing);
   const messages = useMessages();
   const keep = useKeepUnchanged<ClusterViewScene>();
@@ -57,6 +59,8 @@ export function useClusterViewScene(
     const present = drawnClients(
       { members, clients: clients.length === 0 ? [USER] : clients },
       messages,
+    ).map((each) =>
+      each.name === USER.name && each.state === 'idle' ? { ...each, ...outcome } : each,
     );
     const statuses = Object.fromEntries(
       (choosing ?? []).map((name) => [name, messages.stage.sideB]),
@@ -85,6 +89,7 @@ export function useClusterViewScene(
     touch,
     membership,
     choosing,
+    outcome,
     hidesVerdict,
     messages,
     extra,

@@ -93,7 +93,7 @@ function Member({ shape: { member, text }, children }: PartProps<MemberShape>): 
 }
 
 function Client({
-  shape: { name, title, request },
+  shape: { name, title, request, state },
   children,
 }: PartProps<ClientShape>): JSX.Element {
   const { stage } = useMessages();
@@ -105,7 +105,10 @@ function Client({
     <DrawnButton
       type="client"
       name={name}
-      aria-label={stage.clientLabel(title, request)}
+      aria-label={stage.clientLabel(
+        title,
+        state === 'pending' || state === 'frozen' ? request : undefined,
+      )}
       isPressed={isSelected}
       onPress={() => select(isSelected ? undefined : { type: 'client', name })}
     >

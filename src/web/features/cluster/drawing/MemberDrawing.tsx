@@ -1,6 +1,5 @@
 /** Draws a member: a disc with its term, a ring for its role, marks for its state, and a label. */
 
-import { arc } from 'd3';
 import { memo, type JSX, type ReactNode } from 'react';
 import type { LessonHighlight } from '#protocol/lesson-picture.ts';
 import { highlightProps, isPartOf } from '#web/shared/drawing/highlight.ts';
@@ -25,16 +24,15 @@ import { shortKey, type TextLine } from '#web/features/cluster/drawing/member-la
 /** Distance from the disc's edge to the middle of the role ring. */
 const RING = 5;
 
-const drawArc = arc().digits(1);
-
 /**
  * Returns the SVG path of the election timer arc, clockwise from the top. `left` is the remaining
  * fraction.
  */
 export function timerArc(radius: number, left: number): string {
-  const endAngle = 2 * Math.PI * clamp(left, 0, 1);
-  const [innerRadius, outerRadius] = [radius + RING - 1.5, radius + RING + 1.5];
-  return drawArc({ innerRadius, outerRadius, startAngle: 0, endAngle }) ?? '';
+  // An arc that ends where it starts is not drawn.
+  const angle = 2 * Math.PI * clamp(left, 0, 0.999);
+  const r = radius + RING;
+  return `M0 ${-r}A${r} ${r} 0 ${Number(left > 0.5)} 1 ${round(r * Math.sin(angle))} ${round(-r * Math.cos(angle))}`;
 }
 
 export interface TimerProps {
@@ -96,7 +94,7 @@ interface MemberProps {
 }
 
 /** Draws the term or the stored value, below a word that says which it is. */
-function DiscText({ shape: { text, radius }, look }: MemberProps): JSX.Element | undefined {
+function DiscText({ shape: { text, radius }, look }: MemberProps): JSX.Element {
   if (text.life === 'unknown')
     return (
       <text className="term-number" y={round(radius * 0.3)} fontSize={round(radius * 0.85)}>
@@ -105,7 +103,14 @@ function DiscText({ shape: { text, radius }, look }: MemberProps): JSX.Element |
     );
   const value = look.holdsValue ? text.value : undefined;
   const content = value?.text ?? text.term?.toString();
-  if (content === undefined) return undefined;
+  if (content === undefined)
+    return (
+      <path
+        className="server-mark"
+        transform={`scale(${round(radius / 26)})`}
+        d="M-10 -9h20v7h-20zM-10 2h20v7h-20zM-6 -5.5h1M-6 5.5h1"
+      />
+    );
   const room = radius * (value ? 1.8 : 1.45);
   const largest = value
     ? value.isSet
@@ -115,8 +120,8 @@ function DiscText({ shape: { text, radius }, look }: MemberProps): JSX.Element |
       ? 28
       : clamp(radius * 0.72, 15, 28);
   const size = Math.floor(clamp(room / textWidth(content, 1), value ? 12 : 8, largest));
-  const gap = radius > 24 ? 3 : 2;
-  const middle = round(5 - 0.38 * size);
+  const gap = radius > 24 ? 3 : 1.5;
+  const middle = round((radius > 20 ? 5 : 6) - 0.38 * size);
   return (
     <>
       <text className="term-word" y={middle - gap}>

@@ -135,7 +135,12 @@ export function clientShape(
   const box = { ...slot, right, bottom: slot.top + (lines.length > 1 ? heightOf(slot) : 30) };
   const target = members.find(({ member }) => member.name === client.member);
   const aim = (target ?? members[0])?.place ?? { x: right, y: box.top };
-  const place = { x: clamp(aim.x, box.left - 3, right + 3), y: clamp(aim.y, box.top, box.bottom) };
+  // A link that leaves downward starts near the figure, because the last line can be short.
+  const isSteep = aim.y - box.bottom > Math.abs(aim.x - right);
+  const place = {
+    x: clamp(aim.x, box.left - 3, isSteep ? Math.min(right, box.left + 2 * FIGURE) : right + 3),
+    y: clamp(aim.y, box.top, box.bottom),
+  };
   if (target === undefined || client.request === undefined)
     return { ...client, box, place, lines, link: [] };
   const via = detours(

@@ -221,6 +221,11 @@ describe('member label', () => {
     expect(scale * look.fonts.line).toBeGreaterThan(10.5);
   });
 
+  it('has room for a whole vote in its narrowest form', () => {
+    const { members } = sceneOf(5, 376, 200, LESSON, { notes, partition: dealt(5, 2) });
+    expect(members[0]?.lines.at(-1)?.text).toBe('voted for etcd-1');
+  });
+
   it("truncates a member's faults", () => {
     expect(truncate('disk 300 ms · torn write', 13, 78)).toBe('disk 300 …');
   });

@@ -23,6 +23,7 @@ import {
   COMPACT_WIDTH,
   layOutRing,
   type MemberSize,
+  type Ring,
 } from '#web/features/cluster/drawing/ring-layout.ts';
 
 interface Group {
@@ -65,9 +66,12 @@ export interface ClusterLayout {
 
 /** The gap between two regions, which holds the divider. */
 export const regionGap = (width: number): number => (width < COMPACT_WIDTH ? 10 : 24);
-const RADII = [20, 23, 26, 30, 34, 39, 44];
+const RADII = [44, 39, 34, 30, 26, 23, 20];
+/** Discs of up to this radius are worth shorter links. */
+const GOOD_RADIUS = 26;
 /** The length that a message needs to be seen traveling. Larger discs must leave this much. */
 const GOOD_LINK = 85;
+const SHORT_LINK = 28;
 const SHRINK = 0.92;
 /** The width of the longest title, relative to its font size. */
 const TITLE_WIDTH = 19;
@@ -88,7 +92,9 @@ function split(
 function regionBoxes({ width, height, groups }: LayoutNeeds, columns: number): readonly Box[] {
   const gap = regionGap(width);
   const rows = range(0, groups.length, columns).map((at) =>
-    groups.slice(at, at + columns).map(({ members }) => Math.min(members, 5) + 1.5),
+    groups
+      .slice(at, at + columns)
+      .map(({ members }) => Math.min(members, 5) + (width < COMPACT_WIDTH ? 1.5 : 3)),
   );
   const edge = groups.length > 1 ? Math.round(gap * 0.6) : 0;
   const heights = rows.map((row) => Math.max(...row));
@@ -103,9 +109,8 @@ function regionBoxes({ width, height, groups }: LayoutNeeds, columns: number): r
   );
 }
 
-interface Scored<T> {
+interface Scored<T> extends Omit<Ring, 'slots'> {
   readonly value: T;
-  readonly score: number;
 }
 
 const bestOf = <T>(all: readonly (Scored<T> | undefined)[]): Scored<T> | undefined =>
@@ -119,8 +124,11 @@ function layOutRegion(
 ): Scored<RegionLayout> | undefined {
   const isSide = groups.length > 1;
   const pad = width < COMPACT_WIDTH ? 4 : 14;
-  // In a wide view, clients stay near the members.
-  const inner = grow(box, -Math.max(pad, isSide ? 0 : Math.round(widthOf(box) / 2 - 480)), -2);
+  // In a large view, clients stay near the members.
+  const isLone = !isSide && group.members === 1 && width >= COMPACT_WIDTH && heightOf(box) > 360;
+  const inner = isLone
+    ? grow(box, -Math.round(width / 12), -Math.round(heightOf(box) / 4))
+    : grow(box, -Math.max(pad, isSide ? 0 : Math.round(widthOf(box) / 2 - 480)), -2);
   const titleWidth = Math.min(widthOf(inner) - 4, TITLE_WIDTH * fonts.line);
   const lines = titleWidth < TITLE_WIDTH * fonts.line ? 2 : 1;
   const title = boxAt(
@@ -163,7 +171,11 @@ function layOutRegion(
       );
       const ring = layOutRing(group.members, size, areas, clients);
       return (
-        ring && { value: { box, title, inner, clients, slots: ring.slots }, score: ring.score }
+        ring && {
+          value: { box, title, inner, clients, slots: ring.slots },
+          score: ring.score,
+          link: ring.link,
+        }
       );
     }),
   );
@@ -181,12 +193,14 @@ function layOutRegions(
     radius,
     buttonHeight,
     isFlat: style.button === 'flat',
+    isWide:
+      width > 1.8 * height && groups.length === 1 && groups.every(({ members }) => members > 3),
   };
   const rows = groups.length > 2 || width < 2 * height ? [1, 2, 3] : [1];
   return bestOf(
     [...new Set(rows.map((count) => Math.ceil(groups.length / count)))].map((columns, order) => {
       const value: RegionLayout[] = [];
-      let score = Infinity;
+      let [score, link] = [Infinity, Infinity];
       for (const [at, box] of regionBoxes(needs, columns).entries()) {
         const region =
           widthOf(box) < 6 * needs.fonts.line
@@ -195,14 +209,41 @@ function layOutRegions(
         if (region === undefined) return undefined;
         value.push(region.value);
         score = Math.min(score, region.score);
+        link = Math.min(link, region.link);
       }
-      return { value, score: score * (order === 0 ? 1 : 0.8) };
+      return { value, link, score: score * (order === 0 ? 1 : 0.8) };
     }),
   );
 }
 
+/** Returns the regions for a label style, or undefined if it would crowd the members. */
+function withLargestDiscs(
+  needs: LayoutNeeds,
+  style: LabelStyle,
+): readonly RegionLayout[] | undefined {
+  const { groups, width, height } = needs;
+  const smallest = style.isSpacious === true ? GOOD_RADIUS : needs.minRadius;
+  const least = layOutRegions(needs, style, smallest);
+  if (least === undefined) return undefined;
+  const isMany = groups.some(({ members }) => members > 5);
+  if (least.link < (style.isSpacious === true ? GOOD_LINK : isMany ? 0 : SHORT_LINK))
+    return undefined;
+  // Clear sides matter more than wide labels and buttons.
+  const isOptional = style.button !== undefined || style.role === 'inline';
+  if (groups.length > 1 && !isMany && isOptional && least.score < SHORT_LINK) return undefined;
+  const largest = Math.max(GOOD_RADIUS, Math.min(width / 12, height / 7.5));
+  for (const radius of RADII.filter((each) => each > smallest && each <= largest)) {
+    const larger = layOutRegions(needs, style, radius);
+    const wanted =
+      radius > GOOD_RADIUS
+        ? Math.min(GOOD_LINK, least.score * 0.75)
+        : Math.min(GOOD_LINK / 2, least.score * 0.7);
+    if (larger !== undefined && larger.score >= wanted) return larger.value;
+  }
+  return least.value;
+}
+
 function search(asked: LayoutNeeds): ClusterLayout {
-  const largest = Math.max(...asked.groups.map(({ members }) => members));
   for (let scale = 1; ; scale *= scale > 0.5 ? SHRINK : 0.7) {
     const [width, height] = [
       Math.floor(Math.max(asked.width, 1) / scale),
@@ -213,26 +254,8 @@ function search(asked: LayoutNeeds): ClusterLayout {
     for (const style of scale === 1
       ? needs.styles
       : needs.styles.slice(-2).filter(({ button }) => button === undefined)) {
-      const smallest = style.isSpacious === true ? 26 : needs.minRadius;
-      let found = layOutRegions(needs, style, smallest);
-      if (
-        found === undefined ||
-        found.score < (style.isSpacious === true ? 60 : largest > 5 ? 0 : 20)
-      )
-        continue;
-      const longest = found.score;
-      for (const radius of RADII.filter(
-        (each) => each > smallest && each <= Math.max(26, Math.min(width / 12, height / 7.5)),
-      )) {
-        const larger = layOutRegions(needs, style, radius);
-        if (
-          larger === undefined ||
-          larger.score < Math.min(GOOD_LINK, longest * 0.75) * (radius > 23 ? 1 : 0.8)
-        )
-          break;
-        found = larger;
-      }
-      return { width, height, scale, style, regions: found.value };
+      const regions = withLargestDiscs(needs, style);
+      if (regions !== undefined) return { width, height, scale, style, regions };
     }
   }
 }

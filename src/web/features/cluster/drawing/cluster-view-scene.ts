@@ -264,7 +264,7 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
     fonts,
     nameWidth: Math.ceil(Math.min(widest, NAME_WIDTH_MAX) * fonts.name),
     minRadius,
-    buttonHeight: options.touch === true ? 44 : 26,
+    buttonHeight: options.touch === true ? 44 : 30,
   };
   const matters = ({ request }: DrawnClient): boolean => request !== undefined || !hasIndexes;
   const { layout, seats } = arrange(
@@ -307,9 +307,16 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
     ({ text, member }) =>
       text.life !== 'absent' || (member.incarnation === 0 && sides.length === 1),
   );
-  const links = linkShapes(connected, network).map((link) =>
-    data.seenBy === undefined ? link : { ...link, idle: false },
-  );
+  // Only leaders and candidates start conversations, so the links between followers are faint.
+  const active = members
+    .filter(({ text }) => (text.role ?? 'follower') !== 'follower')
+    .map(({ member }) => member.name);
+  const isQuiet = ({ from, to, note, oneWay }: LinkShape): boolean =>
+    active.length > 0 && note === '' && !oneWay && !active.includes(from) && !active.includes(to);
+  const links = linkShapes(connected, network).map((link) => ({
+    ...link,
+    idle: data.seenBy === undefined && (link.idle || isQuiet(link)),
+  }));
   const space = {
     width,
     height,

@@ -163,15 +163,15 @@ describe('message', () => {
       [
         {
           "x": 524,
-          "y": 156.6,
+          "y": 153.6,
         },
         {
           "x": 626,
-          "y": 290,
+          "y": 287,
         },
         {
           "x": 728.1,
-          "y": 423.5,
+          "y": 420.5,
         },
       ]
     `);
@@ -240,9 +240,7 @@ describe('member', () => {
     const timer = { startedAt: 0, firesAt: 1000, ticks: 10 };
     expect(draw({ timer }, 250)).toContain(timerArc(40, 0.75));
     expect(draw({ timer }, 2000)).toContain(timerArc(40, 0));
-    expect(timerArc(40, 0.5)).toMatchInlineSnapshot(
-      `"M0,-46.5A46.5,46.5,0,1,1,0,46.5L0,43.5A43.5,43.5,0,1,0,0,-43.5Z"`,
-    );
+    expect(timerArc(40, 0.5)).toMatchInlineSnapshot(`"M0 -45A45 45 0 0 1 0 45"`);
   });
 
   it('has a dashed ring as a candidate', () => {

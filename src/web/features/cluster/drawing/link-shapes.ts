@@ -3,11 +3,12 @@
 import { mean } from 'd3';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { Frame, LinkView } from '#protocol/frame.ts';
-import { between, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
+import { between, offsetRight, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
 import {
   isFree,
   occupy,
   textBox,
+  textWidth,
   type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import {
@@ -101,8 +102,14 @@ export function linkNotes(
       .find(({ box }) => isFree(box, free));
     if (note !== undefined) notes.push(note);
   };
-  const along = ({ a, b }: LinkShape): readonly Point[] =>
-    [0.5, 0.38, 0.62, 0.26, 0.74].map((share) => between(a, b, share));
+  // A note is beside its link, because messages travel on it.
+  const along = ({ a, b, note }: LinkShape): readonly Point[] => {
+    const steepness = Math.abs(b.y - a.y) / Math.max(1, Math.hypot(b.x - a.x, b.y - a.y));
+    const distance = 18 + (steepness * textWidth(shortNote(note), size)) / 2;
+    return [-distance, distance, 0].flatMap((offset) =>
+      [0.5, 0.35, 0.65].map((share) => offsetRight(between(a, b, share), a, b, offset)),
+    );
+  };
   const noted = links.filter(({ note, severed, isAcross }) => note !== '' && !severed && !isAcross);
   const common = noted[0]?.note ?? '';
   if (noted.length > 2 && links.every(({ note }) => note === common)) {

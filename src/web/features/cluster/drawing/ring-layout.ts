@@ -2,7 +2,7 @@
 
 import { range } from 'd3';
 import { elementAt } from '#base/assert.ts';
-import type { Point } from '#web/shared/drawing/point.ts';
+import { between, type Point } from '#web/shared/drawing/point.ts';
 import {
   boxAt,
   clamp,
@@ -79,11 +79,15 @@ export interface MemberSize {
   readonly buttonHeight: number;
   /** Whether a button goes between a disc and the label beside it, instead of below the label. */
   readonly isFlat: boolean;
+  /** Whether the ring has many members in a wide view, so that its top links are almost level. */
+  readonly isWide: boolean;
 }
 
 export interface Ring {
   readonly slots: readonly MemberSlot[];
-  /** The length of the shortest link in pixels, reduced for a less regular arrangement. */
+  /** The length of the shortest link, in pixels. */
+  readonly link: number;
+  /** The same length, reduced for a less regular arrangement. */
   readonly score: number;
 }
 
@@ -146,14 +150,10 @@ const LABEL_RULES: readonly (readonly [isBelow: (unit: Point) => boolean, weight
   [() => true, 0.7],
 ];
 
-function labelAt(
-  { x, y }: Point,
-  isLeft: boolean,
-  isBelow: boolean,
-  size: MemberSize,
-): LabelLayout {
+function labelAt({ x, y }: Point, unit: Point, isBelow: boolean, size: MemberSize): LabelLayout {
+  const isLeft = unit.x < 0;
   const { radius, labelWidth, labelHeight, buttonHeight, isFlat } = size;
-  const reach = radius + RING_GAP + 3;
+  const reach = radius + RING_GAP + (radius > 26 ? 7 : 3);
   const aside = (distance: number, top: number, width: number, height: number): Box =>
     boxAt(isLeft ? x - distance - width : x + distance, Math.round(top), width, height);
   const buttonAt = (top: number): Box | undefined =>
@@ -166,6 +166,13 @@ function labelAt(
       button,
     };
   const anchor = isLeft ? 'end' : 'start';
+  // Below the top label of a flat ring, a button would cover a link.
+  if (unit.x === 0 && unit.y === 0 && !isFlat && size.isWide)
+    return {
+      box: aside(reach, y - labelHeight / 2 - 8, labelWidth, labelHeight),
+      anchor,
+      button: button && aside(-reach - BUTTON_WIDTH, button.top - 8, BUTTON_WIDTH, buttonHeight),
+    };
   if (isFlat)
     return {
       box: aside(reach + BUTTON_WIDTH + 6, y - labelHeight / 2, labelWidth, labelHeight),
@@ -177,14 +184,16 @@ function labelAt(
 }
 
 /** Returns the bounds of a member at the origin, with its label, button and crown. */
-function footprint(isLeft: boolean, isBelow: boolean, size: MemberSize): Box {
-  const { box, button = box } = labelAt({ x: 0, y: 0 }, isLeft, isBelow, size);
+function footprint(unit: Point, isBelow: boolean, size: MemberSize): Box {
+  const { box, button = box } = labelAt({ x: 0, y: 0 }, unit, isBelow, size);
   const reach = size.radius + RING_GAP;
+  // Large discs are in roomy views, where members can keep away from the edge.
+  const margin = size.radius > 26 ? 6 : 0;
   return {
     left: Math.min(box.left, button.left, -reach),
     right: Math.max(box.right, button.right, reach),
     top: Math.min(box.top, button.top, -reach - crownHeight(size.radius) - 1),
-    bottom: Math.max(box.bottom, button.bottom, reach),
+    bottom: Math.max(box.bottom, button.bottom, reach) + margin,
   };
 }
 
@@ -275,6 +284,28 @@ function shortestLink(places: readonly Point[], radius: number): number {
   return shortest * weight;
 }
 
+/** Returns 1, or less for a leaning crown, and for a label on a link or near another member. */
+function tidiness(slots: readonly MemberSlot[]): number {
+  const boxes = slots.flatMap(({ label }) => labelBoxes(label));
+  const isCrossed = slots.some(({ place }, at) => {
+    const next = elementAt(slots, (at + 1) % slots.length).place;
+    return [0.3, 0.5, 0.7].some((share) =>
+      boxes.some((box) => touchesDisc(box, between(place, next, share), 1)),
+    );
+  });
+  const isAmbiguous = slots.some(({ label }) =>
+    slots.some(
+      (other) =>
+        other.label !== label && touchesDisc(label.box, other.place, other.radius + 2 * RING_GAP),
+    ),
+  );
+  return (
+    (isCrossed ? 0.6 : 1) *
+    (isAmbiguous ? 0.6 : 1) *
+    (slots.some(({ tilt }) => tilt !== 0) ? 0.5 : 1)
+  );
+}
+
 /**
  * Returns the best arrangement of `count` members that avoids the boxes that are taken.
  * @param areas the parts of the view to try, most central first
@@ -285,25 +316,27 @@ export function layOutRing(
   areas: readonly Box[],
   taken: readonly Box[],
 ): Ring | undefined {
-  if (count === 0) return { slots: [], score: LINK_MAX };
+  if (count === 0) return { slots: [], score: LINK_MAX, link: LINK_MAX };
   const { radius } = size;
   let best: Ring | undefined;
   for (const [points, shapeWeight] of shapesOf(count))
     for (const [isBelow, ruleWeight] of LABEL_RULES) {
-      const prints = points.map((unit) => footprint(unit.x < 0, isBelow(unit), size));
+      const prints = points.map((unit) => footprint(unit, isBelow(unit), size));
       for (const [order, area] of areas.entries())
         for (const share of [1, 0.75]) {
           const places = stretch(points, prints, area, share);
           if (places === undefined) continue;
-          const most = shortestLink(places, radius) * shapeWeight * ruleWeight * (1 - order / 20);
+          const link = shortestLink(places, radius);
+          const most = link * shapeWeight * ruleWeight * (1 - order / 20);
           if (most <= (best?.score ?? 0)) continue;
           const members = places.map((place, at) => {
             const unit = elementAt(points, at);
-            return { place, radius, label: labelAt(place, unit.x < 0, isBelow(unit), size) };
+            return { place, radius, label: labelAt(place, unit, isBelow(unit), size) };
           });
           const slots = crowned(members, area, taken);
-          const score = slots?.some(({ tilt }) => tilt !== 0) === true ? most / 2 : most;
-          if (slots !== undefined && score > (best?.score ?? 0)) best = { slots, score };
+          if (slots === undefined) continue;
+          const score = most * tidiness(slots);
+          if (score > (best?.score ?? 0)) best = { slots, score, link };
         }
     }
   return best;

@@ -126,7 +126,8 @@ function useScene(
         ...size,
         details,
         messages: words.page,
-        noteLines: Number(showsTime) + Number(details.includes('votes')),
+        noteLines:
+          Number(showsTime) + Number(details.includes('votes') || details.includes('quorum')),
         // The verdict could give away the answer, or be false.
         hidesVerdict: lesson.phase === 'asking' || frame.run.ignoresQuorum === true,
         fullRingMicros: fullRingMicros(members, frame.run.electionMicros),
