@@ -13,11 +13,11 @@ test('a stopped member keeps its value when its step is opened directly', async 
   await lesson.open('what-is-etcd', 3);
   await lesson.button('An error').click();
   await lesson.isSeen();
-  await expect(summaryOf(page)).toHaveText('etcd, down, fruit: fig');
+  await expect(summaryOf(page)).toHaveText('etcd, down, x: fig');
   await expect(page.locator('.picture-stage .client')).toContainText('context deadline exceeded');
   await lesson.open('what-is-etcd', 9);
-  await expect(summaryOf(page)).toContainText('etcd-1, down, fruit: pear');
-  await expect(summaryOf(page)).toContainText(/etcd-2, \w+, fruit: mango/);
+  await expect(summaryOf(page)).toContainText('etcd-1, down, x: pear');
+  await expect(summaryOf(page)).toContainText(/etcd-2, \w+, x: mango/);
 });
 
 test('a member can be chosen by keyboard, and the answer is marked', async ({ page }) => {

@@ -198,7 +198,7 @@ test.describe('a task', () => {
     await lesson.button('Type a command').click();
     await page.keyboard.type('play kil leader\n');
     await expect(lesson.result).toContainText('The command was not run', LESSON_PATIENCE);
-    await page.keyboard.type('etcdctl put fruit fig\n');
+    await page.keyboard.type('etcdctl put x fig\n');
     await lesson.isSeen();
     // The field is gone, but the focus stays in the card.
     await expect(lesson.card).toBeFocused();
@@ -387,7 +387,7 @@ test.describe('a guided lesson', () => {
     await page.getByRole('button', { name: 'Share' }).click();
     await page.getByRole('button', { name: 'Print lesson plan' }).click();
     const plan = page.getByRole('dialog').getByRole('article');
-    await expect(plan).toContainText('✓ Put fruit etcdctl put fruit fig', LESSON_PATIENCE);
+    await expect(plan).toContainText('✓ Put x etcdctl put x fig', LESSON_PATIENCE);
     await expect(plan).toContainText('get only reads');
     await expect(plan).toContainText('In real etcd: Production clusters');
     await expect(plan).not.toContainText(/\*\*|`/);
