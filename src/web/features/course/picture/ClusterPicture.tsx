@@ -171,7 +171,10 @@ function Stage(props: StageProps): JSX.Element {
           highlights={highlights}
           messages={frame.messages.filter((message) => isShown(message, picture))}
           crowd={undefined}
-          tallies={shownTallies(frame.tallies ?? [], picture, seenBy)}
+          // The number that is needed is often the answer.
+          tallies={
+            lesson.phase === 'asking' ? [] : shownTallies(frame.tallies ?? [], picture, seenBy)
+          }
           hasTerms={picture.details.includes('terms') || picture.details.includes('squares')}
           partsOf={(message) => messageParts(message, picture, words)}
           {...((seenBy !== undefined || !picture.details.includes('messages')) && { losses: [] })}
