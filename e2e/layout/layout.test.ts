@@ -155,14 +155,14 @@ for (const [name, nodes, members] of [
     if (members > 1) faults.push('Partition the network');
     const perMember = ['.disc', '.member-role', '.term-number', '.member-indexes', '.kill-button']
       .map((part) => page.getByRole('region', { name: 'Cluster view' }).locator(part))
-      .concat(page.locator('.log-names li'));
+      .concat(page.locator('.log-name'));
     const parts = [
       page.getByRole('link', { name: /^New to Raft/ }),
       playground.headline,
       ...faults.map((label) => page.getByRole('button', { name: label })),
       page.getByRole('region', { name: 'Cluster view' }),
       page.getByRole('region', { name: 'Raft log' }),
-      page.locator('.log-names li').last(),
+      page.locator('.log-name').last(),
       playground.requestForm,
       page.locator('.request-command'),
       page.locator('.key-table'),
@@ -193,7 +193,7 @@ test('the card of the lowest member is fully visible in Chinese', async ({ page 
 test("a short window shows the whole ring and every member's log", async ({ page, playground }) => {
   await playground.openCluster(7);
   await page.setViewportSize({ width: 1280, height: 600 });
-  await expect(page.locator('.log-names li').nth(2)).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.log-name').nth(2)).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('region', { name: 'Cluster view' })).toBeInViewport({ ratio: 1 });
 });
 

@@ -67,9 +67,12 @@ for (const viewport of [
     };
 
     await panel.getByRole('button', { name: 'Choose entry 9' }).press('Enter');
-    await shows(/^etcd-3 startup t2 color=red applied$/);
+    await shows(/^etcd-3$/);
+    await expect(panel.getByRole('cell', { name: 'bootstrap, 1 to 8' })).toHaveCount(3);
+    const name = 'index 9, term 2, color=red, committed, applied';
+    await expect(panel.getByRole('cell', { name })).toHaveCount(3);
     await expect(panel).toContainText('9: correct');
-    await expect(panel).toContainText('Entry 9 is on 3 of 3 members');
+    await expect(panel).toContainText('Entry 9 (term 2) is on 3 of 3 members, 2 needed');
 
     await lesson.advanceTo(2);
     await shows(/^color blue 2 3 2$/);
@@ -105,7 +108,7 @@ for (const viewport of [
 
 test('a highlighted cell of the log answers a question about its entry', async ({ page }) => {
   await new LessonCard(page).open('log-matching', 2);
-  const cell = page.locator('.panel-log td[data-highlight]').first();
+  const cell = page.locator('.panel-log [data-mark=cell][data-highlight]').first();
   await expect(cell).toBeVisible();
   await expect(page.locator('[data-phase=asking]')).toBeVisible();
   const box = await cell.boundingBox();

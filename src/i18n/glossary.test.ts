@@ -41,7 +41,7 @@ describe('glossary', () => {
   });
 
   it.each([english, chinese])('covers the terms in the log legend ($languageName)', (messages) => {
-    const text = `${messages.log.key.join(' · ')} · ${messages.log.appliedKey} · ${messages.log.leaderKnows('etcd-1')}`;
+    const text = `${messages.log.key.join(' · ')} · ${messages.log.applied} · ${messages.log.leaderKnows('etcd-1')}`;
     expect(found(text, messages.glossary.of).map((each) => each.split(':')[0])).toEqual([
       'committed',
       'applied',

@@ -118,6 +118,11 @@ export interface LogView {
   readonly bootstrapTo: number;
   /** A bounded number of the newest cells, in ascending index order. */
   readonly cells: readonly LogCell[];
+  /**
+   * The entries that were replaced or truncated since the last command, or in the current lesson
+   * step, in ascending index order. Omitted if there are none.
+   */
+  readonly overwritten?: readonly EntryView[];
 }
 
 export interface LogCell {

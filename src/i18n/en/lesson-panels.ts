@@ -6,28 +6,16 @@ export const englishLessonPanels = defineNamespace('lesson-panels', {
   member: 'member',
   down: 'down',
   log: {
-    title: 'Raft log',
-    index: 'index',
-    uncommitted: 'uncommitted',
-    committed: 'committed',
-    applied: 'applied',
-    noOp: 'no-op',
-    startup: 'startup',
-    internal: 'etcd internal',
-    briefInternal: 'internal',
-    briefCompacted: 'compacted',
-    compactedTo: (index: number): string => `compacted to ${index}`,
-    upTo: (index: number): string => `to ${index}`,
-    commit: 'commit',
-    last: 'last entry',
-    lastEntry: (term: number, index: number): string => `term ${term}, index ${index}`,
+    facts: (commit: number, term: number, index: number): string =>
+      `commit ${commit} · last: term ${term}, index ${index}`,
     members: (count: number): string => `${count} ${count === 1 ? 'member' : 'members'}`,
     voters: (count: number): string => `${count} ${count === 1 ? 'voter' : 'voters'}`,
-    copies: (index: number, copies: number, group: string): string =>
-      `Entry ${index} is on ${copies === 0 ? 'none' : copies} of ${group}`,
+    entry: (index: number, term: number | undefined): string =>
+      term === undefined ? `Entry ${index}` : `Entry ${index} (term ${term})`,
+    copies: (entry: string, copies: number, group: string, quorum: number): string =>
+      `${entry} is on ${copies} of ${group}, ${quorum} needed`,
     compacted: (index: number, count: number, group: string): string =>
       `Entry ${index} is compacted on ${count} of ${group}`,
-    conflict: (index: number): string => `The logs have different entries at index ${index}`,
     choose: (index: number): string => `Choose entry ${index}`,
     chooseHint: 'Choose a column to answer',
     chosen: 'your answer',

@@ -322,20 +322,20 @@ export const english = defineNamespace('page', {
     title: 'Raft log',
     index: 'index',
     close: 'Hide the Raft log',
-    key: ['filled = committed', 'dashed = not yet'],
-    termKey: (term: number): string => `t${term} = written in term ${term}`,
+    key: ['✓ = committed', 'dashed = not yet'],
+    termKey: 'number and color = term',
     allMatch: (count: number): string =>
       count === 2 ? 'Both logs match' : `All ${count} logs match`,
     behind: (names: readonly string[]): string =>
       names.length === 1 ? `${names.join()} is behind` : `${names.length} logs are behind`,
     diverged: (names: readonly string[]): string =>
       names.length === 1 ? `${names.join()} has diverged` : `${names.length} logs have diverged`,
-    appliedKey: '✓ applied',
+    overwritten: 'overwritten',
     leaderKnows: (leader: string): string => `● match ▸ next, as tracked by ${leader}`,
     bootstrap: 'bootstrap',
     compacted: 'compacted',
     cell: (index: number, term: number, label: string): string =>
-      `index ${index}, term ${term}, ${label}`,
+      `index ${index}, term ${term}${label && `, ${label}`}`,
     committed: 'committed',
     uncommitted: 'not committed',
     applied: 'applied',
@@ -345,6 +345,7 @@ export const english = defineNamespace('page', {
     next: 'next',
     block: (what: string, from: number, to: number): string => `${what}, ${from} to ${to}`,
     empty: 'Put a key to add an entry.',
+    newMember: 'new member',
     emptyEntry: 'no-op',
     emptyEntryName: 'no-op entry from a new leader',
     scroll: 'Log, scrolls horizontally',

@@ -104,7 +104,7 @@ export const englishReachability = defineNamespace('reachability', {
   previous: 'Previous',
   next: 'Next',
   afterStep: (step: number, count: number): string => `After step ${step} of ${count}`,
-  columns: { member: 'Member', role: 'Role', term: 'Term' },
+  roleInTerm: (role: string, term: number): string => `${role}, term ${term}`,
   roles: {
     follower: 'follower',
     'pre-candidate': 'pre-candidate',

@@ -132,7 +132,7 @@ export const messages: typeof englishReachability = {
   previous: '上一步',
   next: '下一步',
   afterStep: (step, count) => `第 ${step} 步之后（共 ${count} 步）`,
-  columns: { member: '成员', role: '角色', term: '任期' },
+  roleInTerm: (role, term) => `${role}，任期 ${term}`,
   roles: {
     follower: '跟随者',
     'pre-candidate': '预候选者',

@@ -31,6 +31,8 @@ export interface PlayState {
 /** Mutable; owned by the session. */
 export class PageUpdates {
   onUpdate: (update: Update) => void | Promise<void> = () => undefined;
+  /** A lesson shows the entries overwritten since this time, instead of since the last command. */
+  overwrittenSince: number | undefined;
   readonly #travel: TimeTravel;
   readonly #playback: Playback;
   readonly #storage: () => OpenStorageResult;
@@ -210,7 +212,7 @@ export class PageUpdates {
       facts,
       time,
       shown.flights.look(),
-      shown.details,
+      shown.overwritten.detailsSince(this.overwrittenSince ?? shown.sim.lastCommandAt),
       shown.safety.view(),
     );
     return shown.safety.clients.hasObjects(shown.sim.core.slots)

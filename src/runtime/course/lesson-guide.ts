@@ -134,6 +134,10 @@ export abstract class LessonGuide implements Guide {
       step.pace === undefined ? { type: 'adaptive' } : { type: 'fixed', rate: step.pace };
     this.session.handBack();
     this.#liveTask = undefined;
+    // An example's summary discusses the step before it.
+    const isSummary = step.type === 'understand' && step.guide === undefined;
+    const discussed = isSummary ? this.plan.steps[this.state.stepIndex - 1] : undefined;
+    this.session.updates.overwrittenSince = (discussed ?? this.playedStep).from + 1;
     if (step.type === 'do' && step.goal && step.actions.length === 0 && run !== undefined) {
       const model = elementAt(this.model.steps, this.state.stepIndex);
       this.#liveTask = new LiveTask(step.goal, model, () => this.#run?.violations ?? []);
@@ -340,5 +344,6 @@ export abstract class LessonGuide implements Guide {
     playback.inLesson = false;
     playback.pace = this.#pace;
     updates.lesson = undefined;
+    updates.overwrittenSince = undefined;
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import type { LogCell, MemberView, PeerProgress } from '#protocol/frame.ts';
+import type { EntryView, LogCell, MemberView, PeerProgress } from '#protocol/frame.ts';
 
 /** Maximum number of recent log entries sent to the UI. */
 export const CELLS_MAX = 40;
@@ -12,6 +12,7 @@ export const CELLS_MAX = 40;
 export interface MemberDetail {
   /** In ascending order. Whether an entry is committed or applied is derived from the status. */
   readonly cells: readonly Omit<LogCell, 'committed' | 'applied'>[];
+  readonly overwritten?: readonly EntryView[];
   /** Index of the last bootstrap entry. */
   readonly bootstrapTo: number;
   readonly votes: MemberView['votes'];

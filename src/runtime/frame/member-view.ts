@@ -2,7 +2,7 @@
  * Builds a member's UI view from the simulator's member record, its status and its queried details.
  */
 
-import { NO_NODE, type NodeId } from '#base/brand.ts';
+import { NO_NODE, nodeId, type NodeId } from '#base/brand.ts';
 import { memberFaults } from '#runtime/frame/fault-view.ts';
 import { idToHex, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { EMPTY_DETAIL, type MemberDetail } from '#runtime/frame/member-detail.ts';
@@ -58,17 +58,22 @@ function timerOf(
   };
 }
 
-function logView(status: MemberStatus, detail: MemberDetail): LogView {
+/** A member labels an entry with an ID if that member is not, or no longer, in its cluster. */
+const withName = (label: string, actorNames: ActorNames): string =>
+  label.replace(/(?<=^.)[\da-f]{12,16}\b/, (id) => actorNames.nodeName(nodeId(BigInt(`0x${id}`))));
+
+function logView(status: MemberStatus, detail: MemberDetail, actorNames: ActorNames): LogView {
   return {
     compactedTo: Math.max(0, status.firstIndex - 1),
     bootstrapTo: detail.bootstrapTo,
+    ...(detail.overwritten && { overwritten: detail.overwritten }),
     // Copy fields explicitly. Spreading and then adding fields is slow, and this runs for every
     // entry in every frame.
     cells: detail.cells.map(({ index, term, kind, label, stable }) => ({
       index,
       term,
       kind,
-      label,
+      label: kind === 'conf-change' ? withName(label, actorNames) : label,
       stable,
       committed: index <= status.commit,
       applied: index <= status.applied,
@@ -143,6 +148,6 @@ export function memberView(
     log:
       status === undefined
         ? { compactedTo: 0, bootstrapTo: 0, cells: [] }
-        : logView(status, detail),
+        : logView(status, detail, actorNames),
   };
 }

@@ -11,6 +11,7 @@ import { FeedBuilder } from '#runtime/feed/feed.ts';
 import { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import { MemberDetails } from '#runtime/run/member-details.ts';
+import { OverwrittenEntries, type OverwrittenEntry } from '#runtime/run/overwritten-entries.ts';
 import type { WorkerMemberHost } from '#runtime/workers/members.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import { RunFlights } from '#runtime/frame/run-flights.ts';
@@ -50,6 +51,7 @@ export interface ResumedRunState extends SavedSafety {
   readonly feed: readonly FeedItem[];
   /** Last known details of stopped members. */
   readonly details: readonly (readonly [actor: number, detail: MemberDetail])[];
+  readonly overwritten?: readonly OverwrittenEntry[];
   /**
    * The trace blocks between the checkpoint and the present, and the violations found in them, in
    * order.
@@ -103,6 +105,7 @@ export class LiveRun {
   readonly window: TraceWindow;
   readonly actorNames: ActorNames;
   readonly flights: RunFlights;
+  readonly overwritten: OverwrittenEntries;
   readonly #details: MemberDetails;
   readonly #store: RunStore | undefined;
   readonly #onAssertion: LiveRunSetup['onAssertion'];
@@ -151,6 +154,7 @@ export class LiveRun {
     this.feed.restoreLeaders(this.timeline.leaders);
     this.flights = new RunFlights(this);
     this.#details = new MemberDetails(this);
+    this.overwritten = new OverwrittenEntries(this, resumed?.overwritten);
     this.safety = new SafetyMonitor(() => this.sim, spec.options.profile, resumed);
     const starts = spec.commands.flatMap(({ command }) =>
       command.type === 'start' ? [command.process] : [],
@@ -260,11 +264,14 @@ export class LiveRun {
     this.lastFacts = 0;
     const { work } = this.sim.collect();
     await this.#details.beforeKills(work);
+    const atRisk = work.filter((each) => this.overwritten.isAtRisk(each));
+    const tails = atRisk.length === 0 ? undefined : await this.overwritten.before(atRisk);
     const [first] = work;
     const results =
       first !== undefined && work.length === 1
         ? [await this.host.perform(first)]
         : await Promise.all(work.map((w) => this.host.perform(w)));
+    if (tails !== undefined) await this.overwritten.after(tails, next);
     this.sim.complete(results);
     this.#report(results);
     const before = this.#played;
@@ -375,6 +382,7 @@ export class LiveRun {
       .filter((slot) => slot.life !== 'up' && slot.life !== 'frozen')
       .map((slot) => slot.actor);
     const details = asSerializable([...this.details].filter(([actor]) => silent.includes(actor)));
+    const overwritten = this.overwritten.all;
     return {
       checkpoint: { world: this.sim.save(), members },
       view: {
@@ -382,6 +390,7 @@ export class LiveRun {
         tape: timeline,
         feed,
         details,
+        ...(overwritten.length > 0 && { overwritten: asSerializable(overwritten) }),
         ...this.safety.save(),
         violationFormat: VIOLATION_FORMAT,
       },

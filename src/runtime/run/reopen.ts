@@ -111,7 +111,10 @@ export function replayOlder(
  */
 export function parseCheckpointView(
   view: Serializable,
-): Pick<ResumedRunState, 'feedSeq' | 'tape' | 'feed' | 'details' | keyof SavedSafety> {
+): Pick<
+  ResumedRunState,
+  'feedSeq' | 'tape' | 'feed' | 'details' | 'overwritten' | keyof SavedSafety
+> {
   const empty = {
     feedSeq: 0,
     tape: { marks: [], bands: [] },
@@ -132,6 +135,7 @@ export function parseCheckpointView(
     readonly tape?: Serializable;
     readonly feed?: Serializable;
     readonly details?: Serializable;
+    readonly overwritten?: Serializable;
     readonly safety?: Serializable;
     readonly safetyMemory?: Serializable;
     readonly violationFormat?: Serializable;
@@ -154,6 +158,7 @@ export function parseCheckpointView(
     tape: fromSerializable<TimelineState>(tape),
     feed: hasMessages ? feed : upgradeFeed(feed),
     details,
+    ...(Array.isArray(parts.overwritten) && { overwritten: parts.overwritten }),
     safety: hasMessages ? parts.safety : upgradeVerdicts(parts.safety),
     safetyMemory: parts.safetyMemory,
   }; // Written by LiveRun.checkpoint and protected by a CRC.

@@ -223,6 +223,11 @@ export class Simulator {
     return this.#recorded;
   }
 
+  /** Time of the last command that was applied, or 0 before the first. */
+  get lastCommandAt(): number {
+    return this.#commands[this.#applied - 1]?.at ?? 0;
+  }
+
   /** Number of commands in {@link Simulator.spec}. */
   get commandCount(): number {
     return this.#commands.length;

@@ -4,14 +4,12 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import { openEnvelope } from '#etcd/server/contract/envelope.ts';
+import { raftMessageIn } from '#etcd/server/contract/envelope.ts';
 import type { InboxItem, MemberStatus, StepInput } from '#etcd/server/contract/step.ts';
 import type { ManualAction, ManualPromptKind } from '#base/manual-action.ts';
-import { DecodeError } from '#base/codec.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import type { Message } from '#etcd/raft/message.ts';
-import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { deriveDefaultAction, type DefaultAction } from '#sim/takeover/default-action.ts';
 import { choicesFor, decisionKindOf, type MemberRaftState } from '#sim/takeover/question.ts';
@@ -63,22 +61,12 @@ function dueFor(sim: Simulator, actor: number): readonly DueMessage[] {
       ? [
           {
             flight: item.flight,
-            message: read(item.message),
+            message: raftMessageIn(item.message),
             isDecided: item.decision !== undefined,
           },
         ]
       : [],
   );
-}
-
-/** Decodes a Raft message. Returns undefined for other peer messages. */
-function read(bytes: Uint8Array): Message | undefined {
-  try {
-    return decodeMessage(openEnvelope(bytes).message);
-  } catch (error) {
-    if (error instanceof DecodeError) return undefined;
-    throw error;
-  }
 }
 
 /**

@@ -5,6 +5,8 @@
 
 import { partOf, type Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
+import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
+import type { Message } from '#etcd/raft/message.ts';
 import type { ClusterId } from '#etcd/server/contract/ids.ts';
 
 const ID_BYTES = 8;
@@ -66,4 +68,14 @@ export function openEnvelope(bytes: Bytes): {
   if (bytes.length <= ID_BYTES)
     throw new DecodeError(`a message between members of ${bytes.length} bytes`);
   return { clusterId: clusterOf(bytes), message: partOf(bytes, ID_BYTES, bytes.length) };
+}
+
+/** Decodes a Raft message. Returns undefined for other peer messages. */
+export function raftMessageIn(bytes: Bytes): Message | undefined {
+  try {
+    return decodeMessage(openEnvelope(bytes).message);
+  } catch (error) {
+    if (error instanceof DecodeError) return undefined;
+    throw error;
+  }
 }

@@ -15,6 +15,7 @@ import { IncidentDrawing } from '#web/features/analysis/incident/drawing/Inciden
 import { incidentScene } from '#web/features/analysis/incident/drawing/incident-scene.ts';
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
 import { logScene } from '#web/features/log/drawing/log-scene.ts';
+import { logStrip, stripColumns } from '#web/features/log/drawing/log-strip.ts';
 import {
   BundleDrawing,
   MessageGlyph,
@@ -149,19 +150,22 @@ const log: SampleDrawing = {
     const compacted = sampleMember(3, {
       log: {
         compactedTo: 6,
+        overwritten: [cell(7)],
         bootstrapTo: 4,
         cells: [cell(7, { term: 3, kind: 'empty', label: '' })],
       },
     });
-    const scene = logScene([leader, stale, compacted], 'etcd-1', { detailed: true });
+    const rows = [leader, stale, compacted].map((row) => ({
+      ...row,
+      lastIndex: row.log.cells.at(-1)?.index ?? 0,
+    }));
+    const strip = logStrip(rows, 600, 26);
+    const scene = logScene(rows, stripColumns(strip, strip), strip.row);
+    const selected = { member: 'etcd-2', index: 7, term: 2 };
     return (
-      <LogDrawing
-        scene={scene}
-        messages={messages}
-        fallen={[]}
-        onFallen={nothing}
-        selected={{ member: 'etcd-2', index: 7, term: 2 }}
-      />
+      <svg width={600} height={scene.height}>
+        <LogDrawing {...{ scene, messages, leader, selected }} peers={leader.progress} />
+      </svg>
     );
   },
 };

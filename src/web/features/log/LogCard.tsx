@@ -8,10 +8,7 @@ import type { PlaygroundState } from '#web/store/state.ts';
 import { GlossaryText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useDeferredWhilePaused } from '#web/shared/hooks/use-deferred-while-paused.ts';
-import { useMedia } from '#web/shared/hooks/use-media.ts';
-import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { useThrottledState } from '#web/shared/hooks/use-throttled-state.ts';
-import { LOG, logRowHeight } from '#web/features/log/drawing/log-scene.ts';
 import { canCompareLogs, logStatus } from '#web/features/log/log-agreement.ts';
 import { LogMatrix } from '#web/features/log/LogMatrix.tsx';
 import '#web/features/log/log.css';
@@ -21,7 +18,16 @@ const membersOf = ({ frame }: PlaygroundState): readonly MemberView[] =>
   frame?.members ?? NO_MEMBERS;
 
 /** The fields that the matrix shows. Others, such as timers, change with every heartbeat. */
-const DRAWN = ['name', 'life', 'incarnation', 'log', 'commit', 'applied', 'progress'] as const;
+const DRAWN = [
+  'name',
+  'life',
+  'role',
+  'incarnation',
+  'log',
+  'commit',
+  'applied',
+  'progress',
+] as const;
 const isSameLog = (a: readonly MemberView[], b: readonly MemberView[]): boolean =>
   a.length === b.length &&
   a.every((member, at) => DRAWN.every((field) => member[field] === b[at]?.[field]));
@@ -30,25 +36,27 @@ const isSameLog = (a: readonly MemberView[], b: readonly MemberView[]): boolean 
 const isStarting = (members: readonly MemberView[]): boolean =>
   members.every(({ lastIndex, log }) => lastIndex <= log.bootstrapTo);
 
+/** Returns the members, and renders again only when something that a log shows has changed. */
+export const useLogMembers = (): readonly MemberView[] =>
+  useThrottledState(membersOf, isSameLog, isStarting);
+
 interface HeaderProps {
   readonly leader: string | undefined;
-  /** The term of the newest entry, which serves as the example in the key. */
-  readonly term: number;
   readonly detailed: boolean;
   /** A summary of whether the logs match. */
   readonly status: string | undefined;
 }
 
-const Header = memo(function Header({ leader, term, detailed, status }: HeaderProps): JSX.Element {
+const Header = memo(function Header({ leader, detailed, status }: HeaderProps): JSX.Element {
   const { log } = useMessages();
   const { setPanelOpen } = useActions();
-  const details = [log.appliedKey, ...(leader === undefined ? [] : [log.leaderKnows(leader)])];
+  const detail = detailed && leader !== undefined ? log.leaderKnows(leader) : log.termKey;
   return (
     <header className="log-title">
       <h2>{log.title}</h2>
       <span className="log-status quiet">{status}</span>
-      <p className="one-row quiet">
-        {[...log.key, ...(detailed ? details : [log.termKey(term)])].map((text) => (
+      <p className="log-key one-row quiet">
+        {[...log.key, detail].map((text) => (
           <span key={text}>
             <GlossaryText text={text} />
           </span>
@@ -68,43 +76,25 @@ const Header = memo(function Header({ leader, term, detailed, status }: HeaderPr
 
 export function LogCard(): JSX.Element {
   const messages = useMessages();
-  const members = useDeferredWhilePaused(useThrottledState(membersOf, isSameLog, isStarting));
+  const members = useDeferredWhilePaused(useLogMembers());
   const leader = useAppState((state) =>
     state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined,
   );
   const detailed = useAppState(({ selected }) => selected?.type === 'member');
+  const isSubject = useAppState(({ lesson }) => lesson?.illustration?.picture.panel === 'log');
   const height = useAppState((state) => state.preferences.sizes.log);
-  const row = logRowHeight(members.length, useMedia(NARROW));
-  const term = Math.max(1, ...members.map(({ lastTerm }) => lastTerm));
   const canCompare = useAppState(({ frame }) => canCompareLogs(frame?.safety ?? []));
   const status = canCompare ? logStatus(members, messages) : undefined;
   return (
     <Card
       as="section"
       className="log-card"
+      data-subject={isSubject}
       aria-label={messages.log.title}
       style={height > 0 ? { height, maxHeight: 'none' } : {}}
     >
-      <Header leader={leader} term={term} detailed={detailed} status={status} />
-      <div className="log-body">
-        <div className="log-names" aria-hidden>
-          <p style={{ lineHeight: `${LOG.header - 2}px`, height: LOG.header }}>
-            {messages.log.index}
-          </p>
-          <ul>
-            {members.map(({ name }) => (
-              <li
-                key={name}
-                style={{ lineHeight: `${row}px`, marginBottom: LOG.rowGap }}
-                className={name === leader ? 'leads' : ''}
-              >
-                {name}
-              </li>
-            ))}
-          </ul>
-        </div>
-        <LogMatrix members={members} leader={leader} row={row} detailed={detailed} />
-      </div>
+      <Header leader={leader} detailed={detailed} status={status} />
+      <LogMatrix members={members} leader={leader} detailed={detailed} />
     </Card>
   );
 }

@@ -87,3 +87,16 @@ export function useOlderCells(members: readonly MemberView[], seen: LogRange): C
 }
 
 const NOTHING: CellsByMember = new Map();
+
+/** Prepends fetched cells to a member's log, with their current committed and applied state. */
+export function withOlderCells(
+  member: MemberView,
+  older: readonly LogCell[] | undefined,
+): MemberView {
+  if (older === undefined) return member;
+  const { log, commit, applied, lastIndex } = member;
+  const cells = older
+    .filter(({ index }) => index < (log.cells[0]?.index ?? lastIndex + 1))
+    .map((cell) => ({ ...cell, committed: cell.index <= commit, applied: cell.index <= applied }));
+  return { ...member, log: { ...log, cells: [...cells, ...log.cells] } };
+}

@@ -4,13 +4,32 @@ import type { JSX } from 'react';
 import { englishTakeover } from '#i18n/en/takeover.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';
-import { termClass } from '#web/shared/drawing/term-color.ts';
+import type { LogRow } from '#web/features/log/drawing/log-scene.ts';
+import { FittedLog } from '#web/features/log/fitted/FittedLog.tsx';
 
 /** Maximum number of columns. The newest entries are shown. */
 const COLUMNS_MAX = 8;
+/** Fits the narrowest panel, in px. */
+const SIZE = { width: 290, height: 78 } as const;
+
+/** The consistency check compares only indexes and terms. */
+function rowOf(
+  name: string,
+  entries: readonly { readonly index: number; readonly term: number }[],
+): LogRow {
+  const cells = entries.map(({ index, term }) => ({
+    index,
+    term,
+    kind: 'normal' as const,
+    label: '',
+  }));
+  const log = { compactedTo: 0, bootstrapTo: 0, cells };
+  return { name, life: 'up', commit: 0, lastIndex: entries.at(-1)?.index ?? 0, log };
+}
 
 export function LogRows({ asked }: { readonly asked: DecisionPrompt }): JSX.Element | undefined {
   const messages = useMessages(englishTakeover);
+  const page = useMessages();
   const member = useAppState((state) => state.takeover?.member);
   const cells =
     useAppState((state) => state.frame?.members.find(({ name }) => name === member)?.log.cells) ??
@@ -24,43 +43,14 @@ export function LogRows({ asked }: { readonly asked: DecisionPrompt }): JSX.Elem
     last - COLUMNS_MAX + 1,
     Math.min(asked.place.index, asked.self.last.index) - 1,
   );
-  const columns = Array.from({ length: last - first + 1 }, (_, i) => first + i);
-  const rows = [
-    { name: asked.from, entries: sent },
-    { name: messages.yours, entries: cells },
-  ];
   return (
-    <table className="takeover-log">
-      <thead>
-        <tr>
-          <td />
-          {columns.map((index) => (
-            <th key={index} scope="col">
-              {index}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ name, entries }) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
-            {columns.map((index) => {
-              const term = entries.find((entry) => entry.index === index)?.term;
-              const isPlace = entries === sent && index === asked.place.index;
-              return (
-                <td key={index}>
-                  {term !== undefined && (
-                    <span className={termClass(term)} data-place={isPlace}>
-                      {term}
-                    </span>
-                  )}
-                </td>
-              );
-            })}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <FittedLog
+      {...SIZE}
+      rows={[rowOf(asked.from, sent), rowOf(messages.yours, cells)]}
+      range={{ first, last }}
+      marks={[{ member: asked.from, index: asked.place.index }]}
+      messages={page}
+      isSquare
+    />
   );
 }

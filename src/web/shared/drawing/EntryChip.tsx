@@ -30,7 +30,7 @@ export function EntryChip(props: EntryChipProps): JSX.Element {
   const room = Math.floor((width - start - end + 0.5) / (LETTER * size));
   const baseline = (fontSize: number): number => Math.round(height / 2 + fontSize * 0.35);
   const check = label
-    ? `M${width - end + 3} ${height / 2}l3 3l5 -7`
+    ? `M${width - end / 2 - 5} ${height / 2}l3 3l5 -7`
     : width >= CHECKED_SQUARE_MIN && `M${width - 9.5} ${height - 7}l2 2l3.5 -4.5`;
   return (
     <g

@@ -56,8 +56,17 @@ export function shortLabel(label: string, most: number): string {
   return `${kept.join('')}…`;
 }
 
+export interface EntryWords {
+  readonly emptyEntry: string;
+  readonly newMember: string;
+}
+
 /** Returns an entry's content in the reader's language. */
-export const entryLabel = (
+export function entryLabel(
   { kind, label }: Pick<LogCell, 'kind' | 'label'>,
-  words: { readonly emptyEntry: string },
-): string => (kind === 'empty' ? words.emptyEntry : label);
+  words: EntryWords,
+): string {
+  // A member has no name until it starts.
+  if (kind === 'conf-change') return label.replace(/(?<=^.)[\da-f]{12,16}\b/, words.newMember);
+  return kind === 'empty' ? words.emptyEntry : label;
+}

@@ -1,7 +1,27 @@
-/** The legend for the entries of a sketch or a replayed step. */
+/** The entries of a sketch, and the legend for them and for a replayed step. */
 
 import type { JSX } from 'react';
 import type { englishReachability } from '#i18n/en/reachability.ts';
+import { EntryChip } from '#web/shared/drawing/EntryChip.tsx';
+
+interface SketchEntryProps {
+  readonly term?: number;
+  readonly isCommitted: boolean;
+}
+
+/** A square entry that scales to its box. */
+export function SketchEntry({ term, isCommitted }: SketchEntryProps): JSX.Element {
+  return (
+    <svg viewBox="0 0 32 32" aria-hidden>
+      <EntryChip
+        width={32}
+        height={32}
+        term={term}
+        state={isCommitted ? 'committed' : 'uncommitted'}
+      />
+    </svg>
+  );
+}
 
 interface EntryLegendProps {
   readonly messages: typeof englishReachability;
@@ -15,14 +35,14 @@ export function EntryLegend({
   return (
     <ul className="quiet replay-legend">
       <li>
-        <i className="state-cell state-committed" /> {legend.committed}
+        <SketchEntry isCommitted /> {legend.committed}
       </li>
       <li>
-        <i className="state-cell" /> {legend.uncommitted}
+        <SketchEntry isCommitted={false} /> {legend.uncommitted}
       </li>
       {showsChanges && (
         <li>
-          <i className="state-cell replay-new" /> {legend.changed}
+          <i className="replay-new" /> {legend.changed}
         </li>
       )}
     </ul>

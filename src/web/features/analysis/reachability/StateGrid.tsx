@@ -11,7 +11,7 @@ import {
   type SketchMember,
 } from '#analysis/reachability/state-sketch.ts';
 import type { englishReachability } from '#i18n/en/reachability.ts';
-import { termClass } from '#web/shared/drawing/term-color.ts';
+import { SketchEntry } from '#web/features/analysis/reachability/EntryLegend.tsx';
 import {
   withCommitted,
   withDeath,
@@ -117,12 +117,12 @@ export function Entries({
     <>
       {(log ?? []).map((term, entry) => {
         const isCommitted = entry < committed;
-        const className = `state-cell ${termClass(term)}${isCommitted ? ' state-committed' : ''}${isBroken(entry + 1) ? ' state-broken' : ''}`;
+        const className = isBroken(entry + 1) ? 'state-cell state-broken' : 'state-cell';
         const label = messages.entry(name, entry + 1, term, isCommitted);
-        const text = term === HOLE ? '–' : term;
+        const chip = term === HOLE ? '–' : <SketchEntry term={term} isCommitted={isCommitted} />;
         return onChoose === undefined ? (
           <span key={entry} className={className} role="img" aria-label={label}>
-            {text}
+            {chip}
           </span>
         ) : (
           <Button
@@ -135,7 +135,7 @@ export function Entries({
             onClick={() => onChoose({ member: at, entry })}
             onFocus={() => onChoose({ member: at, entry })}
           >
-            {text}
+            {chip}
           </Button>
         );
       })}

@@ -6,7 +6,10 @@ import type { ReplayedStep } from '#analysis/reachability/steps.ts';
 import type { englishReachability } from '#i18n/en/reachability.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
-import { termClass } from '#web/shared/drawing/term-color.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+import { LOG, indexesIn, type LogRow } from '#web/features/log/drawing/log-scene.ts';
+import { FittedLog } from '#web/features/log/fitted/FittedLog.tsx';
 import { describeStep, keptEntries } from '#web/features/analysis/reachability/describe-step.ts';
 import { EntryLegend } from '#web/features/analysis/reachability/EntryLegend.tsx';
 
@@ -22,69 +25,74 @@ function participantsOf({ step }: ReplayedStep): readonly number[] {
   return step.type === 'replicate' ? [step.member, ...step.followers] : [step.member];
 }
 
+/** The height of a row, and the least room for a column and for the text of a row, in px. */
+const SIZE = { row: 34, column: 23, text: 230 } as const;
+
 function Picture({
   steps,
   names,
   messages,
   at,
 }: ReplayProps & { readonly at: number }): JSX.Element {
+  const page = useMessages();
+  const [box, { width }] = useSize<HTMLDivElement>();
   const shown = elementAt(steps, at);
   // The columns are the same for every step, so that the picture does not move.
   const length = Math.max(...steps.flatMap(({ after }) => after.map(({ log }) => log.length)));
-  const indexes = Array.from({ length }, (_, entry) => entry + 1);
-  const participants = participantsOf(shown);
   const newestTerm = Math.max(...shown.after.map(({ term }) => term));
   const title = messages.afterStep(at + 1, steps.length);
+  const rows = shown.after.map(({ role, log, committed }, member): LogRow => ({
+    name: elementAt(names, member),
+    life: role === 'down' ? 'dead' : 'up',
+    commit: committed,
+    lastIndex: log.length,
+    log: {
+      compactedTo: 0,
+      bootstrapTo: 0,
+      cells: log.map((term, entry) => ({
+        index: entry + 1,
+        term,
+        kind: 'normal',
+        label: '',
+        committed: entry < committed,
+      })),
+    },
+  }));
+  const notes = shown.after.map(({ role, term }, member) => {
+    const word = messages.roles[role === 'leader' && term < newestTerm ? 'stale' : role];
+    // Roles in term 0 are left over from the cluster's bootstrap.
+    const note = term > 0 || role === 'down' ? messages.roleInTerm(word, term) : messages.inTerm(0);
+    return [elementAt(names, member), note] as const;
+  });
+  const written = rows.flatMap(({ name, lastIndex }, member) =>
+    indexesIn({ first: keptEntries(shown, member) + 1, last: lastIndex }).map((index) => ({
+      member: name,
+      index,
+    })),
+  );
+  const active = [...new Set(participantsOf(shown))].map((member) => ({
+    member: elementAt(names, member),
+  }));
+  const least = SIZE.text + length * SIZE.column;
   return (
-    <div className="replay-picture" role="group" aria-label={title} tabIndex={0}>
-      <table>
-        <thead>
-          <tr>
-            {[...Object.values(messages.columns), ...indexes].map((column) => (
-              <th key={column} scope="col">
-                {column}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {shown.after.map(({ role, term, log, committed }, member) => {
-            const name = elementAt(names, member);
-            const shownRole = role === 'leader' && term < newestTerm ? 'stale' : role;
-            return (
-              <tr
-                key={name}
-                className={participants.includes(member) ? 'replay-active' : undefined}
-              >
-                <th scope="row">{name}</th>
-                {/* Roles in term 0 are left over from the cluster's bootstrap. */}
-                <td className="replay-role" data-role={shownRole}>
-                  {term > 0 || role === 'down' ? messages.roles[shownRole] : '–'}
-                </td>
-                <td>{term}</td>
-                {indexes.map((index) => {
-                  const entry = log[index - 1];
-                  const isCommitted = index <= committed;
-                  const isNew = index > keptEntries(shown, member);
-                  return (
-                    <td key={index}>
-                      {entry !== undefined && (
-                        <span
-                          className={`state-cell ${termClass(entry)}${isCommitted ? ' state-committed' : ''}${isNew ? ' replay-new' : ''}`}
-                          role="img"
-                          aria-label={messages.entry(name, index, entry, isCommitted)}
-                        >
-                          {entry}
-                        </span>
-                      )}
-                    </td>
-                  );
-                })}
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
+    <div
+      className="replay-picture"
+      ref={box}
+      role="group"
+      aria-label={title}
+      tabIndex={0}
+      style={{ containIntrinsicWidth: least }}
+    >
+      <FittedLog
+        rows={rows}
+        width={Math.max(width, least)}
+        height={LOG.header + rows.length * SIZE.row}
+        range={{ first: 1, last: length }}
+        marks={[...active, ...written]}
+        notes={new Map(notes)}
+        messages={page}
+        isSquare
+      />
     </div>
   );
 }

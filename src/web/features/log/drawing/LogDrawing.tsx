@@ -1,57 +1,22 @@
-/** Draws the log matrix as SVG, exposed to assistive technology as a table. */
+/** Draws the members' logs as an SVG group, exposed to assistive technology as a table. */
 
 import { memo, type JSX } from 'react';
+import { isDown } from '#base/process-status.ts';
 import type { RelatedEntry, RelatedSide } from '#protocol/explain/why.ts';
+import type { EntryView, PeerProgress } from '#protocol/frame.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import {
   LOG,
-  labelRoom,
-  type LogCellShape,
+  cellAt,
+  type DrawnCell,
+  type LogRow,
   type LogRowShape,
   type LogScene,
+  type RowPart,
 } from '#web/features/log/drawing/log-scene.ts';
-import type { RemovedCell } from '#web/features/log/drawing/removed-cells.ts';
-import { termClass } from '#web/shared/drawing/term-color.ts';
+import { entryLabel, textColumns, type ChipContent } from '#web/shared/drawing/entry-chip.ts';
+import { EntryChip } from '#web/shared/drawing/EntryChip.tsx';
 import '#web/features/log/drawing/log-drawing.css';
-
-/** Returns the baseline that centers text in a row. */
-const baseline = (height: number): number => height / 2 + 4.3;
-
-/**
- * Truncates a label to `most` characters. For paths it keeps the last segment, since adjacent
- * keys usually share a prefix.
- */
-export function shortLabel(label: string, most: number): string {
-  if (label.length <= most) return label;
-  const [key = ''] = label.split('=');
-  const slash = key.includes(' ') ? -1 : key.lastIndexOf('/', key.length - 2);
-  const text = slash > 0 ? `…${label.slice(slash)}` : label;
-  if (text.length <= most) return text;
-  // Drop the leading ellipsis before truncating the last segment.
-  const isWhole = slash <= 0 || key.length - slash + 2 <= most;
-  return `${(isWhole ? text : label.slice(slash + 1)).slice(0, most - 1)}…`;
-}
-
-/** Returns a cell's accessible description. */
-function cellText(shape: Omit<LogCellShape, 'x'>, messages: LocaleMessages): string {
-  const { cell } = shape;
-  const what = cell.kind === 'empty' ? messages.log.emptyEntryName : cell.label;
-  const state = cell.applied
-    ? messages.clauses([messages.log.committed, messages.log.applied])
-    : cell.committed
-      ? messages.log.committed
-      : messages.log.uncommitted;
-  const extra = [
-    ...(cell.stable ? [] : [messages.log.unstable]),
-    ...(shape.match ? [messages.log.match] : []),
-    ...(shape.conflict ? [messages.log.conflict] : []),
-  ];
-  return messages.clauses([messages.log.cell(cell.index, cell.term, what), state, ...extra]);
-}
-
-/** Returns the glossary term for an internal entry that no client requested. */
-const wordOf = ({ kind, label }: LogCellShape['cell']): 'empty' | 'publish' | undefined =>
-  kind === 'empty' ? 'empty' : label.startsWith('publish ') ? 'publish' : undefined;
 
 /** Identifies an entry in a member's log. */
 export interface LogEntryRef {
@@ -60,226 +25,246 @@ export interface LogEntryRef {
   readonly term: number;
 }
 
-interface CellProps extends LogCellShape {
-  /** In pixels. */
-  readonly width: number;
-  readonly height: number;
-  readonly detailed: boolean;
-  readonly member: string;
+export interface LogDrawingProps {
+  readonly scene: LogScene;
   readonly messages: LocaleMessages;
-  readonly selected: boolean;
-  readonly lit: RelatedSide | undefined;
+  /** Chooses the term and label that an entry shows. By default, it shows both in full. */
+  readonly contentOf?: ((cell: EntryView) => ChipContent) | undefined;
+  /** Entries that conflict with this log are flagged, because they will be overwritten (§5.3). */
+  readonly leader?: LogRow | undefined;
+  /** The followers whose match and next indexes are marked. */
+  readonly peers?: readonly PeerProgress[];
+  readonly selected?: LogEntryRef | undefined;
+  /** Causes and effects of the hovered or selected item. */
+  readonly lit?: readonly RelatedEntry[];
+  readonly isDimmed?: (member: string, index: number) => boolean;
+  /** The left edge of the view in px, which keeps labels visible. */
+  readonly left?: number;
 }
 
+/** Estimates the width of small text in px. */
+export const noteWidth = (text: string): number => textColumns(text) * 6.6;
+
+interface CellProps extends ChipContent {
+  readonly cell: DrawnCell;
+  readonly x: number;
+  readonly width: number;
+  readonly height: number;
+  readonly member: string;
+  readonly messages: LocaleMessages;
+  readonly match: boolean;
+  readonly conflict: boolean;
+  readonly emphasis: RelatedSide | 'selected' | 'dimmed' | undefined;
+}
+
+const entryName = ({ index, term, kind, label }: EntryView, { log }: LocaleMessages): string =>
+  log.cell(index, term, kind === 'empty' ? log.emptyEntryName : label);
+
+/** Returns the glossary term for an internal entry that no client requested. */
+const wordOf = ({ kind, label }: EntryView): 'empty' | 'publish' | undefined =>
+  kind === 'empty' ? 'empty' : label.startsWith('publish ') ? 'publish' : undefined;
+
 const Cell = memo(function Cell(props: CellProps): JSX.Element {
-  const { cell, x, match, conflict, width, height, member, messages, selected, lit } = props;
-  const text = cellText(props, messages);
-  const word = wordOf(cell);
-  const isChecked = props.detailed && cell.applied;
-  const room = labelRoom(width, cell.term) - (isChecked ? 2 : 0);
+  const { cell, x, term, label, match, conflict, width, height, messages, emphasis } = props;
+  const state =
+    cell.committed === undefined ? undefined : cell.committed ? 'committed' : 'uncommitted';
+  const facts = [
+    state,
+    cell.applied && 'applied',
+    cell.stable === false && 'unstable',
+    match && 'match',
+    conflict && 'conflict',
+  ] as const;
+  const text = messages.clauses([
+    entryName(cell, messages),
+    ...facts.flatMap((fact) => (fact ? messages.log[fact] : [])),
+  ]);
   return (
     <g
       role="cell"
       aria-label={text}
-      data-entry={`${member} ${cell.index} ${cell.term}`}
-      data-word={word}
-      className={`cell ${termClass(cell.term)} ${cell.committed ? 'cell-committed' : 'cell-open'}${cell.stable ? '' : ' cell-unstable'}${selected ? ' cell-selected' : lit === undefined ? '' : ` cell-${lit}`}`}
+      data-entry={`${props.member} ${cell.index} ${cell.term}`}
+      data-word={wordOf(cell)}
+      className={`cell${cell.stable === false ? ' cell-unstable' : ''}${emphasis ? ` cell-${emphasis}` : ''}`}
       transform={`translate(${x} 0)`}
     >
       <title>{text}</title>
-      <rect x={0.75} y={0.75} width={width - 1.5} height={height - 1.5} rx={4} />
-      <text className="cell-label" x={7} y={baseline(height)}>
-        <tspan className="cell-term">{`t${cell.term} `}</tspan>
-        {word === undefined ? (
-          shortLabel(cell.label, room)
-        ) : (
-          <tspan className="cell-word">
-            {word === 'empty'
-              ? messages.log.emptyEntry
-              : cell.label.length > room
-                ? word
-                : cell.label}
-          </tspan>
-        )}
-      </text>
-      {isChecked && <path className="cell-applied" d={`M${width - 18} ${height / 2}l3 3l5 -6`} />}
-      {lit !== undefined && !selected && (
-        <path className="cell-lit" aria-hidden d={`M4 ${height - 3.5}H${width - 4}`} />
+      <EntryChip {...{ width, height, term, label, state }} />
+      {(emphasis === 'cause' || emphasis === 'effect') && (
+        <path className="cell-lit" d={`M4 ${height - 3.5}H${width - 4}`} />
       )}
-      {conflict && <path className="cell-conflict" d={`M${width - 13} 1.5H${width - 1.5}V13Z`} />}
-      {match && <circle className="cell-match" cx={width - 3.5} cy={height / 2} r={3.5} />}
+      {conflict && label && <path className="cell-conflict" d={`M${width - 11} 1.5h9.5v9.5Z`} />}
+      {match && <circle className="cell-match" cx={width - 2} cy={height / 2} r={3.5} />}
     </g>
   );
 });
 
-interface RowProps {
+interface RowProps extends LogDrawingProps {
   readonly row: LogRowShape;
-  readonly scene: LogScene;
-  readonly messages: LocaleMessages;
-  readonly selected: LogEntryRef | undefined;
-  /** Entries in this row that are causes or effects of the hovered or selected item. */
-  readonly lit: readonly RelatedEntry[];
-  /** Left edge of the viewport in pixels, used to keep a long block's label visible. */
-  readonly left: number;
 }
 
-/** Width that a block's label needs, in pixels. */
-const BLOCK_WORDS = 100;
+/** A wider block has its label near the left edge of the view, in px. */
+const BLOCK_WORDS = 200;
 
-function Row({ row, scene, messages, selected, lit, left }: RowProps): JSX.Element {
-  const height = scene.row;
-  const { block, next, member, unknown } = row;
-  const blockX =
-    block === undefined
-      ? 0
-      : Math.min(
-          Math.max(block.width / 2, left + BLOCK_WORDS),
-          Math.max(block.width / 2, block.width - BLOCK_WORDS),
-        );
+/** Draws a range of entries as one block. */
+function Block(props: RowProps & { readonly part: RowPart }): JSX.Element {
+  const { part, scene, left = 0 } = props;
+  const { type, from, x, width } = part;
+  const { log } = props.messages;
+  const { lastIndex, commit } = props.row.member;
+  const to = Math.min(part.to, lastIndex);
+  const name = type === 'bootstrap' || type === 'compacted' ? log[type] : '…';
+  const isPartial = to < part.to;
+  const texts = [
+    ...(isPartial || type === 'compacted' ? [`${name} ≤ ${to}`] : []),
+    isPartial ? `≤ ${to}` : name,
+  ];
+  const half = Math.min(width, BLOCK_WORDS) / 2;
   return (
     <g
-      role="row"
-      aria-label={member.name}
-      transform={`translate(0 ${row.y})`}
-      className={member.life === 'up' ? 'log-row' : 'log-row log-row-down'}
+      role="cell"
+      className={type === 'bootstrap' && commit < to ? 'block block-open' : 'block'}
+      data-word={type === 'compacted' ? 'snapshot' : type === 'bootstrap' ? type : undefined}
+      aria-label={log.block(name, from, to)}
     >
-      {block !== undefined && (
+      <rect x={x + 0.75} y={0.75} width={width - 1.5} height={scene.row - 1.5} rx={5} />
+      <text x={x + Math.min(Math.max(0, left) + half, width - half)} y={scene.row / 2 + 4}>
+        {texts.find((text) => noteWidth(text) <= width) ?? '…'}
+      </text>
+    </g>
+  );
+}
+
+const contentIn = ({ contentOf, messages }: LogDrawingProps, cell: EntryView): ChipContent =>
+  contentOf?.(cell) ?? { term: cell.term, label: entryLabel(cell, messages.log) };
+
+function StruckEntries(props: RowProps): JSX.Element | undefined {
+  const { row, scene, messages, left = 0 } = props;
+  const [first, last] = [row.struck[0], row.struck.at(-1)];
+  if (first === undefined || last === undefined) return undefined;
+  const word = messages.log.overwritten;
+  const isBefore = first.x - left >= noteWidth(word);
+  const after = last.x + last.width + 5;
+  const isAfter = scene.columns.some(({ x, width }) => x + width >= after + noteWidth(word));
+  return (
+    <g className="log-struck" transform={`translate(0 ${scene.pitch})`}>
+      {row.struck.map(({ cell, x, width }) => (
         <g
+          key={cell.index}
           role="cell"
-          className={
-            block.kind === 'bootstrap' && member.commit < block.to ? 'block block-open' : 'block'
-          }
-          data-word={block.kind === 'bootstrap' ? 'bootstrap' : 'snapshot'}
-          aria-label={messages.log.block(
-            block.kind === 'bootstrap' ? messages.log.bootstrap : messages.log.compacted,
-            block.from,
-            block.to,
-          )}
+          aria-label={messages.clauses([word, entryName(cell, messages)])}
         >
-          <rect x={0.75} y={0.75} width={block.width - 1.5} height={height - 1.5} rx={4} />
-          <text x={block.width > 2 * LOG.block ? blockX : block.width / 2} y={baseline(height)}>
-            {block.kind === 'bootstrap' ? messages.log.bootstrap : messages.log.compacted}
-            {block.to !== scene.blockTo || block.kind === 'compacted' ? ` ≤ ${block.to}` : ''}
-          </text>
+          <EntryChip
+            {...contentIn(props, cell)}
+            {...{ x, width }}
+            height={scene.row}
+            state="struck"
+          />
         </g>
-      )}
-      {row.cells.map((shape) => (
-        <Cell
-          key={`${shape.cell.index}.${shape.cell.term}`}
-          {...shape}
-          width={scene.cell}
-          height={height}
-          detailed={scene.detailed}
-          member={member.name}
-          messages={messages}
-          selected={selected?.index === shape.cell.index && selected.term === shape.cell.term}
-          lit={
-            lit.find(({ index, term }) => index === shape.cell.index && term === shape.cell.term)
-              ?.side
-          }
-        />
       ))}
-      {unknown !== undefined && (
-        <rect
-          className="cell-unknown"
-          aria-hidden
-          x={unknown.x}
-          y={4}
-          width={unknown.width}
-          height={height - 8}
-          rx={4}
-        />
+      <text
+        aria-hidden
+        x={isBefore ? first.x - 5 : after}
+        y={scene.row / 2 + 4}
+        textAnchor={isBefore ? 'end' : 'start'}
+      >
+        {(isBefore || isAfter) && word}
+      </text>
+    </g>
+  );
+}
+
+function Row(props: RowProps): JSX.Element {
+  const { row, scene, messages, leader, selected, lit, isDimmed } = props;
+  const { name, isUnknown } = row.member;
+  const height = scene.row;
+  const peer = props.peers?.find((each) => each.name === name);
+  const beforeNext = scene.columns.find(({ to }) => to + 1 === peer?.next);
+  const nextX = peer?.next === 1 ? 0 : beforeNext && beforeNext.x + beforeNext.width + LOG.gap / 2;
+  return (
+    <g role="row" aria-label={name} transform={`translate(0 ${row.y})`}>
+      {row.parts.map((part) => {
+        const { from, x, width } = part;
+        if (part.type === 'missing')
+          return <rect key={from} className="log-slot" {...{ x, width, height }} rx={5} />;
+        if (part.type !== 'entry') return <Block key={from} {...props} part={part} />;
+        const { cell } = part;
+        const isThis = (entry: LogEntryRef | undefined): boolean =>
+          entry?.member === name && entry.index === from && entry.term === cell.term;
+        const side = isDimmed?.(name, from) ? 'dimmed' : lit?.find(isThis)?.side;
+        return (
+          <Cell
+            key={`${from}.${cell.term}`}
+            {...contentIn(props, cell)}
+            {...{ cell, x, width, height, messages }}
+            member={name}
+            match={peer?.match === from}
+            conflict={((leader && cellAt(leader, from)) ?? cell).term !== cell.term}
+            emphasis={isThis(selected) ? 'selected' : side}
+          />
+        );
+      })}
+      <StruckEntries {...props} />
+      {nextX !== undefined && (
+        <path className="cell-next" d={`M${nextX} ${height / 2 - 5}l7 5l-7 5Z`} />
       )}
-      {next !== undefined && (
-        <path className="cell-next" aria-hidden d={`M${next.x} ${height / 2 - 5}l7 5l-7 5Z`} />
-      )}
-      {block === undefined && row.cells.length === 0 && (
-        <g role="cell" aria-label={messages.member.none} />
+      {row.parts.every(({ type }) => type === 'missing') && (
+        <g role="cell" className="block" aria-label={isUnknown ? '?' : messages.member.none}>
+          {isUnknown &&
+            row.parts.map(({ from, x, width }) => (
+              <text key={from} x={x + width / 2} y={height / 2 + 4}>
+                ?
+              </text>
+            ))}
+        </g>
       )}
     </g>
   );
 }
 
-interface LogDrawingProps {
-  readonly scene: LogScene;
-  readonly messages: LocaleMessages;
-  /** Removed cells that are animating out. */
-  readonly fallen: readonly RemovedCell[];
-  /** Called when a removed cell's animation ends. */
-  readonly onFallen: (key: string) => void;
-  readonly selected?: LogEntryRef | undefined;
-  /** Causes and effects of the hovered or selected item. */
-  readonly lit?: readonly RelatedEntry[];
-  /** The horizontal range to render, in pixels. Defaults to the whole matrix. */
-  readonly part?: { readonly left: number; readonly width: number };
-}
-
-const NOTHING_LIT: readonly RelatedEntry[] = [];
-
-/** Draws the matrix without the member names, which stay fixed beside it. */
-export function LogDrawing({
-  scene,
-  messages,
-  fallen,
-  onFallen,
-  selected,
-  lit = NOTHING_LIT,
-  part,
-}: LogDrawingProps): JSX.Element {
-  const { left, width } = part ?? { left: 0, width: scene.width };
+export function LogDrawing(props: LogDrawingProps): JSX.Element {
+  const { scene, messages } = props;
   return (
-    <svg
-      className="log-drawing"
-      width={width}
-      height={scene.height}
-      viewBox={`${left} 0 ${width} ${scene.height}`}
-      role="table"
-      aria-label={messages.log.title}
-    >
+    <g role="table" aria-label={messages.log.title}>
       <g className="log-header" aria-hidden>
-        {scene.blockTo > 0 && (
-          <text x={LOG.block / 2} y={11}>
-            1–{scene.blockTo}
-          </text>
-        )}
-        {scene.columns.map((column) => (
-          <text key={column.index} x={column.x + scene.cell / 2} y={11}>
-            {column.index}
+        {scene.columns.map(({ from, to, x, width }) => (
+          <text key={from} x={x + width / 2} y={13}>
+            {from === to ? from : `${from}–${to}`}
           </text>
         ))}
       </g>
       {scene.rows.map((row) => (
-        <Row
-          key={row.member.name}
-          row={row}
-          scene={scene}
-          messages={messages}
-          left={left}
-          selected={selected?.member === row.member.name ? selected : undefined}
-          lit={lit.length === 0 ? lit : lit.filter(({ member }) => member === row.member.name)}
-        />
+        <Row key={row.member.name} {...props} row={row} />
       ))}
-      {fallen.map((each) => (
+    </g>
+  );
+}
+
+/** Returns the width of {@link LogNames} in px. */
+export const namesWidth = (rows: readonly LogRow[]): number =>
+  Math.ceil(Math.max(3, ...rows.map(({ name }) => textColumns(name))) * 7.3) + 19;
+
+/** Draws the names, with a crown for a leader. They stay in place when the entries scroll. */
+export function LogNames({ scene, messages }: LogDrawingProps): JSX.Element {
+  const x = namesWidth(scene.rows.map(({ member }) => member)) - 16;
+  return (
+    <g className="log-names" aria-hidden>
+      <text y={13}>{messages.log.index}</text>
+      {scene.rows.map(({ member, y }) => (
         <g
-          key={each.key}
-          aria-hidden
-          className={`cell-fallen ${termClass(each.cell.term)}`}
-          transform={`translate(${each.x} ${each.y})`}
+          key={member.name}
+          className="log-name"
+          data-down={isDown(member) || undefined}
+          transform={`translate(0 ${y + scene.row / 2})`}
         >
-          <g
-            className="cell-falling"
-            onAnimationEnd={() => {
-              onFallen(each.key);
-            }}
-          >
-            <rect x={0.75} y={0.75} width={scene.cell - 1.5} height={scene.row - 1.5} rx={4} />
-            <text className="cell-label" x={7} y={baseline(scene.row)}>
-              {`t${each.cell.term} ${shortLabel(each.cell.label, labelRoom(scene.cell, each.cell.term))}`}
-            </text>
-            <path d={`M6 ${scene.row / 2}H${scene.cell - 6}`} />
-          </g>
+          <text y={4.5}>{member.name}</text>
+          {isDown(member) ? (
+            <path d={`M${x + 2} -4l8 8m0 -8l-8 8`} />
+          ) : (
+            member.role === 'leader' && <path d={`M${x} 4v-8l3 3l3 -4l3 4l3 -3v8Z`} />
+          )}
         </g>
       ))}
-    </svg>
+    </g>
   );
 }

@@ -5,18 +5,23 @@ import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import { english } from '#i18n/en/page.ts';
-import { findRemovedCells } from '#web/features/log/drawing/removed-cells.ts';
-import { LogDrawing, shortLabel } from '#web/features/log/drawing/LogDrawing.tsx';
+import { LogDrawing, type LogDrawingProps } from '#web/features/log/drawing/LogDrawing.tsx';
 import {
-  LOG,
-  LOG_COLUMNS_MAX,
-  labelRoom,
-  logRange,
+  logRowHeight,
   logScene,
+  markedPeers,
+  type LogRange,
+  type LogScene,
+} from '#web/features/log/drawing/log-scene.ts';
+import {
+  logStrip,
   logWidth,
   logWindow,
   logX,
-} from '#web/features/log/drawing/log-scene.ts';
+  stripColumns,
+} from '#web/features/log/drawing/log-strip.ts';
+import { withOlderCells } from '#web/features/log/use-older-cells.ts';
+import { shortLabel } from '#web/shared/drawing/entry-chip.ts';
 import { TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
 import {
   coarseTimes,
@@ -45,6 +50,7 @@ function member(
   return {
     ...DEFAULT_MEMBER_VIEW,
     name,
+    lastIndex: cells.at(-1)?.index ?? 4,
     log: { compactedTo: 0, bootstrapTo: 4, cells },
     ...changed,
   };
@@ -60,6 +66,19 @@ const progress = (name: string, match: number) => ({
   active: true,
 });
 
+function sceneOf(rows: readonly MemberView[], window?: LogRange, room = 800): LogScene {
+  const strip = logStrip(rows, room, 24);
+  return logScene(rows, stripColumns(strip, window ?? strip), strip.row);
+}
+const svgOf = (scene: LogScene, more: Partial<LogDrawingProps> = {}): string =>
+  renderToStaticMarkup(
+    <svg>
+      <LogDrawing scene={scene} messages={english} {...more} />
+    </svg>,
+  );
+const partsOf = ({ rows }: LogScene): readonly string[] =>
+  rows.map(({ parts }) => parts.map(({ type, to }) => `${type}:${to}`).join(' '));
+
 describe('log matrix', () => {
   const leader = member('etcd-1', [cell(5), cell(6, { committed: false, applied: false })], {
     role: 'leader',
@@ -67,131 +86,93 @@ describe('log matrix', () => {
   });
   const follower = member('etcd-2', [cell(5)]);
 
+  const both = sceneOf([leader, follower]);
+
   it('has a column per index, a row per member and one block for bootstrap entries', () => {
-    const scene = logScene([leader, follower], 'etcd-1');
-    expect(scene.columns.map((column) => column.index)).toEqual([5, 6]);
-    expect(scene.rows.map((row) => row.block)).toEqual([
-      { kind: 'bootstrap', from: 1, to: 4, x: 0, width: 104 },
-      { kind: 'bootstrap', from: 1, to: 4, x: 0, width: 104 },
-    ]);
+    expect(partsOf(both)).toEqual(['bootstrap:4 entry:5 entry:6', 'bootstrap:4 entry:5 missing:6']);
   });
 
   it("marks the leader's match and next indexes on the follower's row", () => {
-    const [own, other] = logScene([leader, follower], 'etcd-1', { detailed: true }).rows;
-    expect(own?.cells.map((shape) => shape.match)).toEqual([false, false]);
-    expect(own?.next).toBeUndefined();
-    expect(other?.cells.map((shape) => shape.match)).toEqual([true]);
-    expect(other?.next?.index).toBe(6);
+    const [own, other] = svgOf(both, { peers: markedPeers(leader, true) }).split('"etcd-2"');
+    expect(own).not.toMatch(/cell-match|cell-next/);
+    expect(other).toMatch(/"index 5, term 2, k5=v, committed, applied, match".*cell-next/);
   });
 
   it('marks match and next without details only while a reachable follower is probed', () => {
-    const nextOf = (changed: Partial<MemberView['progress'][number]>): number | undefined => {
-      const tracking = { ...leader, progress: [{ ...progress('etcd-2', 5), ...changed }] };
-      return logScene([tracking, follower], 'etcd-1').rows[1]?.next?.index;
-    };
+    const nextOf = (changed: Partial<MemberView['progress'][number]>): number | undefined =>
+      markedPeers({ ...leader, progress: [{ ...progress('etcd-2', 5), ...changed }] }, false)[0]
+        ?.next;
     expect(nextOf({})).toBeUndefined();
     expect(nextOf({ state: 'probe' })).toBe(6);
     expect(nextOf({ state: 'probe', active: false })).toBeUndefined();
   });
 
   it('keeps bootstrap entries in one block while they are replicated, dashed until committed', () => {
-    const starting = [8, 4].map((bootstrapTo, at) =>
-      member(`etcd-${at + 1}`, [], { commit: 4, log: { compactedTo: 0, bootstrapTo, cells: [] } }),
+    const scene = sceneOf(
+      [8, 4].map((last, at) =>
+        member(`etcd-${at + 1}`, [], {
+          commit: 4,
+          lastIndex: last,
+          log: { compactedTo: 0, bootstrapTo: last, cells: [] },
+        }),
+      ),
     );
-    const scene = logScene(starting, 'etcd-1');
-    expect(scene.columns).toEqual([]);
-    expect(scene.rows.map(({ block }) => [block?.to, block?.width])).toEqual([
-      [8, LOG.block],
-      [4, LOG.block],
-    ]);
-    const svg = renderToStaticMarkup(
-      <LogDrawing scene={scene} messages={english} fallen={[]} onFallen={() => undefined} />,
-    );
-    expect(svg.match(/block-open/g)).toHaveLength(1);
-    expect(svg).toContain('bootstrap ≤ 4');
+    expect(partsOf(scene)).toEqual(['bootstrap:8', 'bootstrap:8']);
+    expect(svgOf(scene).match(/block-open/g)).toHaveLength(1);
+    expect(svgOf(scene)).toContain('bootstrap ≤ 4');
   });
 
   it('makes rows denser so that nine members fit in 180 px', () => {
     const members = Array.from({ length: 9 }, (_, at) => member(`etcd-${at + 1}`, [cell(5)]));
-    expect(logScene(members, undefined).height).toBeLessThanOrEqual(180);
-  });
-
-  it('draws compacted entries as a block up to the compacted index', () => {
-    const scene = logScene(
-      [leader, member('etcd-2', [], { log: { compactedTo: 6, bootstrapTo: 4, cells: [] } })],
-      undefined,
-    );
-    expect(scene.rows[1]?.block).toMatchObject({ kind: 'compacted', to: 6 });
-    expect(scene.rows[1]?.block?.width).toBeGreaterThan(scene.rows[0]?.block?.width ?? 0);
+    expect(logScene(members, [], logRowHeight(members, 180, 44)).height).toBeLessThanOrEqual(180);
   });
 
   it('highlights causes and effects separately, matching entries by index and term', () => {
-    const svg = renderToStaticMarkup(
-      <LogDrawing
-        scene={logScene([leader, follower], 'etcd-1')}
-        messages={english}
-        fallen={[]}
-        onFallen={() => undefined}
-        lit={[
-          { member: 'etcd-1', index: 5, term: 2, side: 'cause' },
-          { member: 'etcd-2', index: 5, term: 2, side: 'effect' },
-          { member: 'etcd-1', index: 6, term: 9, side: 'effect' },
-        ]}
-      />,
-    );
+    const svg = svgOf(both, {
+      lit: [
+        { member: 'etcd-1', index: 5, term: 2, side: 'cause' },
+        { member: 'etcd-2', index: 5, term: 2, side: 'effect' },
+        { member: 'etcd-1', index: 6, term: 9, side: 'effect' },
+      ],
+    });
     expect(svg.match(/cell-cause/g)).toHaveLength(1);
     expect(svg.match(/cell-effect/g)).toHaveLength(1);
     expect(svg.match(/class="cell-lit"/g)).toHaveLength(2);
   });
 
-  it('shows only the newest columns by default', () => {
-    const long = member(
-      'etcd-1',
-      Array.from({ length: 200 }, (_, at) => cell(at + 5)),
-    );
-    const scene = logScene([long], undefined);
-    expect(scene.columns).toHaveLength(LOG_COLUMNS_MAX);
-    expect(scene.columns.at(-1)?.index).toBe(204);
-    expect(scene.rows[0]?.block).toMatchObject({ kind: 'compacted', to: 164 });
-  });
-
   it('is exposed as a table with a label on every cell', () => {
-    const svg = renderToStaticMarkup(
-      <LogDrawing
-        scene={logScene([leader, follower], 'etcd-1', { detailed: true })}
-        messages={english}
-        fallen={[]}
-        onFallen={() => undefined}
-      />,
-    );
+    const svg = svgOf(both);
     expect(svg).toContain('role="table"');
     expect(svg).toContain('aria-label="index 5, term 2, k5=v, committed, applied"');
     expect(svg).toContain('aria-label="index 6, term 2, k6=v, not committed"');
-    expect(svg).toContain('aria-label="index 5, term 2, k5=v, committed, applied, match"');
   });
 
-  it('animates out overwritten and truncated entries, but not compacted ones', () => {
-    const before = logScene([leader, member('etcd-2', [cell(5), cell(6), cell(7)])], 'etcd-1');
-    const after = logScene([leader, member('etcd-2', [cell(5), cell(6, { term: 3 })])], 'etcd-1');
-    expect(findRemovedCells(before, after).map((each) => each.key)).toEqual([
-      'etcd-2.6.2',
-      'etcd-2.7.2',
-    ]);
-    expect(findRemovedCells(after, after)).toEqual([]);
-    const compacted = logScene(
-      [leader, member('etcd-2', [], { log: { compactedTo: 7, bootstrapTo: 4, cells: [] } })],
-      'etcd-1',
-    );
-    expect(findRemovedCells(before, compacted)).toEqual([]);
+  it('strikes out overwritten and truncated entries on a line below their member', () => {
+    const overwritten = [cell(6, { term: 1 }), cell(7, { term: 1 })];
+    const scene = sceneOf([{ ...leader, log: { ...leader.log, overwritten } }, follower]);
+    expect(scene.height).toBe(both.height + both.pitch);
+    expect(svgOf(scene).match(/overwritten, index [67], term 1/g)).toHaveLength(2);
+  });
+
+  it('switches to squares only if the logs disagree over more columns than fit', () => {
+    const logOf = (term: number): MemberView =>
+      member(
+        `etcd-${term}`,
+        Array.from({ length: 9 }, (_, at) => cell(5 + at, { term })),
+      );
+    expect(logStrip([logOf(2), logOf(2)], 300, 24).isSquare).toBe(false);
+    expect(logStrip([logOf(2), logOf(3)], 300, 24).isSquare).toBe(true);
+    expect(logStrip([logOf(2), logOf(3)], 1200, 24).isSquare).toBe(false);
   });
 
   it('has no rows for an empty cluster', () => {
-    expect(logScene([], undefined).rows).toEqual([]);
+    expect(sceneOf([]).rows).toEqual([]);
   });
 
   it('truncates labels that do not fit', () => {
     expect(shortLabel('foo=bar', 7)).toBe('foo=bar');
     expect(shortLabel('del color', 7)).toBe('del co…');
+    expect(shortLabel('键=很长的值', 7)).toBe('键=很…');
   });
 
   it('keeps the last segment when truncating paths', () => {
@@ -311,87 +292,51 @@ describe('long log', () => {
       { commit: 5000, applied: 4990, lastIndex: 5000, ...changed },
     );
 
-  it('uses narrow cells, while a short log widens them for long labels if they fit', () => {
-    const short = member('etcd-1', [cell(5, { label: '/registry/pods=1' })]);
-    expect(logRange([member('etcd-1', [cell(5)])], 4000).cell).toBe(LOG.cell);
-    expect(logRange([short], 132).cell).toBe(LOG.cell);
-    expect(logRange([short], 4000).cell).toBeGreaterThan(LOG.cell);
+  it('widens the cells of a short log for long labels if they fit', () => {
+    const short = [member('etcd-1', [cell(5, { label: '/registry/pods=1' })])];
+    expect(svgOf(sceneOf(short, undefined, 4000))).toContain('>/registry/pods=1<');
+    expect(svgOf(sceneOf(short, undefined, 132))).toContain('>…/pods=1<');
   });
 
   it.each([298, 750, 4000])(
     'starts with a whole column when scrolled to the end of %i px',
     (room) => {
-      const whole = logRange([long('etcd-1')], room);
-      const shown = Math.floor(room / (whole.cell + LOG.gap));
-      expect(logWidth(whole) - room).toBeCloseTo(logX(whole.last + 1 - shown, whole));
-      expect(shortLabel('color=green', labelRoom(whole.cell, 4))).toBe('color=green');
+      const rows = [member('etcd-1', [cell(5000, { label: 'fruit=mango' })])];
+      const strip = logStrip(rows, room, 24);
+      const { first } = logWindow(strip, logWidth(strip) - room + 1, room);
+      expect(logWidth(strip) - room).toBeCloseTo(logX(first, strip));
+      expect(svgOf(sceneOf(rows, { first, last: 5000 }, room))).toContain('>fruit=mango<');
     },
   );
 
-  it("has the full width but only the window's columns", () => {
-    const whole = logRange([long('etcd-1')]);
-    expect(whole).toEqual({ first: 5, last: 5000, cell: LOG.cell });
-    const range = logWindow(whole, logX(1000, whole), 500, 0);
-    expect(range).toEqual({ first: 1000, last: 1005 });
-    const scene = logScene([long('etcd-1')], undefined, { window: range });
-    expect(scene.columns.map(({ index }) => index)).toEqual([1000, 1001, 1002, 1003, 1004, 1005]);
-    expect(scene.width).toBe(logX(5001, whole) + 16);
-    expect(scene.rows[0]?.cells).toEqual([]);
-    expect(scene.rows[0]?.unknown).toEqual({
-      x: logX(1000, whole),
-      width: logX(1005, whole) + LOG.cell - logX(1000, whole),
-    });
+  it("has only the window's columns, with placeholders for entries that are not fetched", () => {
+    const strip = logStrip([long('etcd-1')], 800, 24);
+    expect(strip).toMatchObject({ first: 5, last: 5000 });
+    const window = logWindow(strip, logX(1000, strip) + 1, 150);
+    expect(partsOf(sceneOf([long('etcd-1')], window))).toEqual([
+      'bootstrap:4 elided:1000 elided:1001',
+    ]);
   });
 
   it('shows fetched entries with their current committed and applied state', () => {
-    const whole = logRange([long('etcd-1')]);
-    const older = new Map([
-      ['etcd-1', [cell(1000, { committed: false, applied: false }), cell(1001)]],
-    ]);
-    const scene = logScene([long('etcd-1')], undefined, {
-      window: { first: 1000, last: 1001 },
-      older,
-    });
-    expect(
-      scene.rows[0]?.cells.map(({ cell: { index, committed, applied }, x }) => [
-        index,
-        committed,
-        applied,
-        x,
-      ]),
-    ).toEqual([
-      [1000, true, true, logX(1000, whole)],
-      [1001, true, true, logX(1001, whole)],
-    ]);
-    expect(scene.rows[0]?.unknown).toBeUndefined();
+    const older = [cell(1000, { committed: false, applied: false })];
+    const scene = sceneOf([withOlderCells(long('etcd-1'), older)], { first: 1000, last: 1000 });
+    expect(svgOf(scene)).toContain('k1000=v, committed, applied');
   });
 
   it("marks an entry that conflicts with the leader's", () => {
     const leader = member('etcd-1', [cell(5), cell(6, { term: 3 })], { role: 'leader' });
     const stale = member('etcd-2', [cell(5), cell(6, { committed: false, applied: false })]);
-    const scene = logScene([leader, stale], 'etcd-1');
-    expect(scene.rows.map(({ cells }) => cells.map(({ conflict }) => conflict))).toEqual([
-      [false, false],
-      [false, true],
-    ]);
-    expect(
-      renderToStaticMarkup(
-        <LogDrawing scene={scene} messages={english} fallen={[]} onFallen={() => undefined} />,
-      ),
-    ).toContain('cell-conflict');
+    const svg = svgOf(sceneOf([leader, stale]), { leader });
+    expect(svg.match(/cell-conflict/g)).toHaveLength(1);
+    expect(svg).toContain('index 6, term 2, k6=v, not committed, conflicts');
   });
 
   it('shows a compacted prefix as a block labeled with its index', () => {
     const compacted = long('etcd-1', { log: { compactedTo: 4000, bootstrapTo: 4, cells: [] } });
-    const scene = logScene([compacted, long('etcd-2')], undefined, {
-      window: { first: 3990, last: 4010 },
-    });
-    expect(scene.rows[0]?.block).toMatchObject({ kind: 'compacted', from: 1, to: 4000 });
-    expect(
-      renderToStaticMarkup(
-        <LogDrawing scene={scene} messages={english} fallen={[]} onFallen={() => undefined} />,
-      ),
-    ).toContain('≤ 4000');
+    const scene = sceneOf([compacted, long('etcd-2')], { first: 3990, last: 4001 });
+    expect(partsOf(scene)[0]).toBe('compacted:4000 elided:4001');
+    expect(svgOf(scene)).toContain('≤ 4000');
   });
 
   it('highlights related times once per position and side, skipping those out of view', () => {

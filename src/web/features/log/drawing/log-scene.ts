@@ -1,70 +1,22 @@
 /**
- * Layout of the log matrix, with a row per member and a column per index. Bootstrap and compacted
- * entries are collapsed into blocks. Logs can have thousands of entries, so only a window of
- * columns is laid out, at their positions in the full matrix.
+ * Places the members' logs on a grid, with a row per member. The caller chooses the columns: a
+ * window of a scrolling log, or those that fit a box. Lengths are in px.
  */
 
-import type { LogCell, MemberView } from '#protocol/frame.ts';
+import type { EntryView, LogCell, LogView, MemberView, PeerProgress } from '#protocol/frame.ts';
 
-export const LOG = { cell: 112, gap: 4, rowGap: 2, header: 16, block: 104, letter: 7.2 } as const;
+export const LOG = { gap: 4, header: 18, rowMin: 16 } as const;
 
-/**
- * Returns the row height in pixels. Rows get denser as the cluster grows, so that all of them fit.
- * @param isSmall Whether the screen is small.
- */
-export const logRowHeight = (members: number, isSmall = false): number =>
-  members > 7 ? 16 : members > 5 ? 18 : members > 3 || isSmall ? 21 : 25;
+/** An entry whose state may be unknown, as in a message. */
+export type DrawnCell = EntryView & Partial<LogCell>;
 
-/** Returns how many characters of an entry's label fit beside its term. */
-export const labelRoom = (width: number, term: number): number =>
-  Math.floor((width - 11) / LOG.letter) - `t${term} `.length;
-
-/** Number of newest columns shown when no window is given. */
-export const LOG_COLUMNS_MAX = 40;
-
-export interface LogCellShape {
-  readonly cell: LogCell;
-  readonly x: number;
-  readonly match: boolean;
-  /**
-   * Whether the leader has a different entry at this index, so this one will be overwritten (§5.3).
-   */
-  readonly conflict: boolean;
-}
-
-export interface LogBlockShape {
-  readonly kind: 'bootstrap' | 'compacted';
-  readonly from: number;
-  readonly to: number;
-  readonly x: number;
-  readonly width: number;
-}
-
-export interface LogRowShape {
-  readonly member: MemberView;
-  readonly y: number;
-  readonly block: LogBlockShape | undefined;
-  readonly cells: readonly LogCellShape[];
-  /** Entries in the window that have not been fetched yet. */
-  readonly unknown: { readonly x: number; readonly width: number } | undefined;
-  /** The leader's next index for this member, and the left edge of that column. */
-  readonly next: { readonly index: number; readonly x: number } | undefined;
-}
-
-export interface LogScene {
-  /** Width of the whole matrix in pixels. */
-  readonly width: number;
-  /** Cell width in pixels. */
-  readonly cell: number;
-  /** Row height in pixels. */
-  readonly row: number;
-  readonly height: number;
-  readonly columns: readonly { readonly index: number; readonly x: number }[];
-  /** The last index covered by the leading block, across all members. */
-  readonly blockTo: number;
-  readonly rows: readonly LogRowShape[];
-  /** Whether applied entries are marked. */
-  readonly detailed: boolean;
+export interface LogRow
+  extends
+    Pick<MemberView, 'name' | 'life' | 'lastIndex' | 'commit'>,
+    Partial<Pick<MemberView, 'role'>> {
+  /** Whether the log is hidden from the reader, which must not look as if it were empty. */
+  readonly isUnknown?: boolean;
+  readonly log: Omit<LogView, 'cells'> & { readonly cells: readonly DrawnCell[] };
 }
 
 /** An inclusive range of log indexes. */
@@ -73,203 +25,117 @@ export interface LogRange {
   readonly last: number;
 }
 
-/** The full range of columns and their cell width in pixels. */
-export interface LogColumns extends LogRange {
-  readonly cell: number;
+export interface LogColumn {
+  /** An `entry` column has one index. The others stand for entries that are not drawn. */
+  readonly type: 'entry' | 'bootstrap' | 'elided';
+  readonly from: number;
+  readonly to: number;
+  readonly x: number;
+  readonly width: number;
 }
 
-/** Candidate cell widths in pixels. A short log uses wider cells if its labels need them. */
-const CELLS = [210, 170, 136, LOG.cell] as const;
-
-const foldedTo = (member: MemberView): number =>
-  Math.max(member.log.bootstrapTo, member.log.compactedTo);
-const lastOf = (member: MemberView): number =>
-  Math.max(member.log.cells.at(-1)?.index ?? 0, foldedTo(member));
-
-/** Space after the last column for the next-index marker, in pixels. */
-const END = 16;
-
-/** Returns the cell width at which whole columns fill the view, so that none is cut off. */
-function fillingCell(room: number): number {
-  const columns = Math.floor((room - END) / (LOG.cell + LOG.gap));
-  return columns < 1 ? LOG.cell : (room - END) / columns - LOG.gap;
-}
-
-/**
- * Returns the indexes that have a column, which are those not collapsed on every member.
- * @param room Visible width in pixels.
- */
-export function logRange(members: readonly MemberView[], room = 0): LogColumns {
-  const known = members.filter((member) => member.log.cells.length > 0 || foldedTo(member) > 0);
-  // A member that is still receiving the bootstrap entries needs no columns for them.
-  const bootstrapTo = Math.max(0, ...known.map(({ log }) => log.bootstrapTo));
-  const ends = known.map((member) =>
-    lastOf(member) > foldedTo(member) ? foldedTo(member) : Math.max(foldedTo(member), bootstrapTo),
+export type RowPart = Omit<LogColumn, 'type'> &
+  (
+    | { readonly type: 'entry'; readonly cell: DrawnCell }
+    | { readonly type: 'compacted' | 'bootstrap' | 'elided' | 'missing' }
   );
-  const least = known.length === 0 ? 0 : Math.min(...ends);
-  const range = { first: least + 1, last: Math.max(0, ...members.map(lastOf)) };
-  const fitting = CELLS.filter((cell) => logWidth({ ...range, cell }) <= room);
-  const showsLabels = (width: number): boolean =>
-    members.every(({ log }) =>
-      log.cells.every(
-        ({ index, label, term }) => index < range.first || label.length <= labelRoom(width, term),
-      ),
-    );
-  return { ...range, cell: fitting.findLast(showsLabels) ?? fitting[0] ?? fillingCell(room) };
+
+export interface LogRowShape {
+  readonly member: LogRow;
+  readonly y: number;
+  readonly parts: readonly RowPart[];
+  /** Overwritten entries, which have a line of their own below their replacements. */
+  readonly struck: readonly (LogColumn & { readonly cell: EntryView })[];
 }
 
-/** Returns the width of the whole matrix in pixels. */
-export const logWidth = (whole: LogColumns): number => logX(whole.last + 1, whole) + END;
-
-/** Returns the left edge of a column in pixels. */
-export const logX = (index: number, whole: LogColumns): number =>
-  LOG.block + LOG.gap + (index - whole.first) * (whole.cell + LOG.gap);
-
-/**
- * Returns the columns in a horizontal range, plus `spare` on each side.
- * @param left Offset from the left edge in pixels.
- */
-export function logWindow(whole: LogColumns, left: number, width: number, spare = 4): LogRange {
-  const pitch = whole.cell + LOG.gap;
-  const first = whole.first + Math.floor((left - LOG.block - LOG.gap) / pitch) - spare;
-  const last = whole.first + Math.ceil((left + width - LOG.block - LOG.gap) / pitch) + spare;
-  return { first: Math.max(whole.first, first), last: Math.min(whole.last, last) };
+export interface LogScene {
+  readonly height: number;
+  /** The height of an entry, and the distance from one line of entries to the next. */
+  readonly row: number;
+  readonly pitch: number;
+  readonly columns: readonly LogColumn[];
+  readonly rows: readonly LogRowShape[];
 }
 
-/**
- * Returns a member's entries in a window, combining the frame's recent cells with fetched older
- * ones.
- */
-function cellsOf(
-  member: MemberView,
-  { first, last }: LogRange,
-  older: readonly LogCell[],
-): readonly LogCell[] {
-  const folded = foldedTo(member);
-  const fresh = member.log.cells[0]?.index ?? Infinity;
-  const cells = [
-    ...older
-      .filter((cell) => cell.index < fresh && cell.index <= lastOf(member))
-      .map((cell) => ({
-        ...cell,
-        committed: cell.index <= member.commit,
-        applied: cell.index <= member.applied,
-      })),
-    ...member.log.cells,
-  ];
-  return cells.filter((cell) => cell.index >= first && cell.index <= last && cell.index > folded);
+export const indexesIn = ({ first, last }: LogRange): readonly number[] =>
+  Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => first + at);
+
+export const cellAt = ({ log }: LogRow, index: number): DrawnCell | undefined =>
+  log.cells.find((cell) => cell.index === index);
+
+export const overwrittenIn = (rows: readonly LogRow[]): readonly EntryView[] =>
+  rows.flatMap(({ log }) => log.overwritten ?? []);
+
+/** Returns the indexes at which the logs have, or just had, different entries, in order. */
+export function disputedIndexes(rows: readonly LogRow[]): readonly number[] {
+  const disputed = new Set(overwrittenIn(rows).map(({ index }) => index));
+  const terms = new Map<number, number>();
+  for (const { log } of rows)
+    for (const { index, term } of log.cells) {
+      if ((terms.get(index) ?? term) !== term) disputed.add(index);
+      terms.set(index, term);
+    }
+  return [...disputed].toSorted((a, b) => a - b);
 }
 
-function blockOf(member: MemberView, whole: LogColumns, first: number): LogBlockShape | undefined {
-  const { bootstrapTo, compactedTo } = member.log;
-  const folded = foldedTo(member);
-  // Without a window, the columns before the newest ones are also collapsed.
-  const to = first > whole.first ? Math.max(folded, whole.first - 1) : folded;
-  if (to <= 0) return undefined;
-  const kind =
-    (compactedTo >= bootstrapTo && compactedTo > 0) || to > bootstrapTo ? 'compacted' : 'bootstrap';
-  return {
-    kind,
-    from: 1,
-    to,
-    x: 0,
-    width: to < whole.first ? LOG.block : logX(to, whole) + whole.cell,
-  };
+/** Counts the lines of entries, including those of overwritten ones. */
+export const lineCount = (rows: readonly LogRow[]): number =>
+  rows.length + rows.filter(({ log }) => log.overwritten !== undefined).length;
+
+const rowGap = (row: number): number => (row < 24 ? 2 : LOG.gap);
+
+/** Returns the height of an entry at which all lines fill `height`, up to `most`. */
+export function logRowHeight(rows: readonly LogRow[], height: number, most: number): number {
+  const pitch = Math.floor((height - LOG.header) / Math.max(1, lineCount(rows)));
+  return Math.max(LOG.rowMin, Math.min(most, pitch - rowGap(pitch - 2)));
 }
 
-/** Returns the gap in a row between its collapsed block and its first known cell. */
-function unknownOf(
-  member: MemberView,
-  cells: readonly LogCell[],
-  window: LogRange,
-  whole: LogColumns,
-): LogRowShape['unknown'] {
-  const from = Math.max(window.first, foldedTo(member) + 1);
-  const to = Math.min(window.last, (cells[0]?.index ?? lastOf(member) + 1) - 1);
-  return to < from
-    ? undefined
-    : { x: logX(from, whole), width: logX(to, whole) + whole.cell - logX(from, whole) };
+/** Returns the followers to mark: all, or those whose last shared entry the leader is seeking. */
+export const markedPeers = (
+  leader: MemberView | undefined,
+  isDetailed: boolean,
+): readonly PeerProgress[] =>
+  leader?.progress.filter(
+    ({ name, state, active }) =>
+      name !== leader.name && (isDetailed || (state !== 'replicate' && active)),
+  ) ?? [];
+
+function partIn(member: LogRow, column: LogColumn): RowPart {
+  const { type, from, to } = column;
+  if (to <= member.log.compactedTo) return { ...column, type: 'compacted' };
+  const cell = type === 'entry' ? cellAt(member, from) : undefined;
+  if (cell !== undefined) return { ...column, type: 'entry', cell };
+  if (from > member.lastIndex) return { ...column, type: 'missing' };
+  return { ...column, type: type === 'entry' ? 'elided' : type };
 }
 
-interface LogSceneOptions {
-  /** The visible range. Defaults to the newest columns. */
-  readonly window?: LogRange;
-  /** Cells that frames no longer include, by member. */
-  readonly older?: ReadonlyMap<string, readonly LogCell[]>;
-  /** Visible width and row height, in pixels. */
-  readonly room?: number;
-  readonly row?: number;
-  /** Whether to mark applied entries and every follower's match and next indexes. */
-  readonly detailed?: boolean;
+/** Returns a member's row, in which all compacted columns form one block. */
+function rowParts(member: LogRow, columns: readonly LogColumn[]): readonly RowPart[] {
+  const parts = columns.map((column) => partIn(member, column));
+  const end = parts.findLast(({ type }) => type === 'compacted');
+  if (end === undefined) return parts;
+  const block = { ...end, from: 1, to: member.log.compactedTo, x: 0, width: end.x + end.width };
+  return [block, ...parts.filter(({ type }) => type !== 'compacted')];
 }
 
-/** Returns whether the leader is searching for the last entry that a reachable follower shares. */
-const isProbed = (peer: MemberView['progress'][number]): boolean =>
-  peer.state !== 'replicate' && peer.active;
-
-/** @param leader The leader whose match and next indexes are marked, if any. */
+/** @param footer the room to leave below each member's entries */
 export function logScene(
-  members: readonly MemberView[],
-  leader: string | undefined,
-  {
-    window,
-    older,
-    room = 0,
-    row = logRowHeight(members.length),
-    detailed = false,
-  }: LogSceneOptions = {},
+  members: readonly LogRow[],
+  columns: readonly LogColumn[],
+  row: number,
+  footer = 0,
 ): LogScene {
-  const all = logRange(members, room);
-  const seen = window ?? {
-    first: Math.max(all.first, all.last - LOG_COLUMNS_MAX + 1),
-    last: all.last,
-  };
-  // Without a window, the drawing starts at the first column shown.
-  const whole = window === undefined ? { ...all, first: seen.first } : all;
-  const columns = Array.from({ length: Math.max(0, seen.last - seen.first + 1) }, (_, at) => ({
-    index: seen.first + at,
-    x: logX(seen.first + at, whole),
+  const pitch = row + rowGap(row);
+  const top = (at: number): number =>
+    LOG.header + lineCount(members.slice(0, at)) * pitch + at * footer;
+  const rows = members.map((member, at) => ({
+    member,
+    y: top(at),
+    parts: rowParts(member, columns),
+    struck: overwrittenIn([member]).flatMap((cell) => {
+      const column = columns.find(({ type, from }) => type === 'entry' && from === cell.index);
+      return column === undefined ? [] : { ...column, cell };
+    }),
   }));
-  const leading = members.find((member) => member.name === leader);
-  const cellsByName = new Map(
-    members.map((member) => [member.name, cellsOf(member, seen, older?.get(member.name) ?? [])]),
-  );
-  const termAt = new Map(
-    (leading === undefined ? [] : (cellsByName.get(leading.name) ?? [])).map(({ index, term }) => [
-      index,
-      term,
-    ]),
-  );
-  const rows = members.map((member, at): LogRowShape => {
-    const peer = leading?.progress.find(
-      (each) => each.name === member.name && each.name !== leader && (detailed || isProbed(each)),
-    );
-    const cells = cellsByName.get(member.name) ?? [];
-    return {
-      member,
-      y: LOG.header + at * (row + LOG.rowGap),
-      block: blockOf(member, whole, all.first < whole.first ? whole.first + 1 : whole.first),
-      cells: cells.map((cell) => ({
-        cell,
-        x: logX(cell.index, whole),
-        match: peer?.match === cell.index,
-        conflict: (termAt.get(cell.index) ?? cell.term) !== cell.term,
-      })),
-      unknown: window === undefined ? undefined : unknownOf(member, cells, seen, whole),
-      next:
-        peer === undefined || peer.next < seen.first || peer.next > all.last + 1
-          ? undefined
-          : { index: peer.next, x: logX(peer.next, whole) },
-    };
-  });
-  return {
-    width: logWidth(whole),
-    cell: whole.cell,
-    row,
-    height: LOG.header + members.length * (row + LOG.rowGap),
-    columns,
-    blockTo: whole.first - 1,
-    rows,
-    detailed,
-  };
+  return { height: top(members.length), row, pitch, columns, rows };
 }

@@ -1,68 +1,42 @@
 /** The `log` panel of a guided lesson: one row of entries per member. */
 
-import { useState, type JSX } from 'react';
+import { memo, type JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import type { GuidedView, LessonHighlight } from '#protocol/lesson-picture.ts';
+import { viewerOf } from '#protocol/lesson.ts';
+import type { GuidedView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
-import { logLayout, type LogLayout } from '#web/features/course/panels/log/log-layout.ts';
-import {
-  countCopies,
-  needsLegend,
-  rowParts,
-  stillOverwritten,
-  type LogMoment,
-  type OverwrittenEntry,
-} from '#web/features/course/panels/log/log-rows.ts';
-import { LogRowPart } from '#web/features/course/panels/log/LogRowPart.tsx';
-import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
-import { isRowOf, useMembers } from '#web/features/course/panels/members.ts';
+import { countCopies } from '#web/features/course/panels/log/count-copies.ts';
+import { isRowOf, sourceMember } from '#web/features/course/panels/members.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
-import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
+import type { LogMark } from '#web/features/log/drawing/LogMarks.tsx';
+import { markedPeers, type LogRow, type LogScene } from '#web/features/log/drawing/log-scene.ts';
+import { FittedLog, PROGRESS_HEIGHT } from '#web/features/log/fitted/FittedLog.tsx';
+import { useLogMembers } from '#web/features/log/LogCard.tsx';
+import { logHeightStyle } from '#web/features/log/ScrollingLog.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
-import { TableHead } from '#web/shared/components/TableHead.tsx';
-import {
-  useAppState,
-  useMessages,
-  useActions,
-  usePage,
-} from '#web/shared/hooks/playground-context.ts';
+import { termClass } from '#web/shared/drawing/term-color.ts';
+import { useAppState, useMessages, useActions } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/course/panels/log/log-panel.css';
 
-/** The width in characters of a hidden element that converts characters to px. */
-const RULER_WIDTH = 10;
-const STATES = ['uncommitted', 'committed', 'applied'] as const;
+const UNKNOWN_LOG: Omit<LogRow, 'name'> = {
+  isUnknown: true,
+  life: 'up',
+  commit: 0,
+  lastIndex: 0,
+  log: { compactedTo: 0, bootstrapTo: 0, cells: [] },
+};
 
-interface LogTableProps {
-  readonly guided: GuidedView;
-  readonly members: readonly MemberView[];
-  readonly layout: LogLayout;
-}
-
-interface ColumnMarksProps {
-  readonly index: number;
-  /** The grid line at which the column starts. */
-  readonly line: number;
-  readonly highlights: readonly LessonHighlight[];
-}
-
-/** The parts that cover a whole column of the log: its outline, answer button and verdict. */
-function ColumnMarks({ index, line, highlights }: ColumnMarksProps): JSX.Element {
+/** The answer button and the verdict that cover a column. */
+function ColumnAnswer({ index }: { readonly index: number }): JSX.Element {
   const messages = useMessages(englishLessonPanels).log;
   const { answerLesson } = useActions();
-  const question = useAppState(({ lesson }) => (lesson?.click === 'entry' ? lesson : undefined));
+  const question = useAppState(({ lesson }) => lesson);
   const isCorrect = question?.right === `${index}`;
   const isWrong = !isCorrect && question?.right !== undefined;
   return (
-    <div
-      className="panel-column"
-      style={{ gridColumn: `${line} / span 1` }}
-      {...highlightProps(
-        highlights,
-        (each) => each.kind === 'entry' && each.index === index && each.name === undefined,
-      )}
-    >
+    <div className="panel-column">
       {question?.phase === 'asking' && (
         <Button
           variant="plain"
@@ -82,136 +56,140 @@ function ColumnMarks({ index, line, highlights }: ColumnMarksProps): JSX.Element
   );
 }
 
-/** Returns the entries to strike out while a step plays. */
-function useOverwritten(members: readonly MemberView[]): readonly OverwrittenEntry[] {
-  const generation = useAppState((state) => state.frame?.run.generation);
-  // The time is read without subscribing, because it only matters when the members change.
-  const now = usePage().playground.store.getState().frame?.now ?? 0;
-  const isPlaying = useAppState(({ lesson }) => lesson?.phase === 'playing');
-  const moment = { members, generation, now, isPlaying };
-  const [seen, setSeen] = useState<LogMoment>({ ...moment, entries: [] });
-  if (seen.members === members && seen.isPlaying === isPlaying) return seen.entries;
-  const entries = stillOverwritten(seen, moment);
-  setSeen({ ...moment, entries });
-  return entries;
-}
-
-function LogTable({ guided, members, layout }: LogTableProps): JSX.Element {
-  const messages = useMessages(englishLessonPanels).log;
-  const overwritten = useOverwritten(members);
-  const { highlights } = guided;
-  const { columns, facts } = layout;
-  const tracks = columns.map(({ width }) => `minmax(0, calc(${width} * var(--char)))`);
-  const factNames = facts === undefined ? [] : [messages.commit, messages.last];
-  const template = ['max-content', ...tracks, ...factNames.map(() => 'max-content')].join(' ');
-  const indexes = columns.map(({ from, to }) => (from === to ? from : `${from}–${to}`));
-  return (
-    <div className="panel-grid" style={{ gridTemplateColumns: template }}>
-      <table>
-        <TableHead columns={[messages.index, ...indexes, ...factNames]} />
-        <tbody>
-          {members.map((member) => (
-            <MemberRow key={member.name} member={member} highlights={highlights}>
-              {rowParts(member, columns).map((part) => (
-                <LogRowPart
-                  key={part.from}
-                  {...{ part, member, guided, layout }}
-                  overwritten={
-                    overwritten.find(
-                      ({ member: name, cell }) =>
-                        name === member.name && cell.index === part.from && part.to === part.from,
-                    )?.cell
-                  }
-                />
-              ))}
-              {facts !== undefined && highlights.some((each) => isRowOf(each, member)) && (
-                <>
-                  <td className="panel-fact">{member.commit}</td>
-                  <td className="panel-fact">
-                    {facts === 'full'
-                      ? messages.lastEntry(member.lastTerm, member.lastIndex)
-                      : `t${member.lastTerm}, ${member.lastIndex}`}
-                  </td>
-                </>
-              )}
-            </MemberRow>
-          ))}
-        </tbody>
-      </table>
-      {columns.map(
-        ({ type, from }, at) =>
-          type === 'entry' && (
-            <ColumnMarks key={from} index={from} line={at + 2} highlights={highlights} />
-          ),
-      )}
-    </div>
-  );
-}
-
-function Callouts({ guided, members }: Pick<LogTableProps, 'guided' | 'members'>): JSX.Element {
-  const messages = useMessages(englishLessonPanels).log;
-  const isAsking = useAppState(
-    ({ lesson }) => lesson?.click === 'entry' && lesson.phase === 'asking',
-  );
-  // A learner who plays a member must not see more than that member knows.
-  const isTakenOver = useAppState(({ takeover }) => takeover !== undefined);
-  const voters = useMemberStates(undefined)?.voters;
-  const texts = guided.highlights.flatMap(({ kind, name, index }) => {
-    if (kind !== 'entry' || name !== undefined || index === undefined) return [];
-    if (isTakenOver || voters === undefined) return [];
-    const { type, count, total } = countCopies(members, voters, index);
-    if (type === 'conflict') return messages.conflict(index);
-    const isEveryRow =
-      total === members.length && members.every((each) => voters.includes(each.name));
-    const group = isEveryRow ? messages.members(total) : messages.voters(total);
-    return messages[type === 'stored' ? 'copies' : 'compacted'](index, count, group);
-  });
-  return (
-    <ul className="panel-callouts">
-      {[...new Set(isAsking ? [messages.chooseHint] : texts)].slice(0, 2).map((text) => (
-        <li key={text}>{text}</li>
-      ))}
-    </ul>
-  );
-}
-
-export function LogPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
-  const messages = useMessages(englishLessonPanels).log;
-  const members = useMembers();
-  const question = useAppState(({ lesson }) => (lesson?.click === 'entry' ? lesson : undefined));
-  const [body, bodySize] = useSize<HTMLDivElement>();
-  const [ruler, rulerSize] = useSize<HTMLSpanElement>();
-  const entries = guided.highlights.filter(({ kind }) => kind === 'entry');
-  const pinned = [...entries.map(({ index }) => index), question?.chosen, question?.right];
-  const hasTerms = guided.picture.details.includes('terms');
-  const layout = logLayout(members, {
-    width: (bodySize.width / Math.max(1, rulerSize.width)) * RULER_WIDTH,
-    pinned: pinned.map(Number).filter((index) => index > 0),
-    hasTerms,
-    hasFacts: guided.highlights.some(({ kind }) => kind === 'row'),
-    hasCallout: question !== undefined || entries.some(({ name }) => name === undefined),
-    words: messages,
-  });
-  const legend =
-    needsLegend(members, hasTerms) &&
-    STATES.filter((state) => state !== 'applied' || !layout.isCompact).map((state) => (
-      <span key={state} className="panel-legend">
-        <span className="panel-entry term-0" data-state={state} />
-        {messages[state]}
-      </span>
+const columnAnswers = ({ columns, height }: LogScene, last: number): readonly JSX.Element[] =>
+  columns
+    .filter(({ type, from }) => type === 'entry' && from <= last)
+    .map(({ from, x, width }) => (
+      <foreignObject key={from} x={x - 2} width={width + 4} height={height}>
+        <ColumnAnswer index={from} />
+      </foreignObject>
     ));
+
+interface CountsProps {
+  readonly guided: GuidedView;
+  readonly members: readonly MemberView[];
+  readonly hasTerms: boolean;
+}
+
+/** Counts the copies of the highlighted entries against the quorum. */
+function Counts({ guided, members, hasTerms }: CountsProps): readonly JSX.Element[] {
+  const messages = useMessages(englishLessonPanels).log;
+  const membership = useAppState(({ frame }) => frame?.membership);
+  if (membership === undefined) return [];
+  const { voters, quorum } = membership;
+  const isEveryRow =
+    voters.length === members.length && members.every(({ name }) => voters.includes(name));
+  const group = messages[isEveryRow ? 'members' : 'voters'](voters.length);
+  const indexes = guided.highlights.flatMap(({ kind, name, index }) =>
+    kind === 'entry' && name === undefined ? (index ?? []) : [],
+  );
+  const counts = [...new Set(indexes)].flatMap((index) => {
+    const copies = countCopies(members, voters, index);
+    return copies.map(({ type, term, count }) => {
+      const entry = messages.entry(index, hasTerms || copies.length > 1 ? term : undefined);
+      return (
+        <li key={`${index}.${term}`} className={termClass(hasTerms ? (term ?? 0) : 0)}>
+          {type === 'stored' &&
+            voters.map((name, at) => (
+              <i key={name} data-held={at < count} data-quorum={at + 1 === quorum} />
+            ))}
+          <span>
+            {type === 'stored'
+              ? messages.copies(entry, count, group, quorum)
+              : messages.compacted(index, count, group)}
+          </span>
+        </li>
+      );
+    });
+  });
+  return counts.slice(0, 2);
+}
+
+export const LogPanel = memo(function LogPanel({
+  guided,
+}: {
+  readonly guided: GuidedView;
+}): JSX.Element {
+  const messages = useMessages();
+  const words = useMessages(englishLessonPanels).log;
+  const members = useLogMembers();
+  const question = useAppState(({ lesson }) => (lesson?.click === 'entry' ? lesson : undefined));
+  // A learner who plays a member must not see more than that member knows.
+  const viewer = useAppState(({ lesson }) => lesson && viewerOf(lesson));
+  const isKnown = ({ name }: MemberView): boolean => viewer === undefined || name === viewer;
+  const isTakeover = useAppState(({ takeover }) => takeover !== undefined);
+  const [box, size] = useSize<HTMLDivElement>();
+  const { highlights, picture } = guided;
+  const isSquare = picture.details.includes('squares');
+  const hasTerms = isSquare || picture.details.includes('terms');
+  const hasRoles = !isTakeover && (picture.details.includes('roles') || !picture.hasCluster);
+  const rows = members.map((member): LogRow => {
+    if (!isKnown(member)) return { ...UNKNOWN_LOG, name: member.name };
+    return hasRoles ? member : { ...member, role: 'follower' };
+  });
+  const peers = picture.details.includes('progress')
+    ? markedPeers(sourceMember(members), true)
+    : undefined;
+  const answers = [question?.chosen, question?.right].map(Number).filter((index) => index > 0);
+  const marks = highlights.flatMap((highlight): readonly LogMark[] => {
+    const { kind, name, index } = highlight;
+    const id = highlightProps([highlight], () => true);
+    // During a takeover a phone hides the cluster, so the row stands in for the member.
+    if (kind === 'entry' || (kind === 'member' && isTakeover))
+      return [{ member: name, index, ...id }];
+    return members
+      .filter((each) => isRowOf(highlight, each))
+      .map((each) => ({ member: each.name, ...id }));
+  });
+  const notes = new Map(
+    members
+      .filter((member) => isKnown(member) && highlights.some((each) => isRowOf(each, member)))
+      .map(({ name, commit, lastTerm, lastIndex }) => [
+        name,
+        words.facts(commit, lastTerm, lastIndex),
+      ]),
+  );
+  const last = Math.max(
+    ...members.map(({ lastIndex }) => lastIndex),
+    ...marks.map(({ index = 0 }) => index),
+  );
+  const hasKey = hasTerms || members.some(({ commit, lastIndex }) => commit < lastIndex);
+  const key = [...messages.log.key, ...(hasTerms ? [messages.log.termKey] : [])];
+  const style: Record<string, number> = {
+    ...logHeightStyle(rows),
+    '--footer': peers === undefined ? 0 : PROGRESS_HEIGHT,
+  };
   return (
-    <PanelCard guided={guided} title={messages.title} note={legend}>
-      <div
-        className="panel-log"
-        data-wide={layout.isCalloutBeside || undefined}
-        data-compact={layout.isCompact || undefined}
-        ref={body}
-      >
-        <span className="panel-ruler" ref={ruler} />
-        <LogTable guided={guided} members={members} layout={layout} />
-        <Callouts guided={guided} members={members} />
+    <PanelCard
+      guided={guided}
+      title={messages.log.title}
+      note={
+        hasKey && (
+          <span className="log-key one-row">
+            {key.map((text) => (
+              <span key={text}>{text}</span>
+            ))}
+          </span>
+        )
+      }
+    >
+      <div className="panel-log" ref={box} style={style}>
+        {size.width > 0 && (
+          <FittedLog
+            {...{ ...size, messages, isSquare, hasTerms, notes, peers }}
+            rows={rows}
+            marks={[...marks, ...answers.map((index) => ({ index }))]}
+            overlay={(scene) => question && columnAnswers(scene, last)}
+          />
+        )}
       </div>
+      <ul className="panel-callouts">
+        {question?.phase === 'asking' ? (
+          <li>{words.chooseHint}</li>
+        ) : (
+          !isTakeover && viewer === undefined && <Counts {...{ guided, members, hasTerms }} />
+        )}
+      </ul>
     </PanelCard>
   );
-}
+});
