@@ -9,7 +9,7 @@ async function openView(playground: Playground, name: string): Promise<void> {
   const { page } = playground;
   if (await page.getByRole('dialog').isVisible()) await page.keyboard.press('Escape');
   if (name === 'Members') {
-    await playground.member('etcd-1').click({ button: 'right' });
+    await playground.member('etcd-1').press('Shift+F10');
     await page.getByRole('menuitem', { name: 'Add or remove members' }).click();
     return expect(page.getByRole('dialog')).toContainText('quorum is');
   }
