@@ -56,7 +56,6 @@ function useScrubber(tempo: Tempo) {
 
 export function AnimationControls({ tempo, isSlow, readingMicros }: AnimationView): JSX.Element {
   const { animation: words } = useMessages(englishPlayer);
-  const { transport } = useMessages();
   const { controlAnimation } = useActions();
   const { percent, isBusy, seek } = useScrubber(tempo);
   const isWaiting = readingMicros > 0;
@@ -65,7 +64,7 @@ export function AnimationControls({ tempo, isSlow, readingMicros }: AnimationVie
   return (
     <div className="lesson-playback" role="group" aria-label={words.title} aria-busy={isBusy}>
       <Button
-        aria-label={isWaiting ? undefined : transport[move]}
+        aria-label={isWaiting ? undefined : words[move]}
         aria-keyshortcuts="Space"
         onClick={() => void controlAnimation({ type: 'toggle' })}
       >

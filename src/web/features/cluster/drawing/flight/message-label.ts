@@ -164,8 +164,12 @@ export function labelMessages(
   const isIdle = shapes.every(isRoutine);
   const labeled = (shape: LabeledMessage): LabeledMessage => {
     if (used.length === LABELS_MAX || shapes.length > MESSAGES_MAX) return shape;
-    if (!isIdle && isRoutine(shape) && (used.length > 0 || options.partsOf === undefined))
-      return shape;
+    // A new commit index is worth a label if nothing else is on its way to that member.
+    const isNews =
+      shape.form === 'append' &&
+      shapes.filter(({ message }) => message.to === shape.message.to).length === 1;
+    const hasRoom = used.length === 0 || isNews;
+    if (!isIdle && isRoutine(shape) && (!hasRoom || options.partsOf === undefined)) return shape;
     const texts = textsOf(shape, options);
     const key = texts.join();
     const repeats = used.filter((each) => each === key).length;

@@ -25,7 +25,7 @@ export function messageParts(
     panel === 'log' ? [text(field('index'), field('logTerm'))] : [];
   switch (kind) {
     case 'append': {
-      if (entries === 0) return ['AppendEntries', words.commit(field('commit'))];
+      if (entries === 0) return [words.commit(field('commit')), 'AppendEntries'];
       const carried = page.stage.entries(field('index') + 1, field('index') + entries);
       return ['AppendEntries', carried, ...ifLog(words.previous)];
     }

@@ -204,7 +204,7 @@ describe('a message', () => {
   it.each([
     [{ kind: 'append' }, ['AppendEntries', 'entry 9']],
     [{ kind: 'append', entries: 3 }, ['AppendEntries', 'entries 9–11']],
-    [{ kind: 'append', entries: 0 }, ['AppendEntries', 'commit index 7']],
+    [{ kind: 'append', entries: 0 }, ['commit index 7', 'AppendEntries']],
     [{ kind: 'append-ack' }, ['has entry 8']],
     [{ kind: 'append-nack' }, ['rejected']],
     [{ kind: 'vote' }, ['RequestVote', 'term 3']],
