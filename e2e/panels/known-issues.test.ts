@@ -20,7 +20,7 @@ test('a known issue opens from the list and links to the upstream report', async
   );
   await card.getByRole('link', { name: 'Comparing a missing key' }).click();
   const panel = page.getByRole('region', { name: 'Lesson' });
-  await expect(panel).toContainText('etcdctl get a', { timeout: 60_000 });
+  await expect(panel).toContainText('etcdctl get seat', { timeout: 60_000 });
   await panel.getByRole('button', { name: /^Next/ }).click();
   await expect(panel.getByRole('link', { name: 'etcd issue 10566' })).toBeVisible();
   await panel.getByRole('link', { name: 'All examples' }).last().click();

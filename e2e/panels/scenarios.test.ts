@@ -28,15 +28,18 @@ test('a scenario is found by name, opens just before its event, and explains it'
   await expect(panel).toContainText('The arcs around etcd-2 and etcd-3', { timeout: 30_000 });
   await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/, { timeout: 30_000 });
   // The client's subsequent request and its response.
-  await expect(panel.getByText('etcdctl get a')).toBeVisible({ timeout: 60_000 });
+  await expect(panel.getByText('etcdctl get x')).toBeVisible({ timeout: 60_000 });
   await panel.getByRole('button', { name: /^Next/ }).click();
-  await expect(panel).toContainText('etcd-3 is the leader of term 3');
+  await expect(panel).toContainText('etcd-3 is the leader of term 2');
+  // The summary keeps the output, and the picture shows it too.
+  await expect(panel).toContainText('$ etcdctl get x');
+  await expect(page.getByRole('list', { name: 'Requests and faults' })).toContainText('get x fig');
   await expect(panel).toContainText('Up next: Two leaders', { timeout: 30_000 });
   await expect(panel.getByRole('button', { name: 'Next lesson' })).toBeEnabled();
   await page.goBack();
   await expect(link).toBeVisible();
   await page.goForward();
-  await expect(panel).toContainText('etcd-3 is the leader of term 3');
+  await expect(panel).toContainText('etcd-3 is the leader of term 2');
 });
 
 test(

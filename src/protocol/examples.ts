@@ -1,5 +1,8 @@
 /** The examples in the gallery, and the data that `npm run docs` derives from their runs. */
 
+import type { MemberValue } from '#protocol/data/member-states.ts';
+import type { ObjectView } from '#protocol/data/objects.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
 import { KNOWN_ISSUE_IDS } from '#protocol/known-issues.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
@@ -37,26 +40,21 @@ export type ExampleId = ExampleSection['examples'][number];
 export const exampleSectionOf = (name: string): ExampleSection | undefined =>
   EXAMPLE_SECTIONS.find(({ examples }) => examples.some((id) => id === name));
 
-/** The number of log indexes in a picture. */
-export const PICTURE_ENTRIES = 5;
-
-/** A member in a picture. One that is down has the term and log that it last reported. */
-export interface PictureMember {
-  readonly isDown: boolean;
-  readonly isLeader: boolean;
-  readonly term: number;
-  readonly commit: number;
-  /** The terms of its entries from the picture's `firstIndex` on, with 0 for a missing entry. */
-  readonly log: readonly number[];
-}
-
-/** The state of an example's cluster at one moment. */
-export interface ExamplePicture {
-  readonly members: readonly PictureMember[];
-  /** Pairs of positions in `members` whose link is cut in at least one direction. */
-  readonly cuts: readonly (readonly number[])[];
-  readonly firstIndex: number;
-}
+/** An example's subject at one moment. */
+export type ExamplePicture =
+  | (Pick<Frame, 'links' | 'partition'> & {
+      readonly type: 'cluster';
+      readonly members: readonly Pick<MemberView, 'name' | 'life' | 'role' | 'term' | 'learner'>[];
+      readonly membership?: Frame['membership'];
+      readonly valueKey?: string | undefined;
+      readonly values: Readonly<Record<string, MemberValue>>;
+    })
+  | {
+      readonly type: 'log';
+      readonly isSquare: boolean;
+      readonly rows: readonly Pick<MemberView, 'name' | 'life' | 'lastIndex' | 'commit' | 'log'>[];
+    }
+  | { readonly type: 'objects'; readonly now: number; readonly objects: readonly ObjectView[] };
 
 export interface ExampleSummary {
   readonly title: LessonText;
@@ -65,6 +63,10 @@ export interface ExampleSummary {
   readonly picture: ExamplePicture;
   /** The first safety property that the run violates. */
   readonly violated?: string;
-  /** A line of output that shows how the run ends, if it violates nothing. */
-  readonly output?: { readonly text: string; readonly isError: boolean };
+  /** The lines that show how the run ends. Each comes from a request or a crashed member. */
+  readonly output: readonly {
+    readonly source: string;
+    readonly text: string;
+    readonly isError: boolean;
+  }[];
 }

@@ -4,11 +4,17 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { BREAK_RECIPES } from '#analysis/chaos/break-recipes.ts';
+import { ViolationMonitor } from '#analysis/checker/live/violation-monitor.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
-import { EXPERIMENT_IDS } from '#protocol/examples.ts';
+import { EXPERIMENT_IDS, type ExampleSummary } from '#protocol/examples.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
+import type { Lesson } from '#runtime/lessons/lesson.ts';
+import { LESSON_CLIENT } from '#runtime/lessons/play-lesson.ts';
+import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+import { playScenarioSync } from '#sim/scenario/driver.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 import {
   EXAMPLE_CATALOG,
@@ -20,9 +26,11 @@ import {
   summarizeExample,
 } from './catalogs.ts';
 import { translationFiles } from './course-catalog.ts';
-import { captureExample } from './example-picture.ts';
 
-const examples = JSON.parse(readFileSync(EXAMPLE_CATALOG, 'utf8')) as Record<string, unknown>;
+const examples = JSON.parse(readFileSync(EXAMPLE_CATALOG, 'utf8')) as Record<
+  string,
+  ExampleSummary
+>;
 
 /** Wall-clock seconds from opening an example to its first command, and to its key event. */
 const FIRST_ACTION_SECONDS_MAX = 2;
@@ -36,12 +44,17 @@ describe('the generated lists (to update them, run npm run docs)', () => {
     expect(readdirSync('content/experiments').sort()).toEqual(files(EXPERIMENT_IDS));
   });
 
+  it('give every example a different picture', () => {
+    const pictures = EXAMPLE_IDS.map((id) => JSON.stringify(examples[id]?.picture));
+    expect(EXAMPLE_IDS.filter((_, i) => pictures.indexOf(pictures[i] ?? '') !== i)).toEqual([]);
+  });
+
   it.each(sampleEvery(6, EXAMPLE_IDS))(
     'describe %s, which opens just before its key event',
-    (id) => {
+    async (id) => {
       const lesson = parseExample(exampleText(id), translationFiles(id));
-      const step = playExample(lesson);
-      expect(examples[id]).toEqual(summarizeExample(lesson, step));
+      const [step] = playExample(lesson);
+      expect(examples[id]).toEqual(await summarizeExample(id));
       expect(['see', 'do']).toContain(lesson.steps[0]?.type);
       const { from, to, moment = to, spec, before } = step;
       const firstAction = Math.min(spec.commands[before]?.at ?? Infinity, moment);
@@ -52,6 +65,32 @@ describe('the generated lists (to update them, run npm run docs)', () => {
     },
   );
 });
+
+/** Runs the script as far as it gets, and returns the violated properties. */
+function violationsOf({ script }: Lesson): readonly string[] {
+  const violations = new ViolationMonitor();
+  playScenarioSync(
+    {
+      text: script,
+      programs: PROGRAMS,
+      client: LESSON_CLIENT,
+      print: () => undefined,
+      output: () => undefined,
+      listener: violations.listener,
+      violations: violations.names,
+    },
+    createEtcdHost(),
+    {
+      begun: (sim) => violations.begun(sim),
+      over: ({ work }, sim) =>
+        violations.played(
+          sim,
+          work.map(({ actor }) => actor),
+        ),
+    },
+  );
+  return violations.names();
+}
 
 describe('experiments', () => {
   it.each(sampleEvery(6, EXPERIMENT_IDS))(
@@ -67,7 +106,7 @@ describe('experiments', () => {
       // The violation must happen while the user watches, not during the setup.
       expect(played.steps[0]?.moment).toBeGreaterThan(played.steps[0]?.from ?? Infinity);
       const correct = parseExample(text.replace(/ --break \S+/, ''));
-      expect(captureExample(correct, 0).violated).toBeUndefined();
+      expect(violationsOf(correct)).toEqual([]);
     },
   );
 

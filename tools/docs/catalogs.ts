@@ -47,12 +47,12 @@ export function parseExample(text: string, translations: readonly string[] = [])
   return read.lesson;
 }
 
-/** Runs an example. Only its first step advances time, because the second is the explanation. */
-export function playExample(lesson: Lesson): PlayedStep {
+/** Runs an example. Its last step is the explanation, which does not advance time. */
+export function playExample(lesson: Lesson): readonly [PlayedStep, ...PlayedStep[]] {
   const { steps, problem } = playLessonSync(lesson);
-  const [first] = steps;
+  const [first, ...rest] = steps;
   if (problem !== undefined || first === undefined) throw new Error(problem?.message);
-  return first;
+  return [first, ...rest];
 }
 
 /** Returns the wall-clock seconds that the first step takes to play a span of virtual µs. */
@@ -68,39 +68,19 @@ function lengthOf(lesson: Lesson, { from, to }: PlayedStep): number {
   return Math.ceil(seconds / ROUND_TO_SECONDS) * ROUND_TO_SECONDS;
 }
 
-/** Returns the first line of an error, without the prefixes that wrap its cause. */
-function errorOutput(message: string): ExampleSummary['output'] {
-  const cause =
-    /etcdserver: (?:mvcc: )?([^)\n]+)/.exec(message) ?? /^(?:Error: )?(.+)/.exec(message);
-  return cause?.[1] === undefined ? undefined : { text: cause[1], isError: true };
-}
-
-/** Returns the last error that a client received, or else the last short response to etcdctl. */
-function clientOutput({ heard }: PlayedStep): ExampleSummary['output'] {
-  const failed = heard.findLast(({ isError }) => isError);
-  if (failed !== undefined) return errorOutput(failed.answer);
-  const last = heard.at(-1);
-  const command = last && /^etcdctl ((?:get|put|watch) [\w ]+)$/.exec(last.line)?.[1];
-  if (last === undefined || command === undefined) return undefined;
-  return { text: `${command} → ${last.answer.trim().split('\n').at(-1)}`, isError: false };
-}
-
-export function summarizeExample(lesson: Lesson, step: PlayedStep): ExampleSummary {
-  const { picture, violated, crash } = captureExample(lesson, step.from);
-  const output = crash === undefined ? clientOutput(step) : errorOutput(crash);
-  return {
-    title: lesson.title,
-    seconds: lengthOf(lesson, step),
-    picture,
-    ...(violated === undefined ? output && { output } : { violated }),
-  };
+export async function summarizeExample(id: ExampleId): Promise<ExampleSummary> {
+  const text = exampleText(id);
+  const lesson = parseExample(text, translationFiles(id));
+  const steps = playExample(lesson);
+  // The card of a task shows the problem, and not its solution.
+  const isTask = lesson.steps[0]?.type === 'do';
+  const capture = await captureExample(text, isTask ? steps[0].from + 1000 : steps.at(-1)?.moment);
+  return { title: lesson.title, seconds: lengthOf(lesson, steps[0]), ...capture };
 }
 
 export async function updateCatalogs(): Promise<void> {
-  const examples = EXAMPLE_IDS.map((id) => {
-    const lesson = parseExample(exampleText(id), translationFiles(id));
-    return [id, summarizeExample(lesson, playExample(lesson))] as const;
-  });
+  const examples = new Map<ExampleId, ExampleSummary>();
+  for (const id of EXAMPLE_IDS) examples.set(id, await summarizeExample(id));
   await updateGeneratedFile(EXAMPLE_CATALOG, JSON.stringify(Object.fromEntries(examples)));
   await updateCourseCatalog();
 }

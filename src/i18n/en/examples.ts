@@ -93,6 +93,7 @@ export const englishExamples = defineNamespace('examples', {
   seconds: (seconds: number): string => `${seconds} s`,
   violated: (property: string): string => `Violated: ${englishPropertyName(property)}`,
   issue: (number: string): string => `Issue ${number}`,
+  history: 'Requests and faults',
   copyLink: 'Copy link',
   qr: 'QR code',
   qrLabel: (title: string): string => `QR code for “${title}”`,

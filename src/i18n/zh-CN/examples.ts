@@ -75,6 +75,7 @@ export const messages: typeof englishExamples = {
   seconds: (seconds) => `${seconds} 秒`,
   violated: (property) => `保证被破坏：${chinesePropertyName(property)}`,
   issue: (number) => `Issue ${number}`,
+  history: '请求与故障',
   copyLink: '复制链接',
   qr: '二维码',
   qrLabel: (title) => `“${title}”的链接二维码`,

@@ -27,15 +27,15 @@ const PLANTED: Readonly<Record<string, string>> = {
  * and the injected fault.
  */
 const SURPRISES = [
-  ['issue-13433', 'key "version" = "1" on leader', '"type":"disk"'],
+  ['issue-13433', 'key "x" = "fig" on leader', '"type":"disk"'],
   ['issue-10811', 'key "report" = "by-alice" on leader', '"type":"freeze"'],
   ['issue-9888', 'key "event" = "old" on leader', '"move-leader"'],
   ['issue-8980', 'watchers = 1 on etcd-3', '"type":"isolate"'],
   ['issue-9563', 'term >= 3', '"type":"isolate"'],
   ['issue-2780', 'dead etcd-3', '"type":"wipe"'],
   ['issue-10254', 'dead etcd-3', '"type":"wipe"'],
-  ['issue-7820', 'etcdctl put a 2', '"member","add"'],
-  ['issue-8129', 'etcdctl put a 2', '"type":"link"'],
+  ['issue-7820', 'etcdctl put x pear', '"member","add"'],
+  ['issue-8129', 'etcdctl put x pear', '"type":"link"'],
 ] as const;
 
 function outcomeOf({ spec }: ReturnType<typeof runOf>, text: string): TargetOutcome {

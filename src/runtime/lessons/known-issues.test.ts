@@ -13,7 +13,7 @@ const FOLDER = new URL('../../../content/known-issues/', import.meta.url);
 /** Output that clients must receive, for issues whose script does not check it. */
 const EXPECTED_OUTPUT: Readonly<Record<string, RegExp>> = {
   'issue-15271': /"mod_revision":"33"/,
-  'issue-18089': /^PUT\na\n2$/m,
+  'issue-18089': /^PUT\nx\npear$/m,
   'issue-8980': /no leader/,
 };
 /** Output that clients must not receive. */

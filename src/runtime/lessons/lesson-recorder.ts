@@ -221,7 +221,11 @@ export class LessonRecorder {
       choices,
       moment,
       heard: this.#setting.heard.take(),
-      transcript: this.#lesson.picture && this.#transcript?.allEntries(),
+      // Squares hide the entries' contents, so the writes behind them would only distract.
+      transcript:
+        this.#lesson.picture?.details.includes('squares') === false
+          ? this.#transcript?.allEntries()
+          : undefined,
       isGoalMet,
       guided: guide &&
         guided && {

@@ -38,7 +38,7 @@ export interface PlayedStep {
   readonly choices: readonly GradedChoice[];
   /** The last few client responses. */
   readonly heard: readonly LessonClientResponse[];
-  /** Every command so far, including hidden setup. Set if the header has a `picture:`. */
+  /** Every command so far, including hidden setup. Set if the header's `picture:` lists them. */
   readonly transcript: readonly TranscriptEntry[] | undefined;
   /** Time at which the step's `moment:` condition became true. */
   readonly moment: number | undefined;

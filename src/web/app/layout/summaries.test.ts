@@ -58,18 +58,18 @@ describe('at the end of an example', () => {
     ],
     [
       'experiments/break-forget-vote-on-restart',
-      'etcd-2 is leader in term 2. etcd-1 is also leader.',
-      'term 2 · 2 leaders',
+      'etcd-2 is leader in term 1. etcd-1 is also leader.',
+      'term 1 · 2 leaders',
     ],
     [
       'experiments/rule-broken',
-      'etcd-1 is leader in term 2, but has no quorum. etcd-2, etcd-3, etcd-4 and etcd-5 are also leaders.',
-      'term 2 · 5 leaders',
+      'etcd-1 is leader in term 1, but has no quorum. etcd-2, etcd-3, etcd-4 and etcd-5 are also leaders.',
+      'term 1 · 5 leaders',
     ],
     [
       'scenarios/two-leaders',
-      'etcd-3 is leader in term 3. etcd-1 is a stale leader. etcd-2 is partitioned.',
-      'term 3 · leader etcd-3',
+      'etcd-3 is leader in term 2. etcd-1 is a stale leader. etcd-2 is partitioned.',
+      'term 2 · leader etcd-3',
     ],
   ])(
     '%s has a headline and a timeline that account for every leader',

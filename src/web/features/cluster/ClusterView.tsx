@@ -72,7 +72,8 @@ export function useClusterViewScene(
         hidesVerdict,
         messages,
         touch,
-        details: [...USUAL_DETAILS, 'buttons'],
+        // Values and outcomes need the buttons' room. Each member's menu has the same actions.
+        details: extra === undefined ? [...USUAL_DETAILS, 'buttons'] : USUAL_DETAILS,
         size: largeText ? 'large' : undefined,
       },
     );

@@ -7,6 +7,7 @@ import { MemberCard } from '#web/features/member/MemberCard.tsx';
 import { fittingScale, minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
 import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
+import type { ClusterData } from '#web/features/cluster/drawing/cluster-data.ts';
 import { KillButtons } from '#web/features/cluster/KillButtons.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { isPanelOpen } from '#web/store/navigation/layout.ts';
@@ -22,7 +23,7 @@ const RingTable = lazy(async () => ({
 const SPACE_TIME_HEIGHT = 218;
 
 /** Shows the members as a ring, a space-time diagram or a table, in the space that it is given. */
-export function ClusterViewArea(): JSX.Element {
+export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterData> }): JSX.Element {
   const messages = useMessages();
   const { largeText, maxScale } = useLayout();
   const [ref, place] = useSize<HTMLDivElement>();
@@ -35,7 +36,7 @@ export function ClusterViewArea(): JSX.Element {
     () => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }),
     [place, zoom],
   );
-  const scene = useClusterViewScene(size);
+  const scene = useClusterViewScene(size, extra);
   const selected = useAppState((state) => selectedMember(state.selected));
   const choosing = useAppState((state) => state.choosing);
   const detailed = useAppState(

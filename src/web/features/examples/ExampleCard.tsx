@@ -7,28 +7,10 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
-import { ClusterThumbnail } from '#web/features/examples/drawing/ClusterThumbnail.tsx';
+import { CardPicture } from '#web/features/examples/CardPicture.tsx';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-
-/** Shows the violated guarantee, or else a line of output. */
-function Outcome({ violated, output }: ExampleSummary): JSX.Element | undefined {
-  const messages = useMessages(englishExamples);
-  if (violated !== undefined)
-    return (
-      <p className="example-outcome" data-error>
-        {messages.violated(violated)}
-      </p>
-    );
-  return (
-    output && (
-      <p className="example-outcome" data-error={output.isError} aria-hidden>
-        <samp>{output.text}</samp>
-      </p>
-    )
-  );
-}
 
 interface ExampleCardProps {
   readonly id: ExampleId;
@@ -48,10 +30,7 @@ export function ExampleCard({ id, example }: ExampleCardProps): JSX.Element {
   const issue = issueNumberOf(id);
   return (
     <Card as="li" className="example" aria-labelledby={heading}>
-      <div className="example-picture">
-        <ClusterThumbnail picture={example.picture} />
-        <Outcome {...example} />
-      </div>
+      <CardPicture {...example} />
       <h3 id={heading}>
         <OpenLessonLink name={id}>
           <Sentence text={example.title} />

@@ -8,7 +8,7 @@ import {
   type ExampleSection,
   type ExampleSummary,
 } from '#protocol/examples.ts';
-import catalog from '#web/features/examples/catalog.json' with { type: 'json' };
+import catalog from '#web/features/examples/catalog.json?raw';
 import { ExampleCard } from '#web/features/examples/ExampleCard.tsx';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
@@ -16,7 +16,8 @@ import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/examples/examples.css';
 
-const EXAMPLES: Readonly<Record<ExampleId, ExampleSummary>> = catalog;
+// The file is generated from this type, and a test checks that it is up to date.
+const EXAMPLES = JSON.parse(catalog) as Readonly<Record<ExampleId, ExampleSummary>>;
 
 function Section({ id, examples }: ExampleSection): JSX.Element {
   const { title, about } = useMessages(englishExamples).sections[id];

@@ -6,11 +6,10 @@ import { isPanelOpen } from '#web/store/navigation/layout.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { FaultToolbar } from '#web/features/faults/FaultToolbar.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
-import { ClusterFrame, ViewSwitch } from '#web/app/layout/parts/ClusterCard.tsx';
+import { ClusterContent, ClusterFrame, ViewSwitch } from '#web/app/layout/parts/ClusterCard.tsx';
 import { GuidePanel, hasGuideOrPanel } from '#web/app/layout/parts/GuidePanel.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';
 import { LogSection } from '#web/app/layout/parts/LogSection.tsx';
@@ -66,7 +65,7 @@ export function EmbedLayout(): JSX.Element {
             <FaultToolbar />
             <ViewSwitch />
           </div>
-          <ClusterViewArea />
+          <ClusterContent />
           <EventCaption />
         </ClusterFrame>
         <LogSection />

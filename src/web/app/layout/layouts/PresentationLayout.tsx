@@ -4,11 +4,10 @@ import type { JSX } from 'react';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { ChoosingBar } from '#web/features/faults/ChoosingBar.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
-import { ClusterFrame } from '#web/app/layout/parts/ClusterCard.tsx';
+import { ClusterContent, ClusterFrame } from '#web/app/layout/parts/ClusterCard.tsx';
 import { GuidePanel, hasGuideOrPanel } from '#web/app/layout/parts/GuidePanel.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';
 import { LogSection } from '#web/app/layout/parts/LogSection.tsx';
@@ -45,7 +44,7 @@ export function PresentationLayout(): JSX.Element {
       <Workspace name="presentation" side={side}>
         <ClusterFrame>
           {isChoosing ? <ChoosingBar /> : <EventCaption />}
-          <ClusterViewArea />
+          <ClusterContent />
         </ClusterFrame>
         <LogSection />
       </Workspace>

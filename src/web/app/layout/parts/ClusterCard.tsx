@@ -16,6 +16,21 @@ import { boxInWindow } from '#web/shared/hooks/pointer-position.ts';
 const ObjectsStrip = lazy(async () => ({
   default: (await import('#web/features/objects/ObjectsStrip.tsx')).ObjectsStrip,
 }));
+const IllustratedCluster = lazy(async () => ({
+  default: (await import('#web/features/examples/picture/IllustratedCluster.tsx'))
+    .IllustratedCluster,
+}));
+
+/** The cluster view, and whatever an example adds to it. */
+export function ClusterContent(): JSX.Element {
+  const view = useAppState((state) => state.lesson?.illustration);
+  if (view === undefined) return <ClusterViewArea />;
+  return (
+    <LazyPart fallback={<ClusterViewArea />}>
+      <IllustratedCluster view={view} />
+    </LazyPart>
+  );
+}
 
 const VIEWS = ['ring', 'time', 'table'] as const;
 
@@ -140,7 +155,7 @@ export function ClusterCard({ settings, action }: ClusterCardProps): JSX.Element
           </div>
         </div>
       </header>
-      <ClusterViewArea />
+      <ClusterContent />
       {hasObjects && (
         <LazyPart>
           <ObjectsStrip />

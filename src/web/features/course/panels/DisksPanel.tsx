@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { PersistentState } from '#protocol/data/persistent-state.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { PictureView } from '#protocol/lesson-picture.ts';
 import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
 import { useMembers } from '#web/features/course/panels/members.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
@@ -35,7 +35,7 @@ function StateCell({ state, saved, emptyText }: StateCellProps): JSX.Element {
   );
 }
 
-export function DisksPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
+export function DisksPanel({ guided }: { readonly guided: PictureView }): JSX.Element {
   const { disks: messages, member: memberHeading } = useMessages(englishLessonPanels);
   const { persistentStates } = useQueries();
   const members = useMembers();

@@ -1,11 +1,11 @@
 import type { JSX, ReactNode } from 'react';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { PictureView } from '#protocol/lesson-picture.ts';
 import { Card } from '#web/shared/components/Card.tsx';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import '#web/features/course/panels/panels.css';
 
 interface PanelCardProps {
-  readonly guided: GuidedView;
+  readonly guided: PictureView;
   readonly title: string;
   /** A legend or summary, shown opposite the title. */
   readonly note?: ReactNode;

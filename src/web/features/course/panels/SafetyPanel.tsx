@@ -3,14 +3,14 @@
 import type { JSX } from 'react';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { PictureView } from '#protocol/lesson-picture.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { FIGURE_3, otherViolations } from '#web/features/course/panels/safety-properties.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 
-export function SafetyPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
+export function SafetyPanel({ guided }: { readonly guided: PictureView }): JSX.Element {
   const messages = useMessages(englishLessonPanels).safety;
   const { property: describe, states } = useMessages(englishInspect).safety;
   const violated =

@@ -5,6 +5,7 @@ import type { LessonView } from '#protocol/lesson.ts';
 import {
   hasDrawing,
   type GuidedView,
+  type PictureView,
   type PicturePanel as PanelName,
 } from '#protocol/lesson-picture.ts';
 import { DisksPanel } from '#web/features/course/panels/DisksPanel.tsx';
@@ -29,7 +30,7 @@ interface LessonPictureProps {
 }
 
 interface PanelProps {
-  readonly guided: GuidedView;
+  readonly guided: PictureView;
 }
 
 const PANELS: Readonly<Record<PanelName, ComponentType<PanelProps>>> = {
@@ -41,7 +42,7 @@ const PANELS: Readonly<Record<PanelName, ComponentType<PanelProps>>> = {
 };
 
 /** The panel below the cluster in a guided lesson, if its picture has one. */
-function PicturePanel({ guided }: PanelProps): JSX.Element | undefined {
+export function PicturePanel({ guided }: PanelProps): JSX.Element | undefined {
   if (guided.picture.panel === undefined) return undefined;
   const Panel = PANELS[guided.picture.panel];
   return <Panel guided={guided} />;

@@ -4,7 +4,7 @@ import { memo, type JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { viewerOf } from '#protocol/lesson.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { PictureView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { countCopies } from '#web/features/course/panels/log/count-copies.ts';
 import { isRowOf, sourceMember } from '#web/features/course/panels/members.ts';
@@ -66,7 +66,7 @@ const columnAnswers = ({ columns, height }: LogScene, last: number): readonly JS
     ));
 
 interface CountsProps {
-  readonly guided: GuidedView;
+  readonly guided: PictureView;
   readonly members: readonly MemberView[];
   readonly hasTerms: boolean;
 }
@@ -108,7 +108,7 @@ function Counts({ guided, members, hasTerms }: CountsProps): readonly JSX.Elemen
 export const LogPanel = memo(function LogPanel({
   guided,
 }: {
-  readonly guided: GuidedView;
+  readonly guided: PictureView;
 }): JSX.Element {
   const messages = useMessages();
   const words = useMessages(englishLessonPanels).log;

@@ -4,7 +4,7 @@ import type { JSX } from 'react';
 import { utf8 } from '#base/bytes.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import { prefixRange } from '#protocol/data/key-range.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { PictureView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { useSourceMember } from '#web/features/course/panels/members.ts';
 import {
@@ -74,7 +74,7 @@ function Cells({ row }: { readonly row: HistoryRow }): JSX.Element {
   }
 }
 
-export function HistoryPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
+export function HistoryPanel({ guided }: { readonly guided: PictureView }): JSX.Element {
   const { history: messages, store } = useMessages(englishLessonPanels);
   const { source } = usePage().playground;
   const member = useSourceMember();

@@ -6,7 +6,7 @@ import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { DataSource, LeaseRow, RangeQueryResult } from '#protocol/data/data.ts';
 import { prefixRange } from '#protocol/data/key-range.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { PictureView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { useSourceMember } from '#web/features/course/panels/members.ts';
 import { highlightedKeys, keyRows } from '#web/features/course/panels/store/key-rows.ts';
@@ -55,7 +55,7 @@ function LeaseCountdown({ lease }: { readonly lease: LeaseRow }): JSX.Element {
   return <>{seconds === undefined ? `TTL ${ttl} s` : messages.secondsLeft(seconds)}</>;
 }
 
-export function KeysPanel({ guided }: { readonly guided: GuidedView }): JSX.Element {
+export function KeysPanel({ guided }: { readonly guided: PictureView }): JSX.Element {
   const { keys: messages, store } = useMessages(englishLessonPanels);
   const { source } = usePage().playground;
   const isNarrow = useMedia(NARROW);

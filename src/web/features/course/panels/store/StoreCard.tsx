@@ -5,7 +5,7 @@ import { humanBytes } from '#base/text/human-bytes.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
 import type { DataResponseBase, StoredKey } from '#protocol/data/data.ts';
-import type { GuidedView } from '#protocol/lesson-picture.ts';
+import type { PictureView } from '#protocol/lesson-picture.ts';
 import { useSourceMember } from '#web/features/course/panels/members.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -16,7 +16,7 @@ import { useMessages } from '#web/shared/hooks/playground-context.ts';
 const VALUE_BYTES_MAX = 200;
 
 /** Returns the number of rows that the table has room for. */
-export const rowLimit = ({ picture }: GuidedView): number => (picture.hasCluster ? 5 : 7);
+export const rowLimit = ({ picture }: PictureView): number => (picture.hasCluster ? 5 : 7);
 
 /** A key that is shortened at its start, because keys with a common prefix differ at the end. */
 export function KeyName({ name }: { readonly name: string }): JSX.Element {
@@ -38,7 +38,7 @@ export function ValueCell({ stored }: { readonly stored: StoredKey }): JSX.Eleme
 }
 
 interface StoreCardProps {
-  readonly guided: GuidedView;
+  readonly guided: PictureView;
   readonly title: string;
   /** Undefined while it is being read. */
   readonly response: (DataResponseBase & { readonly revision: number }) | undefined;

@@ -16,7 +16,7 @@ const CLIENTS_MAX = 4;
 type ClientFrame = Pick<Frame, 'now' | 'clients' | 'members'>;
 
 /** Returns an etcdctl command without the program name and flags, as in `put color blue`. */
-function requestOf(line: string): string | undefined {
+export function requestOf(line: string): string | undefined {
   const words = /\b(?:etcdctl|curl) ([^|;>&)]*)/.exec(line)?.[1]?.trim().split(/\s+/);
   const isFormat = (word: string, at: number): boolean => word === '-w' || words?.[at - 1] === '-w';
   return words?.filter((word, at) => !word.startsWith('--') && !isFormat(word, at)).join(' ');
@@ -25,7 +25,7 @@ function requestOf(line: string): string | undefined {
 const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');
 
 /** Returns the gist of a command's output so far, or undefined if it has printed nothing. */
-function resultOf(
+export function resultOf(
   { line, output }: TranscriptEntry,
   now: number,
   words: PictureMessages['client'],
@@ -37,7 +37,7 @@ function resultOf(
   const error = last.isError
     ? linesOf(last.text).findLast((each) => each.startsWith('Error'))
     : undefined;
-  if (error !== undefined) return { text: error.replace(/^.*: /, ''), isError: true };
+  if (error !== undefined) return { text: error.replace(/^.*(?::|desc =) /, ''), isError: true };
   const [verb] = requestOf(line)?.split(' ') ?? [];
   const text =
     verb === 'watch'

@@ -1,0 +1,77 @@
+/** The interactive cluster view, with the parts that the header of a lesson adds to it. */
+
+import { useMemo, type JSX } from 'react';
+import type { Frame } from '#protocol/frame.ts';
+import { shownClientName, type PictureView } from '#protocol/lesson-picture.ts';
+import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
+import { drawnClients, type DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
+import { storedValues } from '#web/features/course/picture/drawing/member-text.ts';
+import { PicturePanel } from '#web/features/course/picture/LessonPicture.tsx';
+import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
+import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
+import { requestRows, type RequestRow } from '#web/features/examples/picture/request-history.ts';
+import { Failure, RequestHistory } from '#web/features/examples/picture/RequestHistory.tsx';
+import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
+import '#web/features/examples/picture/illustration.css';
+
+/** Lets a client show its latest request and the outcome, even after the request has ended. */
+function withOutcome(client: DrawnClient, requests: readonly RequestRow[]): DrawnClient {
+  const latest = requests.findLast((each) => each.client === shownClientName(client.name));
+  if (latest === undefined || client.state === 'frozen') return client;
+  const { request, result, state, member } = latest;
+  // The user may have sent a different request since. A lock runs other commands itself.
+  const [verb = ''] = request.split(' ');
+  if (verb !== 'lock' && client.request?.startsWith(verb) === false) return client;
+  return { ...client, request, result, state, member: client.member ?? member };
+}
+
+interface IllustrationProps {
+  readonly view: PictureView;
+  readonly frame: Frame;
+}
+
+function Illustration({ view, frame }: IllustrationProps): JSX.Element {
+  const { picture, transcript } = view;
+  const words = usePictureWords();
+  const states = useMemberStates(picture.valueKey);
+  const requests = requestRows(transcript, frame, {
+    ...words.picture.client,
+    waiting: words.page.stage.waiting,
+  });
+  const current = {
+    clients: drawnClients(frame, words.page).map((client) => withOutcome(client, requests)),
+    values:
+      picture.valueKey === undefined
+        ? undefined
+        : storedValues(picture.valueKey, states?.values ?? {}, words.picture),
+  };
+  const extra = useKeepUnchanged<typeof current>()(current);
+  // Only the list follows every frame.
+  const cluster = useMemo(() => <ClusterViewArea extra={extra} />, [extra]);
+  return (
+    <>
+      <div className="illustration">
+        {cluster}
+        {transcript.length > 0 && (
+          <div className="illustration-side">
+            <RequestHistory requests={requests} now={frame.now} />
+          </div>
+        )}
+      </div>
+      <PictureObjects picture={picture} />
+      {picture.panel !== 'log' && <PicturePanel guided={view} />}
+      <Failure frame={frame} />
+    </>
+  );
+}
+
+export function IllustratedCluster({
+  view,
+}: {
+  readonly view: PictureView;
+}): JSX.Element | undefined {
+  const frame = useAppState((state) => state.frame);
+  return frame && <Illustration view={view} frame={frame} />;
+}

@@ -1,0 +1,77 @@
+/** An example's requests and faults in order, and below them the crash or violation, if any. */
+
+import { useLayoutEffect, useRef, type JSX } from 'react';
+import { englishExamples } from '#i18n/en/examples.ts';
+import { englishInspect } from '#i18n/en/inspect.ts';
+import { isGenericClient } from '#i18n/user.ts';
+import type { Frame } from '#protocol/frame.ts';
+import {
+  faultRows,
+  firstViolation,
+  type RequestRow,
+} from '#web/features/examples/picture/request-history.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+
+function Request({ client, member, request, result, state }: RequestRow): JSX.Element {
+  const route = [isGenericClient(client) ? '' : client, member && `@${member}`].join(' ').trim();
+  return (
+    <p>
+      {route !== '' && <span>{route} </span>}
+      <code>{request}</code> <samp data-state={state}>{result}</samp>
+    </p>
+  );
+}
+
+interface RequestHistoryProps {
+  readonly requests: readonly RequestRow[];
+  readonly now: number;
+}
+
+export function RequestHistory({ requests, now }: RequestHistoryProps): JSX.Element {
+  const { history } = useMessages(englishExamples);
+  const { marks } = useMessages().transport;
+  const timeline = useAppState((state) => state.timeline);
+  const rows = [...faultRows(timeline, now), ...requests].toSorted((a, b) => a.at - b.at);
+  const list = useRef<HTMLOListElement>(null);
+  const content = `${rows.length} ${requests.map(({ result }) => result).join()}`;
+  useLayoutEffect(() => {
+    const element = list.current;
+    if (element === null) return undefined;
+    const observer = new ResizeObserver(() => element.scrollTo(0, element.scrollHeight));
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [content]);
+  return (
+    <ol ref={list} className="request-history" aria-label={history} tabIndex={0}>
+      {rows.map((row, i) => (
+        <li key={i}>
+          <span>{(row.at / 1e6).toFixed(1)} s</span>
+          {row.type === 'request' ? (
+            <Request {...row} />
+          ) : (
+            <p data-fault={row.kind}>
+              {marks[row.kind]} {row.kind !== 'cut' && row.label}
+            </p>
+          )}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Shows the violated guarantee, or else why a member crashed. */
+export function Failure({ frame }: { readonly frame: Frame }): JSX.Element | undefined {
+  const { violated } = useMessages(englishExamples);
+  const { found } = useMessages(englishInspect).safety;
+  const first = firstViolation(frame);
+  const crashed = frame.members.find(({ life }) => life === 'crashed');
+  const [title, detail] = first?.violation
+    ? [violated(first.property), found(first.violation)]
+    : [crashed?.name, crashed?.crash?.split('\n')[0]];
+  if (title === undefined) return undefined;
+  return (
+    <p className="example-failure">
+      <strong>✕ {title}</strong> {detail}
+    </p>
+  );
+}

@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import { englishPicture } from '#i18n/en/picture.ts';
+import { faultRows, requestRows } from '#web/features/examples/picture/request-history.ts';
+
+/** Describes a command that runs from time 10 to 20. */
+function rowAt(now: number, line: string, text: string): string {
+  const output = [{ at: 20, text, isError: text.includes('Error') }];
+  const activity = now < 20 ? line : undefined;
+  return requestRows(
+    [{ at: 10, client: 'anna', member: undefined, line, input: '', output, isCurrent: true }],
+    { now, members: [], clients: [{ name: 'anna', frozen: false, activity, endpoint: undefined }] },
+    { ...englishPicture.client, waiting: 'waiting' },
+  )
+    .map(({ request, state, result }) => `${request}: ${state}, ${result}`)
+    .join();
+}
+
+it.each([
+  ['etcdctl get x --consistency=s', 'x\nfig\n', 'get x --consistency=s: idle, fig'],
+  ['etcdctl get x', '', 'get x: idle, not found'],
+  ['etcdctl watch x', 'PUT\nx\nfig\nDELETE\nx\n\n', 'watch x: idle, fig, DELETE'],
+  [
+    'etcdctl watch x',
+    'watch was canceled (etcdserver: no leader)\nError: canceled\n',
+    'watch x: failed, no leader',
+  ],
+  [
+    'curl -s http://host:2379/v2/keys/x',
+    '{"errorCode":100,"message":"Key not found"}',
+    'curl /v2/keys/x: failed, Key not found',
+  ],
+  ['for i in $(seq 3); do etcdctl put x fig > /dev/null; done', '', '3 × put x fig: idle, done'],
+  ['ID=$(etcdctl member list)', '', ''],
+])('summarizes %s, which prints %j', (line, text, row) => {
+  expect(rowAt(30, line, text)).toBe(row);
+});
+
+it('shows neither a request nor its outcome before their time', () => {
+  expect([5, 15].map((now) => rowAt(now, 'etcdctl get x', 'x\nfig\n'))).toEqual([
+    '',
+    'get x: pending, waiting',
+  ]);
+});
+
+it('merges simultaneous faults, and omits future ones', () => {
+  const marks = [0, 1, 5000].map(
+    (at, i) => ({ type: 'mark', kind: 'crash', at, label: `etcd-${i + 1}` }) as const,
+  );
+  expect(faultRows(marks, 100).map(({ label }) => label)).toEqual(['etcd-1, etcd-2']);
+});

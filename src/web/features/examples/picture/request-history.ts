@@ -1,0 +1,124 @@
+/** Lists an example's requests with their outcomes, and the faults between them. */
+
+import type { PictureMessages } from '#i18n/en/picture.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
+import type { Frame } from '#protocol/frame.ts';
+import { shownClientName, type TranscriptEntry } from '#protocol/lesson-picture.ts';
+import type { SafetyView } from '#protocol/safety.ts';
+import {
+  outputBlocks,
+  transcriptAt,
+  txnParts,
+} from '#web/features/course/panels/transcript-view.ts';
+import { requestOf, resultOf } from '#web/features/course/picture/drawing/client-text.ts';
+
+type Words = PictureMessages['client'] & { readonly waiting: string };
+type Mark = Extract<TimelineItem, { readonly type: 'mark' }>;
+
+export interface RequestRow extends Pick<TranscriptEntry, 'at' | 'client' | 'member'> {
+  readonly type: 'request';
+  readonly request: string;
+  readonly result: string;
+  readonly state: 'idle' | 'pending' | 'failed';
+}
+
+/** The flags that change what a request returns. */
+const SIGNIFICANT_FLAGS = / --(?:rev|consistency|learner)\S*/g;
+const FAULTS: ReadonlySet<Mark['kind']> = new Set([
+  'crash',
+  'restart',
+  'freeze',
+  'thaw',
+  'cut',
+  'heal',
+]);
+
+/** Returns undefined for lines such as assignments, whose output is not etcd's response. */
+function requestText(entry: TranscriptEntry): string | undefined {
+  const [, count, body] = /^for \w+ in \$\(seq (\d+)\); do ([^;]*); done$/.exec(entry.line) ?? [];
+  const line = body ?? entry.line;
+  if (!/^(?:etcdctl|curl) [^|]*$/.test(line)) return undefined;
+  const path = /^curl .*?:\d+(\/[^\s']*)/.exec(line)?.[1];
+  const compares = txnParts(entry)?.find(({ name }) => name === 'compares')?.lines ?? [];
+  const request =
+    path === undefined
+      ? [requestOf(line.replace(/ -- .*/, '')), ...compares].join(' ')
+      : `${/ -X(\w+)/.exec(line)?.[1] ?? 'curl'} ${path}`;
+  const flags = line.match(SIGNIFICANT_FLAGS) ?? [];
+  const inner = requestOf(/ -- sh -c '([^']*)/.exec(line)?.[1] ?? '');
+  if (inner !== undefined) return `${request}; ${inner}`;
+  return `${count === undefined ? '' : `${count} × `}${request}${flags.join('')}`;
+}
+
+/** Returns the gist of a command's output. There is room for more of it than on a client. */
+function outcomeOf(entry: TranscriptEntry, words: Words): ReturnType<typeof resultOf> {
+  const printed = outputBlocks(entry)
+    .map(({ text }) => text)
+    .join('');
+  const [, canceled, rejected] =
+    /^watch was canceled \((.*)\)|^\{"errorCode":\d+,"message":"([^"]*)/m.exec(printed) ?? [];
+  const error = canceled ?? rejected;
+  if (error !== undefined) return { text: error.replace(/^.*: /, ''), isError: true };
+  const brief = resultOf(entry, Infinity, words);
+  if (brief === undefined || brief.isError) return brief;
+  const events = [...printed.matchAll(/^PUT\n.*\n(.*)|^(DELETE)$|"mod_revision":"(\d+)"/gm)].map(
+    ([, value, deletion, revision]) => value ?? deletion ?? `revision ${revision}`,
+  );
+  if (/\bwatch\b/.test(requestOf(entry.line) ?? ''))
+    return events.length === 0 ? undefined : { text: events.join(', '), isError: false };
+  const [, field, number] = /"(revision|Version)" ?: ?(\d+)/.exec(printed) ?? [];
+  if (field !== undefined) return { text: `${field} ${number}`, isError: false };
+  // These print IDs, or the alarms that they have cleared.
+  const isAdministrative = /^etcdctl (?:member|alarm disarm|snapshot)/.test(entry.line);
+  return isAdministrative ? { text: words.done, isError: false } : brief;
+}
+
+/** Returns the requests that have started by the frame's time, oldest first. */
+export function requestRows(
+  transcript: readonly TranscriptEntry[],
+  { now, clients, members }: Pick<Frame, 'now' | 'clients' | 'members'>,
+  words: Words,
+): readonly RequestRow[] {
+  const started = transcriptAt(transcript, now);
+  const nameOf = (id: string): string => members.find((each) => each.id === id)?.name ?? id;
+  return started.flatMap((entry) => {
+    const request = requestText(entry);
+    if (request === undefined) return [];
+    const { at, client, member } = entry;
+    const outcome = outcomeOf(entry, words);
+    const isBusy = clients.some(
+      ({ name, activity }) => shownClientName(name) === client && activity !== undefined,
+    );
+    const isLatest = !started.some((each) => each.client === client && each.at > at);
+    const isPending = outcome === undefined && isLatest && (isBusy || at === now);
+    const pending = /\bwatch\b/.test(request)
+      ? words.watching
+      : request.includes(';')
+        ? words.running
+        : words.waiting;
+    const silent = request.startsWith('get ') ? words.notFound : words.done;
+    const result =
+      outcome?.text.replaceAll(/\b[\da-f]{15,16}\b/g, nameOf) ?? (isPending ? pending : silent);
+    const state = isPending ? 'pending' : outcome?.isError === true ? 'failed' : 'idle';
+    return { type: 'request', at, client, member, request, result, state };
+  });
+}
+
+/** Returns the faults up to `now`. One that hits several members at once is listed once. */
+export function faultRows(timeline: readonly TimelineItem[], now: number): readonly Mark[] {
+  const rows = new Map<string, Mark>();
+  for (const item of timeline) {
+    if (item.type !== 'mark' || item.at > now || !FAULTS.has(item.kind)) continue;
+    if (item.kind === 'heal' && ![...rows.values()].some(({ kind }) => kind === 'cut')) continue;
+    const key = `${Math.round(item.at / 1000)} ${item.kind}`;
+    const labels = new Set([...(rows.get(key)?.label.split(', ') ?? []), item.label]);
+    rows.set(key, { ...item, label: [...labels].join(', ') });
+  }
+  return [...rows.values()];
+}
+
+/** Returns the property that was violated first. One bug often violates several. */
+export const firstViolation = ({ safety }: Frame): SafetyView | undefined =>
+  safety
+    .filter(({ state }) => state === 'violated')
+    .toSorted((a, b) => (a.since ?? 0) - (b.since ?? 0))[0];
