@@ -461,7 +461,7 @@ export interface RunQueries {
   readonly keyCopies: (query: KeyCopiesQuery) => Promise<KeyCopies>;
   /** Returns each member's term, vote and last log index, in memory and on disk. */
   readonly persistentStates: () => Promise<readonly MemberPersistence[]>;
-  /** Returns the membership and, if a key is given, each member's own value for it. */
+  /** Returns each member's own value for a key. */
   readonly memberStates: (key: string | undefined) => Promise<MemberStates>;
   /** Returns one view for each choice, such as the locks or a client's cache. */
   readonly objects: (choices: readonly ObjectChoice[]) => Promise<readonly ObjectView[]>;

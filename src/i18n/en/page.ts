@@ -191,7 +191,7 @@ export const english = defineNamespace('page', {
     elected: 'elected',
     electedWith: (votes: number, voters: number): string => `elected with ${votes} of ${voters}`,
     oldTerm: 'old term',
-    ofOldTerm: (copies: string): string => `${copies}, but old term`,
+    ofOldTerm: (copies: string): string => `${copies}, old term`,
   },
   legend: {
     title: 'Legend',

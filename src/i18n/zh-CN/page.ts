@@ -153,7 +153,7 @@ export const messages: LocaleMessages = {
     elected: '已当选',
     electedWith: (votes, voters) => `以 ${votes}/${voters} 票当选`,
     oldTerm: '旧任期',
-    ofOldTerm: (copies) => `${copies}，属旧任期`,
+    ofOldTerm: (copies) => `${copies}，旧任期`,
   },
   legend: {
     title: '图例',

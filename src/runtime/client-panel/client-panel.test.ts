@@ -1,5 +1,6 @@
 /** Tests the Client panel's queries against a cluster in a test page. */
 import { describe, expect, it } from 'vitest';
+import { assertDefined } from '#base/assert.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -60,7 +61,7 @@ describe('the states of the members', () => {
       'etcdctl member add etcd-4 --learner --peer-urls=http://127.0.0.1:2680; sleep 1',
       60 * SECOND,
     );
-    const { voters, ...rest } = await page.controller.memberStates(undefined);
+    const { voters, ...rest } = assertDefined(page.frame.membership, 'the membership');
     expect(voters.toSorted()).toEqual(['etcd-1', 'etcd-2']);
     expect(rest).toEqual({
       learners: [expect.stringMatching(/^[\da-f]+$/)],
@@ -68,15 +69,14 @@ describe('the states of the members', () => {
       quorum: 2,
       voterCounts: { 'etcd-1': 2, 'etcd-2': 2, 'etcd-3': 3 },
       removed: ['etcd-3'],
-      values: {},
     });
   });
 
   it('list wiped members as removed only once the survivor forces a new cluster', async () => {
     const page = await after('play wipe etcd-1 etcd-2; sleep 1');
-    expect((await page.controller.memberStates(undefined)).removed).toEqual([]);
+    expect(page.frame.membership?.removed).toEqual([]);
     await page.run('play kill etcd-3; play start etcd-3 --force-new-cluster; sleep 3', 60 * SECOND);
-    expect(await page.controller.memberStates(undefined)).toMatchObject({
+    expect(page.frame.membership).toMatchObject({
       voters: ['etcd-3'],
       removed: ['etcd-1', 'etcd-2'],
     });

@@ -1,10 +1,9 @@
-/** Reads the membership, and one key from every member, including those that are down. */
+/** Reads one key from every member, including those that are down. */
 
 import { equalBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { isRunning } from '#base/process-status.ts';
 import { clusterOf, freshestOf } from '#runtime/client-panel/cluster-members.ts';
 import { VALUE_MAX, valueOf, type Value } from '#runtime/client-panel/read-key-copies.ts';
-import { membershipOf } from '#runtime/frame/membership.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
@@ -38,5 +37,5 @@ export async function readMemberStates(
             async (each) => [each.name, shown(await ownValue(run, each, utf8(key)))] as const,
           ),
         );
-  return { ...membershipOf(slots), values: Object.fromEntries(values) };
+  return { values: Object.fromEntries(values) };
 }

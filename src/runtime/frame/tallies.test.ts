@@ -73,7 +73,7 @@ describe('the tally of a leader of three', () => {
   });
 
   it("neither counts a learner nor commits an earlier term's entry on a majority", () => {
-    const cell = { index: 2, term: 2, kind: 'normal', label: 'x=fig', stable: true } as const;
+    const cell = { index: 2, term: 2, kind: 'empty', label: '', stable: true } as const;
     const log = {
       ...DEFAULT_MEMBER_VIEW.log,
       cells: [{ ...cell, committed: false, applied: false }],

@@ -26,6 +26,8 @@ export const isReading = ({ clients }: SimState): boolean =>
     [...calls.values()].some(({ method }) => method.endsWith('/Range')),
   );
 
+const isWrite = ({ kind }: LogCell): boolean => kind === 'normal' || kind === 'conf-change';
+
 const copyOn = ({ log }: MemberView, { index, term }: LogCell): LogCell | undefined =>
   log.cells.find((cell) => cell.index === index && cell.term === term);
 
@@ -69,19 +71,19 @@ function electionResult(leadership: Leadership): TallyView | undefined {
 
 export function leaderTally(leadership: Leadership): TallyView | undefined {
   const { leader, voters, size, isCutOff } = leadership;
-  // The no-op and etcd's own entries would replace the result of an election at once.
-  const writes = leader.log.cells.filter(({ kind }) => kind === 'normal' || kind === 'conf-change');
   // A new leader may not know yet that its predecessor committed an entry.
-  const pending = writes.find(
+  const open = leader.log.cells.filter(
     (cell) => !cell.committed && !voters.some((each) => copyOn(each, cell)?.committed),
   );
+  // Its own no-op and etcd's internal entries would replace the result of the election at once.
+  const pending = open.find(isWrite) ?? open.find(({ term }) => term < leader.term);
   if (pending !== undefined) return entryTally(leadership, pending);
 
   // An old success would suggest that a leader that is cut off still has its majority.
   const reachable = voters.filter((each) => each.life === 'up' && !isCutOff(each));
   const isStale = leader.leadsWithoutQuorum || reachable.length * 2 <= size;
-  if (isStale && !hasRival(leadership)) return undefined;
-  const last = writes.at(-1);
+  if (isStale && !hasRival(leadership)) return open[0] && entryTally(leadership, open[0]);
+  const last = leader.log.cells.findLast(isWrite);
   if (last?.term !== leader.term) return electionResult(leadership);
   // A membership change was committed by the voters that it replaced.
   return last.kind === 'conf-change' ? undefined : entryTally(leadership, last);

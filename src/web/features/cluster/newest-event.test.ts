@@ -109,6 +109,12 @@ describe('latest event caption', () => {
       expect(captionType(updateCaption(before, paused, 5_000))).toBe('committed');
   });
 
+  it('replaces an older commit without waiting for it to be read', () => {
+    const feed = [item(1, COMMITTED), item(2, { ...COMMITTED, index: 10 })];
+    const first = updateCaption(EMPTY_CAPTION, seen(feed.slice(0, 1)), 0);
+    expect(updateCaption(first, seen(feed), 300).event).toMatchObject({ item: feed[1] });
+  });
+
   it('follows a rewind and resets for a new run', () => {
     const feed = [item(1, APPENDED), item(2, COMMITTED)];
     const end = updateCaption(EMPTY_CAPTION, seen(feed), 0);

@@ -10,6 +10,8 @@ import type { Frame, MessageView } from '#protocol/frame.ts';
 const READ_MILLIS = 1_600;
 /** A more important event can replace it after this long. */
 const SHOWN_MILLIS = 800;
+/** Even a stream of commits changes it no faster than this. */
+const FLICKER_MILLIS = 300;
 
 /** Priority among simultaneous events. Unlisted types get 2. */
 const WEIGHT: Partial<Readonly<Record<FeedEvent['type'], number>>> = {
@@ -148,7 +150,10 @@ function upcoming(
   // An election can be over before the previous caption has been read, so its start does not wait.
   const start = items.findLast(({ fact }) => fact.type === 'became-candidate');
   if (start !== undefined && shown?.fact.type !== 'became-candidate') return start;
+  // A caption must not lag behind a commit that the drawing already shows.
+  const commit = items.findLast(({ fact }) => fact.type === 'committed');
   const best = mostImportant(items);
+  if (commit !== undefined && best === commit && shownMillis >= FLICKER_MILLIS) return commit;
   if (best === undefined) return undefined;
   const isUrgent = shown === undefined || weightOf(best) > weightOf(shown);
   return shownMillis < (isUrgent ? SHOWN_MILLIS : READ_MILLIS) ? undefined : best;
@@ -180,8 +185,11 @@ export function updateCaption(
   if (playing) {
     const next = upcoming(shown, fresh, wall - state.since);
     if (next === undefined) return { ...state, seen: { ...seen, seq: previous.seq } };
-    // The result of an election is still to be told after its start.
-    return showing(next, next.fact.type === 'became-candidate' ? next.seq : seen.seq);
+    // The events after the start of an election, or after an outcome, are still to be told.
+    return showing(
+      next,
+      next.fact.type === 'became-candidate' || OUTCOMES.has(next.fact.type) ? next.seq : seen.seq,
+    );
   }
   const item = latest(fresh, now);
   if (item !== undefined) return showing(item);

@@ -13,7 +13,7 @@ const versionOf = ({ frame, lesson, branches }: PlaygroundState): string =>
     frame?.members.map((each) => [each.life, each.incarnation, each.applied, each.isLost]),
   ]);
 
-/** Returns the voters and each member's value for a key, or undefined until they are known. */
+/** Returns each member's value for a key, or undefined until they are known. */
 export function useMemberStates(key: string | undefined): MemberStates | undefined {
   const { memberStates } = useQueries();
   const result = useThrottledQuery(
@@ -24,10 +24,7 @@ export function useMemberStates(key: string | undefined): MemberStates | undefin
   );
   // The previous key's values must not appear under the new key's name.
   return useMemo(
-    () =>
-      result === undefined || result.key === key
-        ? result?.states
-        : { ...result.states, values: {} },
+    () => (result === undefined || result.key === key ? result?.states : { values: {} }),
     [result, key],
   );
 }

@@ -71,7 +71,6 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
     [titleOf(from), titleOf(to)] as const;
   return (
     <>
-      {meters}
       <g
         className="messages"
         aria-hidden
@@ -111,6 +110,7 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
           );
         })}
       </g>
+      {meters}
     </>
   );
 }

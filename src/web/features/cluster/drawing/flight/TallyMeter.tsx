@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import type { LocaleMessages } from '#i18n/en/page.ts';
-import type { TallyView } from '#protocol/frame.ts';
+import type { EntryView, TallyView } from '#protocol/frame.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import {
@@ -33,13 +33,14 @@ function stateOf(tally: TallyView, words: LocaleMessages['tally']): readonly [st
 /** Words a tally. The entry's value is shortened if the text would be wider than `width` pixels. */
 export function tallyText(
   tally: TallyView,
-  { tally: words }: LocaleMessages,
+  { tally: words, stage }: LocaleMessages,
   width = Infinity,
 ): string {
   const [, state] = stateOf(tally, words);
   // A value names its entry, unless it could be mistaken for a count.
-  const name =
-    tally.subject === 'read' ? words.read : tally.entry?.label.replace(/^[^=]*=(?=\p{L})/u, '');
+  const nameOf = ({ label, index }: EntryView): string =>
+    label.replace(/^[^=]*=(?=\p{L})/u, '') || stage.entries(index, index);
+  const name = tally.subject === 'read' ? words.read : tally.entry && nameOf(tally.entry);
   if (name === undefined) return state;
   return words.about(truncate(name, FONT, width - textWidth(words.about('', state), FONT)), state);
 }

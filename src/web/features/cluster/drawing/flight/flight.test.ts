@@ -60,6 +60,17 @@ describe('a message', () => {
     ).toEqual([]);
   });
 
+  it('is lost at the edge of its own side of a partition', () => {
+    const members = sampleMembers(5);
+    const others = members.slice(1).map(({ name }) => name);
+    const data = { members, clients: [], links: [], partition: [['etcd-1'], others] };
+    const scene = clusterViewScene(data, { width: 860, height: 400, messages: english });
+    const messages = others.map((to) => sampleMessage({ to, lost: { at: 0.5, reason: 'cut' } }));
+    const { shapes } = placeMessages(scene, { messages, crowd: [] }, 3000, { still: false });
+    const edge = scene.regions[0]?.box.right ?? 0;
+    expect(shapes.filter(({ place }) => Math.abs(place.x - edge) <= 5)).toHaveLength(4);
+  });
+
   it('leaves one mark per link when lost, until time passes or the network heals', () => {
     const lost: FeedEvent = {
       type: 'message-lost',
@@ -102,7 +113,7 @@ it.each<[string, TallyView]>([
   ['pear: 2 copies, 3 needed', copies],
   ['a=1: 2 copies, 3 needed', { ...copies, entry: { ...entry, label: 'a=1' } }],
   ['pear: 2 confirmed, 3 needed', { ...copies, uncounted: 3 }],
-  ['pear: 3 copies, but old term', { ...copies, counted: 3, outcome: 'earlier-term' }],
+  ['pear: 3 copies, old term', { ...copies, counted: 3, outcome: 'earlier-term' }],
 ])('words a tally as "%s"', (text, tally) => {
   expect(tallyText(tally, english)).toBe(text);
 });

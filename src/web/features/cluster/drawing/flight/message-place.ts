@@ -2,7 +2,12 @@
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { shownClientName } from '#protocol/lesson-picture.ts';
-import { discBox, isFree, type Space } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import {
+  contains,
+  discBox,
+  isFree,
+  type Space,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
 import {
   offsetRight,
@@ -12,7 +17,11 @@ import {
   towards,
   type Point,
 } from '#web/shared/drawing/point.ts';
-import { RING_GAP, type MemberDisc } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  RING_GAP,
+  type Box,
+  type MemberDisc,
+} from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** Message shapes. Several message kinds can share one. */
 export type MessageForm =
@@ -30,6 +39,7 @@ export type MessageForm =
 
 /** The members and clients that messages travel between. */
 interface MessageEnds {
+  readonly regions: readonly { readonly box: Box }[];
   readonly members: readonly MemberDisc[];
   readonly clients: readonly { readonly name: string; readonly place: Point }[];
 }
@@ -132,6 +142,21 @@ function messagePath(
   return a && b && [towards(a.place, b.place, a.gap), towards(b.place, a.place, b.gap)];
 }
 
+/** Returns the share of a path at which it leaves its side of a partition, if it does. */
+function sideExit(
+  { regions }: MessageEnds,
+  [start, end]: MessageShape['path'],
+): number | undefined {
+  const side = regions.find(({ box }) => contains(box, discBox(start, 0)))?.box;
+  if (side === undefined || contains(side, discBox(end, 0))) return undefined;
+  const share = (from: number, to: number, low: number, high: number): number =>
+    from === to ? 1 : ((to > from ? high : low) - from) / (to - from);
+  return Math.min(
+    share(start.x, end.x, side.left, side.right),
+    share(start.y, end.y, side.top, side.bottom),
+  );
+}
+
 /** With `still` (reduced motion), messages stay at the midpoint instead of moving. */
 export interface PlaceOptions {
   readonly still: boolean;
@@ -158,10 +183,13 @@ export function placeMessages(
     const way = Math.max(1, message.arrivesAt - message.sentAt);
     const gone = options.still ? 0.5 : Math.min(1, (now - message.sentAt) / way);
     const lost = message.lost !== undefined && (options.still || gone >= message.lost.at);
+    // A message that a partition stops must never appear on the other side.
+    const exit = message.lost?.reason === 'cut' ? sideExit(scene, path) : undefined;
+    const stretch = exit !== undefined && message.lost?.at ? exit / message.lost.at : 1;
     const on = between(
       start,
       end,
-      message.lost === undefined ? gone : Math.min(gone, message.lost.at),
+      message.lost === undefined ? gone : stretch * Math.min(gone, message.lost.at),
     );
     const place = offsetRight(on, start, end, KEEP_RIGHT);
     shapes.push({
@@ -262,9 +290,10 @@ export function placeLosses(
   return losses.flatMap((loss) => {
     const path = messagePath(scene, loss);
     if (path === undefined) return [];
-    const end = loss.reason === 'dead' || loss.reason === 'tls' ? 0.92 : 0.5;
+    const end =
+      sideExit(scene, path) ?? (loss.reason === 'dead' || loss.reason === 'tls' ? 0.92 : 0.5);
     const place = [0, 0.1, 0.2, 0.3]
-      .map((back) => rounded(offsetRight(between(...path, end - back), ...path, KEEP_RIGHT)))
+      .map((back) => rounded(offsetRight(between(...path, end * (1 - back)), ...path, KEEP_RIGHT)))
       .find((each) => isFree(discBox(each, 6), space));
     return place === undefined ? [] : { place, path };
   });

@@ -30,7 +30,7 @@ const ALONG = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8];
  * The costs of covering one such point, of standing behind a label, and of being closer to another
  * member. Like the cost of a smaller form, each is added to the distance from the member.
  */
-const COST = { covering: 16, behind: 50, misleading: 150 } as const;
+const COST = { covering: 24, behind: 50, misleading: 150 } as const;
 
 function gapTo(box: Box, point: Point): number {
   const { x, y } = nearestIn(box, point);

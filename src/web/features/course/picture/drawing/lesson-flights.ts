@@ -61,7 +61,9 @@ export function shownTallies(
 ): readonly TallyView[] {
   const hasCopies = panel === 'log' || details.includes('messages') || details.includes('quorum');
   const shown = tallies.filter(({ subject }) =>
-    subject === 'vote' || subject === 'pre-vote' ? details.includes('votes') : hasCopies,
+    subject === 'vote' || subject === 'pre-vote'
+      ? details.includes('votes')
+      : hasCopies || (subject === 'read' && details.includes('heartbeats')),
   );
   if (seenBy === undefined) return shown;
   // A member knows only its own count.
