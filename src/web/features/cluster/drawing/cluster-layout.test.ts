@@ -226,6 +226,11 @@ describe('member label', () => {
     expect(members[0]?.lines.at(-1)?.text).toBe('voted for etcd-1');
   });
 
+  it("has room for a real member's long status", () => {
+    const { members } = sceneOf(3, 440, 340, LESSON, { statuses: everyMember('does not respond') });
+    expect(members[0]?.lines.at(-1)?.text).toBe('does not respond');
+  });
+
   it("truncates a member's faults", () => {
     expect(truncate('disk 300 ms · torn write', 13, 78)).toBe('disk 300 …');
   });

@@ -16,7 +16,7 @@ import {
 import type { Box, MemberSlot } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import {
   labelSize,
-  type Fonts,
+  type Metrics,
   type LabelStyle,
 } from '#web/features/cluster/drawing/member-label.ts';
 import {
@@ -32,14 +32,12 @@ interface Group {
   readonly clients: number;
 }
 
-export interface LayoutNeeds {
+export interface LayoutNeeds extends Metrics {
   readonly width: number;
   readonly height: number;
   readonly groups: readonly Group[];
   /** From the most to the least detailed. */
   readonly styles: readonly LabelStyle[];
-  readonly fonts: Fonts;
-  readonly nameWidth: number;
   readonly minRadius: number;
   readonly buttonHeight: number;
 }

@@ -46,6 +46,7 @@ import {
 import {
   labelLines,
   memberText,
+  ROLE_WIDTH,
   type Fonts,
   type LabelStyle,
   type MemberText,
@@ -263,6 +264,10 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
     styles: labelStyles(data, texts, options),
     fonts,
     nameWidth: Math.ceil(Math.min(widest, NAME_WIDTH_MAX) * fonts.name),
+    roleWidth: Math.max(
+      ROLE_WIDTH,
+      ...Object.values(data.statuses ?? {}).map((text) => textWidth(text, 1)),
+    ),
     minRadius,
     buttonHeight: options.touch === true ? 44 : 30,
   };

@@ -107,7 +107,7 @@ export interface LabelStyle {
 }
 
 /** Widths of the longest role or vote, and of `log 999 · commit 999`, relative to the font size. */
-const ROLE_WIDTH = 7.1;
+export const ROLE_WIDTH = 7.1;
 const NOTE_WIDTH = 8.3;
 const INDEXES_WIDTH = 10.9;
 const GAP = 5;
@@ -115,29 +115,31 @@ const GAP = 5;
 const LEADING = 2;
 const TAG_LEADING = 9;
 
-interface Metrics {
+export interface Metrics {
   readonly fonts: Fonts;
   readonly nameWidth: number;
+  /** The width of the longest role or status, relative to the font size. */
+  readonly roleWidth: number;
 }
 
 /** Returns the room for the longest texts of a style. */
 export function labelSize(
   { role, hasValue, hasIndexes, notes }: LabelStyle,
-  { fonts, nameWidth }: Metrics,
+  { fonts, nameWidth, roleWidth }: Metrics,
 ) {
   const widest = hasIndexes
     ? INDEXES_WIDTH
     : hasValue || notes > 0
       ? NOTE_WIDTH
       : role
-        ? ROLE_WIDTH
+        ? roleWidth
         : 0;
   const lines = Number(role === 'below') + Number(hasIndexes) + notes;
   return {
     labelWidth: Math.ceil(
       Math.max(
         widest * fonts.line,
-        nameWidth + (role === 'inline' ? GAP + ROLE_WIDTH * fonts.line : 0),
+        nameWidth + (role === 'inline' ? GAP + roleWidth * fonts.line : 0),
       ),
     ),
     labelHeight:
