@@ -82,6 +82,7 @@ async function journey(playground: Playground, input: Input): Promise<void> {
   // The form is prefilled, so the first click works.
   await input.press(button('Send'));
   await expect(answers).toContainText('put fruit fig → OK');
+  await expect(page.locator('.client-result')).toHaveText('→ OK');
   await expect(answers).toBeInViewport({ ratio: 0.9 });
   await expect(values).toHaveText(['fig', 'fig', 'fig']);
   await input.press(button('Watch'));

@@ -15,7 +15,7 @@ export const controlBounds = async (page: Page): Promise<Readonly<Record<string,
     Object.fromEntries(
       [
         ...document.querySelectorAll(
-          '.page button:not(.notice *, .event-list *), .page select, .page input, .timeline-slider, .member-button .disc',
+          '.page button:not(.notice *, .event-list *, .what-happened *), .page select, .page input, .timeline-slider, .member-button .disc',
         ),
       ].flatMap((element, at) => {
         const { x, y, width, height } = element.getBoundingClientRect();

@@ -56,7 +56,15 @@ function DrawnButton({
   );
 }
 
-function Member({ shape: { member, text }, children }: PartProps<MemberShape>): JSX.Element {
+function Member({
+  shape: {
+    member,
+    text,
+    place,
+    label: { box },
+  },
+  children,
+}: PartProps<MemberShape>): JSX.Element {
   const messages = useMessages();
   const { name } = member;
   const { pick, cut } = useActions();
@@ -87,6 +95,13 @@ function Member({ shape: { member, text }, children }: PartProps<MemberShape>): 
       // A clicked member has focus, so Enter applies the partition and Space toggles the selection.
       onPress={(key) => (key === 'Enter' && choosing.length > 0 ? cut() : pick(name))}
     >
+      {/* Makes the gap between the disc and its label clickable. */}
+      <line
+        stroke="transparent"
+        strokeWidth={32}
+        x2={(box.left + box.right) / 2 - place.x}
+        y2={(box.top + box.bottom) / 2 - place.y}
+      />
       {children}
     </DrawnButton>
   );

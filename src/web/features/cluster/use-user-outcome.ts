@@ -1,11 +1,18 @@
-/** Supplies the outcome of the Client panel's latest request to the user's figure. */
+/** Supplies the outcome of the user's latest request to their figure. */
 
 import { useMemo, useState } from 'react';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { resultOf, type RequestResult } from '#web/features/client/request-result.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
-import type { DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
+import { isEndpoint, type DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
+import { currentBranch } from '#web/store/terminal/recorded-output.ts';
+import { useShallow } from 'zustand/react/shallow';
+
+type Outcome = Omit<DrawnClient, 'name' | 'title'>;
+
+const lastClause = (error: string): string => error.replace(/^.*: /, '');
 
 function gistOf(result: RequestResult, { client }: LocaleMessages): string {
   switch (result.type) {
@@ -21,17 +28,64 @@ function gistOf(result: RequestResult, { client }: LocaleMessages): string {
     case 'value':
       return result.text || client.emptyValue;
     case 'error':
-      return result.text.replace(/^.*: /, '');
+      return lastClause(result.text);
   }
+}
+
+/** Reads the user's request in progress, and the active terminal's latest command. */
+function readTyped({ frame, terminals: { tabs, active } }: PlaygroundState) {
+  const screen = tabs.find(({ name }) => name === active)?.screen;
+  const lines = screen?.blocks.slice(-2).flatMap((block) => block.lines) ?? [];
+  const at = lines.findLastIndex(({ kind }) => kind === 'input' || kind === 'click');
+  const [command, ...output] = at === -1 ? [] : lines.slice(at);
+  const { activity, endpoint } = frame?.clients.find(({ name }) => name === 'you') ?? {};
+  const text = command?.text ?? '';
+  // Only the last line of a single, plain put or get is an outcome.
+  const isPlain =
+    /^(?:put|get) /.test(activity ?? '') &&
+    text.includes(activity ?? '') &&
+    !/[;&|$]|-w |--prefix/.test(text);
+  return {
+    line: `${active} ${command?.id}`,
+    request: isPlain && screen?.busy === true ? activity : undefined,
+    member: frame?.members.find((each) => isEndpoint(each, endpoint))?.name,
+    result: screen?.busy === false && frame?.now === frame?.head ? output.at(-1)?.text : undefined,
+    isFailed: screen?.code !== 0,
+  };
+}
+
+/**
+ * Returns the outcome of a request typed in the terminal, until the next command. Returns undefined
+ * unless one was typed after the Client panel's request with the ID `after`.
+ */
+function useTypedOutcome(network: string, after: number | undefined): Outcome | undefined {
+  const { line, request, member, result, isFailed } = useAppState(useShallow(readTyped));
+  const now = { line, request, member, network, after };
+  const [sent, setSent] = useState<typeof now>();
+  if (request !== undefined && member !== undefined && JSON.stringify(sent) !== JSON.stringify(now))
+    setSent(now);
+  return useMemo(() => {
+    if (sent === undefined || sent.after !== after) return undefined;
+    if (sent.line !== line || sent.network !== network || result === undefined)
+      return { state: 'idle' };
+    return {
+      state: isFailed ? 'failed' : 'idle',
+      request: sent.request,
+      member: sent.member,
+      result: isFailed ? lastClause(result) : result,
+    };
+  }, [sent, after, line, network, result, isFailed]);
 }
 
 /**
  * Returns the latest finished request while the network is as it was then. Inside a later
  * partition, an earlier OK would look like a write that a minority has committed.
  */
-export function useUserOutcome(): Omit<DrawnClient, 'name' | 'title'> | undefined {
+export function useUserOutcome(): Outcome | undefined {
   const messages = useMessages();
-  const network = useAppState(({ frame }) => frame?.partition.join('/'));
+  const network = useAppState(({ frame, branches }) =>
+    JSON.stringify([frame?.run.generation, currentBranch(branches), frame?.partition]),
+  );
   const latest = useShownRequests().findLast(({ input }) => input.method !== 'watch');
   const finished = latest?.output.busy === false ? latest : undefined;
   const [seen, setSeen] = useState({
@@ -40,8 +94,9 @@ export function useUserOutcome(): Omit<DrawnClient, 'name' | 'title'> | undefine
   });
   if (finished !== undefined && finished.id > seen.id) setSeen({ id: finished.id, network });
   const shown = finished?.id === seen.id && network === seen.network ? finished : undefined;
+  const typed = useTypedOutcome(network, latest?.id);
   return useMemo(() => {
-    if (shown === undefined) return undefined;
+    if (typed !== undefined || shown === undefined) return typed;
     const { input, outcome } = shown;
     const result = resultOf(shown);
     return {
@@ -50,5 +105,5 @@ export function useUserOutcome(): Omit<DrawnClient, 'name' | 'title'> | undefine
       result: gistOf(result, messages),
       member: outcome?.member,
     };
-  }, [shown, messages]);
+  }, [typed, shown, messages]);
 }

@@ -188,7 +188,7 @@ const placesOf = ({ members }: ClusterViewScene) => members.map(({ place }) => p
 describe('member label', () => {
   it.each(range(1, 10))('is complete with %i members at 1280 × 720 and larger', (count) => {
     const least = minClusterViewHeight(count, 840);
-    expect(least).toBeLessThanOrEqual(240);
+    expect(least).toBeLessThanOrEqual(208);
     const clients = [{ name: 'you', title: 'you', state: 'idle' }] as const;
     for (const height of [least, least + 30, 400]) {
       const scene = sceneOf(count, 840, height, {}, { clients });
@@ -261,7 +261,7 @@ it('picks the largest scale that fits the available space', () => {
   expect(fittingScale(3, 1230, 360, 2, true)).toBe(1.85);
   expect(fittingScale(5, 654, 640, 2, true)).toBe(2);
   expect(fittingScale(3, 780, 330, 1)).toBe(1);
-  expect(fittingScale(9, 620, 200, 1)).toBe(0.8);
+  expect(fittingScale(9, 620, 200, 1)).toBe(0.95);
 });
 
 it.each([

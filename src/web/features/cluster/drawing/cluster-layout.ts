@@ -131,7 +131,8 @@ function layOutRegion(
   const lines = titleWidth < TITLE_WIDTH * fonts.line ? 2 : 1;
   const title = boxAt(
     inner.left + 2,
-    inner.top + 4,
+    // In a short view, the first client has to stay above the ring's labels.
+    inner.top + (isSide || heightOf(box) > 240 ? 4 : -2),
     isSide ? titleWidth : 0,
     isSide ? lines * (fonts.line + 3) : 0,
   );

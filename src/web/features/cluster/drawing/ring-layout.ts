@@ -39,8 +39,8 @@ export function minClusterViewHeight(count: number, width: number, largeText = f
   if (largeText) return LARGE_TEXT_HEIGHT;
   // Beyond nine members, the discs at the sides are almost above each other and need more room.
   const rows = 64 + (count > 9 ? ROW + 4 : ROW) * Math.floor(count / 2);
-  if (width > 0 && width < COMPACT_WIDTH) return count <= FEW ? 236 : Math.max(300, rows + 60);
-  return Math.max(count < MANY ? 200 : 208, rows);
+  if (width > 0 && width < COMPACT_WIDTH) return count <= FEW ? 192 : Math.max(280, rows + 60);
+  return count <= FEW ? 180 : count < MANY ? 200 : count <= 9 ? 208 : rows;
 }
 
 function hasRoom(count: number, width: number, height: number, largeText: boolean): boolean {
@@ -173,12 +173,12 @@ function labelAt({ x, y }: Point, unit: Point, isBelow: boolean, size: MemberSiz
       anchor,
       button: button && aside(-reach - BUTTON_WIDTH, button.top - 8, BUTTON_WIDTH, buttonHeight),
     };
-  if (isFlat)
-    return {
-      box: aside(reach + BUTTON_WIDTH + 6, y - labelHeight / 2, labelWidth, labelHeight),
-      anchor,
-      button,
-    };
+  if (isFlat) {
+    // The labels fan out, which clears the discs of the next row.
+    const middle = y + 20 * (unit.y - 0.5);
+    const box = aside(reach + BUTTON_WIDTH + 6, middle - labelHeight / 2, labelWidth, labelHeight);
+    return { box, anchor, button: buttonAt(middle - buttonHeight / 2) };
+  }
   const box = aside(reach, y - (labelHeight + buttonHeight) / 2, labelWidth, labelHeight);
   return { box, anchor, button: buttonAt(box.bottom) };
 }

@@ -101,7 +101,7 @@ function clientText(
   const result = entry && resultOf(entry, now, words);
   // A client that is about to send already stands on its member's side of a partition.
   const endpoint = busy?.endpoint ?? (entry ?? entries.find((each) => each.isCurrent))?.member;
-  const member = members.find((each) => isEndpoint(each, endpoint))?.name;
+  const member = members.find((each) => members.length === 1 || isEndpoint(each, endpoint))?.name;
   const base = { name: id, title, request, member };
   if (busy?.frozen === true) return { ...base, state: 'frozen', result: page.lives.frozen };
   if ((entry?.killedAt ?? Infinity) <= now)
