@@ -94,6 +94,7 @@ export const englishExamples = defineNamespace('examples', {
   violated: (property: string): string => `Violated: ${englishPropertyName(property)}`,
   issue: (number: string): string => `Issue ${number}`,
   history: 'Requests and faults',
+  timeout: (seconds: number): string => `timeout ${seconds} s`,
   copyLink: 'Copy link',
   qr: 'QR code',
   qrLabel: (title: string): string => `QR code for “${title}”`,

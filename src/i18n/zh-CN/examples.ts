@@ -76,6 +76,7 @@ export const messages: typeof englishExamples = {
   violated: (property) => `保证被破坏：${chinesePropertyName(property)}`,
   issue: (number) => `Issue ${number}`,
   history: '请求与故障',
+  timeout: (seconds) => `选举超时 ${seconds} 秒`,
   copyLink: '复制链接',
   qr: '二维码',
   qrLabel: (title) => `“${title}”的链接二维码`,

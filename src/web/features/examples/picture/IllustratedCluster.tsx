@@ -1,6 +1,7 @@
 /** The interactive cluster view, with the parts that the header of a lesson adds to it. */
 
 import { useMemo, type JSX } from 'react';
+import { englishExamples } from '#i18n/en/examples.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { shownClientName, type PictureView } from '#protocol/lesson-picture.ts';
 import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
@@ -12,7 +13,7 @@ import { useMemberStates } from '#web/features/course/picture/use-member-states.
 import { requestRows, type RequestRow } from '#web/features/examples/picture/request-history.ts';
 import { Failure, RequestHistory } from '#web/features/examples/picture/RequestHistory.tsx';
 import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
-import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 import '#web/features/examples/picture/illustration.css';
 
@@ -40,7 +41,13 @@ function Illustration({ view, frame }: IllustrationProps): JSX.Element {
     ...words.picture.client,
     waiting: words.page.stage.waiting,
   });
+  const { timeout } = useMessages(englishExamples);
+  const timeouts = frame.members.map(({ name, timer }) => {
+    const text = timer && timeout((timer.ticks * frame.run.heartbeatMicros) / 1e6);
+    return [name, text === undefined ? [] : [{ kind: 'note' as const, text }]] as const;
+  });
   const current = {
+    notes: picture.details.includes('timers') ? Object.fromEntries(timeouts) : undefined,
     clients: drawnClients(frame, words.page).map((client) => withOutcome(client, requests)),
     values:
       picture.valueKey === undefined
@@ -48,13 +55,15 @@ function Illustration({ view, frame }: IllustrationProps): JSX.Element {
         : storedValues(picture.valueKey, states?.values ?? {}, words.picture),
   };
   const extra = useKeepUnchanged<typeof current>()(current);
+  // Restarts explain the disks, even without requests.
+  const hasHistory = transcript.length > 0 || picture.panel === 'disks';
   // Only the list follows every frame.
   const cluster = useMemo(() => <ClusterViewArea extra={extra} />, [extra]);
   return (
     <>
       <div className="illustration">
         {cluster}
-        {transcript.length > 0 && (
+        {hasHistory && (
           <div className="illustration-side">
             <RequestHistory requests={requests} now={frame.now} />
           </div>

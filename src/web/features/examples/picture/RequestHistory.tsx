@@ -66,7 +66,10 @@ export function Failure({ frame }: { readonly frame: Frame }): JSX.Element | und
   const first = firstViolation(frame);
   const crashed = frame.members.find(({ life }) => life === 'crashed');
   const [title, detail] = first?.violation
-    ? [violated(first.property), found(first.violation)]
+    ? [
+        violated(first.property),
+        found({ ...first.violation, members: [...new Set(first.violation.members)] }),
+      ]
     : [crashed?.name, crashed?.crash?.split('\n')[0]];
   if (title === undefined) return undefined;
   return (
