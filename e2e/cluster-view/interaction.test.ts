@@ -165,7 +165,7 @@ test.describe('menus and commands', () => {
     await expect(playground.lastLine).toHaveText(
       'play link all <> all --loss 10% --latency 5ms..60ms',
     );
-    await expect(page.getByText('all links: 5ms..60ms, loss 10%')).toBeVisible();
+    await expect(page.getByText('all links: 5–60 ms, loss 10%')).toBeVisible();
   });
 
   test('Ctrl-Z undoes the last action and keeps the original branch', async ({
