@@ -104,7 +104,7 @@ test('a delayed message arrives 50 ms later', async ({ playground, page }) => {
 
 test('duplicating a message puts a second copy in flight', async ({ playground, page }) => {
   await chooseAppend(playground);
-  const title = (await appends(page).first().textContent()) ?? '';
+  const title = (await appends(page).first().locator('title').textContent()) ?? '';
   const same = page.locator('[data-hit="message"]').filter({ hasText: title });
   const before = await same.count();
   await press(page, 'Duplicate');
