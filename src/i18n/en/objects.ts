@@ -19,7 +19,7 @@ export const englishObjects = defineNamespace('objects', {
   unavailable: 'Cannot be read',
   client: 'client',
   frozen: (client: string): string => `${client} (frozen)`,
-  more: (count: number): string => `${count} more not shown`,
+  more: 'some are not shown',
   revision: (revision: number): string => `revision ${revision}`,
   seconds: (seconds: number): string => `${seconds} s`,
   down: 'down',

@@ -19,7 +19,7 @@ export const messages: typeof englishObjects = {
   unavailable: '无法读取',
   client: '客户端',
   frozen: (client) => `${client}（已冻结）`,
-  more: (count) => `另有 ${count} 项未显示`,
+  more: '部分未显示',
   revision: (revision) => `修订版本 ${revision}`,
   seconds: (seconds) => `${seconds} 秒`,
   down: '已停止',

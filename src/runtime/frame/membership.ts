@@ -6,13 +6,26 @@ import type { MembershipView } from '#protocol/frame.ts';
 import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 
-/** Returns the member that knows the latest membership, preferring one that is running. */
-const bestInformed = (members: readonly SimMember[]): SimMember | undefined =>
-  members.toSorted(
-    (a, b) =>
-      Number(isRunning(b)) - Number(isRunning(a)) ||
-      (b.status?.applied ?? 0) - (a.status?.applied ?? 0),
-  )[0];
+/**
+ * Returns the member that knows the latest membership of the running cluster. It may be down,
+ * unless a restore or a forced start has begun a history that it is not part of.
+ */
+function bestInformed(members: readonly SimMember[]): SimMember | undefined {
+  const freshest = members.toSorted((a, b) => (b.status?.applied ?? 0) - (a.status?.applied ?? 0));
+  const running = freshest.find(isRunning);
+  if (running?.status === undefined) return freshest[0];
+  const { voters, applied } = running.status;
+  const ahead = freshest.find(
+    ({ status, cluster, restores }) =>
+      status !== undefined &&
+      status.applied > applied &&
+      voters.includes(status.id) &&
+      cluster?.id === running.cluster?.id &&
+      !restores &&
+      !running.restores,
+  );
+  return ahead ?? running;
+}
 
 function isRemoved({ ended, cluster, status }: SimMember, source: SimMember | undefined): boolean {
   if (ended === 'removed') return true;

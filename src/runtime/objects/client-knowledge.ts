@@ -35,7 +35,7 @@ export interface KnownLease {
   readonly origin: { readonly store: string; readonly term: number; readonly applied: number };
   keys: readonly string[];
   keepAlive?: { readonly client: string; readonly call: number };
-  isRevoked?: boolean;
+  revocation?: 'sent' | 'done' | undefined;
 }
 
 export interface KnownWatch extends Pick<
@@ -60,7 +60,7 @@ export interface Knowledge {
   readonly leases: KnownLease[];
   watches: KnownWatch[];
   caches: KnownCache[];
-  /** Puts without a lease, oldest first, unless a client has since deleted the key. */
+  /** Puts without a lease, oldest first, unless a client has since deleted or leased the key. */
   writes: (KeyItem & { readonly client: string; readonly at: number })[];
 }
 
@@ -112,12 +112,17 @@ export class ClientKnowledge {
     if (request.type !== 'lease-revoke' && request.type !== 'lease-renew') return;
     const lease = this.known.leases.findLast(({ id }) => id === request.id);
     if (lease === undefined) return;
-    if (request.type === 'lease-revoke') lease.isRevoked = true;
+    if (request.type === 'lease-revoke') lease.revocation ??= 'sent';
     else lease.keepAlive = { client, call };
   }
 
   closed(operation: Operation, member: SimMember | undefined): void {
     const { client, request, outcome, invokedAt: grantedAt } = operation;
+    if (request.type === 'lease-revoke') {
+      const lease = this.known.leases.findLast(({ id }) => id === request.id);
+      if (lease?.revocation === 'sent')
+        lease.revocation = outcome.type === 'ok' ? 'done' : undefined;
+    }
     if (outcome.type !== 'ok') return;
     const { answer } = outcome;
     if (request.type === 'txn' && answer.type === 'txn') this.#txn(operation, request, answer);
@@ -141,6 +146,7 @@ export class ClientKnowledge {
         this.#attach(key, action.lease);
         if (action.lease === 0n)
           append(known.writes, { client, at, key, value: value.slice(0, VALUE_BYTES), revision });
+        else known.writes = known.writes.filter((each) => each.key !== key);
       } else if (result?.type === 'delete' && result.deleted > 0) {
         known.writes = known.writes.filter(({ key }) => !isInRange(key, action.range));
         for (const lease of known.leases)

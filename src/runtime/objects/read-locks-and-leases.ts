@@ -59,11 +59,11 @@ async function allLeases(source: ObjectSource): Promise<readonly LeaseObject[]> 
     };
   });
   const gone = grants.flatMap((grant): readonly LeaseObject[] => {
-    const { client, ttl, grantedAt, keys, origin, isRevoked = false } = grant;
+    const { client, ttl, grantedAt, keys, origin, revocation } = grant;
     const id = grant.id.toString(16);
     const isAbsent = next === undefined && !leases.some((each) => each.id === id);
     // A member that lags may not have applied the grant yet.
-    if (!isAbsent || isRevoked || applied < origin.applied) return [];
+    if (!isAbsent || revocation !== undefined || applied < origin.applied) return [];
     const state = run.playhead < firstDeadline(grant) ? 'ended' : 'expired';
     return [
       {

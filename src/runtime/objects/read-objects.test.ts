@@ -80,3 +80,43 @@ it('marks an expired lease but not a revoked one, also after rewinding', async (
   expect(await read(page, 'leases')).toMatchObject(expired);
   expect(page.frame.hasObjects).toBe(true);
 });
+
+/** Runs commands in a cluster of three that etcd-1 leads. */
+async function after(commands: string): Promise<Page> {
+  const page = await new Page(new FakeStorage()).boot();
+  const setup = 'play new --preset paper --nodes 3\nplay timeout etcd-1\nplay run 100ms';
+  await page.controller.openLesson('', `lesson: Test\n${setup}\n${commands}\nsee: Done.\n`, 0);
+  return page;
+}
+
+it('does not read the store of a leader that has been replaced', async () => {
+  const page = await after(`etcdctl put x fig
+play isolate etcd-1
+play timeout etcd-2
+play run 100ms
+at etcd-2: etcdctl put x pear
+play run 100ms
+play kill etcd-2`);
+  expect(await read(page, 'store')).toMatchObject({ store: { items: [{ value: 'pear' }] } });
+});
+
+it('reports an expiry after a failed revoke, and does not call the expired key lost', async () => {
+  const page = await after(`etcdctl put x fig
+L=$(etcdctl lease grant 2 | cut -d' ' -f2)
+etcdctl put x pear --lease=$L
+play isolate etcd-3
+at etcd-3: etcdctl --command-timeout=200ms lease revoke $L
+play run 3s`);
+  expect(await read(page, 'leases')).toMatchObject({ leases: [{ state: 'expired' }] });
+  expect(await read(page, 'backups')).toMatchObject({ acknowledged: [] });
+});
+
+it('keeps a membership change that only stopped members know', async () => {
+  const page = await after(`play run 6s
+play isolate etcd-3
+etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680
+play start etcd-4
+play run 500ms
+play kill etcd-1 etcd-2 etcd-4`);
+  expect(page.frame.membership).toMatchObject({ quorum: 3, removed: [] });
+});

@@ -27,12 +27,15 @@ const ALL_KEYS = prefixRange(EMPTY_BYTES);
 
 /** Returns the newest leader, which alone counts leases down, or else the freshest member. */
 function sourceMember(run: ReadableRun): SimMember | undefined {
-  const ledTerm = ({ status }: SimMember): number => (status?.role === 'leader' ? status.term : 0);
-  return run.sim.core.slots
-    .filter(isRunning)
-    .toSorted(
-      (a, b) => ledTerm(b) - ledTerm(a) || (b.status?.applied ?? 0) - (a.status?.applied ?? 0),
-    )[0];
+  const running = run.sim.core.slots.filter(isRunning);
+  // A leader that has been replaced without knowing it has old data.
+  const isOvertaken = (term: number, applied: number): boolean =>
+    running.some(({ status }) => status && status.term > term && status.applied > applied);
+  const ledTerm = ({ status }: SimMember): number =>
+    status?.role === 'leader' && !isOvertaken(status.term, status.applied) ? status.term : 0;
+  return running.toSorted(
+    (a, b) => ledTerm(b) - ledTerm(a) || (b.status?.applied ?? 0) - (a.status?.applied ?? 0),
+  )[0];
 }
 
 /** Decoding a database is too slow to repeat for every query. */

@@ -73,6 +73,15 @@ describe('the paper preset', () => {
     );
   });
 
+  it('gives no entry term 0 if a new cluster is forced before the first election', () => {
+    const { failure } = runScenarioLines(
+      'play new --preset paper',
+      'play run 10ms; play kill all; play start 1 --force-new-cluster',
+      until('leader and voters = 1 and entry 1 = 1 on etcd-1'),
+    );
+    expect(failure).toBeUndefined();
+  });
+
   it('recovers with --force-new-cluster', () => {
     afterWrite(
       '',

@@ -118,16 +118,19 @@ export function recoverDataDir(config: MemberConfig, disk: Disk, out: Outbox): D
     storageOf(state, opened.entries, log);
     return { wal: opened.wal, log, machine, isFresh: false, entries: opened.entries.length };
   }
+  // A preset cluster is in term 0 until its first election, and no entry can have that term.
+  const forced =
+    state.term === 0 && config.presetCluster !== undefined ? { ...state, term: term(1) } : state;
   const { kept, added } = standaloneEntries(
-    state,
+    forced,
     opened.entries,
     machine,
     opened.metadata.nodeId,
     out,
   );
-  opened.wal.save(undefined, added);
+  opened.wal.save(forced === state ? undefined : forced, added);
   opened.wal.sync();
-  storageOf({ ...state, commit: logIndex(state.commit + added.length) }, [...kept, ...added], log);
+  storageOf({ ...forced, commit: logIndex(state.commit + added.length) }, [...kept, ...added], log);
   return { wal: opened.wal, log, machine, isFresh: false, entries: kept.length + added.length };
 }
 

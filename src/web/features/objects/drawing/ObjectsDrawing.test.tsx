@@ -35,3 +35,9 @@ it.each([undefined, keySet(['a'], true)])('does not judge a cache by the store %
   const texts = textsOf({ type: 'cache', client: 'anna', cache: keySet(['x']), store });
   expect(texts.join(' ')).not.toMatch(/stale|missing|differs|matches/);
 });
+
+it('marks a cached value as stale if only its unseen end has changed', () => {
+  const store = { ...keySet([]), items: [{ key: 'x', value: 'fig', revision: 3 }] };
+  const texts = textsOf({ type: 'cache', client: 'anna', cache: keySet(['x']), store });
+  expect(texts).toContain('x=fig · stale');
+});

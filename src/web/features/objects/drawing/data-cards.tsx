@@ -77,8 +77,13 @@ export function cacheCard(
   const { words } = context;
   const keys = keysOf([...(store?.items ?? []), ...(cache?.items ?? [])]).toSorted();
   const isComparable = cache !== undefined && store?.hasMore === false;
-  const differs = (key: string): boolean =>
-    isComparable && find(store, key)?.value !== find(cache, key)?.value;
+  // Long values are cut short, so two versions may differ only in their revisions.
+  const differs = (key: string): boolean => {
+    const [stored, cached] = [find(store, key), find(cache, key)];
+    return (
+      isComparable && (stored?.value !== cached?.value || stored?.revision !== cached?.revision)
+    );
+  };
   const shown = keys.slice(0, CACHE_ROWS.max);
   const height = 38 + ROW * Math.max(CACHE_ROWS.min, shown.length);
   const width = (context.width - 24) / 2;
@@ -245,6 +250,6 @@ export function backupsCard(
       ))}
     </>
   );
-  const note = keys.length > shown.length ? words.more(keys.length - shown.length) : undefined;
+  const note = keys.length > shown.length ? words.more : undefined;
   return { title: words.titles.backups, note, height: (copies.length + 1) * ROW + 3, body };
 }

@@ -128,7 +128,7 @@ export function leasesCard(leases: readonly LeaseObject[], context: CardContext)
   const shown = leases.slice(0, LEASES_MAX);
   return {
     title: titles.leases,
-    note: leases.length > LEASES_MAX ? more(leases.length - LEASES_MAX) : undefined,
+    note: leases.length > LEASES_MAX ? more : undefined,
     height: shown.length * (LEASE_HEIGHT + 8) - 8,
     body: shown.map((lease, i) => (
       <g key={lease.id} transform={`translate(0 ${i * (LEASE_HEIGHT + 8)})`}>

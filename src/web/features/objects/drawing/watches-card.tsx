@@ -89,7 +89,7 @@ export function watchesCard(
   const room = context.width - 38;
   return {
     title: words.titles.watches,
-    note: watches.length > WATCHES_MAX ? words.more(watches.length - WATCHES_MAX) : compaction,
+    note: watches.length > WATCHES_MAX ? words.more : compaction,
     height: rows.length * (ROW_HEIGHT + 8) - 8,
     body: rows.map(({ watch, y }) => (
       <g key={y} transform={`translate(0 ${y})`}>
