@@ -116,3 +116,13 @@ test('a highlighted cell of the log answers a question about its entry', async (
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await expect(page.locator('.panel-column [data-verdict=correct]')).toBeVisible();
 });
+
+test('the playground shows a lock while it is held', async ({ page, playground }) => {
+  await playground.openCluster(7);
+  const strip = page.getByRole('list', { name: 'Objects in etcd' });
+  await expect(strip).toBeHidden();
+  await playground.type('etcdctl lock job');
+  await expect(strip).toHaveText(/^job · holder: \S+$/);
+  await page.keyboard.press('Control+c');
+  await expect(page.getByText(/^job · holder/)).toBeHidden();
+});

@@ -6,7 +6,7 @@ export const englishObjects = defineNamespace('objects', {
   title: 'Objects in etcd',
   titles: {
     locks: 'Locks',
-    leases: 'Leases',
+    leases: 'etcd leases',
     watches: 'Watches',
     quota: 'Database size',
     backups: 'Copies of the data',
@@ -29,8 +29,8 @@ export const englishObjects = defineNamespace('objects', {
     holder: (client: string): string => `etcd: held by ${client}`,
     free: 'etcd: free',
     states: {
-      holds: 'is the holder',
-      waits: 'is waiting',
+      holds: 'holder',
+      waits: 'waiting',
       believes: 'thinks it’s the holder',
       lost: 'lost its lease',
     },
@@ -87,7 +87,7 @@ export const englishObjects = defineNamespace('objects', {
   holder: {
     current: 'holder',
     previous: 'previous holder',
-    unchanged: (seconds: number): string => `not renewed for ${seconds} s`,
+    unchanged: (seconds: number): string => `renewed ${seconds} s ago`,
     duration: (seconds: number): string => `duration ${seconds} s`,
     overdue: 'overdue, but still stored',
   },

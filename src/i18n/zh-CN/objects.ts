@@ -6,7 +6,7 @@ export const messages: typeof englishObjects = {
   title: 'etcd 中的对象',
   titles: {
     locks: '锁',
-    leases: '租约',
+    leases: 'etcd 租约',
     watches: '监听',
     quota: '数据库大小',
     backups: '数据的各个副本',
@@ -75,7 +75,7 @@ export const messages: typeof englishObjects = {
   holder: {
     current: '持有者',
     previous: '上一任持有者',
-    unchanged: (seconds) => `已有 ${seconds} 秒未续约`,
+    unchanged: (seconds) => `${seconds} 秒前续约`,
     duration: (seconds) => `时长 ${seconds} 秒`,
     overdue: '已超时，但键仍在',
   },

@@ -50,6 +50,19 @@ it('keeps a deleted key in the cache of a client whose watch was compacted', asy
   });
 });
 
+it('marks the changes that a watch missed because a restore reused their revisions', async () => {
+  const page = await new Page(new FakeStorage()).boot();
+  await page.controller.openLesson(
+    '',
+    courseText('revision-bump').replace(/^---\nsignal kube-apiserver_1[^]*/m, 'see: Done.'),
+    5,
+  );
+  const states = ['received', 'received', 'received', 'missed', 'missed', 'missed', 'received'];
+  expect(await read(page, 'watches')).toMatchObject({
+    watches: [{ events: states.map((state) => ({ state })) }],
+  });
+});
+
 it('reads the contents of backups while no member is running', async () => {
   const down = { content: 'down' };
   expect(await read(await before('disaster-recovery', 5), 'backups')).toMatchObject({

@@ -39,8 +39,12 @@ function eventsOf(watch: KnownWatch, changes: readonly KeyItem[]): readonly Watc
     if (isFiltered || change.revision < watch.from) continue;
     if (events.some((each) => isSameChange(each, change))) continue;
     const state = change.revision < watch.next ? 'missed' : 'pending';
-    const at = events.findLastIndex(({ revision }) => revision <= change.revision) + 1;
-    events.splice(at, 0, { ...change, state });
+    // Events from before a restore stay in front, whatever their revisions.
+    const at = events.findIndex(
+      (event) =>
+        event.revision > change.revision && changes.some((each) => isSameChange(each, event)),
+    );
+    events.splice(at === -1 ? events.length : at, 0, { ...change, state });
   }
   return events;
 }

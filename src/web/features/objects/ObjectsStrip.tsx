@@ -43,7 +43,7 @@ function quotaBadges({ member, size, alarms }: DatabaseSize, words: ObjectWords)
 function lockBadges({ name, contenders }: LockObject, words: ObjectWords): readonly Badge[] {
   const parts = contenders
     .filter(({ state }) => state !== 'lost')
-    .map((each) => `${clientText(each, words)} ${words.lock.states[each.state]}`);
+    .map((each) => `${words.lock.states[each.state]}: ${clientText(each, words)}`);
   const isFailure = contenders.some(({ state }) => state === 'believes');
   return parts.length === 0 ? [] : [{ symbol: 'lock', parts: [name, ...parts], isFailure }];
 }

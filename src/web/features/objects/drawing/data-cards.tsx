@@ -173,7 +173,7 @@ export function backupsCard(
   const stored = copies.flatMap(({ content }) =>
     typeof content === 'string' ? [] : content.items,
   );
-  const keys = keysOf([...acknowledged, ...stored]);
+  const keys = keysOf([...stored, ...acknowledged]);
   const [left, isWide] = [112, context.width >= WIDE];
   const room = context.width - left - (isWide ? 92 : 0);
   const shown = keys.slice(0, Math.max(1, Math.floor(room / COLUMN_WIDTH.min)));
