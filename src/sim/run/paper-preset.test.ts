@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { validateRunSpec, newRunSpec } from '#sim/commands/spec.ts';
+import { decodeRunSpec, encodeRunSpec, newRunSpec } from '#sim/commands/spec.ts';
 import { formatPlayNew } from '#sim/run/format-play-new.ts';
 import { runScenarioLines } from '#sim/testing/play-lines.ts';
 
@@ -101,13 +101,13 @@ describe('the paper preset', () => {
     );
   });
 
-  it('keeps overriding flags in scripts and stored runs', () => {
+  it('keeps overriding flags in scripts and links', () => {
     const { sim, hash } = runScenarioLines(
       'play new --prevote --preset paper --max-append-entries 2',
     );
     expect(sim.options).toMatchObject({ nodes: 5, preVote: true, checkQuorum: false });
     expect(runScenarioLines(formatPlayNew(sim.seed, sim.options)).hash).toBe(hash);
-    const stored = validateRunSpec(newRunSpec(sim.seed, sim.options));
+    const stored = decodeRunSpec(encodeRunSpec(newRunSpec(sim.seed, sim.options)));
     // Field order is part of the trace.
     expect(JSON.stringify(stored)).toContain(JSON.stringify(sim.options));
   });
