@@ -74,7 +74,7 @@ export function Failure({ frame }: { readonly frame: Frame }): JSX.Element | und
   if (title === undefined) return undefined;
   return (
     <p className="example-failure">
-      <strong>✕ {title}</strong> {detail}
+      <strong>✕ {title}</strong> <span data-is-violation={first !== undefined}>{detail}</span>
     </p>
   );
 }

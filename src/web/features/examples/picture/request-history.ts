@@ -68,6 +68,8 @@ function outcomeOf(entry: TranscriptEntry, words: Words): ReturnType<typeof resu
     return events.length === 0 ? undefined : { text: events.join(', '), isError: false };
   const [, field, number] = /"(revision|Version)" ?: ?(\d+)/.exec(printed) ?? [];
   if (field !== undefined) return { text: `${field} ${number}`, isError: false };
+  const transfer = /^Leadership transferred (.*)/.exec(printed)?.[1];
+  if (transfer !== undefined) return { text: transfer, isError: false };
   // These print IDs, or the alarms that they have cleared.
   const isAdministrative = /^etcdctl (?:member|alarm disarm|snapshot)/.test(entry.line);
   return isAdministrative ? { text: words.done, isError: false } : brief;
