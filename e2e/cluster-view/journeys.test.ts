@@ -143,12 +143,12 @@ test.describe('a new user', () => {
     page,
   }) => {
     await playground.open();
-    await page.getByRole('button', { name: 'etcd 3.5' }).click();
+    await page.getByRole('button', { name: /^New cluster.*etcd 3\.5/ }).click();
     const choice = page.getByRole('dialog').getByLabel('etcd version');
     await expect(choice).toHaveValue(/^3\.5/);
     await choice.selectOption('3.6');
     await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
-    await expect(page.getByRole('button', { name: 'etcd 3.6' })).toBeVisible();
+    await expect(page.getByRole('button', { name: /^New cluster.*etcd 3\.6/ })).toBeVisible();
     await playground.waitForLeader();
   });
 });
