@@ -36,7 +36,7 @@ for (const [width, height] of [
     );
     await page.getByRole('button', { name: 'Present', exact: true }).click();
     const scroller = page.locator('.log-scroller');
-    await expect(scroller).toBeVisible();
+    await expect(scroller).toBeInViewport({ ratio: 0.99 });
     /** Returns the indexes of the columns that are more than half visible. */
     const seen = async (): Promise<readonly string[]> =>
       scroller.evaluate((element) => {

@@ -72,7 +72,7 @@ for (const viewport of [
     const name = 'index 9, term 2, color=red, committed, applied';
     await expect(panel.getByRole('cell', { name })).toHaveCount(3);
     await expect(panel).toContainText('9: correct');
-    await expect(panel).toContainText('Entry 9 (term 2) is on 3 of 3 members, 2 needed');
+    await expect(panel).toContainText('Entry 9 (term 2) is on 3 of 3 members, a majority');
 
     await lesson.advanceTo(2);
     await shows(/^color blue 2 3 2$/);

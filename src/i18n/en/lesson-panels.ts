@@ -12,8 +12,8 @@ export const englishLessonPanels = defineNamespace('lesson-panels', {
     voters: (count: number): string => `${count} ${count === 1 ? 'voter' : 'voters'}`,
     entry: (index: number, term: number | undefined): string =>
       term === undefined ? `Entry ${index}` : `Entry ${index} (term ${term})`,
-    copies: (entry: string, copies: number, group: string, quorum: number): string =>
-      `${entry} is on ${copies} of ${group}, ${quorum} needed`,
+    copies: (entry: string, copies: number, group: string, quorum: number | undefined): string =>
+      `${entry} is on ${copies} of ${group}${quorum === undefined ? '' : copies < quorum ? ', no majority' : ', a majority'}`,
     compacted: (index: number, count: number, group: string): string =>
       `Entry ${index} is compacted on ${count} of ${group}`,
     choose: (index: number): string => `Choose entry ${index}`,

@@ -12,7 +12,7 @@ export const messages: typeof englishLessonPanels = {
     entry: (index, term) =>
       term === undefined ? `条目 ${index}` : `条目 ${index}（任期 ${term}）`,
     copies: (entry, copies, group, quorum) =>
-      `${entry}：${group}中 ${copies} 个已有，需要 ${quorum} 个`,
+      `${entry}：${group}中 ${copies} 个已有${quorum === undefined ? '' : copies < quorum ? '，未过半数' : '，已过半数'}`,
     compacted: (index, count, group) => `${group}中有 ${count} 个已压缩条目 ${index}`,
     choose: (index) => `选择条目 ${index}`,
     chooseHint: '请选择一列作答',

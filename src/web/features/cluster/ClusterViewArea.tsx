@@ -21,6 +21,8 @@ const RingTable = lazy(async () => ({
 
 /** Minimum height of the space-time diagram with two toolbar rows, in pixels. */
 const SPACE_TIME_HEIGHT = 218;
+/** Minimum height of the ring above a figure of logs, in pixels. */
+const SHRUNK_HEIGHT = 110;
 
 /** Shows the members as a ring, a space-time diagram or a table, in the space that it is given. */
 export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterData> }): JSX.Element {
@@ -48,8 +50,12 @@ export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterDat
   );
   // Partition sides can only be chosen on the ring.
   const view = choosing === undefined ? wanted : 'ring';
+  const yieldsToLog = useAppState(
+    (state) =>
+      isPanelOpen(state, 'log') && state.lesson?.illustration?.picture.details.includes('squares'),
+  );
   const minHeight = Math.max(
-    minClusterViewHeight(count, size.width, largeText),
+    yieldsToLog ? SHRUNK_HEIGHT : minClusterViewHeight(count, size.width, largeText),
     view === 'time' ? SPACE_TIME_HEIGHT : 0,
   );
   return (

@@ -25,7 +25,7 @@ const CHECKED_SQUARE_MIN = 26;
 export function EntryChip(props: EntryChipProps): JSX.Element {
   const { x = 0, y = 0, width, height, term, label, state } = props;
   const size = chipFontSize(height);
-  const termSize = Math.max(12, Math.round(label ? size * 1.2 : Math.min(width, height) * 0.52));
+  const termSize = Math.max(12, Math.round(label ? size * 1.2 : Math.min(width, height) * 0.58));
   const [start, end] = chipMargins(props, height);
   const room = Math.floor((width - start - end + 0.5) / (LETTER * size));
   const baseline = (fontSize: number): number => Math.round(height / 2 + fontSize * 0.35);
@@ -56,7 +56,7 @@ export function EntryChip(props: EntryChipProps): JSX.Element {
       )}
       {state === 'committed' && check && <path d={check} />}
       {state === 'struck' && (
-        <path d={label ? `M3 ${height / 2}H${width - 3}` : `M3 ${height - 3}L${width - 3} 3`} />
+        <path d={label ? `M3 ${height / 2}H${width - 3}` : `M3 3L${width - 3} ${height - 3}`} />
       )}
     </g>
   );

@@ -1,17 +1,44 @@
 /** The `disks` panel of a guided lesson: Raft's persistent state in memory and on disk. */
 
-import type { JSX } from 'react';
+import type { JSX, ReactNode } from 'react';
+import { isDown } from '#base/process-status.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { PersistentState } from '#protocol/data/persistent-state.ts';
-import type { PictureView } from '#protocol/lesson-picture.ts';
-import { MemberRow } from '#web/features/course/panels/MemberRow.tsx';
-import { useMembers } from '#web/features/course/panels/members.ts';
+import type { MemberView } from '#protocol/frame.ts';
+import type { LessonHighlight, PictureView } from '#protocol/lesson-picture.ts';
+import { isRowOf, useMembers } from '#web/features/course/panels/members.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
 import { usePanelData } from '#web/features/course/panels/use-panel-data.ts';
-import { useMessages, useQueries } from '#web/shared/hooks/playground-context.ts';
+import { highlightProps } from '#web/shared/drawing/highlight.ts';
+import { useAppState, useMessages, useQueries } from '#web/shared/hooks/playground-context.ts';
 
 const FIELDS = ['term', 'vote', 'lastIndex'] as const;
 const PLACES = ['memory', 'disk'] as const;
+
+interface MemberRowProps {
+  readonly member: MemberView;
+  readonly highlights: readonly LessonHighlight[];
+  readonly children: ReactNode;
+}
+
+/** A table row that starts with a member's name. */
+function MemberRow({ member, highlights, children }: MemberRowProps): JSX.Element {
+  const messages = useMessages(englishLessonPanels);
+  // During a takeover a phone hides the cluster, so the row stands in for the member.
+  const isTakeover = useAppState((state) => state.takeover !== undefined);
+  const isShown = (highlight: LessonHighlight): boolean =>
+    isRowOf(highlight, member) ||
+    (isTakeover && highlight.kind === 'member' && highlight.name === member.name);
+  return (
+    <tr data-down={isDown(member) || undefined} {...highlightProps(highlights, isShown)}>
+      <th scope="row">
+        {member.name}
+        {isDown(member) && <span className="visually-hidden"> {messages.down}</span>}
+      </th>
+      {children}
+    </tr>
+  );
+}
 
 interface StateCellProps {
   readonly state: PersistentState | undefined;

@@ -71,7 +71,7 @@ export function logStrip(
   const least = Math.max(LOG.rowMin, 8 * `${range.last}`.length);
   if (wantsSquares || (isCrowded && share(disputed) >= least)) {
     const fitting = share(range.first > 1 ? disputed : range.last);
-    const cell = Math.max(least, Math.floor(Math.min(Math.max(row, 32), fitting)));
+    const cell = Math.max(least, Math.floor(Math.min(Math.max(row, 40), fitting)));
     return { ...range, cell, row: Math.min(row, cell + LOG.gap), isSquare: true };
   }
   const longest = rows

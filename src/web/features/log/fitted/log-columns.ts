@@ -77,7 +77,7 @@ function columnsFor(
   const columns: SizedColumn[] = [];
   for (const to of [...new Set(ends)].filter((end) => end > 0).toSorted((a, b) => a - b)) {
     const from = (columns.at(-1)?.to ?? 0) + 1;
-    const headingWidth = ((from === to ? `${to}` : `${from}-${to}`).length + 1) * letter;
+    const headingWidth = Math.max(3, (from === to ? `${to}` : `${from}-${to}`).length + 1) * letter;
     const width = from === 1 ? Math.max(rangeWidth, headingWidth) : headingWidth;
     columns.push(
       indexes.includes(to)

@@ -66,7 +66,7 @@ const entriesIn = (columns: readonly SizedColumn[]): readonly SizedColumn[] =>
 function spread(layout: LogLayout<SizedColumn>, room: number, canGrow: boolean): LogLayout {
   const entries = entriesIn(layout.columns);
   const isChip = layout.text === 'full' || layout.text === 'brief';
-  const usual = (isChip ? Math.max(96, 3.2 * layout.row) : layout.row) + LOG.gap;
+  const usual = (isChip ? Math.max(96, 3.2 * layout.row) : Math.max(36, layout.row)) + LOG.gap;
   const share =
     (room - totalWidth(layout.columns) + totalWidth(entries)) / Math.max(1, entries.length);
   const widest = Math.max(0, ...entries.map(({ width }) => width));

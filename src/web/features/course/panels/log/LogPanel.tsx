@@ -20,6 +20,9 @@ import { useAppState, useMessages, useActions } from '#web/shared/hooks/playgrou
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/course/panels/log/log-panel.css';
 
+/** This many squares fit beside the cluster. */
+const NARROW_ENTRIES = 6;
+
 const UNKNOWN_LOG: Omit<LogRow, 'name'> = {
   isUnknown: true,
   life: 'up',
@@ -75,8 +78,11 @@ interface CountsProps {
 function Counts({ guided, members, hasTerms }: CountsProps): readonly JSX.Element[] {
   const messages = useMessages(englishLessonPanels).log;
   const membership = useAppState(({ frame }) => frame?.membership);
+  // The quorum may be the answer to an open question.
+  const isAsking = useAppState(({ lesson }) => lesson?.phase === 'asking');
   if (membership === undefined) return [];
-  const { voters, quorum } = membership;
+  const { voters } = membership;
+  const quorum = isAsking ? undefined : membership.quorum;
   const isEveryRow =
     voters.length === members.length && members.every(({ name }) => voters.includes(name));
   const group = messages[isEveryRow ? 'members' : 'voters'](voters.length);
@@ -173,7 +179,12 @@ export const LogPanel = memo(function LogPanel({
         )
       }
     >
-      <div className="panel-log" ref={box} style={style}>
+      <div
+        className="panel-log"
+        data-narrow={isSquare && last <= NARROW_ENTRIES}
+        ref={box}
+        style={style}
+      >
         {size.width > 0 && (
           <FittedLog
             {...{ ...size, messages, isSquare, hasTerms, notes, peers }}
