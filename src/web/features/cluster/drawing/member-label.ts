@@ -88,6 +88,10 @@ export function memberText(
     value: isNew ? undefined : own(data.values),
     indexes: shows('indexes') ? stage.indexes(member.lastIndex, member.commit) : undefined,
     notes: [
+      // Its status no longer says so, although that decides whether the quorum needs it.
+      ...(isKnown && learner && life !== 'up' && !isNew && !removed
+        ? [{ kind: 'note' as const, text: stage.learner }]
+        : []),
       ...(own(data.notes) ?? []),
       ...(warnings === '' ? [] : [{ kind: 'fault' as const, text: warnings }]),
     ],
