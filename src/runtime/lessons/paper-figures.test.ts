@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 import { elementAt } from '#base/assert.ts';
+import { simTime } from '#base/brand.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -19,7 +20,7 @@ it.each([
   const { spec, to } = elementAt(playLessonSync(read.lesson).steps, 0);
   const sim = Simulator.begin({ spec, programs: PROGRAMS });
   const host = createEtcdHost();
-  advanceTo(sim, host, to);
+  advanceTo(sim, host, simTime(to));
   const terms = sim.core.slots.map(({ actor }) => {
     const log = host.inspect(actor, { type: 'log', from: 1, to: 20 });
     return log?.cells.map(({ term }) => term).join('') ?? 'down';

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { PutRequest } from '#etcd/api/gen/rpc.ts';
 import { describeEntry } from '#etcd/server/member/entry-label.ts';
-import { logIndex, term } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 
 it.each([
@@ -16,7 +15,5 @@ it.each([
       put: PutRequest.create({ key: utf8(key), value: utf8('running') }),
     }),
   ).finish();
-  expect(
-    describeEntry({ type: 'EntryNormal', term: term(2), index: logIndex(9), data }, () => '').label,
-  ).toBe(label);
+  expect(describeEntry({ type: 'EntryNormal', data }, () => '').label).toBe(label);
 });
