@@ -446,7 +446,9 @@ test('every data view fits a phone and has buttons large enough to tap', async (
     'v2 keys',
   ]) {
     await openView(playground, view);
-    await expect(page.locator('.data-view')).toBeVisible();
+    const place =
+      view === 'Members' ? page.getByRole('dialog') : page.getByRole('region', { name: 'Details' });
+    await expect(place.locator('.data-view')).toBeVisible();
     await expect
       .poll(
         async () =>
@@ -457,8 +459,7 @@ test('every data view fits a phone and has buttons large enough to tap', async (
       )
       .toBeLessThanOrEqual(0);
     const small = async (): Promise<readonly (string | null)[]> =>
-      page
-        .getByRole('region', { name: 'Details' })
+      place
         .locator('.data-tabs button, .data-view button, .data-view select')
         .evaluateAll((all) =>
           all

@@ -233,7 +233,8 @@ function memberFeedEvent(
         fact: {
           type: 'applied',
           index: event.index,
-          label: label === '' ? appliedText(event.what, event.key) : label,
+          label:
+            label === '' && event.what !== 'empty' ? appliedText(event.what, event.key) : label,
           revision: event.revision,
         },
       };
