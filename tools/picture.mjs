@@ -63,7 +63,7 @@ async function record(page, site) {
     const value = requestForm(page).getByLabel('Value');
     await pointer.click(value);
     await value.selectText();
-    await value.pressSequentially('green', { delay: 80 });
+    await value.pressSequentially('pear', { delay: 80 });
     await send();
   });
   await scene(2000, () => committed(page, index + 3, 2));

@@ -96,7 +96,6 @@ test('draws a network partition on a phone', async ({ playground, page, expectVi
   await page.getByRole('button', { name: 'Split here' }).click();
   await expect(playground.headline).toHaveAccessibleName(/quorum|partitioned/);
   await electSuccessor(playground);
-  // A phone hides the step size in a menu, so the window shrinks last.
   await page.setViewportSize({ width: 390, height: 844 });
   await expectVisuals('partition-phone', ['cluster', 'timeline']);
 });
