@@ -74,6 +74,7 @@ export const LogMatrix = memo(function LogMatrix({
     [members, older],
   );
   const scene = logScene(rows, stripColumns(strip, window), strip.row);
+  const hintX = logX(strip.first, strip);
   const leading = rows.find(({ name }) => name === leader);
   const chosen = useAppState((state) =>
     state.selected?.type === 'entry' ? state.selected : undefined,
@@ -121,13 +122,14 @@ export const LogMatrix = memo(function LogMatrix({
       }}
     >
       {strip.last < strip.first && leader !== undefined && (
-        <text
-          className="log-hint"
-          x={logX(strip.first, strip) + 8}
-          y={LOG.header + strip.row / 2 + 4}
+        <foreignObject
+          x={hintX}
+          y={LOG.header}
+          width={Math.max(0, viewport.width - hintX - 1)}
+          height={scene.height - LOG.header}
         >
-          {messages.log.empty}
-        </text>
+          <p className="log-hint">{messages.log.empty}</p>
+        </foreignObject>
       )}
     </ScrollingLog>
   );
