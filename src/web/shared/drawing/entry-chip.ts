@@ -67,6 +67,6 @@ export function entryLabel(
   words: EntryWords,
 ): string {
   // A member has no name until it starts.
-  if (kind === 'conf-change') return label.replace(/(?<=^.)[\da-f]{12,16}\b/, words.newMember);
+  if (kind === 'conf-change') return label.replace(/(?<=^\+)[\da-f]{12,16}\b/, words.newMember);
   return kind === 'empty' ? words.emptyEntry : label;
 }
