@@ -197,6 +197,7 @@ it.each([
   ['cluster', 'publish etcd-2', 'publish'],
   ['conf-change', '+etcd-4 learner', '+etcd-4 learner'],
   ['conf-change', '+8e9e05c52164694d', '+new member'],
+  ['conf-change', '-8e9e05c52164694d', '-8e9e05c52164694d'],
 ] as const)('labels the %s entry "%s" as "%s"', (kind, label, text) => {
   expect(entryText(cell(9, 2, label, kind), WORDS, [])).toBe(text);
 });
