@@ -446,8 +446,7 @@ test('every data view fits a phone and has buttons large enough to tap', async (
     'v2 keys',
   ]) {
     await openView(playground, view);
-    const place =
-      view === 'Members' ? page.getByRole('dialog') : page.getByRole('region', { name: 'Details' });
+    const place = view === 'Members' ? page.getByRole('dialog') : page;
     await expect(place.locator('.data-view')).toBeVisible();
     await expect
       .poll(
