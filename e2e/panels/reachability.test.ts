@@ -42,7 +42,10 @@ test('a sketch yields either a run that reaches it or the rule that forbids it',
   await expect(playground.member('etcd-1')).toBeVisible();
   await expect(page.getByText(/^In the past: /)).toBeHidden();
   await page.getByRole('button', { name: /\d+ bookmarks/ }).click();
-  await page.getByRole('button', { name: /^Go to .*Step 1: etcd-\d is elected/ }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Go to .*Step 1: etcd-\d is elected/ })
+    .click();
   await expect(page.getByText(/^In the past: /)).toBeVisible();
 });
 
