@@ -60,7 +60,10 @@ test('the picture of Figure 8 shows the members after the chosen step', async ({
   await expect(page.getByText(/^Entry 2 \(term 2\) is on three of five/)).toBeInViewport();
   await expect(page.getByText('Yes. These steps lead to this state:')).toBeInViewport();
   const logOf = (name: string) =>
-    page.getByRole('row', { name, exact: true }).getByRole('cell', { name: /^index/ });
+    page
+      .getByRole('row', { name, exact: true })
+      .getByRole('cell', { name: /^index/ })
+      .locator('text');
   await expect(logOf('S1')).toHaveText(['1']);
   await expect(logOf('S3')).toHaveCount(0);
   await page.getByRole('button', { name: 'Next' }).click();
