@@ -229,14 +229,10 @@ export function ClusterDrawing({
   const isRegrouped = useIsRegrouped(scene);
   return (
     <svg
-      className={[
-        'cluster-drawing',
-        regions.length > 0 && 'cluster-split',
-        isRegrouped && 'cluster-regrouped',
-        className,
-      ]
+      className={['cluster-drawing', regions.length > 0 && 'cluster-split', className]
         .filter(Boolean)
         .join(' ')}
+      data-regrouped={isRegrouped || undefined}
       width={round(width * scale)}
       height={round(height * scale)}
       viewBox={`0 0 ${width} ${height}`}
