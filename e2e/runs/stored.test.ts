@@ -170,6 +170,8 @@ test.describe('a browser without storage', FRESH_BROWSER, () => {
       });
       await playground.request('put', 'foo', { value: 'bar' });
       await expect(playground.answers).toContainText('OK');
+      // A chunk may still be loading, and its handler would fail once the page has closed.
+      await page.unrouteAll({ behavior: 'wait' });
     });
   }
 });

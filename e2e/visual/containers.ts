@@ -15,7 +15,8 @@ export const SIZE_SLACK = 64;
 const CONTAINERS = [
   { selector: '.cluster-view-place', dimension: 'width' },
   { selector: '.cluster-view-place', dimension: 'height' },
-  { selector: '.log-scroller', dimension: 'width' },
+  { selector: '.log-body', dimension: 'width' },
+  { selector: '.log-body', dimension: 'height' },
   { selector: 'div:has(> .timeline-slider)', dimension: 'width' },
   { selector: '.history', dimension: 'width' },
 ] as const;
