@@ -6,29 +6,33 @@
 import { isRecord } from '#base/serializable.ts';
 
 function shareArrays(before: readonly unknown[], after: readonly unknown[]): readonly unknown[] {
-  let same = before.length === after.length;
-  const shared = after.map((value, at) => {
-    const kept = share(before[at], value);
-    if (!Object.is(kept, before[at])) same = false;
-    return kept;
-  });
-  return same ? before : shared;
+  // Most parts are unchanged, so the copy is made only at the first difference.
+  let shared = before.length === after.length ? undefined : before.slice(0, after.length);
+  for (let at = 0; at < after.length; at++) {
+    const kept = share(before[at], after[at]);
+    if (!Object.is(kept, before[at])) shared ??= [...before];
+    if (shared !== undefined) shared[at] = kept;
+  }
+  return shared ?? before;
 }
 
 function shareRecords(
   before: Readonly<Record<string, unknown>>,
   after: Readonly<Record<string, unknown>>,
 ): Readonly<Record<string, unknown>> {
-  const names = Object.keys(after);
-  let same = names.length === Object.keys(before).length;
-  const shared = names.map((name) => {
-    const known = Object.hasOwn(before, name);
-    const kept = known ? share(before[name], after[name]) : after[name];
-    if (!known || !Object.is(kept, before[name])) same = false;
-    return [name, kept] as const;
-  });
-  // Avoid assignment, because a key may be `__proto__`.
-  return same ? before : Object.fromEntries(shared);
+  // The copy has every key as its own, so assigning to one called `__proto__` is safe.
+  const shared = { ...after };
+  let count = 0;
+  let same = true;
+  for (const name in after) {
+    count++;
+    if (!Object.hasOwn(before, name)) same = false;
+    else if (!Object.is(before[name], after[name])) {
+      shared[name] = share(before[name], after[name]);
+      same &&= Object.is(shared[name], before[name]);
+    }
+  }
+  return same && count === Object.keys(before).length ? before : shared;
 }
 
 function share(before: unknown, after: unknown): unknown {
