@@ -5,6 +5,7 @@
 
 import { StrictMode, type JSX } from 'react';
 import { createRoot } from 'react-dom/client';
+import { SAMPLES_MAX } from '#web/features/remote/sample-history.ts';
 import { showLanguage } from '#web/store/shown-language.ts';
 import type { SimController, TerminalEvent, Update } from '#protocol/controller.ts';
 import {
@@ -106,7 +107,7 @@ export function openRemotePage(element: HTMLElement): RemotePageHandle {
     render,
     show: (ask, home) => {
       const page = pageOf(playground, ask);
-      const kept = createSampleStore();
+      const kept = createSampleStore(SAMPLES_MAX);
       execute = page.lines.execute;
       render(
         <RemoteClusterPage

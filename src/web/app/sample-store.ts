@@ -7,7 +7,7 @@
 import { deleteDB, openDB, type DBSchema, type IDBPDatabase } from 'idb';
 
 import type { RemoteClusterView } from '#protocol/remote.ts';
-import { SAMPLES_MAX, type SampleStore, type Sample } from '#web/features/remote/sample-history.ts';
+import type { SampleStore, Sample } from '#web/features/remote/sample-history.ts';
 
 /**
  * Schema version. Increment it when {@link RemoteClusterView} changes incompatibly, which discards
@@ -87,7 +87,7 @@ const samplesOf = (addresses: string): IDBKeyRange =>
   IDBKeyRange.bound([addresses, 0], [addresses, Infinity]);
 
 /** Creates the sample store. If the browser blocks IndexedDB, it loads and saves nothing. */
-export function createSampleStore(): SampleStore {
+export function createSampleStore(limit: number): SampleStore {
   let database: Promise<IDBPDatabase<Samples>> | undefined;
   const inDatabase = async <T>(
     work: (opened: IDBPDatabase<Samples>) => Promise<T>,
@@ -120,7 +120,7 @@ export function createSampleStore(): SampleStore {
         const { store, done } = opened.transaction(STORE, 'readwrite', { durability: 'relaxed' });
         const addresses = addressesOf(sample.cluster);
         await store.put({ ...sample, addresses });
-        if ((await store.count(samplesOf(addresses))) > SAMPLES_MAX)
+        if ((await store.count(samplesOf(addresses))) > limit)
           await (await store.openCursor(samplesOf(addresses)))?.delete();
         await done;
       }, undefined),

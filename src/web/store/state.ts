@@ -6,7 +6,6 @@
 import type { Refusal } from '#analysis/findings/diagnosed-files.ts';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { sketchFromText, EXAMPLES } from '#analysis/reachability/examples.ts';
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { BookmarkView, BranchView, Notice } from '#protocol/controller.ts';
@@ -157,7 +156,8 @@ export const NO_DIAGNOSIS: DiagnosisState = { done: undefined, reading: undefine
 
 /** State of "Can this happen?". */
 export interface ReachabilityState {
-  readonly drawing: StateSketch;
+  /** Until the user draws or checks one, the editor shows an example. */
+  readonly drawing: StateSketch | undefined;
   /**
    * For a sketch of the running cluster, how it was simplified. `too-much` means the cluster could
    * not be sketched.
@@ -316,7 +316,7 @@ export function initialPlaygroundState(
     snapshot: undefined,
     diagnosis: NO_DIAGNOSIS,
     possible: {
-      drawing: sketchFromText(EXAMPLES['figure-8']),
+      drawing: undefined,
       about: undefined,
       answer: undefined,
     },

@@ -1,7 +1,6 @@
 /** Actions for "Can this happen?". The sketched state is checked in the background. */
 
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
-import { sketchFromText } from '#analysis/reachability/examples.ts';
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
@@ -29,20 +28,19 @@ export function reachabilityActions({ env, store, send }: ActionContext) {
   return {
     /** Replaces the sketch. */
     draw,
-    /** Opens the sketch editor with a state given as text. */
-    drawText: (text: string) => {
-      draw(sketchFromText(text), undefined);
+    /** Opens the sketch editor with a state. */
+    openSketch: (drawing: StateSketch) => {
+      draw(drawing);
       store.setState(showTool('reachability'));
     },
     /** Sketches the running cluster's state. */
     drawPresent: () => send(drawPresent()),
     /** Checks whether the sketched state is reachable. */
-    checkSketchReachability: () => {
-      const { drawing } = store.getState().possible;
+    checkSketchReachability: (drawing: StateSketch) => {
       end?.();
       const asked = env.checkSketch(drawing);
       end = asked.end;
-      set({ answer: 'asked' });
+      set({ drawing, answer: 'asked' });
       // Treat a failed search as inconclusive.
       const found = asked.answer.catch((error: unknown): ReplayedResult | undefined => {
         if (!isLoadFailure(error)) return { type: 'not-found', steps: 0 };

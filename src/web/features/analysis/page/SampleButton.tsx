@@ -1,7 +1,7 @@
 /** Opens a tool with its sample. */
 
 import type { JSX } from 'react';
-import { EXAMPLES } from '#analysis/reachability/examples.ts';
+import { EXAMPLES, sketchFromText } from '#analysis/reachability/examples.ts';
 import { englishAnalyze } from '#i18n/en/analyze.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import type { AnalyzeTool } from '#web/store/navigation/analyze-route.ts';
@@ -21,8 +21,9 @@ export function SampleButton({ tool }: { readonly tool: SampleTool }): JSX.Eleme
     history: () =>
       void loadSampleHistory().then((files) => actions.openFile(...files), onLoadFailure),
     reachability: () => {
-      actions.drawText(EXAMPLES['figure-8']);
-      actions.checkSketchReachability();
+      const sketch = sketchFromText(EXAMPLES['figure-8']);
+      actions.openSketch(sketch);
+      actions.checkSketchReachability(sketch);
     },
   };
   return <Button onClick={open[tool]}>{useMessages(englishAnalyze).tools[tool].sample}</Button>;

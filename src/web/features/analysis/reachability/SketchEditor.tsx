@@ -29,6 +29,8 @@ import { StateGrid } from '#web/features/analysis/reachability/StateGrid.tsx';
 import '#web/shared/styles/share.css';
 import '#web/features/analysis/reachability/reachability.css';
 
+const FIRST_SKETCH = sketchFromText(EXAMPLES['figure-8']);
+
 interface ToolsProps {
   readonly drawing: StateSketch;
   readonly chosen: Cell | undefined;
@@ -76,7 +78,7 @@ function EntryTools({ drawing, chosen, messages }: ToolsProps): JSX.Element {
 
 export function SketchEditor(): JSX.Element {
   const messages = useMessages(englishReachability);
-  const { drawing, about, answer } = useAppState((state) => state.possible);
+  const { drawing = FIRST_SKETCH, about, answer } = useAppState((state) => state.possible);
   const { draw, drawPresent, checkSketchReachability } = useActions();
   const [chosen, setChosen] = useState<Cell>();
   const example = exampleOf(drawing);
@@ -128,7 +130,11 @@ export function SketchEditor(): JSX.Element {
         <EntryTools drawing={drawing} chosen={chosen} messages={messages} />
         {chosen !== undefined && <p className="quiet state-keys">{messages.keys}</p>}
         <Row wrap>
-          <Button variant="primary" disabled={answer === 'asked'} onClick={checkSketchReachability}>
+          <Button
+            variant="primary"
+            disabled={answer === 'asked'}
+            onClick={() => checkSketchReachability(drawing)}
+          >
             {messages.ask}
           </Button>
           {answer === 'asked' && (

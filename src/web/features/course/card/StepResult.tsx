@@ -1,6 +1,7 @@
 /** The response to an answer or an action, and the explanation of the step's outcome. */
 
 import type { JSX } from 'react';
+import { sketchFromText } from '#analysis/reachability/examples.ts';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
@@ -88,7 +89,7 @@ function Source({ text }: { readonly text: LessonText }): JSX.Element {
 function Explanation({ lesson }: Props): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { possible } = useMessages().controls.commands;
-  const { seek, drawText } = useActions();
+  const { seek, openSketch } = useActions();
   const { because, moment, source, idea, draw, decided } = lesson;
   return (
     <>
@@ -112,7 +113,9 @@ function Explanation({ lesson }: Props): JSX.Element {
           )}
         </p>
       )}
-      {draw !== undefined && <Button onClick={() => drawText(draw)}>{possible}</Button>}
+      {draw !== undefined && (
+        <Button onClick={() => openSketch(sketchFromText(draw))}>{possible}</Button>
+      )}
       {decided !== undefined && <LessonDecisionPoint about={decided} />}
     </>
   );
