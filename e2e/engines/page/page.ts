@@ -42,7 +42,8 @@ async function faults(): Promise<void> {
   await user.member(first.name, /follower, term \d+, up/);
   // A restarted member serves no clients until its publish entry is committed. If the partition
   // discarded that entry, the retry would come seven seconds later, after etcdctl has given up.
-  await user.reads('.log-card', new RegExp(`All 3 logs match[^]*publish ${first.name}`));
+  await user.logEntry(first.name, `publish ${first.name}, committed`);
+  await user.reads('.log-card', /All 3 logs match/);
   await user.press('Partition the network');
   await user.press('Draw a line or choose members');
   await user.choose(second.name);

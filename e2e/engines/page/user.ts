@@ -82,6 +82,12 @@ export class User {
     );
   }
 
+  /** Waits for an entry by its accessible name, because a narrow window shortens its label. */
+  logEntry(member: string, says: string): Promise<Element> {
+    const selector = `.log-card [data-entry^="${member} "][aria-label*="${says}"]`;
+    return this.until(selector, () => this.#document.querySelector(selector) ?? undefined);
+  }
+
   async press(name: string): Promise<void> {
     const button = await this.until(`the button ${name}`, () =>
       [...this.#document.querySelectorAll('button')].find(
