@@ -53,11 +53,12 @@ for (const name of COURSE_LESSONS)
       for (const state of start.phase === 'playing' ? [end] : [start, end]) {
         if (state === end) await card.finishStep();
         const ids = guidedViewOf(lesson, played, state, NO_MOVES)?.highlights.map(highlightId);
+        if (ids === undefined || ids.length === 0) continue;
         // Ending on the phone means that each step is entered there, with its scroll position.
         for (const screen of ['phone', 'laptop', 'phone'] as const) {
           await page.setViewportSize(SCREENS[screen]);
           const message = `step ${step + 1}, ${state.phase}, ${screen}`;
-          await expect.poll(() => hiddenOf(page, ids ?? []), { message }).toEqual([]);
+          await expect.poll(() => hiddenOf(page, ids), { message }).toEqual([]);
         }
       }
     }

@@ -54,7 +54,7 @@ function file(text: string): string {
 }
 
 describe('npm run conformance', () => {
-  it('fails on a folder without cases', () => {
+  it('fails on a folder without cases', FULL_RUN_ONLY, () => {
     expect(runScript('conformance', ['raft', mkdtempSync(join(folder, 'empty-'))])).toMatchObject({
       status: 1,
       last: '0 passed, 0 failed',
@@ -113,7 +113,7 @@ describe('etcd-playground scenario', () => {
     },
   );
 
-  it('runs a script that sets the variables of a member as a scenario', () => {
+  it('runs a script that sets the variables of a member as a scenario', FULL_RUN_ONLY, () => {
     const { status, last } = run('scenario', file('export ETCD_NAME=a\necho "is $ETCD_NAME"\n'));
     expect([status, last]).toEqual([0, 'is a']);
   });
@@ -134,7 +134,7 @@ describe('etcd-playground scenario', () => {
     );
   });
 
-  it('fails if the file has no commands', () => {
+  it('fails if the file has no commands', FULL_RUN_ONLY, () => {
     const { status, stderr } = run('scenario', file('# only a comment\n'));
     expect([status, stderr]).toEqual([1, expect.stringContaining('the scenario has no commands')]);
   });
@@ -181,7 +181,7 @@ describe('etcd-playground decided', () => {
     expect(stdout).toContain('  play kill default\n');
   });
 
-  it('prints "absent" if the run does not have that outcome', () => {
+  it('prints "absent" if the run does not have that outcome', FULL_RUN_ONLY, () => {
     const { status, stdout } = run('decided', file(LINES));
     expect([status, stdout]).toEqual([1, 'absent\n']);
   });

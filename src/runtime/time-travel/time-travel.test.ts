@@ -149,18 +149,22 @@ describe('viewing the past', () => {
     expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
   });
 
-  it('verifies the first three checkpoints once each before the user rewinds', async () => {
-    const taken = vi.spyOn(CheckpointCache.prototype, 'takeUnverified');
-    const { page } = await withHistory();
-    await page.tab.passUntil(() => false, 2 * SECOND);
-    const gaps = taken.mock.results.map(
-      ({ value }) => value as { readonly from: number; readonly to: number },
-    ); // Always defined, because the checkpoints exist.
-    taken.mockRestore();
-    expect(gaps.map(({ from }) => from)).toEqual([-1, ...gaps.slice(0, -1).map(({ to }) => to)]);
-    expect(gaps).toHaveLength(3);
-    expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
-  });
+  it(
+    'verifies the first three checkpoints once each before the user rewinds',
+    FULL_RUN_ONLY,
+    async () => {
+      const taken = vi.spyOn(CheckpointCache.prototype, 'takeUnverified');
+      const { page } = await withHistory();
+      await page.tab.passUntil(() => false, 2 * SECOND);
+      const gaps = taken.mock.results.map(
+        ({ value }) => value as { readonly from: number; readonly to: number },
+      ); // Always defined, because the checkpoints exist.
+      taken.mockRestore();
+      expect(gaps.map(({ from }) => from)).toEqual([-1, ...gaps.slice(0, -1).map(({ to }) => to)]);
+      expect(gaps).toHaveLength(3);
+      expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
+    },
+  );
 
   it('reports a trace hash mismatch during replay', async () => {
     const real = Object.getOwnPropertyDescriptor(TraceMarks.prototype, 'note')
@@ -259,7 +263,7 @@ describe('run history', () => {
     expect(quiet.flights.some((flight) => flight.kind === 'heartbeat')).toBe(false);
   });
 
-  it('is unchanged after replaying the past', async () => {
+  it('is unchanged after replaying the past', FULL_RUN_ONLY, async () => {
     const { page, between, head } = await withHistory();
     const before = await page.controller.history({ from: 0, to: head, heartbeats: false });
     await page.controller.seek(between);
@@ -330,7 +334,7 @@ describe('acting in the past', () => {
     expect(page.branches).toMatchObject([{ id: 2, current: true }]);
   });
 
-  it('keeps its branches after a reload', async () => {
+  it('keeps its branches after a reload', FULL_RUN_ONLY, async () => {
     const { page, between } = await withHistory();
     await page.controller.seek(between);
     await page.run('etcdctl put a other');
@@ -341,7 +345,7 @@ describe('acting in the past', () => {
     expect(await again.get('a')).toBe('2');
   });
 
-  it('keeps the old branch even if it has no later commands', async () => {
+  it('keeps the old branch even if it has no later commands', FULL_RUN_ONLY, async () => {
     const { page, head } = await withHistory();
     await page.controller.seek(head - 2 * SECOND);
     await page.run('etcdctl put a late');

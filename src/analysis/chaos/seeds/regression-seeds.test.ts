@@ -74,8 +74,12 @@ it(
   },
 );
 
-it('seed 893 of the late mix: a deposed leader does not know a lease that its successor granted', () => {
-  expect(
-    runChaos(seedPlan(893, 3, 30_000_000, LATE_MESSAGES), createEtcdHost()).violations,
-  ).toEqual([]);
-});
+it(
+  'seed 893 of the late mix: a deposed leader does not know a lease that its successor granted',
+  FULL_RUN_ONLY,
+  () => {
+    expect(
+      runChaos(seedPlan(893, 3, 30_000_000, LATE_MESSAGES), createEtcdHost()).violations,
+    ).toEqual([]);
+  },
+);
