@@ -4,7 +4,7 @@
  * IDs are hex strings, and members are identified by name.
  */
 
-import type { ProcessStatus } from '#base/process-status.ts';
+import type { Disruption, ProcessStatus } from '#base/process-status.ts';
 import type { SafetyView } from '#protocol/safety.ts';
 
 export type MemberRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
@@ -72,6 +72,8 @@ export interface MemberView {
    * crashed otherwise.
    */
   readonly ended?: 'assertion' | 'disk' | 'removed' | 'start' | 'crash-point';
+  /** The reason that the member is down or has just started, unless `life` says it all. */
+  readonly badge?: Disruption | 'restarted' | 'power-cycled';
   readonly log: LogView;
 }
 
@@ -93,7 +95,7 @@ export interface ClockView {
 
 /** A member's active faults. */
 export interface MemberFaults {
-  /** WAL fsync and backend commit latencies, if they differ from the run's options. */
+  /** WAL fsync and backend commit latencies, if they exceed the run's options. */
   readonly walLatency: LatencyView | undefined;
   readonly backendLatency: LatencyView | undefined;
   readonly full: boolean;
@@ -153,6 +155,8 @@ export interface MembershipView {
   readonly removed: readonly string[];
   /** The number of voters in each member's own configuration, or 0 if it has none yet. */
   readonly voterCounts: Readonly<Record<string, number>>;
+  /** The cluster ID of each member that has one. Omitted if they are all the same. */
+  readonly clusterIds?: Readonly<Record<string, string>>;
 }
 
 /** A candidate's or leader's count toward a quorum of the voters in its own configuration. */
@@ -170,8 +174,11 @@ export interface TallyView {
   /** The votes or copies that exist, but that the member has not counted. */
   readonly uncounted: number;
   readonly refused: number;
-  /** With `earlier-term`, no number of copies commits the entry (Raft §5.4.2). */
-  readonly outcome?: 'reached' | 'earlier-term';
+  /**
+   * With `earlier-term`, no number of copies commits the entry (Raft §5.4.2). With `failed`, it is
+   * committed, but applying it returned an error.
+   */
+  readonly outcome?: 'reached' | 'failed' | 'earlier-term';
 }
 
 /** A message in flight between members, or between a client and a member. */

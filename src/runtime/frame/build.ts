@@ -11,7 +11,7 @@ import { idToHex, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { clockView, linkSettings } from '#runtime/frame/fault-view.ts';
 import { activityOf } from '#runtime/frame/labels.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
-import { hasQuorumSupport, memberView } from '#runtime/frame/member-view.ts';
+import { badgeOf, hasQuorumSupport, memberView } from '#runtime/frame/member-view.ts';
 import {
   isQuorumPossible,
   suggestRemedy,
@@ -81,9 +81,11 @@ export function buildFrame(
 ): Frame {
   const { core } = sim;
   const actorNames = actorNamesOf(() => sim);
-  const members = core.slots.map((slot) =>
-    memberView(slot, core.slots, actorNames, core.options, details.get(slot.actor)),
-  );
+  const members = core.slots.map((slot) => {
+    const view = memberView(slot, core.slots, actorNames, core.options, details.get(slot.actor));
+    const badge = badgeOf(slot, time.now);
+    return badge === undefined ? view : { ...view, badge };
+  });
   const membership = membershipOf(core.slots);
   const tallies = talliesOf(core, members, details);
   return {

@@ -1,7 +1,7 @@
 /** Converts active faults to their UI representation. */
 
 import type { LatencyRange } from '#terminal/sim-command.ts';
-import { sameLatency, type Link } from '#sim/state/links.ts';
+import type { Link } from '#sim/state/links.ts';
 import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { ClockView, LatencyView, LinkSettingsView, MemberFaults } from '#protocol/frame.ts';
@@ -21,11 +21,11 @@ export function memberFaults(
   { latency, disk, armed, clock }: SimMember,
   options: Pick<RunOptions, 'walLatency' | 'backendLatency'>,
 ): MemberFaults | undefined {
-  const changed = (now: LatencyRange, usual: LatencyRange): LatencyView | undefined =>
-    sameLatency(now, usual) ? undefined : latencyView(now);
+  const slower = (now: LatencyRange, usual: LatencyRange): LatencyView | undefined =>
+    now.maxMicros <= usual.maxMicros ? undefined : latencyView(now);
   const faults: MemberFaults = {
-    walLatency: changed(latency.wal, options.walLatency),
-    backendLatency: changed(latency.backend, options.backendLatency),
+    walLatency: slower(latency.wal, options.walLatency),
+    backendLatency: slower(latency.backend, options.backendLatency),
     full: disk.full,
     failFsync: disk.failFsync,
     tear: disk.tear,

@@ -3,12 +3,18 @@
  */
 
 import { NO_NODE, nodeId, type NodeId } from '#base/brand.ts';
+import { isDown } from '#base/process-status.ts';
 import { memberFaults } from '#runtime/frame/fault-view.ts';
 import { idToHex, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { EMPTY_DETAIL, type MemberDetail } from '#runtime/frame/member-detail.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import { canRecoverFromDisk, memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
+import {
+  canRecoverFromDisk,
+  memberTime,
+  memberTimeToSimTime,
+  type SimMember,
+} from '#sim/state/sim-member.ts';
 import type { LogView, MemberView } from '#protocol/frame.ts';
 
 /**
@@ -79,6 +85,19 @@ function logView(status: MemberStatus, detail: MemberDetail, actorNames: ActorNa
       applied: index <= status.applied,
     })),
   };
+}
+
+/** How long a member keeps its badge after it starts, in µs. */
+const BADGE_MICROS = 5_000_000;
+
+export function badgeOf(slot: SimMember, now: number): MemberView['badge'] {
+  const { disruption, info, incarnation } = slot;
+  if (info === undefined) return undefined;
+  if (isDown(slot))
+    return disruption === 'wiped' || disruption === 'power-loss' ? disruption : undefined;
+  if (memberTime(slot, now) - info.now > BADGE_MICROS) return undefined;
+  if (disruption === 'power-loss') return 'power-cycled';
+  return disruption ?? (incarnation > 1 ? 'restarted' : undefined);
 }
 
 /** Disk latencies when no fault is active. */

@@ -53,5 +53,16 @@ export function membershipOf(slots: readonly SimMember[]): MembershipView {
     .filter((each) => isRemoved(each, source) && !voters.includes(each.name))
     .map(({ name }) => name);
   const unstarted = [...voters, ...learners].filter((name) => !Object.hasOwn(voterCounts, name));
-  return { voters, learners, quorum: majorityOf(voters.length), unstarted, removed, voterCounts };
+  const clusterIds = Object.fromEntries(
+    slots.flatMap(({ name, cluster }) => (cluster ? [[name, cluster.id] as const] : [])),
+  );
+  return {
+    voters,
+    learners,
+    quorum: majorityOf(voters.length),
+    unstarted,
+    removed,
+    voterCounts,
+    ...(new Set(Object.values(clusterIds)).size > 1 && { clusterIds }),
+  };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
-import { leaderTally } from '#runtime/frame/tallies.ts';
+import { leaderTally } from '#protocol/tally.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -51,6 +51,44 @@ describe("a leader's tally", () => {
     const { tallies } = await after(slow('<'), PUT.replace('put x pear', 'get x'), 'sleep 0.1');
     expect(tallies).toMatchObject([{ subject: 'read', counted: 2, quorum: 3 }]);
   });
+});
+
+it('badges a member while it is down, and for a while after it starts', async () => {
+  const { members } = await after(
+    'play kill etcd-2; play restart etcd-2; sleep 5.1',
+    'play kill etcd-3 etcd-4 --power-loss; play restart etcd-4; play wipe etcd-5',
+  );
+  expect(members.map(({ badge }) => badge)).toEqual([
+    undefined,
+    undefined,
+    'power-loss',
+    'power-cycled',
+    'wiped',
+  ]);
+});
+
+it('counts the votes of two leaders against their own configurations', () => {
+  const members = [...'dbbdd'].map((vote, at): MemberView => {
+    const name = 'abcde'.charAt(at);
+    return { ...DEFAULT_MEMBER_VIEW, name, vote, role: vote === name ? 'leader' : 'follower' };
+  });
+  const sizeOn = ({ vote }: MemberView): number => (vote === 'b' ? 3 : 5);
+  const tallies = members
+    .filter(({ role }) => role === 'leader')
+    .map((leader) => {
+      const size = sizeOn(leader);
+      return leaderTally({
+        leader,
+        voters: members.slice(0, size),
+        size,
+        sizeOn,
+        isCutOff: () => false,
+      });
+    });
+  expect(tallies).toMatchObject([
+    { member: 'b', counted: 2, voters: 3 },
+    { member: 'd', counted: 3, voters: 5 },
+  ]);
 });
 
 /** Returns the tally of `a`, which leads term 4 with the voters `b` and `c`. */

@@ -151,7 +151,10 @@ function startIn(core: SimState, slot: SimMember, config: MemberConfig, cause: E
     // This applies even if the process then refuses to start.
     if (!slot.begun.includes(directory)) slot.begun.push(directory);
   }
-  if (files !== undefined || config.forceNewCluster) slot.restores = (slot.restores ?? 0) + 1;
+  if (files !== undefined || config.forceNewCluster) {
+    slot.restores = (slot.restores ?? 0) + 1;
+    slot.disruption = config.forceNewCluster ? 'forced' : 'restored';
+  }
   slot.config = { ...config, folder, forceNewCluster: false };
   startMember(core, slot, cause, { ...config, folder });
 }

@@ -101,6 +101,7 @@ export function killMember(
     powerLoss,
   });
   slot.ops.push({ type: 'kill', disk });
+  slot.disruption = powerLoss ? 'power-loss' : undefined;
   endMember(core, slot, 'dead', event);
 }
 
@@ -147,6 +148,7 @@ export function wipeMember(core: SimState, slot: SimMember, cause: EventId): voi
   if (slot.life === 'up' || slot.life === 'frozen') endMember(core, slot, 'dead', event);
   slot.life = 'dead';
   slot.disk = HEALTHY_DISK;
+  slot.disruption = 'wiped';
   slot.begun = [];
   slot.databases = {};
   slot.cluster = undefined;
@@ -159,6 +161,7 @@ export function haltMember(core: SimState, slot: SimMember, halt: Halt): void {
   const { armed } = slot;
   if (type === 'terminated') {
     // A graceful shutdown is not a failure, so treat it as a kill.
+    slot.disruption = undefined;
     slot.fate = { type: 'keep' };
     endMember(
       core,
@@ -170,6 +173,9 @@ export function haltMember(core: SimState, slot: SimMember, halt: Halt): void {
   }
   slot.crash = reason;
   slot.ended = type;
+  // A process that refuses to start leaves its disk as it was.
+  if (type !== 'start')
+    slot.disruption = type === 'crash-point' && armed?.powerLoss === true ? 'power-loss' : 'crash';
   slot.fate = { type: 'keep' };
   if (type === 'removed') {
     endMember(

@@ -3,7 +3,7 @@
  * member itself runs in a host.
  */
 
-import type { ProcessStatus } from '#base/process-status.ts';
+import type { Disruption, ProcessStatus } from '#base/process-status.ts';
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type {
   DatabaseMetadata,
@@ -105,6 +105,8 @@ export interface SimMember {
   life: ProcessStatus;
   /** The reason it crashed or stopped on its own. */
   crash: string | undefined;
+  /** Only for display. Undefined after a plain kill, and absent in older checkpoints. */
+  disruption?: Disruption | undefined;
   /** The kind of halt. */
   ended: Exclude<Halt['type'], 'terminated'> | undefined;
   /**
@@ -161,6 +163,7 @@ const simMemberFrom = (from: SimMember): SimMember => ({
   cluster: from.cluster,
   life: from.life,
   crash: from.crash,
+  disruption: from.disruption,
   ended: from.ended,
   fate: from.fate,
   armed: from.armed,

@@ -30,6 +30,9 @@ import { useUserOutcome } from '#web/features/cluster/use-user-outcome.ts';
 /** The user's client, which is shown even before the first request. */
 const USER: ClientView = { name: 'you', frozen: false, activity: undefined, endpoint: undefined };
 
+/** In square pixels. */
+const ROOMY_AREA = 160_000;
+
 /** Returns the scene for the current frame at a given size. `extra` adds to the frame's data. */
 export function useClusterViewScene(
   size: Size,
@@ -72,8 +75,11 @@ export function useClusterViewScene(
         hidesVerdict,
         messages,
         touch,
-        // Values and outcomes need the buttons' room. Each member's menu has the same actions.
-        details: extra === undefined ? [...USUAL_DETAILS, 'buttons'] : USUAL_DETAILS,
+        // In a small view, values and outcomes need the buttons' room. The menus have the actions.
+        details:
+          extra === undefined || size.width * size.height > ROOMY_AREA
+            ? [...USUAL_DETAILS, 'buttons']
+            : USUAL_DETAILS,
         size: largeText ? 'large' : undefined,
       },
     );

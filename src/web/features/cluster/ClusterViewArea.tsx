@@ -23,6 +23,8 @@ const RingTable = lazy(async () => ({
 const SPACE_TIME_HEIGHT = 218;
 /** Minimum height of the ring above a figure of logs, in pixels. */
 const SHRUNK_HEIGHT = 110;
+/** Below this width, a partition needs these heights for its buttons and indexes, in pixels. */
+const SPLIT = { width: 440, few: 290, many: 390 } as const;
 
 /** Shows the members as a ring, a space-time diagram or a table, in the space that it is given. */
 export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterData> }): JSX.Element {
@@ -54,8 +56,14 @@ export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterDat
     (state) =>
       isPanelOpen(state, 'log') && state.lesson?.illustration?.picture.details.includes('squares'),
   );
+  const isSplit = scene !== undefined && scene.regions.length > 0;
   const minHeight = Math.max(
     yieldsToLog ? SHRUNK_HEIGHT : minClusterViewHeight(count, size.width, largeText),
+    isSplit && extra === undefined && size.width < SPLIT.width
+      ? count > 3
+        ? SPLIT.many
+        : SPLIT.few
+      : 0,
     view === 'time' ? SPACE_TIME_HEIGHT : 0,
   );
   return (

@@ -15,7 +15,7 @@ import {
   FlightLayer,
   type FlightLayerProps,
 } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
-import { recentLosses } from '#web/features/cluster/drawing/flight/message-place.ts';
+import { recentLosses, withFailure } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 
 type LiveProps = Pick<FlightLayerProps, 'scene'> & Partial<FlightLayerProps>;
 
@@ -25,17 +25,20 @@ export function LiveFlights(props: LiveProps): JSX.Element | undefined {
   const { ticker } = usePage();
   const frame = useAppState((state) => state.frame);
   const feed = useAppState((state) => state.feed);
-  const losses = useMemo(() => recentLosses(feed, frame?.now ?? 0), [feed, frame]);
+  const losses = useMemo(() => recentLosses(feed), [feed]);
+  const counted = props.tallies ?? frame?.tallies;
+  const tallies = useMemo(() => counted?.map((each) => withFailure(each, feed)), [counted, feed]);
   const now = useNow((props.messages ?? frame?.messages ?? []).length > 0);
   if (frame === undefined) return undefined;
-  const { messages, crowd, tallies, playing, rate } = frame;
+  const { messages, crowd, playing, rate } = frame;
   return (
     <FlightLayer
-      {...{ words, now, messages, crowd, tallies, losses }}
+      {...{ words, now, messages, crowd, losses }}
       rate={playing ? rate : undefined}
       // Nothing moves in a paused frame, so it shows the true positions even with reduced motion.
       still={playing && ticker.still()}
       {...props}
+      tallies={tallies}
     />
   );
 }

@@ -4,7 +4,11 @@ import { createContext, use, useMemo, type JSX, type ReactNode } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
-import { clientViews, toMicros } from '#web/features/build-raft/replay/drawing/member-views.ts';
+import {
+  clientViews,
+  tallyViews,
+  toMicros,
+} from '#web/features/build-raft/replay/drawing/member-views.ts';
 import { flightsAt, messageViews } from '#web/features/build-raft/replay/drawing/message-views.ts';
 import type { RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import type { Playback } from '#web/features/build-raft/replay/use-playback.ts';
@@ -14,7 +18,6 @@ import {
   type MemberShape,
 } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { FlightLayer } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
-import { voteTally } from '#protocol/tally.ts';
 import { minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
 import { memberLabel } from '#i18n/member-status.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -36,19 +39,16 @@ interface RunClusterProps {
   readonly renderControls: ((scene: ClusterViewScene) => ReactNode) | undefined;
 }
 
-interface LayerProps extends Pick<RunClusterProps, 'index' | 'playback'> {
+interface LayerProps extends Pick<RunClusterProps, 'index' | 'playback' | 'members' | 'partition'> {
   readonly scene: ClusterViewScene;
 }
 
-function Messages({ scene, index, playback }: LayerProps): JSX.Element {
+function Messages({ scene, index, playback, members, partition }: LayerProps): JSX.Element {
   const messages = useMessages();
   const { position, now, isPlaying } = playback;
   const still = useMedia('(prefers-reduced-motion: reduce)');
   const flights = useMemo(() => flightsAt(index, position), [index, position]);
-  const tallies = useMemo(() => {
-    const members = scene.members.map(({ member }) => member);
-    return members.flatMap((member) => voteTally(member, members) ?? []);
-  }, [scene]);
+  const tallies = useMemo(() => tallyViews(members, partition), [members, partition]);
   return (
     <FlightLayer
       {...{ scene, tallies, still }}
@@ -131,7 +131,7 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
               role="group"
               aria-label={messages.stage.ring}
             >
-              <Messages scene={scene} index={index} playback={playback} />
+              <Messages {...{ scene, index, playback, members, partition }} />
             </ClusterDrawing>
           </Marked>
         )}

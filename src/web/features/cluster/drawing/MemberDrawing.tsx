@@ -176,7 +176,6 @@ export function MemberDrawing({
       <circle className="disc" r={radius} {...marks(look.holdsValue ? 'value' : 'term')} />
       {life === 'frozen' && (
         <>
-          {' '}
           <pattern
             id="frozen-hatch"
             width={8}
@@ -212,6 +211,14 @@ export function MemberDrawing({
         </g>
       )}
       <g className="member-label" transform={`translate(${-place.x} ${-place.y})`}>
+        {lines.map((line) => (
+          <rect
+            key={`${line.kind} ${line.y}`}
+            className={line.kind.endsWith('badge') ? 'badge-tag' : 'label-backing'}
+            rx={4}
+            {...rectOf(grow(lineBox(line), 3, 1))}
+          />
+        ))}
         {tag && (
           <rect
             className="value-tag"

@@ -76,8 +76,12 @@ export function clientBoxes(
   // Long requests and errors use the room beside their box.
   for (const [at, box] of boxes.entries())
     boxes[at] =
-      range(220, width, -12)
-        .map((wider) => ({ ...box, right: box.left + wider }))
+      range(260, width, -6)
+        .map((wider) =>
+          box.right === area.right
+            ? { ...box, left: box.right - Math.min(wider, 160) }
+            : { ...box, right: box.left + wider },
+        )
         .find((each) => fits(each, box)) ?? box;
   return boxes;
 }
@@ -105,13 +109,19 @@ function clientLines(
   const beside = widthOf(slot) - FIGURE;
   // The last line is below the figure, so it can start further left. A long error needs two lines.
   const isLong = state === 'failed' && textWidth(outcome, fonts.line) > widthOf(slot);
+  // Proportional type fits more of a long request.
+  const isWide = monoWidth(request ?? '', mono) > beside;
   const [head = ''] = wrap(outcome, fonts.line, beside);
   const rows: readonly (readonly [kind: string, text: string, size: number])[] = [
     ['client-name', title, fonts.name],
     isLong
       ? ['client-result', head, fonts.line]
-      : ['client-activity', request ?? '', Math.max(12, mono)],
-    ['client-result', isLong ? outcome.slice(head.length) : outcome, fonts.line],
+      : [`client-activity${isWide ? ' client-narrow' : ''}`, request ?? '', mono],
+    [
+      'client-result',
+      isLong ? outcome.slice(head.replace(/…$/, '').length).trim() : outcome,
+      fonts.line,
+    ],
   ];
   return rows
     .filter(([, text]) => text !== '')

@@ -3,7 +3,7 @@
  * since layout is pure geometry and does not measure fonts.
  */
 
-import type { Point } from '#web/shared/drawing/point.ts';
+import { round, type Point } from '#web/shared/drawing/point.ts';
 import {
   RING_GAP,
   RING_WIDTH,
@@ -82,10 +82,10 @@ export const heightOf = ({ top, bottom }: Box): number => bottom - top;
 
 /** Returns a box as the attributes of an SVG rectangle. */
 export const rectOf = (box: Box) => ({
-  x: box.left,
-  y: box.top,
-  width: widthOf(box),
-  height: heightOf(box),
+  x: round(box.left),
+  y: round(box.top),
+  width: round(widthOf(box)),
+  height: round(heightOf(box)),
 });
 
 /** Returns a box that is larger by `x` pixels at the sides, and by `y` at the top and bottom. */

@@ -138,7 +138,7 @@ function labelStyles(
           { ...spacious, button },
           { ...full, button },
           { ...full, button: 'flat' },
-          { ...narrow, button },
+          ...(hasValue ? [] : [{ ...narrow, button } as const]),
         ]
       : [spacious];
   return [...first, full, plain, narrow, bare];
@@ -318,10 +318,15 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
     .map(({ member }) => member.name);
   const isQuiet = ({ from, to, note, oneWay }: LinkShape): boolean =>
     active.length > 0 && note === '' && !oneWay && !active.includes(from) && !active.includes(to);
-  const links = linkShapes(connected, network).map((link) => ({
-    ...link,
-    idle: data.seenBy === undefined && (link.idle || isQuiet(link)),
-  }));
+  const ids = new Map(Object.entries(data.membership?.clusterIds ?? {}));
+  const isInOneCluster = ({ from, to }: LinkShape): boolean =>
+    !ids.has(from) || !ids.has(to) || ids.get(from) === ids.get(to);
+  const links = linkShapes(connected, network)
+    .filter(isInOneCluster)
+    .map((link) => ({
+      ...link,
+      idle: data.seenBy === undefined && (link.idle || isQuiet(link)),
+    }));
   const space = {
     width,
     height,

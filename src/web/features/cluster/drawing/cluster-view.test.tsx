@@ -59,6 +59,22 @@ const FIVE = {
 };
 
 describe('ring', () => {
+  it('draws no link between members of separate clusters', () => {
+    const clusterIds = { 'etcd-1': 'a', 'etcd-2': 'b', 'etcd-3': 'a' };
+    expect(sceneOf(3, { membership: { ...FIVE, clusterIds } }).links).toMatchObject([
+      { from: 'etcd-1', to: 'etcd-3' },
+    ]);
+  });
+
+  it('shows neither the term nor the indexes of a wiped member', () => {
+    const scene = sceneOf(1, { members: [member(1, { life: 'dead', badge: 'wiped' })] });
+    expect(scene.members[0]?.text).toMatchObject({
+      badge: 'disk wiped',
+      term: undefined,
+      indexes: undefined,
+    });
+  });
+
   it('places the first member at the top and continues clockwise', () => {
     const places = sceneOf(3).members.map(({ place }) => [
       Math.sign(place.x - 500),

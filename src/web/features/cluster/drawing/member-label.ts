@@ -33,6 +33,8 @@ export interface MemberText {
   readonly name: string;
   /** Its role, or a word such as `down`. */
   readonly status: string | undefined;
+  /** A recent event, such as `restarted`. */
+  readonly badge: string | undefined;
   /** An `absent` member has been removed or has not started. */
   readonly life: MemberView['life'] | 'absent' | 'unknown';
   readonly role: MemberView['role'] | undefined;
@@ -59,7 +61,9 @@ export function memberText(
   const removed = isRemoved(member, data);
   const own = <T>(all: Readonly<Record<string, T>> = {}): T | undefined =>
     isKnown && Object.hasOwn(all, name) ? all[name] : undefined;
-  const shows = (detail: ClusterDetail): boolean => isKnown && !isNew && details.includes(detail);
+  // The last term and indexes of a wiped member are gone with its disk.
+  const isBlank = isNew || (isDown(member) && member.badge === 'wiped');
+  const shows = (detail: ClusterDetail): boolean => isKnown && !isBlank && details.includes(detail);
   const lacksQuorum = member.leadsWithoutQuorum && shows('quorum') && data.seenBy === undefined;
   const warnings = isKnown
     ? memberWarnings({ ...member, leadsWithoutQuorum: lacksQuorum }, messages)
@@ -80,6 +84,10 @@ export function memberText(
           ? name
           : shownMemberName(name),
     status: isKnown ? (own(data.statuses) ?? status) : undefined,
+    badge:
+      isKnown && !removed && own(data.statuses) === undefined
+        ? member.badge && stage.badges[member.badge]
+        : undefined,
     // A removed member that is still running can still act, and even lead.
     life: isKnown ? (isNew || (removed && isDown(member)) ? 'absent' : life) : 'unknown',
     role: shows('roles') && !isDown(member) ? member.role : undefined,
@@ -191,10 +199,14 @@ export function labelLines(
   const name = part('member-name', member.name, nameWidth, fonts.name);
   const rest = style.role === 'inline' ? room - name.width - GAP : room;
   const isFailed = ['dead', 'crashed', 'frozen'].includes(member.life);
-  // Without a line of its own, a warning replaces the role, which the ring and crown also show.
+  // Without a line of its own, a warning or badge replaces the role, which the ring also shows.
   const warning = isFailed ? undefined : member.notes.slice(style.notes).at(-1);
-  const status = warning?.text ?? member.status;
-  const kind = warning ? 'member-faults' : isFailed ? 'member-role member-down' : 'member-role';
+  const hasBadgeLine = style.notes > member.notes.length;
+  const badge = hasBadgeLine || (isFailed && member.life !== 'dead') ? undefined : member.badge;
+  const status = warning?.text ?? badge ?? member.status;
+  const kind = warning
+    ? 'member-faults'
+    : `member-role${isFailed ? ' member-down' : badge ? ' member-badge' : ''}`;
   const role = status === undefined || style.role === undefined ? [] : [part(kind, status, rest)];
   const rows = style.role === 'below' && role.length > 0 ? [[name], role] : [[name, ...role]];
   if (style.hasValue && member.value !== undefined) {
@@ -224,6 +236,7 @@ export function labelLines(
       ...texts.map((text) => [part(note.kind === 'fault' ? 'member-faults' : 'member-note', text)]),
     );
   }
+  if (spare > 0 && member.badge !== undefined) rows.push([part('member-badge', member.badge)]);
   let height = 0;
   const lines = rows.flatMap((row) => {
     const width = row.reduce((sum, each) => sum + each.width + GAP, -GAP);

@@ -1,8 +1,9 @@
 /** Maps the state of a student's members and their clients to the playground's frame types. */
 
-import type { LogEntry, Operation } from '#protocol/build-raft/handler.ts';
+import type { LogEntry, Operation, RaftState } from '#protocol/build-raft/handler.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
-import type { ClientView, LogCell, MemberView } from '#protocol/frame.ts';
+import type { ClientView, Frame, LogCell, MemberView, TallyView } from '#protocol/frame.ts';
+import { leaderTally, voteTally } from '#protocol/tally.ts';
 import type {
   ClusterRecord,
   MemberRecord,
@@ -44,6 +45,41 @@ function votesOf(member: MemberRecord, all: readonly MemberRecord[]): MemberView
   });
 }
 
+/** A student's code can store anything in `matchIndex`. Only numbers count. */
+const progressOf = ({ matchIndex }: RaftState['volatile']): MemberView['progress'] =>
+  Object.entries(matchIndex).flatMap(([name, match]) =>
+    typeof match === 'number'
+      ? {
+          name,
+          match,
+          next: match + 1,
+          state: 'replicate',
+          inflight: 0,
+          paused: false,
+          active: true,
+        }
+      : [],
+  );
+
+/** Counts each candidate's votes, and the copies of each leader's entry. */
+export const tallyViews = (
+  members: readonly MemberView[],
+  partition: Frame['partition'],
+): readonly TallyView[] =>
+  members.flatMap((member) => {
+    if (member.role !== 'leader') return voteTally(member, members) ?? [];
+    const tally = leaderTally({
+      leader: member,
+      voters: members,
+      size: members.length,
+      sizeOn: () => members.length,
+      isCutOff: ({ name }) =>
+        partition.some((side) => side.includes(name) !== side.includes(member.name)),
+    });
+    // A student's leader may never have had a quorum of votes.
+    return tally?.subject === 'entry' ? tally : [];
+  });
+
 /** A member that is down keeps the commit index it had, so that its log stays recognizable. */
 export function memberViews({ members }: ClusterRecord): readonly MemberView[] {
   return members.map((member, at): MemberView => {
@@ -63,6 +99,7 @@ export function memberViews({ members }: ClusterRecord): readonly MemberView[] {
       lastIndex: log.length - 1,
       timer: role === 'leader' ? undefined : timerOf(member),
       votes: role === 'candidate' ? votesOf(member, members) : [],
+      progress: role === 'leader' ? progressOf(state.volatile) : [],
       log: { ...base.log, cells: cellsOf(log, commitIndex, lastApplied) },
     };
   });

@@ -7,15 +7,13 @@ import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { distinctKeys } from '#web/shared/drawing/distinct-keys.ts';
 import type { PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { occupy } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import type { Loss } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 import {
   labelMessages,
   type LabelOptions,
 } from '#web/features/cluster/drawing/flight/message-label.ts';
-import {
-  placeLosses,
-  placeMessages,
-  type Loss,
-} from '#web/features/cluster/drawing/flight/message-place.ts';
+import { placeLosses, placeMessages } from '#web/features/cluster/drawing/flight/message-place.ts';
 import {
   BundleDrawing,
   LostMark,
@@ -47,7 +45,7 @@ export interface FlightLayerProps
 
 export function FlightLayer(props: FlightLayerProps): JSX.Element {
   const { scene, now, messages, tallies, words, rate, partsOf, emphasisOf, Message } = props;
-  const { crowd = [], losses = [], highlights = [], still = false, hasTerms = true } = props;
+  const { crowd = [], losses, highlights = [], still = false, hasTerms = true } = props;
   // The meters do not render again when only the time changes.
   const [meters, space] = useMemo(() => {
     const placed = placeMeters(scene, tallies ?? []);
@@ -56,8 +54,20 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
     ));
     return [drawn, placed.space] as const;
   }, [scene, tallies, words, hasTerms]);
+  const [marks, labelSpace] = useMemo(() => {
+    const placed = placeLosses(scene, losses ?? [], space);
+    const drawn = placed.marks.map((mark) => (
+      <LostMark key={`${mark.place.x} ${mark.place.y}`} {...mark} />
+    ));
+    // A chip that reaches over the divider would seem to get through.
+    const walls = scene.regions.flatMap(({ box }) => [
+      { ...box, left: box.right + 4, right: box.right + 12 },
+      { ...box, top: box.bottom + 4, bottom: box.bottom + 12 },
+    ]);
+    return [drawn, occupy(placed.space, walls)] as const;
+  }, [scene, losses, space]);
   const { shapes, bundles } = placeMessages(scene, { messages, crowd }, now, { still });
-  const labeled = labelMessages(shapes, space, {
+  const labeled = labelMessages(shapes, labelSpace, {
     words,
     rate,
     hasTerms,
@@ -79,9 +89,7 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
           ({ kind }) => kind === 'messages' && shapes.length + bundles.length > 0,
         )}
       >
-        {placeLosses(scene, losses, space).map((mark) => (
-          <LostMark key={`${mark.place.x} ${mark.place.y}`} {...mark} />
-        ))}
+        {marks}
         {bundles.map((bundle) => (
           <BundleDrawing
             key={bundle.key}

@@ -2,9 +2,11 @@
 
 import type { JSX } from 'react';
 import { EntryChip } from '#web/shared/drawing/EntryChip.tsx';
-import { nearestIn } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { grow, nearestIn, rectOf } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import {
+  angleOf,
+  arrowReach,
   bodyBox,
   isRoutine,
   type LabeledMessage,
@@ -12,7 +14,7 @@ import {
 import type {
   BundleShape,
   MessageForm,
-  MessageShape,
+  LossMark,
 } from '#web/features/cluster/drawing/flight/message-place.ts';
 
 /** Draws a message's shape around the origin, as in the legend. */
@@ -29,9 +31,9 @@ export function MessageGlyph({ form }: { readonly form: MessageForm }): JSX.Elem
       );
     case 'nack':
       return (
-        <g className="msg-ack">
-          <circle r={6} />
-          <path d="M-3 0H3" />
+        <g className="msg-refusal">
+          <circle r={7} />
+          <path d="M-3.5 0H3.5" />
         </g>
       );
     case 'vote':
@@ -45,9 +47,9 @@ export function MessageGlyph({ form }: { readonly form: MessageForm }): JSX.Elem
       );
     case 'vote-no':
       return (
-        <g className="msg-vote-answer">
-          <path d="M0 -8.5L8 6H-8Z" />
-          <path d="M-2.6 1.8H2.6" />
+        <g className="msg-refusal">
+          <path d="M0 10L10 -7.5H-10Z" />
+          <path d="M-3.5 -1.8H3.5" />
         </g>
       );
     case 'heartbeat':
@@ -93,33 +95,27 @@ export function BundleDrawing({
   );
 }
 
-const angleOf = ([from, to]: MessageShape['path']): number =>
-  Math.atan2(to.y - from.y, to.x - from.x);
 const rotation = (angle: number): string => `rotate(${round((angle * 180) / Math.PI)})`;
 
 /** Draws a cross, with a trail from the direction that the message came from. */
-export function LostMark({ place, path }: Pick<MessageShape, 'place' | 'path'>): JSX.Element {
+export function LostMark({ place, path, hasTrail = true }: LossMark): JSX.Element {
   return (
     <g className="msg-mark" transform={`translate(${place.x} ${place.y})`}>
-      <path className="msg-trail" transform={rotation(angleOf(path))} d="M-10 0h-20" />
+      {hasTrail && (
+        <path className="msg-trail" transform={rotation(angleOf(path))} d="M-10 0h-20" />
+      )}
       <path className="msg-cross" d="M-5 -5L5 5M5 -5L-5 5" />
     </g>
   );
 }
 
-/** Draws an arrow through a message, so that a still picture shows its direction. */
-function Arrow({ shape: { path, chip } }: { readonly shape: LabeledMessage }): JSX.Element {
-  const angle = angleOf(path);
-  const across =
-    chip === undefined
-      ? 14
-      : Math.min(chip.width / Math.abs(Math.cos(angle)), chip.height / Math.abs(Math.sin(angle)));
-  const reach = round(across / 2 + 10);
+/** Draws an arrow ahead of a message, so that a still picture shows its direction. */
+function Arrow({ shape }: { readonly shape: LabeledMessage }): JSX.Element {
   return (
     <path
       className="msg-arrow"
-      transform={rotation(angle)}
-      d={`M${-reach} 0H${reach}m-4 -4l4 4l-4 4`}
+      transform={rotation(angleOf(shape.path))}
+      d={`M0 0H${round(arrowReach(shape))}m-4 -4l4 4l-4 4`}
     />
   );
 }
@@ -132,7 +128,7 @@ interface MessageProps {
 }
 
 export function MessageDrawing({ shape, label, emphasis = 'none' }: MessageProps): JSX.Element {
-  const { message, form, place, path, lost, chip } = shape;
+  const { message, form, place, lost, chip } = shape;
   const [width, height] = [(chip?.width ?? 20) + 8, (chip?.height ?? 20) + 8];
   const isFaint = isRoutine(shape) && shape.label === undefined;
   return (
@@ -144,7 +140,7 @@ export function MessageDrawing({ shape, label, emphasis = 'none' }: MessageProps
       <title>
         {[label, ...message.fields.map(([name, value]) => `${name}: ${value}`)].join('\n')}
       </title>
-      {lost ? <LostMark place={{ x: 0, y: 0 }} path={path} /> : !isFaint && <Arrow shape={shape} />}
+      {lost ? <LostMark {...shape} place={{ x: 0, y: 0 }} /> : !isFaint && <Arrow shape={shape} />}
       {chip === undefined ? (
         !lost && <MessageGlyph form={form} />
       ) : (
@@ -167,6 +163,7 @@ export function MessageLabel({ shape }: Pick<MessageProps, 'shape'>): JSX.Elemen
           d={`M${round(start.x)} ${round(start.y)}L${round(end.x)} ${round(end.y)}`}
         />
       )}
+      <rect className="label-backing" rx={4} {...rectOf(grow(box, -1))} />
       <text x={round((box.left + box.right) / 2)} y={round(box.bottom - 4)}>
         {text}
       </text>

@@ -21,6 +21,7 @@ function stateOf(tally: TallyView, words: LocaleMessages['tally']): readonly [st
   const { subject, outcome, counted, uncounted, quorum, voters } = tally;
   if (outcome === 'earlier-term')
     return [words.oldTerm, words.ofOldTerm(words.count.entry(counted + uncounted))];
+  if (outcome === 'failed') return [words.failed, words.butFailed];
   if (outcome === 'reached')
     return subject === 'entry'
       ? [words.committed, words.committed]
@@ -46,8 +47,9 @@ export function tallyText(
 }
 
 function linesOf({ tally, form, box }: MeterShape, words: LocaleMessages): readonly string[] {
-  const { width } = rectOf(box);
   const [short] = stateOf(tally, words.tally);
+  // Chinese is set larger, and its estimated width has no slack that could serve as a margin.
+  const width = rectOf(box).width - (/\p{sc=Han}/u.test(short) ? 14 : 0);
   if (form !== 'wrapped')
     return { full: [tallyText(tally, words, width)], compact: [short], cells: [] }[form];
   const fits = (line: string): boolean => textWidth(line, FONT) <= width;

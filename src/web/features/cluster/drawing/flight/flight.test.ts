@@ -4,10 +4,11 @@ import type { FeedEvent } from '#protocol/feed.ts';
 import type { MessageView, TallyView } from '#protocol/frame.ts';
 import { emptyTally } from '#protocol/tally.ts';
 import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
-import { overlap } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { overlap, touchesDisc } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { bodyBox, labelMessages } from '#web/features/cluster/drawing/flight/message-label.ts';
-import { placeMessages, recentLosses } from '#web/features/cluster/drawing/flight/message-place.ts';
+import { recentLosses, withFailure } from '#web/features/cluster/drawing/flight/feed-marks.ts';
+import { placeMessages } from '#web/features/cluster/drawing/flight/message-place.ts';
 import { placeMeters } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 import { tallyText } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 
@@ -71,7 +72,7 @@ describe('a message', () => {
     expect(shapes.filter(({ place }) => Math.abs(place.x - edge) <= 5)).toHaveLength(4);
   });
 
-  it('leaves one mark per link when lost, until time passes or the network heals', () => {
+  it('leaves one mark per link when lost, until the network heals', () => {
     const lost: FeedEvent = {
       type: 'message-lost',
       from: 'a',
@@ -80,9 +81,12 @@ describe('a message', () => {
       reason: 'cut',
     };
     const item = { seq: 1, id: 1, cause: 0, at: 0, member: 'a', term: 1, fact: lost };
-    expect(recentLosses([item, item], 1_000_000)).toEqual([lost]);
-    expect(recentLosses([item], 3_000_000)).toEqual([]);
-    expect(recentLosses([item, { ...item, fact: { type: 'healed' } }], 0)).toEqual([]);
+    expect(recentLosses([item, item])).toEqual([lost]);
+    const request: FeedEvent = { type: 'request', client: 'you', label: '' };
+    const later = { ...item, at: 9_000_000, fact: request };
+    expect(recentLosses([item, later])).toEqual([lost]);
+    expect(recentLosses([{ ...item, fact: { ...lost, reason: 'dropped' } }, later])).toEqual([]);
+    expect(recentLosses([item, { ...item, fact: { type: 'healed' } }])).toEqual([]);
   });
 });
 
@@ -91,9 +95,14 @@ it.each([3, 5, 9])('shows a write and its meter without overlaps among %i member
     .slice(1)
     .map(({ name }, id) => sampleMessage({ ...append, id, to: name }));
   for (const width of [358, 860])
-    for (const now of [1500, 3000, 4500]) {
+    for (const now of [1000, 1500, 3000, 4500]) {
       const { scene, meters, labeled } = layOut(messages, undefined, { count, width, now });
-      const chips = labeled.filter(({ chip }) => chip?.label !== undefined).map(bodyBox);
+      const chips = labeled.filter(({ chip }) => chip !== undefined).map(bodyBox);
+      expect(
+        scene.members.filter(({ place, radius }) =>
+          chips.some((box) => touchesDisc(box, place, radius)),
+        ),
+      ).toEqual([]);
       const own = [
         ...chips,
         ...meters.map(({ box }) => box),
@@ -103,8 +112,31 @@ it.each([3, 5, 9])('shows a write and its meter without overlaps among %i member
       expect(
         own.filter((box) => all.some((other) => other !== box && overlap(box, other))),
       ).toEqual([]);
-      expect([meters.length, chips.length > 0]).toEqual([1, true]);
+      expect([meters.length, labeled.some(({ chip }) => chip?.label !== undefined)]).toEqual([
+        1,
+        true,
+      ]);
     }
+});
+
+it.each([
+  [true, 'pear: committed'],
+  [false, 'pear: committed, but failed'],
+])('words a committed entry whose response has ok=%s as "%s"', (ok, text) => {
+  const facts: readonly FeedEvent[] = [
+    { type: 'applied', index: 2, label: 'put', revision: 1 },
+    { type: 'answered', client: 'you', label: 'put', ok, error: '', revision: 1 },
+  ];
+  const feed = facts.map((fact, seq) => ({
+    seq,
+    id: seq,
+    cause: 0,
+    at: 0,
+    member: 'a',
+    term: copies.term,
+    fact,
+  }));
+  expect(tallyText(withFailure({ ...copies, outcome: 'reached' }, feed), english)).toBe(text);
 });
 
 it.each<[string, TallyView]>([

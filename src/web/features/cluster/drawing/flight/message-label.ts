@@ -1,5 +1,6 @@
 /** Finds room for the chips and names that move with messages. Lengths are in pixels. */
 
+import { cross, range, sort } from 'd3';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import {
@@ -8,19 +9,23 @@ import {
   shortLabel,
   type ChipContent,
 } from '#web/shared/drawing/entry-chip.ts';
-import { offsetRight, rounded, type Point } from '#web/shared/drawing/point.ts';
+import { between, rounded, type Point } from '#web/shared/drawing/point.ts';
 import {
   boxAt,
   boxesAround,
   discBox,
   grow,
   isFree,
+  nearestIn,
   occupy,
   textWidth,
   type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
-import type { MessageShape } from '#web/features/cluster/drawing/flight/message-place.ts';
+import { RING_WIDTH, type Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import {
+  fitsTrail,
+  type MessageShape,
+} from '#web/features/cluster/drawing/flight/message-place.ts';
 
 export interface LabeledMessage extends MessageShape {
   /** The entry that is drawn instead of the message's glyph. */
@@ -41,20 +46,45 @@ export interface LabelOptions {
 
 /** With more messages than this in flight, their text would be noise. */
 const MESSAGES_MAX = 24;
+/** With more members than this, only one copy of an entry shows its content. */
+const FULL_COPIES_MAX = 5;
 const LABELS_MAX = 5;
 /** A label that is shown for less real time than this (µs) would only flicker. */
 const READABLE_MICROS = 200_000;
 const LABEL = { font: 13, height: 16 } as const;
-/** How far a chip may step aside from its path, nearest first. */
-const SIDESTEPS = Array.from({ length: 49 }, (_, at) => Math.ceil(at / 2) * (at % 2 ? 3 : -3));
-/** The limit for further copies of a chip, which could otherwise end up on each other's links. */
-const COPY_SIDESTEPS = SIDESTEPS.slice(0, 13);
+const STEP = 6;
+/** The moves along and across its path with which a message can avoid a text, smallest first. */
+const MOVES = sort(cross(range(-72, 73, STEP), range(-60, 61, STEP)), ([along, across]) =>
+  Math.hypot(along, 2 * across),
+);
+/** Only the first copy of a chip may stray further. Others would end up on each other's links. */
+const SHORT_MOVES = MOVES.filter(([, across]) => Math.abs(across) <= 36 && across % 12 === 0);
 
 const centered = ({ x, y }: Point, width: number, height: number): Box =>
   boxAt(x - width / 2, y - height / 2, width, height);
 
 export const bodyBox = ({ place, chip }: LabeledMessage): Box =>
   chip === undefined ? discBox(place, 9) : centered(place, chip.width, chip.height);
+
+export const angleOf = ([from, to]: MessageShape['path']): number =>
+  Math.atan2(to.y - from.y, to.x - from.x);
+
+/** Returns the distance from a message's center to the tip of its arrow. */
+export function arrowReach({ path, chip }: LabeledMessage): number {
+  if (chip === undefined) return 17;
+  const angle = angleOf(path);
+  return (
+    10 +
+    Math.min(chip.width / Math.abs(Math.cos(angle)), chip.height / Math.abs(Math.sin(angle))) / 2
+  );
+}
+
+/** Returns the boxes of a message's body and arrowhead. */
+function messageBoxes(shape: LabeledMessage): readonly Box[] {
+  const [{ x, y }, angle, reach] = [shape.place, angleOf(shape.path), arrowReach(shape) - 3];
+  const head = { x: x + reach * Math.cos(angle), y: y + reach * Math.sin(angle) };
+  return [bodyBox(shape), discBox(head, 4)];
+}
 
 /** Returns whether a message only maintains leadership or passes on the commit index. */
 export const isRoutine = ({ form, message }: MessageShape): boolean =>
@@ -70,31 +100,69 @@ function chipOf({ carried, entries }: MessageView, options: LabelOptions): ChipC
   };
 }
 
-/** Gives each message that carries entries a chip. Where there is no room, it has only the term. */
-function withChips(
+/** Returns a message at the closest free place, or undefined if there is none. */
+function movedClear(
+  shape: LabeledMessage,
+  space: Space,
+  moves = SHORT_MOVES,
+): LabeledMessage | undefined {
+  const { place, path } = shape;
+  const [from, to] = path;
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const [cos, sin] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  const gone = (place.x - from.x) * cos + (place.y - from.y) * sin;
+  const boxes = messageBoxes(shape).map((box) => grow(box, 0.5));
+  for (const [along, across] of moves) {
+    // The stops are fixed on the path, so that a message does not tremble while it waits at one.
+    const shift = along && along - (gone % STEP);
+    if (along !== 0 && (gone + shift < 0 || gone + shift > length)) continue;
+    const [dx, dy] = [shift * cos - across * sin, shift * sin + across * cos];
+    if (
+      boxes.every(({ left, top, right, bottom }) =>
+        isFree({ left: left + dx, top: top + dy, right: right + dx, bottom: bottom + dy }, space),
+      )
+    )
+      return { ...shape, place: rounded({ x: place.x + dx, y: place.y + dy }) };
+  }
+  return undefined;
+}
+
+/**
+ * Moves the messages off texts and each other, and gives those that carry entries a chip. Where
+ * there is little room, a chip has only the term.
+ */
+function withBodies(
   shapes: readonly MessageShape[],
   free: Space,
   options: LabelOptions,
-): LabeledMessage[] {
+): readonly LabeledMessage[] {
   const height = options.isCompact ? 20 : 24;
-  // A chip comes out of one disc and goes into another, so it avoids only their centers.
-  let space: Space = { ...free, discs: free.discs.map(({ place }) => ({ place, radius: 4 })) };
+  // A message may touch a member's ring, but not its disc.
+  const discs = free.discs.map(({ place, radius }) => ({ place, radius: radius - RING_WIDTH }));
+  const fixed: Space = { ...free, discs };
+  let space = fixed;
   const shown = new Set<ChipContent['label']>();
   return shapes.map((shape) => {
-    const content = shape.lost ? undefined : chipOf(shape.message, options);
-    if (content === undefined) return shape;
-    const width = chipWidth(content, height);
-    const steps = shown.has(content.label) ? COPY_SIDESTEPS : SIDESTEPS;
-    for (const step of shapes.length > MESSAGES_MAX ? [] : steps) {
-      const place = rounded(offsetRight(shape.place, ...shape.path, step));
-      const box = centered(place, width, height);
-      if (!isFree(box, space)) continue;
-      space = occupy(space, [grow(box, 1)]);
-      shown.add(content.label);
-      return { ...shape, place, chip: { ...content, width, height } };
-    }
-    const { term } = content;
-    return { ...shape, chip: { term, width: chipWidth({ term }, 18), height: 18 } };
+    if (shape.lost) return { ...shape, hasTrail: fitsTrail(shape, fixed) };
+    const content = chipOf(shape.message, options);
+    const term = content?.term;
+    const small: LabeledMessage = content
+      ? { ...shape, chip: { term, width: chipWidth({ term }, 18), height: 18 } }
+      : shape;
+    if (shapes.length > MESSAGES_MAX) return small;
+    const isCopy = shown.has(content?.label);
+    const full =
+      content === undefined || (isCopy && free.discs.length > FULL_COPIES_MAX)
+        ? undefined
+        : movedClear(
+            { ...shape, chip: { ...content, width: chipWidth(content, height), height } },
+            space,
+            isCopy ? SHORT_MOVES : MOVES,
+          );
+    const body = full ?? movedClear(small, space) ?? movedClear(shape, fixed) ?? shape;
+    shown.add(body.chip?.label);
+    if (!isRoutine(body)) space = occupy(space, messageBoxes(body));
+    return body;
   });
 }
 
@@ -122,10 +190,22 @@ function findLabel(
   const near = (isSteep ? [...beside, ...above] : [...above, ...beside]).map((each) =>
     centered(each, width, height),
   );
+  // Beside a slanted arrow, a label fits only if it is off center.
+  near.push(
+    ...above.flatMap((each) =>
+      [-0.5, 0.5].map((side) => centered({ ...each, x: x + side * width }, width, height)),
+    ),
+  );
   const far = mayStray
     ? [16, 30, 46].flatMap((distance) => boxesAround(shape.place, distance, { width, height }))
     : [];
-  const box = [...near, ...far].find((each) => isFree(each, space));
+  const hasClearPointer = (each: Box): boolean => {
+    const end = nearestIn(each, shape.place);
+    return isFree(discBox(between(nearestIn(bodyBox(shape), end), end, 0.6), 1), space);
+  };
+  const box =
+    near.find((each) => isFree(each, space)) ??
+    far.find((each) => isFree(each, space) && hasClearPointer(each));
   return box && { text, box, isDistant: !near.includes(box) };
 }
 
@@ -154,12 +234,12 @@ export function labelMessages(
   free: Space,
   options: LabelOptions,
 ): readonly LabeledMessage[] {
-  const bodies = withChips(
+  const bodies = withBodies(
     shapes.toSorted((a, b) => rankOf(a) - rankOf(b)),
     free,
     options,
   );
-  let space = occupy(free, bodies.map(bodyBox));
+  let space = occupy(free, bodies.flatMap(messageBoxes));
   const used: string[] = [];
   const isIdle = shapes.every(isRoutine);
   const labeled = (shape: LabeledMessage): LabeledMessage => {

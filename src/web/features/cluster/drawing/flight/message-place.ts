@@ -1,11 +1,12 @@
 /** Positions messages between sender and receiver according to virtual time. */
 
-import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import type { Loss } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 import { shownClientName } from '#protocol/lesson-picture.ts';
 import {
   contains,
   discBox,
   isFree,
+  occupy,
   type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { MessageOverflowView, MessageView } from '#protocol/frame.ts';
@@ -48,10 +49,15 @@ export interface MessageShape {
   readonly message: MessageView;
   readonly form: MessageForm;
   readonly place: Point;
+  /** The path of a message that will be lost ends where that happens. */
   readonly path: readonly [Point, Point];
   /** Whether the message was lost at this position. */
   readonly lost: boolean;
+  /** Whether there is room for a trail behind a lost message. */
+  readonly hasTrail?: boolean;
 }
+
+export type LossMark = Pick<MessageShape, 'place' | 'path' | 'hasTrail'>;
 
 /** Messages with the same shape and direction, drawn as one with a count. */
 export interface BundleShape {
@@ -196,7 +202,7 @@ export function placeMessages(
       message,
       form: FORMS[message.kind],
       place: { x: round(place.x), y: round(place.y) },
-      path,
+      path: message.lost?.at ? [start, between(start, end, stretch * message.lost.at)] : path,
       lost,
     });
   }
@@ -258,43 +264,28 @@ function bundled(
   return { shapes: alone, bundles };
 }
 
-export type Loss = Extract<FeedEvent, { readonly type: 'message-lost' }>;
+export const fitsTrail = ({ place, path }: LossMark, space: Space): boolean =>
+  [14, 26].every((back) => isFree(discBox(towards(place, path[0], back), 3), space));
 
-/** How long a lost message leaves a mark, in virtual µs. */
-const MARK_MICROS = 2_000_000;
-/** After these events, an older mark could blame a link that works. */
-const CLEARS_MARKS: ReadonlySet<FeedEvent['type']> = new Set([
-  'healed',
-  'partitioned',
-  'link-changed',
-  'started',
-]);
-
-/** Returns the latest loss on each link that has recently lost a message. */
-export function recentLosses(feed: readonly FeedItem[], now: number): readonly Loss[] {
-  const stale = feed.findLastIndex(
-    ({ at, fact }) => at < now - MARK_MICROS || CLEARS_MARKS.has(fact.type),
-  );
-  const byLink = new Map<string, Loss>();
-  for (const { fact } of feed.slice(stale + 1))
-    if (fact.type === 'message-lost') byLink.set(`${fact.from} ${fact.to}`, fact);
-  return [...byLink.values()];
-}
-
-/** Returns a free place on the path of each lost message, close to where it ended. */
+/** Returns a mark close to where each lost message ended, and the space that the marks leave. */
 export function placeLosses(
   scene: MessageEnds,
   losses: readonly Loss[],
-  space: Space,
-): readonly Pick<MessageShape, 'place' | 'path'>[] {
-  return losses.flatMap((loss) => {
+  free: Space,
+): { readonly marks: readonly LossMark[]; readonly space: Space } {
+  let space = free;
+  const marks = losses.flatMap((loss) => {
     const path = messagePath(scene, loss);
     if (path === undefined) return [];
     const end =
       sideExit(scene, path) ?? (loss.reason === 'dead' || loss.reason === 'tls' ? 0.92 : 0.5);
     const place = [0, 0.1, 0.2, 0.3]
       .map((back) => rounded(offsetRight(between(...path, end * (1 - back)), ...path, KEEP_RIGHT)))
-      .find((each) => isFree(discBox(each, 6), space));
-    return place === undefined ? [] : { place, path };
+      .find((each) => isFree(discBox(each, 6), free));
+    // One mark stands for all losses at the same place.
+    if (place === undefined || !isFree(discBox(place, 6), space)) return [];
+    space = occupy(space, [discBox(place, 10)]);
+    return { place, path, hasTrail: fitsTrail({ place, path }, free) };
   });
+  return { marks, space };
 }

@@ -1,0 +1,46 @@
+/** Finds the failures in the event feed that stay visible in a drawing. */
+
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import type { TallyView } from '#protocol/frame.ts';
+
+export type Loss = Extract<FeedEvent, { readonly type: 'message-lost' }>;
+
+/** After these events, an older mark could blame a link that works. */
+const CLEARS_MARKS: ReadonlySet<FeedEvent['type']> = new Set([
+  'healed',
+  'partitioned',
+  'link-changed',
+  'started',
+]);
+
+/**
+ * Returns the latest loss on each link since the network last changed. A message that the user
+ * dropped is not a fault of its link, so its mark lasts only until the next client request.
+ */
+export function recentLosses(feed: readonly FeedItem[]): readonly Loss[] {
+  const stale = feed.findLastIndex(({ fact }) => CLEARS_MARKS.has(fact.type));
+  const request = feed.findLastIndex(({ fact }) => fact.type === 'request');
+  const byLink = new Map<string, Loss>();
+  for (const [at, { fact }] of feed.entries())
+    if (at > stale && fact.type === 'message-lost' && (fact.reason !== 'dropped' || at > request))
+      byLink.set(`${fact.from} ${fact.to}`, fact);
+  return [...byLink.values()];
+}
+
+/** Marks a committed entry as `failed` if applying it returned an error, such as a full quota. */
+export function withFailure(tally: TallyView, feed: readonly FeedItem[]): TallyView {
+  if (tally.outcome !== 'reached') return tally;
+  const hasFailed = feed.some(({ fact, at, member, term }, position) => {
+    if (fact.type !== 'applied' || fact.index !== tally.entry?.index || term !== tally.term)
+      return false;
+    const next = feed[position + 1];
+    return (
+      next?.at === at &&
+      next.member === member &&
+      next.fact.type === 'answered' &&
+      next.fact.label === fact.label &&
+      !next.fact.ok
+    );
+  });
+  return hasFailed ? { ...tally, outcome: 'failed' } : tally;
+}
