@@ -38,7 +38,8 @@ export const monoWidth = (text: string, size: number): number =>
 
 /** Shortens a text with an ellipsis if it is wider than `width` pixels. */
 export function truncate(text: string, size: number, width: number, measure = textWidth): string {
-  if (measure(text, size) <= width) return text;
+  // A rounding error must not shorten a text whose room was made to measure.
+  if (measure(text, size) <= width + 1e-6) return text;
   // No character is narrower than a quarter of the font size.
   const kept = [...text].slice(0, (4 * width) / size);
   while (kept.length > 0 && measure(`${kept.join('')}…`, size) > width) kept.pop();

@@ -161,6 +161,9 @@ function clientsBySide(
   );
 }
 
+/** The clients' boxes by their number, for the regions of the cached layouts. */
+const seatings = new WeakMap<RegionLayout, (readonly Box[])[]>();
+
 /** Lays out the members, and moves them only if the clients that matter find no room otherwise. */
 function arrange(
   needs: Omit<LayoutNeeds, 'groups'>,
@@ -175,16 +178,18 @@ function arrange(
       clients: countOf(elementAt(clients, at)),
     }));
     const layout = layOutCluster({ ...needs, groups });
-    const seats = layout.regions.flatMap(({ inner, title, slots, clients: reserved }, at) => {
+    const seats = layout.regions.flatMap((region, at) => {
+      const { inner, title, slots, clients: reserved } = region;
       const own = elementAt(clients, at);
-      const space = { ...layout, discs: slots, boxes: slots.flatMap(slotBoxes) };
-      const boxes = clientBoxes(
+      const known = seatings.get(region) ?? [];
+      seatings.set(region, known);
+      const boxes = (known[own.length] ??= clientBoxes(
         own.length,
         { ...inner, top: title.bottom + 2 },
         reserved,
-        space,
+        { ...layout, discs: slots, boxes: slots.flatMap(slotBoxes) },
         needs.fonts,
-      );
+      ));
       const seated =
         boxes.length < own.length
           ? own.toSorted((a, b) => Number(matters(b)) - Number(matters(a)))

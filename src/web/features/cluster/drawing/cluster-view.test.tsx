@@ -66,6 +66,12 @@ describe('ring', () => {
     ]);
   });
 
+  it('does not shorten the name that sets the width of all names', () => {
+    const ids = ['0123456789abcdef'];
+    const scene = sceneOf(3, { membership: { ...FIVE, learners: ids, unstarted: ids } });
+    expect(scene.members[3]?.lines[0]?.text).toBe('new learner');
+  });
+
   it('shows neither the term nor the indexes of a wiped member', () => {
     const scene = sceneOf(1, { members: [member(1, { life: 'dead', badge: 'wiped' })] });
     expect(scene.members[0]?.text).toMatchObject({

@@ -144,6 +144,8 @@ function withBodies(
   const shown = new Set<ChipContent['label']>();
   return shapes.map((shape) => {
     if (shape.lost) return { ...shape, hasTrail: fitsTrail(shape, fixed) };
+    // A heartbeat is too small to hide anything.
+    if (shape.form === 'heartbeat') return shape;
     const content = chipOf(shape.message, options);
     const term = content?.term;
     const small: LabeledMessage = content

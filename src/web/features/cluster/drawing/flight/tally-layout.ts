@@ -1,5 +1,6 @@
 /** Finds room for each tally's meter beside its member. Lengths are in pixels. */
 
+import { elementAt } from '#base/assert.ts';
 import type { TallyView } from '#protocol/frame.ts';
 import { between, towards, type Point } from '#web/shared/drawing/point.ts';
 import {
@@ -45,12 +46,10 @@ export interface MeterShape {
   readonly anchor: Point;
 }
 
-function placeMeter(
-  tally: TallyView,
-  scene: ClusterViewScene,
-  space: Space,
-): MeterShape | undefined {
-  const own = scene.members.find(({ member }) => member.name === tally.member);
+type MeterPlace = Omit<MeterShape, 'tally'>;
+
+function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterPlace | undefined {
+  const own = scene.members.find(({ member }) => member.name === name);
   if (own === undefined) return undefined;
   const { place, radius } = own;
   const side = scene.regions.find(({ box }) => contains(box, discBox(place, 1)));
@@ -66,7 +65,7 @@ function placeMeter(
       COST.misleading * Number(scene.members.some((each) => gapTo(box, each.place) < gap))
     );
   };
-  let best: MeterShape | undefined;
+  let best: MeterPlace | undefined;
   let least = Infinity;
   for (const size of METERS.slice(scene.isCompact ? 1 : 0))
     for (const distance of DISTANCES) {
@@ -77,24 +76,45 @@ function placeMeter(
         const anchor = towards(place, nearestIn(box, place), radius + RING_GAP - 2);
         const cost = base + penaltyOf(box, anchor);
         if (cost >= least) continue;
-        [best, least] = [{ tally, form: size.form, box, anchor }, cost];
+        [best, least] = [{ form: size.form, box, anchor }, cost];
       }
     }
   return best;
 }
+
+/** The last search in each space. Timers and counts change far more often than the geometry. */
+const searches = new WeakMap<
+  Space,
+  {
+    readonly key: string;
+    readonly places: readonly (MeterPlace | undefined)[];
+    readonly space: Space;
+  }
+>();
 
 /** Returns the meters that fit, and the space that they leave. */
 export function placeMeters(
   scene: ClusterViewScene,
   tallies: readonly TallyView[],
 ): { readonly meters: readonly MeterShape[]; readonly space: Space } {
-  const meters: MeterShape[] = [];
-  let { space } = scene;
-  for (const tally of tallies) {
-    const meter = placeMeter(tally, scene, space);
-    if (meter === undefined) continue;
-    meters.push(meter);
-    space = occupy(space, [meter.box]);
+  const key = JSON.stringify([
+    tallies.map(({ member }) => member),
+    scene.members.map(({ place, radius }) => [place, radius]),
+    scene.clients.map(({ place }) => place),
+  ]);
+  let found = searches.get(scene.space);
+  if (found?.key !== key) {
+    let { space } = scene;
+    const places = tallies.map(({ member }) => {
+      const place = placeMeter(member, scene, space);
+      if (place !== undefined) space = occupy(space, [place.box]);
+      return place;
+    });
+    found = { key, places, space };
+    searches.set(scene.space, found);
   }
-  return { meters, space };
+  const meters = found.places.flatMap((place, at) =>
+    place ? { ...place, tally: elementAt(tallies, at) } : [],
+  );
+  return { meters, space: found.space };
 }
