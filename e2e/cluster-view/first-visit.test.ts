@@ -75,7 +75,14 @@ async function journey(playground: Playground, input: Input): Promise<void> {
 
   await page.goto('./');
   await expect(page.getByText(/watch Raft keep its data consistent/)).toBeInViewport();
-  for (const name of ['Kill the leader', 'Kill etcd-1', 'Kill etcd-2', 'Kill etcd-3', 'Send'])
+  for (const name of [
+    'Kill the leader',
+    'Kill etcd-1',
+    'Kill etcd-2',
+    'Kill etcd-3',
+    'Send',
+    'Raft paper',
+  ])
     await expect(button(name)).toBeInViewport({ ratio: 0.99 });
   await expect(log).toBeInViewport({ ratio: 0.99 });
 

@@ -1,7 +1,7 @@
 /** Converts active faults to their UI representation. */
 
 import type { LatencyRange } from '#terminal/sim-command.ts';
-import type { Link } from '#sim/state/links.ts';
+import { isSlower, type Link } from '#sim/state/links.ts';
 import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { ClockView, LatencyView, LinkSettingsView, MemberFaults } from '#protocol/frame.ts';
@@ -22,7 +22,7 @@ export function memberFaults(
   options: Pick<RunOptions, 'walLatency' | 'backendLatency'>,
 ): MemberFaults | undefined {
   const slower = (now: LatencyRange, usual: LatencyRange): LatencyView | undefined =>
-    now.maxMicros <= usual.maxMicros ? undefined : latencyView(now);
+    isSlower(now, usual) ? latencyView(now) : undefined;
   const faults: MemberFaults = {
     walLatency: slower(latency.wal, options.walLatency),
     backendLatency: slower(latency.backend, options.backendLatency),

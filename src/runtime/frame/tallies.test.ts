@@ -56,7 +56,7 @@ describe("a leader's tally", () => {
 it('badges a member while it is down, and for a while after it starts', async () => {
   const { members } = await after(
     'play kill etcd-2; play restart etcd-2; sleep 5.1',
-    'play kill etcd-3 etcd-4 --power-loss; play restart etcd-4; play wipe etcd-5',
+    'play kill etcd-3 etcd-4 --power-loss; play restart etcd-4; play kill etcd-5; rm -rf etcd-5.etcd',
   );
   expect(members.map(({ badge }) => badge)).toEqual([
     undefined,

@@ -2,6 +2,7 @@
 
 import { isRunning } from '#base/process-status.ts';
 import { snapshotStatus } from '#etcd/server/snapshot/status.ts';
+import { directoryOf } from '#sim/state/sim-member.ts';
 import { fileReaderConfig, newestRelease } from '#sim/state/releases.ts';
 import {
   fileFailure,
@@ -93,6 +94,7 @@ function removeDirectories(core: SimState, path: string): FileResponse {
       { type: 'files', folder: folderOf(slot, directory), files: [] },
     );
     slot.begun = slot.begun.filter((other) => other !== directory);
+    if (directory === directoryOf(slot)) slot.disruption = 'wiped';
     // The directory remains if only `member` is removed.
     core.files.do({ type: 'mkdir', path: directory, parents: true });
   }

@@ -242,7 +242,7 @@ export function labelLines(
     const width = row.reduce((sum, each) => sum + each.width + GAP, -GAP);
     const size = Math.max(...row.map((each) => each.size));
     const leading = row[0]?.kind === 'member-value' ? TAG_LEADING : LEADING;
-    const y = height + leading / 2 + 0.82 * size;
+    const y = height + leading / 2 + 0.82 * size + (row[0]?.kind === 'member-badge' ? 2 : 0);
     height += size + leading;
     const left =
       box.left +

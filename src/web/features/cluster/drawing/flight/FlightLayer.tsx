@@ -7,7 +7,6 @@ import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { distinctKeys } from '#web/shared/drawing/distinct-keys.ts';
 import type { PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
-import { occupy } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { Loss } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 import {
   labelMessages,
@@ -59,12 +58,7 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
     const drawn = placed.marks.map((mark) => (
       <LostMark key={`${mark.place.x} ${mark.place.y}`} {...mark} />
     ));
-    // A chip that reaches over the divider would seem to get through.
-    const walls = scene.regions.flatMap(({ box }) => [
-      { ...box, left: box.right + 4, right: box.right + 12 },
-      { ...box, top: box.bottom + 4, bottom: box.bottom + 12 },
-    ]);
-    return [drawn, occupy(placed.space, walls)] as const;
+    return [drawn, placed.space] as const;
   }, [scene, losses, space]);
   const { shapes, bundles } = placeMessages(scene, { messages, crowd }, now, { still });
   const labeled = labelMessages(shapes, labelSpace, {

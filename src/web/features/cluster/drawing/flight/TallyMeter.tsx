@@ -5,12 +5,7 @@ import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { EntryView, TallyView } from '#protocol/frame.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
-import {
-  nearestIn,
-  rectOf,
-  textWidth,
-  truncate,
-} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { rectOf, textWidth, truncate } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { MeterShape } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 
 const FONT = 12.5;
@@ -111,24 +106,20 @@ interface MeterProps {
 }
 
 export function TallyMeter({ meter, words, hasTerms }: MeterProps): JSX.Element {
-  const { tally, box, anchor } = meter;
+  const { tally, box, pointer } = meter;
   const { x, y, width, height } = rectOf(box);
   const lines = linesOf(meter, words);
   const isRoomy = height - lines.length * LINE > 30;
   const cellHeight = isRoomy ? 13 : 8;
   const top = y + (height - cellHeight - lines.length * LINE) / 2 - Math.min(lines.length, 1);
   const cells = Math.min(width - 12, tally.voters * 28);
-  const end = nearestIn(box, anchor);
   return (
     <g
       className={`tally ${termClass(hasTerms ? tally.term : 0)}`}
       role="img"
       aria-label={words.clauses([tallyText(tally, words), tally.member])}
     >
-      <path
-        className="flight-pointer"
-        d={`M${round(anchor.x)} ${round(anchor.y)}L${round(end.x)} ${round(end.y)}`}
-      />
+      <path className="flight-pointer" d={pointer} />
       <rect className="tally-card" {...{ x, y, width, height }} rx={7} />
       <g transform={`translate(${x + (width - cells) / 2} ${top})`}>
         <TallyCells tally={tally} width={cells} height={cellHeight} />

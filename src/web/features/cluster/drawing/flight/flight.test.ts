@@ -4,7 +4,12 @@ import type { FeedEvent } from '#protocol/feed.ts';
 import type { MessageView, TallyView } from '#protocol/frame.ts';
 import { emptyTally } from '#protocol/tally.ts';
 import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
-import { overlap, touchesDisc } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import {
+  contains,
+  grow,
+  overlap,
+  touchesDisc,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { bodyBox, labelMessages } from '#web/features/cluster/drawing/flight/message-label.ts';
 import { recentLosses, withFailure } from '#web/features/cluster/drawing/flight/feed-marks.ts';
@@ -70,6 +75,25 @@ describe('a message', () => {
     const { shapes } = placeMessages(scene, { messages, crowd: [] }, 3000, { still: false });
     const edge = scene.regions[0]?.box.right ?? 0;
     expect(shapes.filter(({ place }) => Math.abs(place.x - edge) <= 5)).toHaveLength(4);
+  });
+
+  it('stays on its side of a partition when it makes room for a text', () => {
+    const data = {
+      members: sampleMembers(3),
+      clients: [],
+      links: [],
+      partition: [['etcd-1'], ['etcd-2', 'etcd-3']],
+    };
+    const scene = clusterViewScene(data, { width: 372, height: 290, messages: english });
+    const messages = ['etcd-2', 'etcd-3'].map((to) =>
+      sampleMessage({ ...append, to, lost: { at: 0.5, reason: 'cut' } }),
+    );
+    const { shapes } = placeMessages(scene, { messages, crowd: [] }, 2900, { still: false });
+    const options = { words: english, rate: undefined, hasTerms: true, isCompact: true };
+    const sides = labelMessages(shapes, scene.space, options).map((shape) =>
+      scene.regions.findIndex(({ box }) => contains(grow(box, 5), bodyBox(shape))),
+    );
+    expect(sides).toEqual([0, 0]);
   });
 
   it('leaves one mark per link when lost, until the network heals', () => {

@@ -13,6 +13,7 @@ import { between, rounded, type Point } from '#web/shared/drawing/point.ts';
 import {
   boxAt,
   boxesAround,
+  contains,
   discBox,
   grow,
   isFree,
@@ -54,7 +55,7 @@ const READABLE_MICROS = 200_000;
 const LABEL = { font: 13, height: 16 } as const;
 const STEP = 6;
 /** The moves along and across its path with which a message can avoid a text, smallest first. */
-const MOVES = sort(cross(range(-72, 73, STEP), range(-60, 61, STEP)), ([along, across]) =>
+const MOVES = sort(cross(range(-72, 73, STEP), range(-72, 73, STEP)), ([along, across]) =>
   Math.hypot(along, 2 * across),
 );
 /** Only the first copy of a chip may stray further. Others would end up on each other's links. */
@@ -100,6 +101,10 @@ function chipOf({ carried, entries }: MessageView, options: LabelOptions): ChipC
   };
 }
 
+/** Returns whether a box is free. Beyond the divider, a message would seem to get through. */
+const fits = ({ side }: MessageShape, box: Box, space: Space): boolean =>
+  (side === undefined || contains(grow(side, 5), box)) && isFree(box, space);
+
 /** Returns a message at the closest free place, or undefined if there is none. */
 function movedClear(
   shape: LabeledMessage,
@@ -119,7 +124,11 @@ function movedClear(
     const [dx, dy] = [shift * cos - across * sin, shift * sin + across * cos];
     if (
       boxes.every(({ left, top, right, bottom }) =>
-        isFree({ left: left + dx, top: top + dy, right: right + dx, bottom: bottom + dy }, space),
+        fits(
+          shape,
+          { left: left + dx, top: top + dy, right: right + dx, bottom: bottom + dy },
+          space,
+        ),
       )
     )
       return { ...shape, place: rounded({ x: place.x + dx, y: place.y + dy }) };
@@ -161,7 +170,8 @@ function withBodies(
             space,
             isCopy ? SHORT_MOVES : MOVES,
           );
-    const body = full ?? movedClear(small, space) ?? movedClear(shape, fixed) ?? shape;
+    const body: LabeledMessage =
+      full ?? movedClear(small, space) ?? movedClear(shape, fixed, MOVES) ?? shape;
     shown.add(body.chip?.label);
     if (!isRoutine(body)) space = occupy(space, messageBoxes(body));
     return body;
@@ -206,8 +216,8 @@ function findLabel(
     return isFree(discBox(between(nearestIn(bodyBox(shape), end), end, 0.6), 1), space);
   };
   const box =
-    near.find((each) => isFree(each, space)) ??
-    far.find((each) => isFree(each, space) && hasClearPointer(each));
+    near.find((each) => fits(shape, each, space)) ??
+    far.find((each) => fits(shape, each, space) && hasClearPointer(each));
   return box && { text, box, isDistant: !near.includes(box) };
 }
 

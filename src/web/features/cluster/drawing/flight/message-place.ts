@@ -53,6 +53,8 @@ export interface MessageShape {
   readonly path: readonly [Point, Point];
   /** Whether the message was lost at this position. */
   readonly lost: boolean;
+  /** The side of a partition that the message cannot leave. */
+  readonly side?: Box | undefined;
   /** Whether there is room for a trail behind a lost message. */
   readonly hasTrail?: boolean;
 }
@@ -148,12 +150,12 @@ function messagePath(
   return a && b && [towards(a.place, b.place, a.gap), towards(b.place, a.place, b.gap)];
 }
 
+const sideAt = ({ regions }: MessageEnds, point: Point): Box | undefined =>
+  regions.find(({ box }) => contains(box, discBox(point, 0)))?.box;
+
 /** Returns the share of a path at which it leaves its side of a partition, if it does. */
-function sideExit(
-  { regions }: MessageEnds,
-  [start, end]: MessageShape['path'],
-): number | undefined {
-  const side = regions.find(({ box }) => contains(box, discBox(start, 0)))?.box;
+function sideExit(scene: MessageEnds, [start, end]: MessageShape['path']): number | undefined {
+  const side = sideAt(scene, start);
   if (side === undefined || contains(side, discBox(end, 0))) return undefined;
   const share = (from: number, to: number, low: number, high: number): number =>
     from === to ? 1 : ((to > from ? high : low) - from) / (to - from);
@@ -204,6 +206,7 @@ export function placeMessages(
       place: { x: round(place.x), y: round(place.y) },
       path: message.lost?.at ? [start, between(start, end, stretch * message.lost.at)] : path,
       lost,
+      side: exit === undefined ? sideAt(scene, on) : sideAt(scene, start),
     });
   }
   if (shapes.length + crowd.length <= BUNDLE_FROM) return { shapes, bundles: [] };
@@ -277,10 +280,14 @@ export function placeLosses(
   const marks = losses.flatMap((loss) => {
     const path = messagePath(scene, loss);
     if (path === undefined) return [];
+    // A cut link has its own cross in the middle.
     const end =
-      sideExit(scene, path) ?? (loss.reason === 'dead' || loss.reason === 'tls' ? 0.92 : 0.5);
-    const place = [0, 0.1, 0.2, 0.3]
-      .map((back) => rounded(offsetRight(between(...path, end * (1 - back)), ...path, KEEP_RIGHT)))
+      sideExit(scene, path) ?? (loss.reason === 'dead' || loss.reason === 'tls' ? 0.92 : 0.38);
+    const place = [0, -6, 12, 24, 40]
+      .map((back) =>
+        between(...path, end - back / Math.hypot(path[1].x - path[0].x, path[1].y - path[0].y)),
+      )
+      .map((on) => rounded(offsetRight(on, ...path, KEEP_RIGHT)))
       .find((each) => isFree(discBox(each, 6), free));
     // One mark stands for all losses at the same place.
     if (place === undefined || !isFree(discBox(place, 6), space)) return [];

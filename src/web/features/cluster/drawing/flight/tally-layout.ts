@@ -1,8 +1,9 @@
 /** Finds room for each tally's meter beside its member. Lengths are in pixels. */
 
+import { range } from 'd3';
 import { elementAt } from '#base/assert.ts';
 import type { TallyView } from '#protocol/frame.ts';
-import { between, towards, type Point } from '#web/shared/drawing/point.ts';
+import { between, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
 import {
   boxesAround,
   contains,
@@ -42,11 +43,21 @@ export interface MeterShape {
   readonly tally: TallyView;
   readonly form: (typeof METERS)[number]['form'];
   readonly box: Box;
-  /** The point on the member's ring that the meter is attached to. */
-  readonly anchor: Point;
+  /** The SVG path from the member's ring to the meter. It skips the texts on the way. */
+  readonly pointer: string;
 }
 
 type MeterPlace = Omit<MeterShape, 'tally'>;
+
+function pointerPath(anchor: Point, box: Box, { boxes }: Space): string {
+  const points = range(17).map((at) => rounded(between(anchor, nearestIn(box, anchor), at / 16)));
+  const clear = points.map((point) => !boxes.some((each) => touchesDisc(each, point, 2)));
+  return points
+    .map(({ x, y }, at) =>
+      !clear[at] || (clear[at - 1] && clear[at + 1]) ? '' : `${clear[at - 1] ? 'L' : 'M'}${x} ${y}`,
+    )
+    .join('');
+}
 
 function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterPlace | undefined {
   const own = scene.members.find(({ member }) => member.name === name);
@@ -76,7 +87,7 @@ function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterP
         const anchor = towards(place, nearestIn(box, place), radius + RING_GAP - 2);
         const cost = base + penaltyOf(box, anchor);
         if (cost >= least) continue;
-        [best, least] = [{ form: size.form, box, anchor }, cost];
+        [best, least] = [{ form: size.form, box, pointer: pointerPath(anchor, box, space) }, cost];
       }
     }
   return best;
