@@ -56,14 +56,13 @@ export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterDat
     (state) =>
       isPanelOpen(state, 'log') && state.lesson?.illustration?.picture.details.includes('squares'),
   );
-  const isSplit = scene !== undefined && scene.regions.length > 0;
+  // A lesson needs the room for its text.
+  const isSplit = useAppState(
+    ({ frame, lesson }) => lesson === undefined && (frame?.partition.length ?? 0) > 1,
+  );
   const minHeight = Math.max(
     yieldsToLog ? SHRUNK_HEIGHT : minClusterViewHeight(count, size.width, largeText),
-    isSplit && extra === undefined && size.width < SPLIT.width
-      ? count > 3
-        ? SPLIT.many
-        : SPLIT.few
-      : 0,
+    isSplit && size.width < SPLIT.width ? (count > 3 ? SPLIT.many : SPLIT.few) : 0,
     view === 'time' ? SPACE_TIME_HEIGHT : 0,
   );
   return (

@@ -161,7 +161,9 @@ export function ClusterCard({ settings, action }: ClusterCardProps): JSX.Element
           <ObjectsStrip />
         </LazyPart>
       )}
-      <div className="cluster-footer">
+      <div
+        className={action === undefined ? 'cluster-footer' : 'cluster-footer cluster-footer-shared'}
+      >
         <EventCaption />
         {action}
       </div>

@@ -92,6 +92,7 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
   const messages = useMessages();
   const [ref, { width, height }] = useSize<HTMLDivElement>();
   const touch = useMedia(TOUCH);
+  const hasControls = renderControls !== undefined;
   const scene = useMemo(() => {
     if (width === 0) return undefined;
     const clients = clientViews(index.clients, elementAt(index.records, position));
@@ -106,11 +107,11 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
       height,
       touch,
       messages,
-      details: [...USUAL_DETAILS, 'buttons'],
+      details: hasControls ? [...USUAL_DETAILS, 'buttons'] : USUAL_DETAILS,
       // A student's minority may well commit.
       hidesVerdict: true,
     });
-  }, [index, position, members, partition, width, height, touch, messages]);
+  }, [index, position, members, partition, width, height, touch, hasControls, messages]);
   const event = elementAt(index.events, position);
   const acting = !isPlaying && (event.type === 'handler' || event.type === 'crash') && event.member;
   const marked = useMemo(() => ({ acting, involved }), [acting, involved]);

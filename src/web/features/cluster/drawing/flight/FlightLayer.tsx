@@ -46,12 +46,12 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
   const { scene, now, messages, tallies, words, rate, partsOf, emphasisOf, Message } = props;
   const { crowd = [], losses, highlights = [], still = false, hasTerms = true } = props;
   // The meters do not render again when only the time changes.
-  const [meters, space] = useMemo(() => {
+  const [meters, pointers, space] = useMemo(() => {
     const placed = placeMeters(scene, tallies ?? []);
     const drawn = placed.meters.map((meter) => (
       <TallyMeter key={meter.tally.member} {...{ meter, words, hasTerms }} />
     ));
-    return [drawn, placed.space] as const;
+    return [drawn, placed.meters.map(({ pointer }) => pointer).join(''), placed.space] as const;
   }, [scene, tallies, words, hasTerms]);
   const [marks, labelSpace] = useMemo(() => {
     const placed = placeLosses(scene, losses ?? [], space);
@@ -75,6 +75,7 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
     [titleOf(from), titleOf(to)] as const;
   return (
     <>
+      {pointers !== '' && <path className="flight-pointer" d={pointers} />}
       <g
         className="messages"
         aria-hidden

@@ -106,7 +106,7 @@ interface MeterProps {
 }
 
 export function TallyMeter({ meter, words, hasTerms }: MeterProps): JSX.Element {
-  const { tally, box, pointer } = meter;
+  const { tally, box } = meter;
   const { x, y, width, height } = rectOf(box);
   const lines = linesOf(meter, words);
   const isRoomy = height - lines.length * LINE > 30;
@@ -119,7 +119,6 @@ export function TallyMeter({ meter, words, hasTerms }: MeterProps): JSX.Element 
       role="img"
       aria-label={words.clauses([tallyText(tally, words), tally.member])}
     >
-      <path className="flight-pointer" d={pointer} />
       <rect className="tally-card" {...{ x, y, width, height }} rx={7} />
       <g transform={`translate(${x + (width - cells) / 2} ${top})`}>
         <TallyCells tally={tally} width={cells} height={cellHeight} />

@@ -15,7 +15,10 @@ import {
   touchesDisc,
   type Space,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import {
+  lineBox,
+  type ClusterViewScene,
+} from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { RING_GAP, type Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** The sizes do not depend on the text, so that a meter stays in place while it counts. */
@@ -49,7 +52,8 @@ export interface MeterShape {
 
 type MeterPlace = Omit<MeterShape, 'tally'>;
 
-function pointerPath(anchor: Point, box: Box, { boxes }: Space): string {
+function pointerPath(anchor: Point, box: Box, { members, clients }: ClusterViewScene): string {
+  const boxes = [...members, ...clients].flatMap(({ lines }) => lines.map(lineBox));
   const points = range(17).map((at) => rounded(between(anchor, nearestIn(box, anchor), at / 16)));
   const clear = points.map((point) => !boxes.some((each) => touchesDisc(each, point, 2)));
   return points
@@ -87,7 +91,7 @@ function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterP
         const anchor = towards(place, nearestIn(box, place), radius + RING_GAP - 2);
         const cost = base + penaltyOf(box, anchor);
         if (cost >= least) continue;
-        [best, least] = [{ form: size.form, box, pointer: pointerPath(anchor, box, space) }, cost];
+        [best, least] = [{ form: size.form, box, pointer: pointerPath(anchor, box, scene) }, cost];
       }
     }
   return best;
