@@ -68,7 +68,7 @@ it('badges a member while it is down, and for a while after it starts', async ()
 });
 
 it('counts the votes of two leaders against their own configurations', () => {
-  const members = [...'dbbdd'].map((vote, at): MemberView => {
+  const members = ['d', 'b', 'b', 'd', 'd'].map((vote, at): MemberView => {
     const name = 'abcde'.charAt(at);
     return { ...DEFAULT_MEMBER_VIEW, name, vote, role: vote === name ? 'leader' : 'follower' };
   });

@@ -42,21 +42,22 @@ export function tallyText(
 }
 
 function linesOf({ tally, form, box }: MeterShape, words: LocaleMessages): readonly string[] {
-  const [short] = stateOf(tally, words.tally);
+  const [short, long] = stateOf(tally, words.tally);
   // Chinese is set larger, and its estimated width has no slack that could serve as a margin.
   const width = rectOf(box).width - (/\p{sc=Han}/u.test(short) ? 14 : 0);
   if (form !== 'wrapped')
     return { full: [tallyText(tally, words, width)], compact: [short], cells: [] }[form];
   const fits = (line: string): boolean => textWidth(line, FONT) <= width;
-  // Break at the last punctuation mark that leaves two lines that fit.
-  const parts = tallyText(tally, words, 1.6 * width).split(/(?<=[:,] |[：，])/);
-  const broken = parts.map((_, at) => [
-    parts
-      .slice(0, at + 1)
-      .join('')
-      .trim(),
-    parts.slice(at + 1).join(''),
-  ]);
+  // Break at the last punctuation mark that leaves two lines that fit, if need be without the name.
+  const broken = [long, tallyText(tally, words, 1.6 * width)].flatMap((text) =>
+    text.split(/(?<=[:,] |[：，])/).map((_, at, parts) => [
+      parts
+        .slice(0, at + 1)
+        .join('')
+        .trim(),
+      parts.slice(at + 1).join(''),
+    ]),
+  );
   return broken.findLast((lines) => lines.every(fits))?.filter((line) => line !== '') ?? [short];
 }
 

@@ -6,6 +6,7 @@ import type { TallyView } from '#protocol/frame.ts';
 import { between, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
 import {
   boxesAround,
+  clamp,
   contains,
   discBox,
   grow,
@@ -28,7 +29,7 @@ const METERS = [
   { form: 'compact', width: 88, height: 36, cost: 110 },
   { form: 'cells', width: 60, height: 20, cost: 400 },
 ] as const;
-const DISTANCES = [3, 16, 32, 50, 72];
+const DISTANCES = [3, 16, 32, 50, 72, 92];
 /** Points along a link that a meter should leave free for messages. */
 const ALONG = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8];
 /**
@@ -86,7 +87,12 @@ function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterP
     for (const distance of DISTANCES) {
       const base = distance + size.cost;
       if (base >= least) break;
-      for (const box of boxesAround(place, radius + RING_GAP + distance, size)) {
+      for (const wanted of boxesAround(place, radius + RING_GAP + distance, size)) {
+        // Above or below a member at the edge of its side, a meter fits only off center.
+        const left = side
+          ? clamp(wanted.left, side.box.left + 2, side.box.right - size.width - 2)
+          : wanted.left;
+        const box = { ...wanted, left, right: left + size.width };
         if (!isFree(grow(box, 2), space) || (side && !contains(side.box, box))) continue;
         const anchor = towards(place, nearestIn(box, place), radius + RING_GAP - 2);
         const cost = base + penaltyOf(box, anchor);
