@@ -3,7 +3,7 @@
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { ObjectChoice } from '#protocol/data/objects.ts';
 
-/** Details of the cluster that stay hidden until a lesson asks for them. */
+/** Options of the drawing. Each is off until a lesson asks for it. */
 export const PICTURE_DETAILS = [
   'roles',
   'terms',
@@ -14,6 +14,7 @@ export const PICTURE_DETAILS = [
   'quorum',
   'squares',
   'progress',
+  'no-counts',
 ] as const;
 export type PictureDetail = (typeof PICTURE_DETAILS)[number];
 

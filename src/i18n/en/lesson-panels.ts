@@ -103,5 +103,6 @@ export const englishLessonPanels = defineNamespace('lesson-panels', {
       `Show ${count} earlier ${count === 1 ? 'command' : 'commands'}`,
     hideEarlier: 'Hide earlier commands',
     txn: { compares: 'If', success: 'Then', failure: 'Else' },
+    outcomes: { true: '✓ true', false: '✕ false', ran: 'ran', skipped: 'skipped' },
   },
 });

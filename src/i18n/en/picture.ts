@@ -30,6 +30,7 @@ export const englishPicture = defineNamespace('picture', {
   },
   client: {
     name: 'client',
+    serializable: (value: string): string => `${value} (serializable)`,
     watching: 'watching…',
     running: 'running…',
     crashed: 'crashed',

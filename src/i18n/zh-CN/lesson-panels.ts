@@ -96,5 +96,6 @@ export const messages: typeof englishLessonPanels = {
     showEarlier: (count) => `显示之前的 ${count} 条命令`,
     hideEarlier: '隐藏之前的命令',
     txn: { compares: '如果', success: '那么', failure: '否则' },
+    outcomes: { true: '✓ 成立', false: '✕ 不成立', ran: '已执行', skipped: '已跳过' },
   },
 };

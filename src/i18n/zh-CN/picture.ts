@@ -29,6 +29,7 @@ export const messages: PictureMessages = {
   },
   client: {
     name: '客户端',
+    serializable: (value) => `${value}（可串行化读）`,
     watching: '监听中…',
     running: '运行中…',
     crashed: '已崩溃',

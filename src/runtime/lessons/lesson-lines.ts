@@ -39,6 +39,7 @@ const KEYWORDS = [
   'keep',
   'take',
   'picture',
+  'picture-before',
   'highlight',
   'highlight-after',
   'caption',

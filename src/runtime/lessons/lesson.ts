@@ -52,6 +52,8 @@ export interface StepGuide extends Pick<
 > {
   /** Carried over from the previous step, unless this one sets it. */
   readonly picture: LessonPicture;
+  /** Replaces a picture that would give away the answer, until the learner has chosen. */
+  readonly pictureBefore?: LessonPicture;
   readonly highlights: readonly LessonHighlight[];
   /** The highlights once the step has played. */
   readonly highlightsAfter: readonly LessonHighlight[];

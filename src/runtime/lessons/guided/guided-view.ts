@@ -30,7 +30,7 @@ export function guidedViewOf(
 ): GuidedView | undefined {
   const step = lesson.steps[stepIndex];
   if (step?.guide === undefined || guided === undefined) return undefined;
-  const { highlights, highlightsAfter, ...guide } = step.guide;
+  const { highlights, highlightsAfter, pictureBefore, ...guide } = step.guide;
   const isAtStart = phase === 'asking' || (phase === 'doing' && moves.length === 0);
   const { transcript, absent } = isAtStart ? guided.start : guided.end;
   const hidden = new Set(absent.map(highlightId));
@@ -51,6 +51,7 @@ export function guidedViewOf(
   };
   return {
     ...guide,
+    ...(isAtStart && pictureBefore && { picture: pictureBefore }),
     marksOnlyBold: lesson.marksOnlyBold,
     transcript,
     highlights: (phase === 'standing' ? highlightsAfter : highlights).filter(

@@ -45,6 +45,7 @@ describe('a guided lesson', () => {
     ['glossary: none\nsee: A\npicture: roles', 'glossary: must be bold'],
     ['see: A\npicture: roles\nglossary: bold', 'glossary: is not allowed in the step see:'],
     ['see: A\npicture: log, keys', 'picture: has two panels, log and keys'],
+    ['see: A\npicture: log\npicture-before: roles', 'needs a predict: or do: step'],
     ['see: A\npicture: crowns', 'picture: cannot show "crowns"'],
     ['see: A\npicture: roles\nhighlight: entry 9', '"entry 9" needs log in the picture'],
     ['see: A\npicture: roles\nhighlight: crown', 'unknown item "crown"'],
@@ -185,4 +186,17 @@ it('merges a translation file that leaves out the title', () => {
   expect(readLesson(withTranslations(`${START}see: Look`, ['en: Look\nfr: Voici']))).toMatchObject({
     lesson: { title: { fr: 'Test' }, steps: [{ text: { en: 'Look', fr: 'Voici' } }] },
   });
+});
+
+it('shows picture-before only until the question is answered', () => {
+  const lesson = parse(
+    'predict: Q?\npicture: log\npicture-before: keys\nclick: member\n if: leader = it\nsee: A',
+  );
+  const panels = playLessonSync(lesson).steps.flatMap((played, step) => {
+    const entered = enterLessonStep(lesson, step);
+    return [entered, { ...entered, phase: 'standing' } as const].map(
+      (state) => guidedViewOf(lesson, played, state, NO_MOVES)?.picture.panel,
+    );
+  });
+  expect(panels).toEqual(['keys', 'log', 'log', 'log']);
 });

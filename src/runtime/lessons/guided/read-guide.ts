@@ -10,6 +10,7 @@ import { OBJECT_ARGUMENTS, type ObjectChoice } from '#protocol/data/objects.ts';
 
 export const GUIDE_KEYWORDS: readonly LessonKeyword[] = [
   'picture',
+  'picture-before',
   'highlight',
   'highlight-after',
   'caption',
@@ -44,9 +45,14 @@ export function readGuide(
   // The explanation of a question or task takes the place of its text.
   const lastRead = because === undefined ? [step] : isText ? [step, because] : [because];
   const snippet = all('snippet');
+  const [initial] = all('picture-before');
+  if (initial !== undefined && isText)
+    throw new LessonSyntaxError(initial.line, 'picture-before: needs a predict: or do: step');
+  const pictureBefore = initial && readPicture(initial);
   return {
     picture,
-    highlights: highlightsOf(picture, before, [step]),
+    ...(pictureBefore && { pictureBefore }),
+    highlights: highlightsOf(pictureBefore ?? picture, before, [step]),
     highlightsAfter: highlightsOf(picture, after ?? before, lastRead),
     caption: all('caption')[0]?.text,
     snippet:

@@ -31,10 +31,11 @@ function Input({ entry }: { readonly entry: TranscriptEntry }): JSX.Element | un
     );
   return (
     <dl className="transcript-input">
-      {parts.map(({ name, lines }) => (
-        <div key={name}>
+      {parts.map(({ name, lines, outcome }) => (
+        <div key={name} data-outcome={outcome}>
           <dt>{messages.txn[name]}</dt>
           <dd>{lines.join('\n')}</dd>
+          {outcome && <dd className="transcript-outcome">{messages.outcomes[outcome]}</dd>}
         </div>
       ))}
     </dl>

@@ -63,6 +63,17 @@ describe('the transcript', () => {
     expect(featured(earlier, false)).toEqual([20, 30]);
   });
 
+  it.each([
+    ['SUCCESS\n\nOK\n', ['true', 'ran', 'skipped']],
+    ['FAILURE\n', ['false', 'skipped', 'ran']],
+    ['Error: context deadline exceeded\n', [undefined, undefined, undefined]],
+  ])('marks the parts of a transaction that printed %j', (text, outcomes) => {
+    const input = 'mod("a") = "2"\n\nput a 1\n\nget a\n\n';
+    const output = [{ at: 5, text, isError: false }];
+    const parts = txnParts(command(0, { line: 'etcdctl txn', input, output }));
+    expect(parts?.map(({ outcome }) => outcome)).toEqual(outcomes);
+  });
+
   it('splits a transaction at empty lines, and leaves out empty parts', () => {
     const input = 'mod("a") = "2"\n\n\nget a\nget b\n\n';
     expect(txnParts(command(0, { line: 'etcdctl txn', input }))).toEqual([

@@ -56,10 +56,18 @@ const TXN_PARTS = ['compares', 'success', 'failure'] as const;
 export interface TxnPart {
   readonly name: (typeof TXN_PARTS)[number];
   readonly lines: readonly string[];
+  /** Undefined until etcd has responded. */
+  readonly outcome: 'true' | 'false' | 'ran' | 'skipped' | undefined;
 }
 
+/** The outcome of each part, by the first line that etcdctl prints. */
+const TXN_OUTCOMES = new Map<string, readonly TxnPart['outcome'][]>([
+  ['SUCCESS', ['true', 'ran', 'skipped']],
+  ['FAILURE', ['false', 'skipped', 'ran']],
+]);
+
 /** Splits the input of `etcdctl txn` at its empty lines. Returns undefined for other commands. */
-export function txnParts({ line, input }: TranscriptEntry): readonly TxnPart[] | undefined {
+export function txnParts({ line, input, output }: TranscriptEntry): readonly TxnPart[] | undefined {
   const words = line.split(' ');
   const isTxn = words.includes('txn') && !words.slice(0, words.indexOf('txn')).includes('put');
   if (!isTxn || input.trim() === '') return undefined;
@@ -68,7 +76,10 @@ export function txnParts({ line, input }: TranscriptEntry): readonly TxnPart[] |
     if (text.trim() === '') groups.push([]);
     else groups.at(-1)?.push(text);
   }
-  return TXN_PARTS.map((name, at) => ({ name, lines: groups[at] ?? [] })).filter(
-    ({ lines }) => lines.length > 0,
-  );
+  const outcomes = TXN_OUTCOMES.get(output[0]?.text.split('\n')[0] ?? '');
+  return TXN_PARTS.map((name, at) => ({
+    name,
+    lines: groups[at] ?? [],
+    outcome: outcomes?.[at],
+  })).filter(({ lines }) => lines.length > 0);
 }

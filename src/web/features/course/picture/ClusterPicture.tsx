@@ -9,8 +9,8 @@ import { useSize, type Size } from '#web/shared/hooks/use-size.ts';
 import { highlightProps, isPartOf } from '#web/shared/drawing/highlight.ts';
 import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
 import {
-  isShown,
   messageParts,
+  shownMessages,
   shownTallies,
 } from '#web/features/course/picture/drawing/lesson-flights.ts';
 import { MemberButtons } from '#web/features/course/picture/MemberButtons.tsx';
@@ -37,6 +37,10 @@ import { useNow } from '#web/shared/hooks/use-now.ts';
 
 /** The smallest drawing, in pixels, whose labels can have an optional line. */
 const ROOMY = { width: 620, height: 340 } as const;
+const hasRoom = ({ width, height }: Size): boolean =>
+  width >= ROOMY.width && height >= ROOMY.height;
+/** At its usual size, a single member would leave a large drawing almost empty. */
+const LONE_MEMBER_ZOOM = 1.5;
 
 interface PictureProps {
   readonly lesson: LessonView;
@@ -71,12 +75,10 @@ function PictureSummary({ frame, scene, picture }: SummaryProps): JSX.Element {
     sides.length > 1
       ? [words.picture.partition(sides.map((side) => side.listed.join(', ')))]
       : frame.links.filter(({ cut }) => cut).map(({ from, to }) => words.picture.cut(from, to));
-  const messages = (isPaused ? frame.messages : [])
-    .filter((message) => isShown(message, picture))
-    .flatMap((message) => {
-      const text = messageParts(message, picture, words).join(' · ');
-      return text === '' ? [] : words.page.stage.message(text, message.from, message.to);
-    });
+  const messages = shownMessages(isPaused ? frame.messages : [], picture).flatMap((message) => {
+    const text = messageParts(message, picture, words).join(' · ');
+    return text === '' ? [] : words.page.stage.message(text, message.from, message.to);
+  });
   return (
     <ul className="visually-hidden" aria-label={words.page.stage.ring}>
       {[...new Set([...members, ...cuts, ...messages.slice(0, MESSAGES_MAX)])].map((line) => (
@@ -99,7 +101,7 @@ function useScene(
   const showsTime = highlights.some(({ kind }) => kind === 'timer');
   const now = useNow(showsTime);
   const keep = useKeepUnchanged<ClusterViewScene>();
-  const isRoomy = size.width >= ROOMY.width && size.height >= ROOMY.height;
+  const isRoomy = hasRoom(size);
   const notesOf = (member: MemberView): readonly MemberNote[] => {
     const notes = memberNotes(member, { members, membership, picture, words, isRoomy, highlights });
     if (member.timer === undefined || !highlights.some(isPartOf('timer', member.name)))
@@ -129,7 +131,10 @@ function useScene(
         noteLines:
           Number(showsTime) + Number(details.includes('votes') || details.includes('quorum')),
         // The verdict could give away the answer, or be false.
-        hidesVerdict: lesson.phase === 'asking' || frame.run.ignoresQuorum === true,
+        hidesVerdict:
+          lesson.phase === 'asking' ||
+          details.includes('no-counts') ||
+          frame.run.ignoresQuorum === true,
         fullRingMicros: fullRingMicros(members, frame.run.electionMicros),
       },
     ),
@@ -147,7 +152,12 @@ function Stage(props: StageProps): JSX.Element {
   const { picture, highlights } = guided;
   const words = usePictureWords();
   const seenBy = viewerOf(lesson);
-  const scene = useScene(props, seenBy);
+  const { size } = props;
+  const zoom = withUnstarted(props.frame).length === 1 && hasRoom(size) ? LONE_MEMBER_ZOOM : 1;
+  const scene = useScene(
+    { ...props, size: { width: size.width / zoom, height: size.height / zoom } },
+    seenBy,
+  );
   const frame = useMemo(() => {
     if (seenBy === undefined) return props.frame;
     const messages = props.frame.messages.filter(
@@ -157,7 +167,7 @@ function Stage(props: StageProps): JSX.Element {
   }, [props.frame, seenBy]);
   const { width, height, scale } = scene;
   return (
-    <div className="picture-stage" style={{ width, height, scale: String(scale) }}>
+    <div className="picture-stage" style={{ width, height, scale: String(scale * zoom) }}>
       <PictureSummary frame={frame} scene={scene} picture={picture} />
       <ClusterDrawing
         scene={scene}
@@ -169,7 +179,7 @@ function Stage(props: StageProps): JSX.Element {
         <LiveFlights
           scene={scene}
           highlights={highlights}
-          messages={frame.messages.filter((message) => isShown(message, picture))}
+          messages={shownMessages(frame.messages, picture)}
           crowd={undefined}
           // The number that is needed is often the answer.
           tallies={

@@ -60,7 +60,11 @@ export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Eleme
     </p>
   );
   return (
-    <section className="lesson-picture" aria-label={words.picture.title}>
+    <section
+      className="lesson-picture"
+      data-plain={!hasDrawing(guided.picture)}
+      aria-label={words.picture.title}
+    >
       {hasCluster && !(isNarrow && isTakeover) ? (
         <Card className="picture-cluster">
           {caption}

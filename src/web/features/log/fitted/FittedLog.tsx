@@ -11,7 +11,6 @@ import {
 } from '#web/features/log/drawing/LogDrawing.tsx';
 import { LogMarks, type LogMark } from '#web/features/log/drawing/LogMarks.tsx';
 import {
-  lineCount,
   logRowHeight,
   logScene,
   type LogRange,
@@ -41,7 +40,7 @@ interface FittedLogProps {
 }
 
 /** The height of the line with a follower's match and next indexes, in px. */
-export const PROGRESS_HEIGHT = 14;
+export const PROGRESS_HEIGHT = 20;
 /** Room for outlines at the edges, and before a note, in px. */
 const EDGE = 4;
 const NOTE_GAP = 10;
@@ -55,12 +54,12 @@ interface ProgressProps extends Pick<FittedLogProps, 'messages'> {
 function Progress({ scene, peer, messages }: ProgressProps): JSX.Element | undefined {
   const row = scene.rows.find(({ member }) => member.name === peer.name);
   if (row === undefined) return undefined;
-  const y = row.y + (lineCount([row.member]) - 1) * scene.pitch + scene.row + 12;
   return (
     <>
       {(['match', 'next'] as const).map((kind) => {
         const column = scene.columns.find(({ to }) => to === peer[kind]);
         const word = messages.log[kind];
+        const isCovered = row.struck.some(({ to }) => to >= peer[kind]);
         return (
           column && (
             <text
@@ -69,7 +68,7 @@ function Progress({ scene, peer, messages }: ProgressProps): JSX.Element | undef
               role="img"
               aria-label={`${peer.name} ${word} ${peer[kind]}`}
               x={column.x + column.width / 2 + (kind === 'match' ? 5 : -5)}
-              y={y}
+              y={row.y + scene.row + (isCovered ? scene.pitch : 0) + 12}
               textAnchor={kind === 'match' ? 'end' : 'start'}
             >
               {kind === 'match' ? `${word} ●` : `▲ ${word}`}
@@ -141,6 +140,16 @@ export function FittedLog(props: FittedLogProps): JSX.Element {
             )
           );
         })}
+      {peers &&
+        scene.rows
+          .slice(1)
+          .map(({ member, y }) => (
+            <path
+              key={member.name}
+              className="log-rule"
+              d={`M${EDGE - left} ${y - 5.5}H${end + right}`}
+            />
+          ))}
       {peers?.map((peer) => (
         <Progress key={peer.name} {...{ scene, peer, messages }} />
       ))}

@@ -54,8 +54,16 @@ export function rankIndexes(members: readonly LogRow[]): RankedIndexes {
       // A frame has only the newest cells of a long log.
       return cell?.committed ?? (index > member.log.compactedTo && index <= member.lastIndex);
     });
+  // A member needs a snapshot if the entry after its last one is compacted.
+  const unavailable = members
+    .filter(
+      ({ lastIndex }) =>
+        lastIndex > bootstrap && members.some(({ log }) => log.compactedTo > lastIndex),
+    )
+    .map(({ lastIndex }) => lastIndex + 1);
   const essential = new Set([
     ...disputedIndexes(members),
+    ...unavailable,
     ...later.filter((index) => !isSettled(index)),
   ]);
   return { essential: [...essential], others: later.filter((index) => !essential.has(index)) };

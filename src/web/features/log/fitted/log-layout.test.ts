@@ -201,3 +201,8 @@ it.each([
 ] as const)('labels the %s entry "%s" as "%s"', (kind, label, text) => {
   expect(entryText(cell(9, 2, label, kind), WORDS, [])).toBe(text);
 });
+
+it('gives a column to the compacted entry that a member needs next', () => {
+  const members = [member([2, 2, 2], { compactedTo: 10 }), member([2])];
+  expect(entriesOf(layoutOf(members, 700))).toEqual(expect.arrayContaining([9, 10, 11]));
+});

@@ -6,6 +6,7 @@ import type { MemberView } from '#protocol/frame.ts';
 import { viewerOf } from '#protocol/lesson.ts';
 import type { PictureView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
+import { TallyCells } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 import { countCopies } from '#web/features/course/panels/log/count-copies.ts';
 import { isRowOf, sourceMember } from '#web/features/course/panels/members.ts';
 import { PanelCard } from '#web/features/course/panels/PanelCard.tsx';
@@ -80,9 +81,10 @@ function Counts({ guided, members, hasTerms }: CountsProps): readonly JSX.Elemen
   const membership = useAppState(({ frame }) => frame?.membership);
   // The quorum may be the answer to an open question.
   const isAsking = useAppState(({ lesson }) => lesson?.phase === 'asking');
-  if (membership === undefined) return [];
+  if (membership === undefined || guided.picture.details.includes('no-counts')) return [];
   const { voters } = membership;
   const quorum = isAsking ? undefined : membership.quorum;
+  const size = { width: 10 * voters.length, height: 10 };
   const isEveryRow =
     voters.length === members.length && members.every(({ name }) => voters.includes(name));
   const group = messages[isEveryRow ? 'members' : 'voters'](voters.length);
@@ -95,10 +97,14 @@ function Counts({ guided, members, hasTerms }: CountsProps): readonly JSX.Elemen
       const entry = messages.entry(index, hasTerms || copies.length > 1 ? term : undefined);
       return (
         <li key={`${index}.${term}`} className={termClass(hasTerms ? (term ?? 0) : 0)}>
-          {type === 'stored' &&
-            voters.map((name, at) => (
-              <i key={name} data-held={at < count} data-quorum={at + 1 === quorum} />
-            ))}
+          {type === 'stored' && quorum !== undefined && (
+            <svg {...size} aria-hidden>
+              <TallyCells
+                {...size}
+                tally={{ voters: voters.length, quorum, counted: count, uncounted: 0, refused: 0 }}
+              />
+            </svg>
+          )}
           <span>
             {type === 'stored'
               ? messages.copies(entry, count, group, quorum)

@@ -6,7 +6,7 @@ import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
 import type { DataSource, LeaseRow, RangeQueryResult } from '#protocol/data/data.ts';
 import { prefixRange } from '#protocol/data/key-range.ts';
-import type { PictureView } from '#protocol/lesson-picture.ts';
+import { hasDrawing, type PictureView } from '#protocol/lesson-picture.ts';
 import { highlightProps } from '#web/shared/drawing/highlight.ts';
 import { useSourceMember } from '#web/features/course/panels/members.ts';
 import { highlightedKeys, keyRows } from '#web/features/course/panels/store/key-rows.ts';
@@ -22,7 +22,7 @@ import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 
 const KEYS_MAX = 200;
-/** On a phone, a longer key gets its own line, if there are few enough rows. */
+/** A longer key gets its own line in large type, and on a phone if there are few enough rows. */
 const STACKING = { keyChars: 14, rowsPerLine: 0.6 } as const;
 const FIELDS = ['create_revision', 'mod_revision', 'version'];
 const BRIEF_FIELDS = ['create', 'mod', 'ver'];
@@ -73,8 +73,7 @@ export function KeysPanel({ guided }: { readonly guided: PictureView }): JSX.Ele
   const hasLeases = rows.some(({ stored }) => stored !== undefined && stored.lease !== '');
   const fields = [...(isNarrow ? BRIEF_FIELDS : FIELDS), ...(hasLeases ? [messages.lease] : [])];
   const isStacked =
-    isNarrow &&
-    rows.length <= limit * STACKING.rowsPerLine &&
+    (isNarrow ? rows.length <= limit * STACKING.rowsPerLine : !hasDrawing(guided.picture)) &&
     rows.some(({ key }) => key.length > STACKING.keyChars);
   const keyTrack = isStacked ? '2.5em' : 'minmax(3em, max-content)';
   return (

@@ -15,7 +15,7 @@ const CLIENTS_MAX = 4;
 
 type ClientFrame = Pick<Frame, 'now' | 'clients' | 'members'>;
 
-/** Returns an etcdctl command without the program name and flags, as in `put color blue`. */
+/** Returns an etcdctl command without the program name and flags, as in `put x fig`. */
 export function requestOf(line: string): string | undefined {
   const words = /\b(?:etcdctl|curl) ([^|;>&)]*)/.exec(line)?.[1]?.trim().split(/\s+/);
   const isFormat = (word: string, at: number): boolean => word === '-w' || words?.[at - 1] === '-w';
@@ -57,7 +57,10 @@ export function resultOf(
           : undefined;
   // Tables, JSON and bare counts make sense only in the transcript.
   const isReadable = text !== undefined && !/^[+{[]/.test(text) && verb !== 'del';
-  return { text: isReadable ? text : words.done, isError: false };
+  if (!isReadable) return { text: words.done, isError: false };
+  // Requests are drawn without flags, but this one explains a stale value.
+  const isSerializable = /--consistency[= ]s\b/.test(line);
+  return { text: isSerializable ? words.serializable(text) : text, isError: false };
 }
 
 const isBusy = ({ activity, frozen }: ClientView): boolean => frozen || activity !== undefined;

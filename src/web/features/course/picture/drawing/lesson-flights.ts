@@ -8,9 +8,22 @@ import type { PictureWords } from '#web/features/course/picture/drawing/member-t
 const CLIENT_KINDS: ReadonlySet<MessageView['kind']> = new Set(['call', 'reply', 'watch-event']);
 
 /** Returns whether the picture draws a message. Client requests are always drawn. */
-export const isShown = ({ kind }: MessageView, { details }: LessonPicture): boolean =>
+const isShown = ({ kind }: MessageView, { details }: LessonPicture): boolean =>
   CLIENT_KINDS.has(kind) ||
   details.includes(messageForm(kind) === 'heartbeat' ? 'heartbeats' : 'messages');
+
+/** Returns the messages to draw. A no-op means nothing without the log, so it gets no chip. */
+export const shownMessages = (
+  messages: readonly MessageView[],
+  picture: LessonPicture,
+): readonly MessageView[] =>
+  messages
+    .filter((message) => isShown(message, picture))
+    .map((message) =>
+      picture.panel !== 'log' && message.carried?.every(({ kind }) => kind === 'empty')
+        ? { ...message, carried: [] }
+        : message,
+    );
 
 /** Returns a message's name, followed by details in order of importance. */
 export function messageParts(
@@ -25,6 +38,7 @@ export function messageParts(
     panel === 'log' ? [text(field('index'), field('logTerm'))] : [];
   switch (kind) {
     case 'append': {
+      if (panel !== 'log') return ['AppendEntries', ...ifTerms];
       if (entries === 0) return [words.commit(field('commit')), 'AppendEntries'];
       const carried = page.stage.entries(field('index') + 1, field('index') + entries);
       return ['AppendEntries', carried, ...ifLog(words.previous)];
@@ -33,7 +47,7 @@ export function messageParts(
       // A member tells an outdated leader its term with an acknowledgment of nothing.
       return field('index') === 0
         ? [words.response, picture.term(term)]
-        : [words.stored(field('index'))];
+        : [panel === 'log' ? words.stored(field('index')) : words.response];
     case 'append-nack':
       return [words.rejected];
     case 'vote':
@@ -59,6 +73,7 @@ export function shownTallies(
   { details, panel }: LessonPicture,
   seenBy: string | undefined,
 ): readonly TallyView[] {
+  if (details.includes('no-counts')) return [];
   const hasCopies = panel === 'log' || details.includes('messages') || details.includes('quorum');
   const shown = tallies.filter(({ subject }) =>
     subject === 'vote' || subject === 'pre-vote'

@@ -13,7 +13,10 @@ import {
   quorumBanner,
   storedValues,
 } from '#web/features/course/picture/drawing/member-text.ts';
-import { isShown, messageParts } from '#web/features/course/picture/drawing/lesson-flights.ts';
+import {
+  shownMessages,
+  messageParts,
+} from '#web/features/course/picture/drawing/lesson-flights.ts';
 import { memberText } from '#web/features/cluster/drawing/member-label.ts';
 import { withUnstarted } from '#web/features/cluster/drawing/membership.ts';
 
@@ -202,10 +205,28 @@ describe('a message', () => {
     messageParts(sampleMessage({ fields, term: 3, ...changed }), pictureOf([], rest), words);
 
   it.each([
-    [{ kind: 'append' }, ['AppendEntries', 'entry 9']],
-    [{ kind: 'append', entries: 3 }, ['AppendEntries', 'entries 9–11']],
+    [{ kind: 'append' }, ['AppendEntries', 'entry 9', 'after 8 (term 2)']],
+    [{ kind: 'append', entries: 3 }, ['AppendEntries', 'entries 9–11', 'after 8 (term 2)']],
     [{ kind: 'append', entries: 0 }, ['commit index 7', 'AppendEntries']],
     [{ kind: 'append-ack' }, ['has entry 8']],
+  ] as const)('%j has the label parts %j beside the log', (message, texts) => {
+    expect(textsOf(message, { panel: 'log' })).toEqual(texts);
+  });
+
+  it.each([
+    ['log', 1],
+    [undefined, 0],
+  ] as const)('with the panel %s has %i no-op chips', (panel, count) => {
+    const message = sampleMessage({ carried: [{ index: 1, term: 1, kind: 'empty', label: '' }] });
+    expect(shownMessages([message], pictureOf(['messages'], { panel }))[0]?.carried).toHaveLength(
+      count,
+    );
+  });
+
+  it.each([
+    [{ kind: 'append' }, ['AppendEntries']],
+    [{ kind: 'append', entries: 0 }, ['AppendEntries']],
+    [{ kind: 'append-ack' }, ['response']],
     [{ kind: 'append-nack' }, ['rejected']],
     [{ kind: 'vote' }, ['RequestVote', 'term 3']],
     [{ kind: 'vote-grant' }, ['vote granted']],
@@ -236,9 +257,8 @@ describe('a message', () => {
     [['heartbeats'], ['call', 'heartbeat', 'heartbeat-ack']],
   ] as const)('is drawn with the details %j if it is one of %j', (details, shown) => {
     const kinds = ['call', 'vote', 'heartbeat', 'heartbeat-ack'] as const;
-    expect(kinds.filter((kind) => isShown(sampleMessage({ kind }), pictureOf(details)))).toEqual(
-      shown,
-    );
+    const messages = kinds.map((kind) => sampleMessage({ kind }));
+    expect(shownMessages(messages, pictureOf(details)).map(({ kind }) => kind)).toEqual(shown);
   });
 });
 
@@ -283,6 +303,12 @@ describe('a client', () => {
       'anna | put color blue | frozen | etcd-3',
     ]);
     expect(shown(20, put)).toEqual(['anna | put color blue | OK | etcd-2']);
+  });
+
+  it('marks the result of a serializable read', () => {
+    expect(shown(30, [entry('get x --consistency=s', 'x\nfig\n')])).toEqual([
+      'anna | get x | fig (serializable) | etcd-2',
+    ]);
   });
 
   it('is shown as crashed once it has been killed', () => {
