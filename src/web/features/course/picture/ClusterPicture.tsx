@@ -109,36 +109,34 @@ function useScene(
     const millis = Math.round(Math.max(0, member.timer.firesAt - now) / 1000);
     return [{ kind: 'note', text: words.picture.timeLeft(millis) }, ...notes];
   };
-  return keep(
-    clusterViewScene(
-      {
-        members,
-        membership,
-        links,
-        partition,
-        seenBy,
-        clients: clientTexts(frame, guided, words),
-        values:
-          valueKey === undefined
-            ? undefined
-            : storedValues(valueKey, states?.values ?? {}, words.picture),
-        notes: Object.fromEntries(members.map((member) => [member.name, notesOf(member)])),
-      },
-      {
-        ...size,
-        details,
-        messages: words.page,
-        noteLines:
-          Number(showsTime) + Number(details.includes('votes') || details.includes('quorum')),
-        // The verdict could give away the answer, or be false.
-        hidesVerdict:
-          lesson.phase === 'asking' ||
-          details.includes('no-counts') ||
-          frame.run.ignoresQuorum === true,
-        fullRingMicros: fullRingMicros(members, frame.run.electionMicros),
-      },
-    ),
+  const scene = clusterViewScene(
+    {
+      members,
+      membership,
+      links,
+      partition,
+      seenBy,
+      clients: clientTexts(frame, guided, words),
+      values:
+        valueKey === undefined
+          ? undefined
+          : storedValues(valueKey, states?.values ?? {}, words.picture),
+      notes: Object.fromEntries(members.map((member) => [member.name, notesOf(member)])),
+    },
+    {
+      ...size,
+      details,
+      messages: words.page,
+      noteLines:
+        Number(showsTime) + Number(details.includes('votes') || details.includes('quorum')),
+      // The verdict could give away a later answer, or be false.
+      hidesVerdict: details.includes('no-counts') || frame.run.ignoresQuorum === true,
+      fullRingMicros: fullRingMicros(members, frame.run.electionMicros),
+    },
   );
+  if (lesson.phase !== 'asking') return keep(scene);
+  // A question often asks which side has a majority.
+  return keep({ ...scene, regions: scene.regions.map((region) => ({ ...region, lines: [] })) });
 }
 
 /** The summary already describes the members. */

@@ -61,7 +61,7 @@ function Illustration({ view, frame }: IllustrationProps): JSX.Element {
   const cluster = useMemo(() => <ClusterViewArea extra={extra} />, [extra]);
   return (
     <>
-      <div className="illustration">
+      <div className="illustration" data-figure={picture.details.includes('squares')}>
         {cluster}
         {hasHistory && (
           <div className="illustration-side">

@@ -54,12 +54,15 @@ interface ProgressProps extends Pick<FittedLogProps, 'messages'> {
 function Progress({ scene, peer, messages }: ProgressProps): JSX.Element | undefined {
   const row = scene.rows.find(({ member }) => member.name === peer.name);
   if (row === undefined) return undefined;
+  const first = scene.columns.find(({ to }) => to === (peer.match || peer.next));
+  const start = first ? first.x + first.width / 2 - noteWidth(`${messages.log.match} ●`) : 0;
+  // The labels stay next to their entries, unless overwritten ones are in the way.
+  const isCovered = row.struck.some(({ x, width }) => x + width > start);
   return (
     <>
       {(['match', 'next'] as const).map((kind) => {
         const column = scene.columns.find(({ to }) => to === peer[kind]);
         const word = messages.log[kind];
-        const isCovered = row.struck.some(({ to }) => to >= peer[kind]);
         return (
           column && (
             <text

@@ -75,7 +75,7 @@ export function KeysPanel({ guided }: { readonly guided: PictureView }): JSX.Ele
   const isStacked =
     (isNarrow ? rows.length <= limit * STACKING.rowsPerLine : !hasDrawing(guided.picture)) &&
     rows.some(({ key }) => key.length > STACKING.keyChars);
-  const keyTrack = isStacked ? '2.5em' : 'minmax(3em, max-content)';
+  const keyTrack = isStacked ? (isNarrow ? '2.5em' : '3.5em') : 'minmax(3em, max-content)';
   return (
     <StoreCard
       guided={guided}
