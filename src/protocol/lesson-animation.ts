@@ -20,6 +20,8 @@ export interface AnimationView {
 export type AnimationCommand =
   /** Pauses, continues, ends the wait for the reader, or plays a finished animation again. */
   | { readonly type: 'toggle' }
+  /** Ends the wait for the reader. It is ignored if the wait has just ended. */
+  | { readonly type: 'start' }
   | { readonly type: 'speed'; readonly isSlow: boolean }
   /** Pauses at a virtual time. A time outside the animation is ignored. */
   | { readonly type: 'seek'; readonly at: number };

@@ -102,8 +102,9 @@ export class GuidedLessonGuide extends LessonGuide {
     const [animation, { run, hasFailed }] = [this.#animation, this.session];
     if (animation === undefined || run === undefined || hasFailed) return;
     const wasWaiting = this.#readingMicros > 0;
+    if (command.type === 'start' && !wasWaiting) return;
     if (command.type === 'speed') this.#isSlow = command.isSlow;
-    else if (command.type === 'toggle') await this.#toggle(run, animation);
+    else if (command.type !== 'seek') await this.#toggle(run, animation);
     else if (command.at >= animation.from && command.at <= animation.to)
       await this.#seek(run, command.at);
     if (wasWaiting || command.type === 'speed') this.publish();

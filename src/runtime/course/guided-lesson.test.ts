@@ -155,6 +155,15 @@ play run 1s`;
     page.controller.controlAnimation({ type: 'seek', at: timeAt(page, share) });
   const toggle = (page: Page) => page.controller.controlAnimation({ type: 'toggle' });
 
+  it('keeps playing if Play now arrives after the wait has ended', async () => {
+    const page = await open(WRITES);
+    await page.controller.controlAnimation({ type: 'start' });
+    expect(page.lesson?.animation?.readingMicros).toBe(0);
+    await page.controller.controlAnimation({ type: 'start' });
+    await page.tab.passExactly(20 * SECOND);
+    expect(page.lesson?.phase).toBe('standing');
+  });
+
   it('waits for new text to be read, but not after Replay', async () => {
     const page = await open(WRITES);
     await page.tab.passExactly(2.9 * SECOND);

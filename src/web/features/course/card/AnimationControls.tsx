@@ -66,7 +66,7 @@ export function AnimationControls({ tempo, isSlow, readingMicros }: AnimationVie
       <Button
         aria-label={isWaiting ? undefined : words[move]}
         aria-keyshortcuts="Space"
-        onClick={() => void controlAnimation({ type: 'toggle' })}
+        onClick={() => void controlAnimation({ type: isWaiting ? 'start' : 'toggle' })}
       >
         <TransportIcon name={move} />
         {isWaiting && (
