@@ -113,11 +113,6 @@ export class DbSize {
     this.#touch(1);
   }
 
-  /** Records a change in another bucket (lease, member, alarm, auth or the consistent index). */
-  otherChanged(): void {
-    this.#touch(1);
-  }
-
   /** Records an in-place modification, which only an injected fault makes. */
   altered(change: StoredRevision): void {
     invalidateSize(this.#leafOf(change));
