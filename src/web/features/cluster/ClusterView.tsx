@@ -4,7 +4,7 @@
  */
 
 import { useMemo, useState, type JSX } from 'react';
-import type { ClientView } from '#protocol/frame.ts';
+import type { ClientView, MemberView } from '#protocol/frame.ts';
 import {
   clusterViewScene,
   type ClusterViewScene,
@@ -33,12 +33,30 @@ const USER: ClientView = { name: 'you', frozen: false, activity: undefined, endp
 /** In square pixels. */
 const ROOMY_AREA = 160_000;
 
+/**
+ * Returns the members without the parts that change with every heartbeat or are slow to compare, so
+ * that an idle cluster keeps its scene. The `Timer` part reads each timer by itself.
+ */
+function useSteadyMembers(): readonly MemberView[] | undefined {
+  const keep = useKeepUnchanged<readonly MemberView[] | undefined>();
+  return useAppState(({ frame }) =>
+    keep(
+      frame?.members.map((member) => ({
+        ...member,
+        timer: undefined,
+        progress: [],
+        log: { ...member.log, cells: [] },
+      })),
+    ),
+  );
+}
+
 /** Returns the scene for the current frame at a given size. `extra` adds to the frame's data. */
 export function useClusterViewScene(
   size: Size,
   extra?: Partial<ClusterData>,
 ): ClusterViewScene | undefined {
-  const members = useAppState((state) => state.frame?.members);
+  const members = useSteadyMembers();
   const clients = useAppState((state) => state.frame?.clients);
   const links = useAppState((state) => state.frame?.links);
   const partition = useAppState((state) => state.frame?.partition);
@@ -83,7 +101,7 @@ export function useClusterViewScene(
         size: largeText ? 'large' : undefined,
       },
     );
-    // A heartbeat changes one member's timer. The other members and the links must not rerender.
+    // When one member changes, the other members and the links must not rerender.
     return keep(scene);
   }, [
     keep,

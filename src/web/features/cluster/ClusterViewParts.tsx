@@ -4,7 +4,7 @@ import type { ComponentProps, JSX } from 'react';
 import { memberLabel } from '#i18n/member-status.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import type { ClientShape } from '#web/features/cluster/drawing/client-layout.ts';
-import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { timerShape, type MemberShape } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { ClusterParts, PartProps } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import { LinkHit } from '#web/features/cluster/LinkHit.tsx';
 import { LiveTimer } from '#web/features/cluster/LiveTimer.tsx';
@@ -132,4 +132,11 @@ function Client({
   );
 }
 
-export const CLUSTER_VIEW_PARTS: ClusterParts = { Member, Client, Link: LinkHit, Timer: LiveTimer };
+function Timer({ member, radius }: Pick<MemberShape, 'member' | 'radius'>): JSX.Element {
+  const timer = useAppState(
+    ({ frame }) => frame?.members.find(({ name }) => name === member.name)?.timer,
+  );
+  return <LiveTimer timer={timerShape(timer)} radius={radius} />;
+}
+
+export const CLUSTER_VIEW_PARTS: ClusterParts = { Member, Client, Link: LinkHit, Timer };

@@ -23,7 +23,6 @@ import {
   MemberDrawing,
   TextLines,
   TimerArc,
-  type TimerProps,
 } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 
 export interface PartProps<Shape> {
@@ -38,7 +37,7 @@ export interface ClusterParts {
   readonly Client?: ComponentType<PartProps<ClientShape>>;
   readonly Link?: ComponentType<PartProps<LinkShape>>;
   /** A timer that follows a clock, so that nothing else renders on animation frames. */
-  readonly Timer?: ComponentType<TimerProps>;
+  readonly Timer?: ComponentType<Pick<MemberShape, 'member' | 'timer' | 'radius'>>;
 }
 
 interface LayerProps {
@@ -185,7 +184,7 @@ const PlacedMember = memo(function PlacedMember({
     >
       <Member shape={shape}>
         <MemberDrawing shape={shape} look={look} highlights={highlights}>
-          {timer && Timer && <Timer timer={timer} radius={radius} />}
+          {Timer && <Timer {...{ member, timer, radius }} />}
           {timer && now !== undefined && <TimerArc timer={timer} radius={radius} now={now} />}
         </MemberDrawing>
       </Member>

@@ -67,6 +67,9 @@ export interface MemberShape extends MemberSlot, MemberDisc {
   readonly timer: { readonly firesAt: number; readonly fullMicros: number } | undefined;
 }
 
+export const timerShape = (timer: MemberView['timer'], fullMicros?: number): MemberShape['timer'] =>
+  timer && { firesAt: timer.firesAt, fullMicros: fullMicros ?? timer.firesAt - timer.startedAt };
+
 /** A side of a partition. */
 export interface RegionShape {
   readonly box: Box;
@@ -288,11 +291,6 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
 
   const seated = sides.flatMap((side) => side.members);
   const slots = layout.regions.flatMap((region) => region.slots);
-  const timerOf = ({ timer }: MemberView): MemberShape['timer'] =>
-    timer && {
-      firesAt: timer.firesAt,
-      fullMicros: options.fullRingMicros ?? timer.firesAt - timer.startedAt,
-    };
   const members = all.map((member, at): MemberShape => {
     const [slot, text] = [elementAt(slots, seated.indexOf(member)), elementAt(texts, at)];
     const weight = member.learner
@@ -303,7 +301,8 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
     const radius = Math.max(minRadius, Math.round(slot.radius * weight));
     const lines = labelLines(text, slot.label, layout.style, needs);
     const isTimed = details.includes('timers') && text.life !== 'unknown';
-    return { ...slot, member, text, radius, lines, timer: isTimed ? timerOf(member) : undefined };
+    const timer = isTimed ? timerShape(member.timer, options.fullRingMicros) : undefined;
+    return { ...slot, member, text, radius, lines, timer };
   });
   const regions = sides.flatMap((side, at) => {
     const region = elementAt(layout.regions, at);
