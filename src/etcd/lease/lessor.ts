@@ -109,9 +109,23 @@ export class Lessor {
     return this.#leases.size;
   }
 
+  /** Returns the leases with these IDs, and others up to `limit`, in the order of `list`. */
+  sample(ids: readonly LeaseId[], limit: number): readonly LeaseView[] {
+    const chosen = new Set(ids.flatMap((id) => this.#leases.get(id) ?? []));
+    for (const lease of this.#leases.values()) {
+      if (chosen.size >= limit) break;
+      chosen.add(lease);
+    }
+    return this.#sorted(chosen);
+  }
+
   /** Returns all leases, sorted by expiration time and then by ID. */
   list(): readonly LeaseView[] {
-    const sorted = [...this.#leases.values()].sort(
+    return this.#sorted(this.#leases.values());
+  }
+
+  #sorted(leases: Iterable<Lease>): readonly LeaseView[] {
+    const sorted = [...leases].sort(
       (a, b) => (a.expiresAt ?? 0) - (b.expiresAt ?? 0) || byId(a, b),
     );
     return sorted.map((lease) => viewOf(lease, this.#checkpoints === 'persisted'));

@@ -21,7 +21,7 @@ export const englishObjects = defineNamespace('objects', {
   frozen: (client: string): string => `${client} (frozen)`,
   more: 'some are not shown',
   revision: (revision: number): string => `revision ${revision}`,
-  seconds: (seconds: number): string => `${seconds} s`,
+  seconds: (seconds: string): string => `${seconds} s`,
   down: 'down',
   lock: {
     title: (name: string): string => `Lock “${name}”`,
@@ -35,7 +35,7 @@ export const englishObjects = defineNamespace('objects', {
       lost: 'lost its lease',
     },
     token: (revision: number): string => `create_revision ${revision}`,
-    lease: (seconds: number): string => `lease: ${seconds} s left`,
+    lease: (seconds: string): string => `lease: ${seconds} s left`,
     keyGone: 'its key is gone',
     wroteUnprotected: 'wrote without the lock',
   },
@@ -49,12 +49,22 @@ export const englishObjects = defineNamespace('objects', {
     },
     age: (seconds: number): string => `${seconds} s old`,
     reset: (leader: string): string => `↻ restarted by new leader ${leader}`,
+    extended: (seconds: number): string => `extended by one election timeout (${seconds} s)`,
+    cutShort: 'the new leader counted from its own boot time',
     stopped: 'no leader is counting down',
   },
   watch: {
     title: (client: string, key: string): string => `${client}: watch ${key}`,
     open: (member: string, revision: number): string =>
       `open on ${member}, waiting for revision ${revision}`,
+    from: (revision: number): string => ` from revision ${revision}`,
+    faults: {
+      late: (member: string, revision: number): string =>
+        `${member} started at ${revision + 1} instead of ${revision}`,
+      rewound: (member: string, revision: number): string =>
+        `a snapshot made ${member} forget “from ${revision}”`,
+      erased: (member: string): string => `compaction erased a deletion on ${member}`,
+    },
     compacted: (revision: number): string => `canceled: revision ${revision} is compacted`,
     states: { closed: 'stopped', disconnected: 'disconnected', canceled: 'canceled by etcd' },
     events: {
@@ -82,6 +92,7 @@ export const englishObjects = defineNamespace('objects', {
     limit: (size: string): string => `quota ${size}`,
     numbers: (size: string, inUse: string): string => `file ${size}, ${inUse} in use`,
     defragmenting: 'defragmenting',
+    blocked: 'The alarm blocks puts on every member.',
     alarm: (name: string): string => `${name} alarm`,
   },
   holder: {

@@ -44,11 +44,19 @@ export const messages: typeof englishObjects = {
     },
     age: (seconds) => `${seconds} 秒前授予`,
     reset: (leader) => `↻ 新领导者 ${leader} 重新计时`,
+    extended: (seconds) => `另加一个选举超时（${seconds} 秒）`,
+    cutShort: '新领导者从自己启动时算起',
     stopped: '没有领导者在计时',
   },
   watch: {
     title: (client, key) => `${client} 监听 ${key}`,
     open: (member, revision) => `已连接 ${member}，等待修订版本 ${revision}`,
+    from: (revision) => `，从修订版本 ${revision} 开始`,
+    faults: {
+      late: (member, revision) => `${member} 从 ${revision + 1} 开始，跳过了 ${revision}`,
+      rewound: (member, revision) => `${member} 安装快照后丢失了起点 ${revision}`,
+      erased: (member) => `压缩清除了 ${member} 上的删除记录`,
+    },
     compacted: (revision) => `已取消：修订版本 ${revision} 已被压缩`,
     states: { closed: '已停止', disconnected: '连接已断开', canceled: '已被 etcd 取消' },
     events: { received: '✓', repeated: '重复', old: '过旧', missed: '遗漏', pending: '未收到' },
@@ -70,6 +78,7 @@ export const messages: typeof englishObjects = {
     limit: (size) => `配额 ${size}`,
     numbers: (size, inUse) => `文件 ${size}，已用 ${inUse}`,
     defragmenting: '正在整理碎片',
+    blocked: '告警期间，所有成员都拒绝 put。',
     alarm: (name) => `${name} 告警`,
   },
   holder: {

@@ -29,6 +29,8 @@ export interface Countdown {
   readonly ttl: number;
   /** Undefined while no leader counts down. */
   readonly expiresAt: number | undefined;
+  /** The election timeout that a new leader added, in seconds. */
+  readonly extension?: number | undefined;
 }
 
 export interface ObjectClient {
@@ -44,6 +46,8 @@ export interface LeaseObject extends Countdown, ObjectClient {
   readonly grantedAt: number | undefined;
   /** The new leader that restarted the countdown. */
   readonly resetBy: string | undefined;
+  /** Set if a new leader broke the rule to restart the countdown. */
+  readonly isCutShort?: true | undefined;
   /** Once the lease is gone, the keys that were deleted with it. */
   readonly keys: readonly string[];
 }
@@ -77,6 +81,10 @@ export interface WatchObject extends ObjectClient {
   readonly state: 'open' | 'closed' | 'disconnected' | 'canceled' | 'compacted';
   readonly nextRevision: number;
   readonly events: readonly WatchEvent[];
+  /** The member's mistake, and the start revision that the client requested. */
+  readonly fault?:
+    | { readonly type: 'late' | 'rewound' | 'erased'; readonly revision: number }
+    | undefined;
 }
 
 export interface KeySet {

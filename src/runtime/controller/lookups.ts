@@ -7,7 +7,7 @@ import { readMemberStates } from '#runtime/client-panel/read-member-states.ts';
 import { readLogWindow } from '#runtime/data/read-log.ts';
 import { readPersistentStates } from '#runtime/data/read-persistent-states.ts';
 import type { RunQueries } from '#protocol/controller.ts';
-import { readObject } from '#runtime/objects/read-objects.ts';
+import { readObjects } from '#runtime/objects/read-objects.ts';
 
 export function lookups(session: Session): RunQueries {
   return {
@@ -30,7 +30,7 @@ export function lookups(session: Session): RunQueries {
       session.ask(() => {
         const run = session.shown;
         if (run === undefined) return [];
-        return Promise.all(choices.map((each) => readObject(run, run.safety.clients.known, each)));
+        return readObjects(run, run.safety.clients.known, choices);
       }),
     memberStates: (key) =>
       session.ask(() => {

@@ -24,7 +24,7 @@ import { memberTimeToSimTime } from '#sim/state/sim-member.ts';
 const LEASES_MAX = 1000;
 
 /** Reads the leases as seen by one member. Only the leader tracks their expiry. */
-export async function readLeases(
+async function readLeases(
   run: ReadableRun,
   { member, offset = 0 }: LeasesQuery,
 ): Promise<LeasesQueryResult> {

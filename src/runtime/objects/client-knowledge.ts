@@ -46,6 +46,8 @@ export interface KnownWatch extends Pick<
   /** `events` has every event that was received from this revision on. */
   from: number;
   next: number;
+  /** The start revision in the request, if it had one. */
+  readonly requested?: number;
   readonly events: (KeyItem & { readonly isOld: boolean })[];
 }
 
@@ -62,6 +64,8 @@ export interface Knowledge {
   caches: KnownCache[];
   /** Puts without a lease, oldest first, unless a client has since deleted or leased the key. */
   writes: (KeyItem & { readonly client: string; readonly at: number })[];
+  /** Acknowledged deletions, which a compaction may erase from the store's history. */
+  deletions?: (KeyItem & { readonly store: string })[];
 }
 
 /** Identifies the data that a member serves. A restored cluster may keep its ID. */
@@ -125,7 +129,8 @@ export class ClientKnowledge {
     }
     if (outcome.type !== 'ok') return;
     const { answer } = outcome;
-    if (request.type === 'txn' && answer.type === 'txn') this.#txn(operation, request, answer);
+    if (request.type === 'txn' && answer.type === 'txn')
+      this.#txn(operation, request, answer, member ? storeOf(member) : '');
     if (request.type !== 'lease-grant' || answer.type !== 'lease' || !member?.status) return;
     const { term, applied } = member.status;
     const origin = { store: storeOf(member), term, applied };
@@ -137,6 +142,7 @@ export class ClientKnowledge {
     { client, returnedAt: at }: Operation,
     { success, failure }: TxnRequest,
     { succeeded, results, revision }: Extract<OperationResponse, { type: 'txn' }>,
+    store: string,
   ): void {
     const { known } = this;
     for (const [i, action] of (succeeded ? success : failure).entries()) {
@@ -148,9 +154,7 @@ export class ClientKnowledge {
           append(known.writes, { client, at, key, value: value.slice(0, VALUE_BYTES), revision });
         else known.writes = known.writes.filter((each) => each.key !== key);
       } else if (result?.type === 'delete' && result.deleted > 0) {
-        known.writes = known.writes.filter(({ key }) => !isInRange(key, action.range));
-        for (const lease of known.leases)
-          lease.keys = lease.keys.filter((key) => !isInRange(key, action.range));
+        this.#deleted(action.range, revision, store);
       } else if (action.type === 'range' && result?.type === 'range') {
         const { range, keysOnly, countOnly } = action;
         // The transaction that claims a lock is not decoded, but the holder reads its key.
@@ -161,6 +165,18 @@ export class ClientKnowledge {
           this.#listed({ client, range }, action.revision || revision, result.kvs);
       }
     }
+  }
+
+  #deleted(range: ByteKeyRange, revision: number, store: string): void {
+    const { known } = this;
+    const keys = range.end === undefined ? [range.start] : known.writes.map(({ key }) => key);
+    known.deletions ??= [];
+    for (const key of new Set(keys))
+      if (isInRange(key, range))
+        append(known.deletions, { key, value: undefined, revision, store });
+    known.writes = known.writes.filter(({ key }) => !isInRange(key, range));
+    for (const lease of known.leases)
+      lease.keys = lease.keys.filter((key) => !isInRange(key, range));
   }
 
   #attach(key: string, id: bigint): void {
@@ -199,7 +215,14 @@ export class ClientKnowledge {
     const { from = next, events = [] } = before ?? {};
     const request = { client, call, id, member, range, noPut, noDelete };
     known.watches = known.watches.filter((each) => each !== before);
-    append(known.watches, { ...request, state: 'open', from, next, events });
+    append(known.watches, {
+      ...request,
+      state: 'open',
+      requested: watch.startRevision,
+      from,
+      next,
+      events,
+    });
   }
 
   watched(watch: Watch, answer: RecordedWatchResponse | undefined): void {

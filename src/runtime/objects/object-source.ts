@@ -3,7 +3,7 @@
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { keyToBytes, type ByteKeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
-import type { KeyItem, KeySet, ObjectClient } from '#protocol/data/objects.ts';
+import type { KeyItem, KeySet, LeaseObject, ObjectClient } from '#protocol/data/objects.ts';
 import { shownClientName } from '#protocol/lesson-picture.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { ITEMS_MAX, VALUE_BYTES, type Knowledge } from '#runtime/objects/client-knowledge.ts';
@@ -14,6 +14,8 @@ export interface ObjectSource {
   readonly known: Knowledge;
   /** The running member whose state counts as etcd's. */
   readonly member: SimMember;
+  /** Read once per query, for both the locks and the leases. */
+  leases?: Promise<readonly LeaseObject[]>;
 }
 
 interface Range {

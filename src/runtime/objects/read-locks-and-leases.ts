@@ -3,10 +3,10 @@
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { bytesToKey, keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
+import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { prefixRange } from '#protocol/data/key-range.ts';
 import type { Contender, LeaseObject, LockObject } from '#protocol/data/objects.ts';
 import { shownClientName } from '#protocol/lesson-picture.ts';
-import { readLeases } from '#runtime/data/run-query.ts';
 import {
   ITEMS_MAX,
   lockNameOf,
@@ -20,6 +20,7 @@ import {
   shownText,
   type ObjectSource,
 } from '#runtime/objects/object-source.ts';
+import { memberTimeToSimTime } from '#sim/state/sim-member.ts';
 import { lockProgressOf } from '#terminal/etcdctl/commands/lock.ts';
 
 const QUEUE_MAX = 1000;
@@ -33,35 +34,50 @@ const isRenewed = ({ run }: ObjectSource, { keepAlive }: KnownLease): boolean =>
   );
 
 /** Returns the live leases, then those that are gone. Keys are in the engine's string form. */
-async function allLeases(source: ObjectSource): Promise<readonly LeaseObject[]> {
+async function readLeases(source: ObjectSource): Promise<readonly LeaseObject[]> {
   const { run, known, member } = source;
-  const { leases, next } = await readLeases(run, { type: 'leases', member: member.name });
   const { term = 0, applied = 0 } = member.status ?? {};
   const grants = known.leases.filter(({ origin }) => origin.store === storeOf(member));
-  const live = leases.slice(0, ITEMS_MAX).map(({ id, ttl, expiresAt, keys }): LeaseObject => {
-    const grant = grants.findLast((each) => each.id.toString(16) === id);
+  const sample = { ids: grants.map(({ id }) => id), limit: ITEMS_MAX };
+  const leases = (await run.ask(member.actor, { type: 'leases', sample }))?.leases;
+  if (leases === undefined) return [];
+  const { electionMicros } = member.config;
+  const isCutShort = (grant: KnownLease, end = Infinity): true | undefined =>
+    (isRuleDisabled(member.config, 'lease-clock') &&
+      grant.origin.term < term &&
+      end < firstDeadline(grant)) ||
+    undefined;
+  const live = leases.map(({ id, keys, ...lease }): LeaseObject => {
+    const ttl = Number(lease.ttl);
+    const expiresAt =
+      lease.expiresAt === undefined ? undefined : memberTimeToSimTime(member, lease.expiresAt);
+    const grant = grants.findLast((each) => each.id === id);
     const state = grant !== undefined && isRenewed(source, grant) ? 'renewed' : 'running';
     // A new leader adds an election timeout to the TTL.
     const isReset =
       grant !== undefined &&
       grant.origin.term < term &&
-      (expiresAt ?? 0) > firstDeadline(grant) + run.sim.options.electionMicros;
+      (expiresAt ?? 0) > firstDeadline(grant) + electionMicros;
     const resetBy = isReset && state === 'running' ? member.name : undefined;
+    const exceedsTtl = (expiresAt ?? 0) > run.playhead + ttl * MICROS_PER_SECOND;
+    const isExtended = isReset && (exceedsTtl || grant.keepAlive === undefined);
     return {
       ...objectClient(run, grant?.client),
-      id,
+      id: id.toString(16),
       ttl,
       expiresAt,
       state,
       grantedAt: grant?.grantedAt,
       resetBy,
-      keys: keys.map(bytesToKey),
+      extension: isExtended ? electionMicros / MICROS_PER_SECOND : undefined,
+      isCutShort: grant && isCutShort(grant, expiresAt),
+      keys: keys.slice(0, ITEMS_MAX).map(bytesToKey),
     };
   });
   const gone = grants.flatMap((grant): readonly LeaseObject[] => {
     const { client, ttl, grantedAt, keys, origin, revocation } = grant;
     const id = grant.id.toString(16);
-    const isAbsent = next === undefined && !leases.some((each) => each.id === id);
+    const isAbsent = !leases.some((each) => each.id === grant.id);
     // A member that lags may not have applied the grant yet.
     if (!isAbsent || revocation !== undefined || applied < origin.applied) return [];
     const state = run.playhead < firstDeadline(grant) ? 'ended' : 'expired';
@@ -74,6 +90,7 @@ async function allLeases(source: ObjectSource): Promise<readonly LeaseObject[]> 
         state,
         grantedAt,
         resetBy: undefined,
+        isCutShort: isCutShort(grant, run.playhead),
         keys,
       },
     ];
@@ -83,6 +100,9 @@ async function allLeases(source: ObjectSource): Promise<readonly LeaseObject[]> 
     grants.findLast((each) => shownClientName(each.client) === client)?.id.toString(16) === id;
   return [...live, ...gone.filter(isLatest)];
 }
+
+const allLeases = (source: ObjectSource): Promise<readonly LeaseObject[]> =>
+  (source.leases ??= readLeases(source));
 
 export async function readLeaseObjects(source: ObjectSource): Promise<readonly LeaseObject[]> {
   return (await allLeases(source)).map((lease) => ({ ...lease, keys: lease.keys.map(shownText) }));
@@ -167,7 +187,11 @@ async function readLock(
     .map(async ({ key, token, state }): Promise<Contender> => {
       const owner = objectClient(run, claims.find((each) => each.key === key)?.client);
       const found = isGone(key) ? undefined : leases.find(({ keys }) => keys.includes(key));
-      const lease = found && { ttl: found.ttl, expiresAt: found.expiresAt };
+      const lease = found && {
+        ttl: found.ttl,
+        expiresAt: found.expiresAt,
+        extension: found.extension,
+      };
       const write = await latestWrite(source, owner.client, key);
       return { ...owner, key: shownText(key), state, token, lease, write };
     });

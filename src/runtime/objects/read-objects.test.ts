@@ -35,7 +35,14 @@ it('keeps a client that wrote after losing its lock, once its command has ended'
 
 it('shows that a new leader restarted a countdown', async () => {
   expect(await read(await before('leases', 9), 'leases')).toMatchObject({
-    leases: [{ client: 'web', state: 'running', resetBy: expect.stringMatching(/etcd-[23]/) }],
+    leases: [
+      {
+        client: 'web',
+        state: 'running',
+        extension: 1,
+        resetBy: expect.stringMatching(/etcd-[23]/),
+      },
+    ],
   });
 });
 
@@ -95,9 +102,9 @@ it('marks an expired lease but not a revoked one, also after rewinding', async (
 });
 
 /** Runs commands in a cluster of three that etcd-1 leads. */
-async function after(commands: string): Promise<Page> {
+async function after(commands: string, flags = ''): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
-  const setup = 'play new --preset paper --nodes 3\nplay timeout etcd-1\nplay run 100ms';
+  const setup = `play new --preset paper --nodes 3 ${flags}\nplay timeout etcd-1\nplay run 100ms`;
   await page.controller.openLesson('', `lesson: Test\n${setup}\n${commands}\nsee: Done.\n`, 0);
   return page;
 }
@@ -132,4 +139,63 @@ play start etcd-4
 play run 500ms
 play kill etcd-1 etcd-2 etcd-4`);
   expect(page.frame.membership).toMatchObject({ quorum: 3, removed: [] });
+});
+
+const CURL = 'curl -sN http://127.0.0.1:2379/v3';
+
+it('tells a lease that curl revoked from one that expired, and ignores malformed calls', async () => {
+  const page = await after(`${CURL}/lease/grant -d '{"ID":7,"TTL":2}'
+${CURL}/lease/revoke -d '{"ID":7'
+&bob ${CURL}/lease/grant -d '{"ID":8,"TTL":2}'
+play run 200ms
+${CURL}/lease/revoke -d '{"ID":8}'
+play run 3s`);
+  expect(await read(page, 'leases')).toMatchObject({ leases: [{ id: '7', state: 'expired' }] });
+});
+
+it('reads a bounded number of leases', async () => {
+  const page = await after('for i in $(seq 20); do etcdctl lease grant 60; done');
+  expect(await read(page, 'leases')).toMatchObject({ leases: { length: 16 } });
+});
+
+it.each([
+  ['', 'received', undefined],
+  ['--break compact-tombstone', 'missed', { type: 'erased', revision: 3 }],
+  ['--break watch-resume', 'missed', { type: 'late', revision: 3 }],
+])('shows a curl watch from a compacted deletion with flags "%s"', async (flags, state, fault) => {
+  const page = await after(
+    `etcdctl put x fig; etcdctl del x; etcdctl compact 3
+play run 200ms
+&api ${CURL}/watch -d '{"create_request":{"key":"eA==","start_revision":3}}'
+play run 200ms
+etcdctl put x pear
+play run 200ms`,
+    `--profile 3.6 ${flags}`,
+  );
+  const events = [
+    { revision: 3, state },
+    { value: 'pear', state: 'received' },
+  ];
+  expect(await read(page, 'watches')).toMatchObject({ watches: [{ events, fault }] });
+});
+
+it('shows that a snapshot moved a watch back, before any event arrives', async () => {
+  const page = await after(
+    `&api at etcd-3: etcdctl watch x --rev=40
+play run 100ms
+play isolate etcd-3
+for i in $(seq 12); do etcdctl put y fig; done
+play heal
+play until "event snapshot-applied on etcd-3" --within 10s`,
+    '--snapshot-count 5 --catch-up-entries 1 --break watch-back-in-time',
+  );
+  expect(await read(page, 'watches')).toMatchObject({ watches: [{ fault: { type: 'rewound' } }] });
+});
+
+it('shows that a new leader did not restart a countdown', async () => {
+  const page = await after(
+    'play run 3s\netcdctl lease grant 3\nplay run 100ms\nplay timeout etcd-2\nplay run 1s',
+    '--break lease-clock',
+  );
+  expect(await read(page, 'leases')).toMatchObject({ leases: [{ isCutShort: true }] });
 });

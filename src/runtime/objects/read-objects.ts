@@ -110,13 +110,12 @@ async function readHolder(source: ObjectSource, key: string): Promise<ObjectView
   return { type: 'holder', key, updates, changedAt: write?.at };
 }
 
-export async function readObject(
+async function readObject(
   run: ReadableRun,
   known: Knowledge,
+  source: ObjectSource | undefined,
   { type, argument }: ObjectChoice,
 ): Promise<ObjectView> {
-  const member = sourceMember(run);
-  const source = member && { run, known, member };
   const unavailable = { type: 'unavailable', of: type } as const;
   switch (type) {
     case 'backups':
@@ -124,7 +123,7 @@ export async function readObject(
     case 'cache':
       return readCache(run, known, argument);
     case 'watches': {
-      const compactRevision = member?.status?.compactRevision ?? 0;
+      const compactRevision = source?.member.status?.compactRevision ?? 0;
       return { type, watches: await readWatches(run, known), compactRevision };
     }
     case 'locks':
@@ -140,4 +139,14 @@ export async function readObject(
       return store ? { type, prefix: argument, store } : unavailable;
     }
   }
+}
+
+export function readObjects(
+  run: ReadableRun,
+  known: Knowledge,
+  choices: readonly ObjectChoice[],
+): Promise<readonly ObjectView[]> {
+  const member = sourceMember(run);
+  const source = member && { run, known, member };
+  return Promise.all(choices.map((choice) => readObject(run, known, source, choice)));
 }

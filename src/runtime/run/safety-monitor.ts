@@ -35,6 +35,8 @@ import {
 } from '#protocol/safety.ts';
 import type { Operations } from '#protocol/explain/operations.ts';
 import { ClientKnowledge, type Knowledge } from '#runtime/objects/client-knowledge.ts';
+import { GatewayRecorder, type SavedGateway } from '#runtime/objects/gateway-recorder.ts';
+import type { HistoryHooks } from '#analysis/checker/history/recorder.ts';
 
 const GROUPS = Object.entries(SAFETY_GROUPS) as readonly (readonly [
   SafetyGroup,
@@ -72,6 +74,8 @@ interface Memory {
   readonly operations: Operations;
   /** An encoded {@link Knowledge}. Absent in older checkpoints. */
   readonly knowledge?: Bytes;
+  /** An encoded {@link SavedGateway}. Absent in older checkpoints. */
+  readonly gateway?: Bytes;
 }
 
 interface LogEnd {
@@ -99,6 +103,7 @@ export class SafetyMonitor {
   readonly operations: OperationLog;
   readonly clients: ClientKnowledge;
   readonly #checks: LiveChecks;
+  readonly #gateway: GatewayRecorder;
   readonly #logs: LogCells;
   readonly #sim: () => Simulator | undefined;
   /** The end of each member's log when it was last read. */
@@ -116,21 +121,31 @@ export class SafetyMonitor {
       memory?.operations ?? { since: Math.max(0, from?.played ?? 0), operations: [] },
     );
     this.clients = new ClientKnowledge(memory?.knowledge && decodeAs<Knowledge>(memory.knowledge));
+    const hooks: HistoryHooks = {
+      opened: (operation) => this.clients.opened(operation),
+      closed: (operation) =>
+        this.clients.closed(operation, sim()?.core.slots[operation.member - 1]),
+      watched: (watch, answer) => this.clients.watched(watch, answer),
+      watchEnded: (watch, reason) => this.clients.watchEnded(watch, reason),
+    };
+    this.#gateway = new GatewayRecorder(
+      hooks,
+      memory?.gateway && decodeAs<SavedGateway>(memory.gateway),
+    );
     this.#checks = new LiveChecks(
       sim,
       profile,
       { keeps: false, clockRateMax: 1 },
       {
+        ...hooks,
         opened: (operation) => {
           this.operations.opened(operation, sim()?.core.slots[operation.member - 1]?.name);
-          this.clients.opened(operation);
+          hooks.opened(operation);
         },
         closed: (operation) => {
           this.operations.closed(operation);
-          this.clients.closed(operation, sim()?.core.slots[operation.member - 1]);
+          hooks.closed(operation);
         },
-        watched: (watch, answer) => this.clients.watched(watch, answer),
-        watchEnded: (watch, reason) => this.clients.watchEnded(watch, reason),
       },
     );
     this.#sim = sim;
@@ -146,9 +161,13 @@ export class SafetyMonitor {
   }
 
   /** The listener to attach to the simulator. */
-  get listener(): LiveChecks['listener'] {
-    return this.#checks.listener;
-  }
+  readonly listener: LiveChecks['listener'] = {
+    member: (actor, trace) => this.#checks.listener.member(actor, trace),
+    call: (client, call, event, at) => {
+      this.#checks.listener.call(client, call, event, at);
+      this.#gateway.record(client.name, call, event, at);
+    },
+  };
 
   save(): SavedSafety {
     const blocks: SavedBlock[] = [];
@@ -164,6 +183,7 @@ export class SafetyMonitor {
       blocks,
       operations: this.operations.save(),
       knowledge: encodePlain(this.clients.known),
+      gateway: encodePlain(this.#gateway.save()),
     };
     return { safety: this.#checks.tracker.save(), safetyMemory: asSerializable(memory) };
   }

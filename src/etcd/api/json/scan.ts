@@ -264,3 +264,28 @@ class Scanner {
     return { type: 'number', text: this.#text.slice(start, this.#at) };
   }
 }
+
+/**
+ * Splits a body into consecutive JSON values, since a streaming client can send several. A
+ * malformed value consumes the rest.
+ */
+export function jsonValues(text: string): readonly string[] {
+  const values: string[] = [];
+  let start = 0;
+  let depth = 0;
+  let isQuoted = false;
+  for (let i = 0; i < text.length; i++) {
+    const ch = text[i];
+    if (isQuoted) {
+      if (ch === '\\') i++;
+      else if (ch === '"') isQuoted = false;
+    } else if (ch === '"') isQuoted = true;
+    else if (ch === '{' || ch === '[') depth++;
+    else if ((ch === '}' || ch === ']') && --depth === 0) {
+      values.push(text.slice(start, i + 1));
+      start = i + 1;
+    }
+  }
+  const rest = text.slice(start);
+  return rest.trim() === '' ? values : [...values, rest];
+}

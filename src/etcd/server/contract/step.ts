@@ -444,7 +444,11 @@ export type InspectQuery =
   | { readonly type: 'hash'; readonly revision: number }
   /** Watchers with position and state. */
   | { readonly type: 'watchers' }
-  | { readonly type: 'leases' }
+  | {
+      readonly type: 'leases';
+      /** Limits the result, and gives priority to these leases. */
+      readonly sample?: { readonly ids: readonly bigint[]; readonly limit: number };
+    }
   /** Users and roles. */
   | { readonly type: 'auth' }
   /** The tree of the v2 store, at most 2,000 nodes. */

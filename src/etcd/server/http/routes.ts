@@ -10,7 +10,7 @@ import { errorBody, gatewayMethod, gatewayStatus, isGateway2 } from '#etcd/api/j
 import { LeaseService, type Method } from '#etcd/api/rpc.ts';
 import { Code, type ApiError } from '#etcd/api/errors.ts';
 import { goJsonString } from '#etcd/api/json/encode.ts';
-import { scanJson } from '#etcd/api/json/scan.ts';
+import { jsonValues, scanJson } from '#etcd/api/json/scan.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { decodePath, encodePath } from '#etcd/v2store/form.ts';
 import {
@@ -287,31 +287,6 @@ function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
   );
   const deadline = server.out.now + Math.ceil(micros);
   if (micros > 0 && Number.isSafeInteger(deadline)) server.calls.limit(item.id, simTime(deadline));
-}
-
-/**
- * Splits a body into consecutive JSON values, since a streaming client can send several. A
- * malformed value consumes the rest.
- */
-function jsonValues(text: string): readonly string[] {
-  const values: string[] = [];
-  let start = 0;
-  let depth = 0;
-  let isQuoted = false;
-  for (let i = 0; i < text.length; i++) {
-    const ch = text[i];
-    if (isQuoted) {
-      if (ch === '\\') i++;
-      else if (ch === '"') isQuoted = false;
-    } else if (ch === '"') isQuoted = true;
-    else if (ch === '{' || ch === '[') depth++;
-    else if ((ch === '}' || ch === ']') && --depth === 0) {
-      values.push(text.slice(start, i + 1));
-      start = i + 1;
-    }
-  }
-  const rest = text.slice(start);
-  return rest.trim() === '' ? values : [...values, rest];
 }
 
 /** Sends a gateway error before any call is opened. */

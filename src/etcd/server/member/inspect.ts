@@ -1,6 +1,6 @@
 /** Handles each {@link InspectQuery}. See inspection.ts for the result types. */
 
-import { logIndex } from '#base/brand.ts';
+import { leaseId, logIndex } from '#base/brand.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
@@ -53,7 +53,7 @@ export function inspect(server: ServerState, question: InspectQuery): InspectRes
     case 'watchers':
       return inspectWatchers(server);
     case 'leases':
-      return inspectLeases(server);
+      return inspectLeases(server, question);
     case 'recent-keys':
       return { keys: inspectRecentKeys(server, question.limit) };
     case 'key-changes':
@@ -251,8 +251,13 @@ function inspectDisk(server: ServerState): DiskInspection {
   };
 }
 
-function inspectLeases(server: ServerState): LeasesInspection {
-  const leases = server.machine.lessor.list();
+function inspectLeases(
+  server: ServerState,
+  { sample }: Extract<InspectQuery, { type: 'leases' }>,
+): LeasesInspection {
+  const leases = sample
+    ? server.machine.lessor.sample(sample.ids.map(leaseId), sample.limit)
+    : server.machine.lessor.list();
   return {
     isPrimary: server.machine.lessor.isPrimary,
     ids: leases.map(({ id }) => formatId(id)),

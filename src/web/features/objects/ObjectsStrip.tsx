@@ -10,7 +10,12 @@ import {
   type IconProps,
   type ObjectWords,
 } from '#web/features/objects/drawing/card-parts.tsx';
-import { Dial, isLeaseGone, secondsLeft } from '#web/features/objects/drawing/lease-cards.tsx';
+import {
+  countdownText,
+  Dial,
+  isLeaseGone,
+  secondsLeft,
+} from '#web/features/objects/drawing/lease-cards.tsx';
 import { watchStatus } from '#web/features/objects/drawing/watches-card.tsx';
 import { useObjects } from '#web/features/objects/use-objects.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -53,7 +58,8 @@ function leaseBadges(lease: LeaseObject, now: number, words: ObjectWords): reado
   const [left, isFailure] = [secondsLeft(lease, now), isLeaseGone(lease)];
   // A lock has its own badge, and nothing is lost with a lease that has no keys.
   if (keys.some((key) => key.endsWith(id)) || (isFailure && keys.length === 0)) return [];
-  const countdown = left === undefined ? words.lease.stopped : words.lock.lease(Math.ceil(left));
+  const countdown =
+    left === undefined ? words.lease.stopped : words.lock.lease(countdownText(lease, left));
   const parts = [isFailure ? words.lease.states[state] : countdown, ...keys.slice(0, 2)];
   return [{ symbol: isFailure ? 'cross' : (left ?? 0) / ttl, parts, isFailure }];
 }
@@ -73,7 +79,7 @@ function badgesOf(object: ObjectView, now: number, words: ObjectWords): readonly
     .map((watch) => ({
       symbol: 'watch',
       parts: [watch.key, watchStatus(watch, words)],
-      isFailure: false,
+      isFailure: watch.fault !== undefined,
     }));
 }
 

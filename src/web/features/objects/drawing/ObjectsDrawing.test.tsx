@@ -2,6 +2,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { englishObjects } from '#i18n/en/objects.ts';
 import type { KeySet, ObjectView } from '#protocol/data/objects.ts';
+import { countdownText } from '#web/features/objects/drawing/lease-cards.tsx';
 import { ObjectsDrawing } from '#web/features/objects/drawing/ObjectsDrawing.tsx';
 
 const textsOf = (object: ObjectView): readonly string[] =>
@@ -17,11 +18,14 @@ const keySet = (keys: readonly string[], hasMore = false): KeySet => ({
   hasMore,
 });
 
-it.each([[['NOSPACE']], [[]]])("puts the alarms %j beside a member's sizes", (alarms) => {
+it.each([[['NOSPACE']], [[]]])("puts the alarms %j below the members' sizes", (alarms) => {
   const size = { file: 20_000, inUse: 10_000, quota: -1 };
   const databases = [{ member: 'etcd-1', alarms, size, isDefragmenting: false }];
   const texts = textsOf({ type: 'quota', databases });
-  expect(texts.slice(texts.indexOf('etcd-1') + 1)).toEqual(['file 20 kB, 10 kB in use', ...alarms]);
+  expect(texts.slice(texts.indexOf('etcd-1') + 1)).toEqual([
+    'file 20 kB, 10 kB in use',
+    ...alarms.map(() => englishObjects.quota.blocked),
+  ]);
 });
 
 it('marks the stale and the missing keys of a cache', () => {
@@ -40,4 +44,29 @@ it('marks a cached value as stale if only its unseen end has changed', () => {
   const store = { ...keySet([]), items: [{ key: 'x', value: 'fig', revision: 3 }] };
   const texts = textsOf({ type: 'cache', client: 'anna', cache: keySet(['x']), store });
   expect(texts).toContain('x=fig · stale');
+});
+
+it('marks every database when one member has raised NOSPACE', () => {
+  const size = { file: 900, inUse: 900, quota: 1000 };
+  const databases = [['NOSPACE'], []].map((alarms, i) => ({
+    member: `etcd-${i + 1}`,
+    alarms,
+    size,
+    isDefragmenting: false,
+  }));
+  const markup = renderToStaticMarkup(
+    <ObjectsDrawing
+      objects={[{ type: 'quota', databases }]}
+      now={0}
+      width={400}
+      words={englishObjects}
+    />,
+  );
+  expect(markup.match(/<g data-tone="failure">/g)).toHaveLength(2);
+  expect(markup).toContain(englishObjects.quota.blocked);
+});
+
+it('shows a new leader’s extension apart from the TTL', () => {
+  const lease = { ttl: 5, expiresAt: 0, extension: 1 };
+  expect([5.9, 5].map((left) => countdownText(lease, left))).toEqual(['5+1', '5']);
 });

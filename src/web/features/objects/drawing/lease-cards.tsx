@@ -17,6 +17,7 @@ import {
   itemText,
   KeyChip,
   Label,
+  labelWidth,
   lastPart,
   marks,
   remarkCard,
@@ -27,6 +28,7 @@ import {
 } from '#web/features/objects/drawing/card-parts.tsx';
 
 const LEASE_HEIGHT = 72;
+const REMARK_HEIGHT = 18;
 const LEASES_MAX = 3;
 export const LOCK_HEIGHT = 156;
 const CONTENDER_WIDTH = { min: 140, max: 240 } as const;
@@ -35,6 +37,10 @@ const LEASE_DURATION = 15;
 
 export const secondsLeft = ({ expiresAt }: Countdown, now: number): number | undefined =>
   expiresAt === undefined ? undefined : Math.max(0, expiresAt - now) / MICROS_PER_SECOND;
+
+/** Formats the seconds left. Time beyond the TTL is shown separately, as in "5+1". */
+export const countdownText = ({ ttl, extension }: Countdown, left: number): string =>
+  extension !== undefined && left > ttl ? `${ttl}+${Math.ceil(left - ttl)}` : `${Math.ceil(left)}`;
 
 const secondsSince = (at: number, now: number): number => Math.max(0, now - at) / MICROS_PER_SECOND;
 
@@ -59,6 +65,12 @@ export function Dial({
   );
 }
 
+/** Explains a countdown that differs from the TTL. */
+function leaseRemark({ extension, isCutShort }: LeaseObject, { words }: CardContext): string {
+  if (isCutShort) return words.lease.cutShort;
+  return extension === undefined ? '' : words.lease.extended(extension);
+}
+
 function leaseRow(lease: LeaseObject, context: CardContext): JSX.Element {
   const { now, words } = context;
   const { ttl, state, resetBy, grantedAt, keys } = lease;
@@ -69,9 +81,10 @@ function leaseRow(lease: LeaseObject, context: CardContext): JSX.Element {
       ? ''
       : ` · ${words.lease.age(Math.floor(secondsSince(grantedAt, now)))}`;
   const widths = keys.map((key) => Math.min(room, chipWidth(shortKey(key))));
+  const remark = leaseRemark(lease, context);
   const status = left === undefined && !isGone ? words.lease.stopped : words.lease.states[state];
   return (
-    <g data-tone={isGone ? 'failure' : 'plain'} data-state={state}>
+    <g data-tone={isGone || lease.isCutShort ? 'failure' : 'plain'} data-state={state}>
       <Dial x={32} y={34} radius={28} share={(left ?? 0) / ttl} />
       {isGone ? (
         <Icon name="cross" x={17} y={19} size={30} />
@@ -81,7 +94,7 @@ function leaseRow(lease: LeaseObject, context: CardContext): JSX.Element {
           y={34}
           anchor="middle"
           isBold
-          text={left === undefined ? '–' : words.seconds(Math.ceil(left))}
+          text={left === undefined ? '–' : words.seconds(countdownText(lease, left))}
         />
       )}
       <g {...marks(context, { client: lease.client })}>
@@ -108,6 +121,14 @@ function leaseRow(lease: LeaseObject, context: CardContext): JSX.Element {
           />
         );
       })}
+      {remark !== '' && (
+        <Label
+          x={labelWidth(remark) > room ? 0 : x}
+          y={60 + REMARK_HEIGHT}
+          room={context.width}
+          text={remark}
+        />
+      )}
       {/* Without a record of the grant, its keep-alives are unknown too. */}
       {grantedAt !== undefined && (
         <Label
@@ -126,12 +147,14 @@ export function leasesCard(leases: readonly LeaseObject[], context: CardContext)
   const { titles, none, more } = context.words;
   if (leases.length === 0) return remarkCard(titles.leases, none, context, LEASE_HEIGHT);
   const shown = leases.slice(0, LEASES_MAX);
+  const hasRemark = shown.some((lease) => leaseRemark(lease, context) !== '');
+  const step = LEASE_HEIGHT + 8 + (hasRemark ? REMARK_HEIGHT : 0);
   return {
     title: titles.leases,
     note: leases.length > LEASES_MAX ? more : undefined,
-    height: shown.length * (LEASE_HEIGHT + 8) - 8,
+    height: shown.length * step - 8,
     body: shown.map((lease, i) => (
-      <g key={lease.id} transform={`translate(0 ${i * (LEASE_HEIGHT + 8)})`}>
+      <g key={lease.id} transform={`translate(0 ${i * step})`}>
         {leaseRow(lease, context)}
       </g>
     )),
@@ -168,8 +191,8 @@ function contenderFigure(contender: Contender, room: number, context: CardContex
       <Label {...line} y={62} isBold tone="plain" text={clientText(contender, words)} />
       <Label {...line} y={79} isBold text={words.lock.states[state]} />
       {tone === 'failure' && <Label {...line} y={96} text={words.lock.keyGone} />}
-      {left !== undefined && (
-        <Label {...line} y={96} tone="quiet" text={words.lock.lease(Math.ceil(left))} />
+      {lease && left !== undefined && (
+        <Label {...line} y={96} tone="quiet" text={words.lock.lease(countdownText(lease, left))} />
       )}
       {write?.isUnprotected === true ? (
         <Label {...line} y={113} isBold text={words.lock.wroteUnprotected} />

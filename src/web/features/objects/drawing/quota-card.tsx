@@ -41,8 +41,10 @@ export function quotaCard(
   const scale = sizeScale(Math.max(peakBytes, largestFile(databases)), Math.min(...quotas));
   const xOf = (bytes: number): number => (width * bytes) / scale.max;
   const height = databases.length * ROW_HEIGHT;
+  // An alarm affects every member, whichever one raised it.
   const alarms = [...new Set(databases.flatMap((each) => each.alarms))];
-  const rows = databases.map(({ member, size, isDefragmenting, alarms: own }, i) => {
+  const bottom = height + (scale.quota === undefined ? 0 : 16);
+  const rows = databases.map(({ member, size, isDefragmenting }, i) => {
     const numbers = size
       ? words.quota.numbers(humanBytes(size.file), humanBytes(size.inUse))
       : words.down;
@@ -60,13 +62,12 @@ export function quotaCard(
           isBold={isDefragmenting}
           text={isDefragmenting ? words.quota.defragmenting : numbers}
         />
-        <Label x={width} y={8} anchor="end" tone="failure" isBold text={own.join(' ')} />
         {size && (
-          <g data-tone="quiet">
+          <g data-tone={alarms.includes('NOSPACE') ? 'failure' : 'quiet'}>
             <rect className="object-file" y={18} width={xOf(size.file)} height={14} rx={3} />
             <rect className="object-fill" y={18} width={xOf(size.inUse)} height={14} rx={3} />
             {size.quota > 0 && size.quota <= scale.max && (
-              <path className="object-line" data-tone="plain" d={`M${xOf(size.quota)} 15v21`} />
+              <path className="object-line" data-tone="plain" d={`M${xOf(size.quota)} 17v16`} />
             )}
           </g>
         )}
@@ -77,10 +78,20 @@ export function quotaCard(
     title: words.titles.quota,
     note: alarms.map(words.quota.alarm).join(', '),
     isFailure: alarms.length > 0,
-    height: height + (scale.quota === undefined ? 0 : 16),
+    height: bottom + (alarms.length > 0 ? 20 : 0),
     body: (
       <>
         {rows}
+        {alarms.length > 0 && (
+          <Label
+            x={0}
+            y={bottom + 11}
+            room={width}
+            tone="failure"
+            isBold
+            text={words.quota.blocked}
+          />
+        )}
         {scale.quota !== undefined && (
           <Label
             x={Math.max(100, xOf(scale.quota) + 5)}

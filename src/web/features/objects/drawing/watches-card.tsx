@@ -34,9 +34,10 @@ const EVENT_LOOKS = {
 } as const;
 
 export function watchStatus(
-  { state, member, nextRevision }: WatchObject,
+  { state, member, nextRevision, fault }: WatchObject,
   { watch }: ObjectWords,
 ): string {
+  if (state === 'open' && fault) return watch.faults[fault.type](member, fault.revision);
   if (state === 'open') return watch.open(member, nextRevision);
   return state === 'compacted' ? watch.compacted(nextRevision) : watch.states[state];
 }
@@ -94,7 +95,11 @@ export function watchesCard(
     body: rows.map(({ watch, y }) => (
       <g key={y} transform={`translate(0 ${y})`}>
         <g
-          data-tone={watch.state === 'open' || watch.state === 'closed' ? 'quiet' : 'failure'}
+          data-tone={
+            (watch.state === 'open' && !watch.fault) || watch.state === 'closed'
+              ? 'quiet'
+              : 'failure'
+          }
           {...marks(context, { client: watch.client })}
         >
           <Icon name="watch" x={0} y={1} size={30} />
@@ -105,13 +110,16 @@ export function watchesCard(
             room={room}
             isBold
             tone="plain"
-            text={words.watch.title(clientText(watch, words), watch.key)}
+            text={
+              words.watch.title(clientText(watch, words), watch.key) +
+              (watch.fault ? words.watch.from(watch.fault.revision) : '')
+            }
           />
           <Label
             x={38}
             y={25}
             room={room}
-            isBold={watch.state !== 'open'}
+            isBold={watch.state !== 'open' || watch.fault !== undefined}
             text={watchStatus(watch, words)}
           />
         </g>
