@@ -2,6 +2,7 @@
 
 import type { MemberValue } from '#protocol/data/member-states.ts';
 import type { ObjectView } from '#protocol/data/objects.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { KNOWN_ISSUE_IDS } from '#protocol/known-issues.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
@@ -40,6 +41,19 @@ export type ExampleId = ExampleSection['examples'][number];
 export const exampleSectionOf = (name: string): ExampleSection | undefined =>
   EXAMPLE_SECTIONS.find(({ examples }) => examples.some((id) => id === name));
 
+/** A request in an example's history, with the gist of its outcome. */
+export interface RequestRow {
+  readonly type: 'request';
+  readonly at: number;
+  readonly client: string;
+  readonly member?: string | undefined;
+  readonly request: string;
+  readonly result: string;
+  readonly state: 'idle' | 'pending' | 'failed';
+}
+
+export type FaultRow = Extract<TimelineItem, { readonly type: 'mark' }>;
+
 /** An example's subject at one moment. */
 export type ExamplePicture =
   | (Pick<Frame, 'links' | 'partition'> & {
@@ -54,6 +68,7 @@ export type ExamplePicture =
       readonly isSquare: boolean;
       readonly rows: readonly Pick<MemberView, 'name' | 'life' | 'lastIndex' | 'commit' | 'log'>[];
     }
+  | { readonly type: 'history'; readonly rows: readonly (RequestRow | FaultRow)[] }
   | { readonly type: 'objects'; readonly now: number; readonly objects: readonly ObjectView[] };
 
 export interface ExampleSummary {

@@ -6,10 +6,17 @@ import type { ExamplePicture, ExampleSummary } from '#protocol/examples.ts';
 import type { LessonPicture, TranscriptEntry } from '#protocol/lesson-picture.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
-import { firstViolation, requestRows } from '#web/features/examples/picture/request-history.ts';
+import {
+  faultRows,
+  firstViolation,
+  requestRows,
+} from '#web/features/examples/picture/request-history.ts';
 
 /** The lines of text that fit below a card's picture. */
 const LINES = 2;
+/** The requests and faults that fit in a card's picture. */
+const HISTORY_ROWS = 6;
+const WORDS = { ...englishPicture.client, waiting: '' };
 
 /** Keeps only the fields that a card draws, because the Examples page downloads every picture. */
 async function pictureOf(
@@ -52,10 +59,9 @@ function outputOf(
   { frame }: Page,
   transcript: readonly TranscriptEntry[],
 ): ExampleSummary['output'] {
-  const words = { ...englishPicture.client, waiting: '' };
   return [
-    ...requestRows(transcript, frame, words)
-      .filter(({ result }) => !Object.values(words).includes(result))
+    ...requestRows(transcript, frame, WORDS)
+      .filter(({ result }) => !Object.values(WORDS).includes(result))
       .map(({ request, result, state }) => ({
         source: request,
         text: result,
@@ -67,6 +73,16 @@ function outputOf(
         : [],
     ),
   ];
+}
+
+/** Returns the last requests and faults of a single member, whose drawing is just a circle. */
+function historyOf(
+  { frame, timeline = [] }: Page,
+  transcript: readonly TranscriptEntry[],
+): ExamplePicture | undefined {
+  if (frame.members.length > 1 || (frame.membership?.voters.length ?? 1) > 1) return undefined;
+  const rows = [...faultRows(timeline, frame.now), ...requestRows(transcript, frame, WORDS)];
+  return { type: 'history', rows: rows.toSorted((a, b) => a.at - b.at).slice(-HISTORY_ROWS) };
 }
 
 /**
@@ -82,9 +98,12 @@ export async function captureExample(
   await page.controller.skipStep();
   const view = assertDefined(page.lesson?.illustration, 'a picture: in the header');
   const violated = firstViolation(page.frame)?.property;
-  const output = outputOf(page, view.transcript).slice(violated ? 1 - LINES : -LINES);
+  const history = view.picture.objects ? undefined : historyOf(page, view.transcript);
+  const output = history
+    ? []
+    : outputOf(page, view.transcript).slice(violated ? 1 - LINES : -LINES);
   if (moment !== undefined) await page.controller.seek(moment);
-  const picture = await pictureOf(page, view.picture);
+  const picture = history ?? (await pictureOf(page, view.picture));
   page.tab.close();
   return { picture, output, ...(violated && { violated }) };
 }

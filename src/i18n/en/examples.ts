@@ -92,9 +92,23 @@ export const englishExamples = defineNamespace('examples', {
   summaries: SUMMARIES,
   seconds: (seconds: number): string => `${seconds} s`,
   violated: (property: string): string => `Violated: ${englishPropertyName(property)}`,
+  resultsDiffer: (members: readonly string[], index: number): string =>
+    `${members.join(' and ')}: applying index ${index} gave two different results`,
   issue: (number: string): string => `Issue ${number}`,
   history: 'Requests and faults',
   timeout: (seconds: number): string => `timeout ${seconds} s`,
+  timeouts: {
+    title: 'Random election timeouts',
+    expired: (total: string): string => `timed out after ${total} s`,
+    none: 'no timer',
+    note: (total: string, left: string, isShortest: boolean): string =>
+      `picked ${total} s${isShortest ? ' (shortest)' : ''}, ${left} s left`,
+  },
+  delays: {
+    title: 'Delayed messages in flight',
+    note: (seconds: string, term: number): string =>
+      `sent ${seconds} s ago${term > 0 ? `, in term ${term}` : ''}`,
+  },
   copyLink: 'Copy link',
   qr: 'QR code',
   qrLabel: (title: string): string => `QR code for “${title}”`,

@@ -74,9 +74,22 @@ export const messages: typeof englishExamples = {
   },
   seconds: (seconds) => `${seconds} 秒`,
   violated: (property) => `保证被破坏：${chinesePropertyName(property)}`,
+  resultsDiffer: (members, index) =>
+    `${members.join(' 和 ')}：应用索引 ${index} 得到了两种不同的结果`,
   issue: (number) => `Issue ${number}`,
   history: '请求与故障',
   timeout: (seconds) => `选举超时 ${seconds} 秒`,
+  timeouts: {
+    title: '随机的选举超时',
+    expired: (total) => `${total} 秒后已超时`,
+    none: '没有计时',
+    note: (total, left, isShortest) =>
+      `选定 ${total} 秒${isShortest ? '（最短）' : ''}，还剩 ${left} 秒`,
+  },
+  delays: {
+    title: '仍在途中的延迟消息',
+    note: (seconds, term) => `${seconds} 秒前发出${term > 0 ? `，任期 ${term}` : ''}`,
+  },
   copyLink: '复制链接',
   qr: '二维码',
   qrLabel: (title) => `“${title}”的链接二维码`,

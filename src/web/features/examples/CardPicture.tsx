@@ -3,8 +3,9 @@
 import { memo, type JSX } from 'react';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { englishObjects } from '#i18n/en/objects.ts';
+import { englishPicture } from '#i18n/en/picture.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
-import type { ExampleSummary } from '#protocol/examples.ts';
+import type { ExampleSummary, FaultRow, RequestRow } from '#protocol/examples.ts';
 import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { ClusterDrawing } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import { storedValues } from '#web/features/course/picture/drawing/member-text.ts';
@@ -16,12 +17,39 @@ import { useMessages } from '#web/shared/hooks/playground-context.ts';
 /** Must match the aspect ratio in examples.css. */
 const SIZE = { width: 360, height: 200 } as const;
 
+function HistoryRow({ row }: { readonly row: RequestRow | FaultRow }): JSX.Element {
+  const { page, picture } = usePictureWords();
+  if (row.type === 'mark')
+    return (
+      <p data-error={row.kind === 'crash'}>
+        <b>{page.transport.marks[row.kind]}</b>
+      </p>
+    );
+  // The catalog is in English. All other results are etcd's own words.
+  const word = (['done', 'notFound'] as const).find(
+    (key) => englishPicture.client[key] === row.result,
+  );
+  return (
+    <p data-error={row.state === 'failed'}>
+      <code>{row.request}</code> <samp>{word ? picture.client[word] : row.result}</samp>
+    </p>
+  );
+}
+
 function Subject({ picture }: Pick<ExampleSummary, 'picture'>): JSX.Element {
   const words = usePictureWords();
   const objectWords = useMessages(englishObjects);
   switch (picture.type) {
     case 'log':
       return <FittedLog {...picture} messages={words.page} {...SIZE} />;
+    case 'history':
+      return (
+        <div className="example-history">
+          {picture.rows.map((row, i) => (
+            <HistoryRow key={i} row={row} />
+          ))}
+        </div>
+      );
     case 'objects':
       return <ObjectsDrawing {...picture} width={SIZE.width} words={objectWords} />;
     case 'cluster': {

@@ -3,30 +3,23 @@
 import { useMemo, type JSX } from 'react';
 import { englishExamples } from '#i18n/en/examples.ts';
 import type { Frame } from '#protocol/frame.ts';
-import { shownClientName, type PictureView } from '#protocol/lesson-picture.ts';
+import type { PictureView } from '#protocol/lesson-picture.ts';
 import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
-import { drawnClients, type DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
+import { drawnClients } from '#web/features/cluster/drawing/cluster-data.ts';
 import { storedValues } from '#web/features/course/picture/drawing/member-text.ts';
 import { PicturePanel } from '#web/features/course/picture/LessonPicture.tsx';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
 import { useMemberStates } from '#web/features/course/picture/use-member-states.ts';
-import { requestRows, type RequestRow } from '#web/features/examples/picture/request-history.ts';
+import {
+  clientsWithOutcomes,
+  requestRows,
+} from '#web/features/examples/picture/request-history.ts';
 import { Failure, RequestHistory } from '#web/features/examples/picture/RequestHistory.tsx';
+import { DelayBars, TimeoutBars } from '#web/features/examples/picture/TimeBars.tsx';
 import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useKeepUnchanged } from '#web/shared/hooks/use-keep-unchanged.ts';
 import '#web/features/examples/picture/illustration.css';
-
-/** Lets a client show its latest request and the outcome, even after the request has ended. */
-function withOutcome(client: DrawnClient, requests: readonly RequestRow[]): DrawnClient {
-  const latest = requests.findLast((each) => each.client === shownClientName(client.name));
-  if (latest === undefined || client.state === 'frozen') return client;
-  const { request, result, state, member } = latest;
-  // The user may have sent a different request since. A lock runs other commands itself.
-  const [verb = ''] = request.split(' ');
-  if (verb !== 'lock' && client.request?.startsWith(verb) === false) return client;
-  return { ...client, request, result, state, member: client.member ?? member };
-}
 
 interface IllustrationProps {
   readonly view: PictureView;
@@ -48,7 +41,7 @@ function Illustration({ view, frame }: IllustrationProps): JSX.Element {
   });
   const current = {
     notes: picture.details.includes('timers') ? Object.fromEntries(timeouts) : undefined,
-    clients: drawnClients(frame, words.page).map((client) => withOutcome(client, requests)),
+    clients: clientsWithOutcomes(drawnClients(frame, words.page), requests),
     values:
       picture.valueKey === undefined
         ? undefined
@@ -69,6 +62,8 @@ function Illustration({ view, frame }: IllustrationProps): JSX.Element {
           </div>
         )}
       </div>
+      {picture.details.includes('timers') && <TimeoutBars frame={frame} />}
+      {picture.details.includes('messages') && <DelayBars frame={frame} />}
       <PictureObjects picture={picture} />
       {picture.panel !== 'log' && <PicturePanel guided={view} />}
       <Failure frame={frame} />

@@ -4,12 +4,9 @@ import { useLayoutEffect, useRef, type JSX } from 'react';
 import { englishExamples } from '#i18n/en/examples.ts';
 import { englishInspect } from '#i18n/en/inspect.ts';
 import { isGenericClient } from '#i18n/user.ts';
+import type { RequestRow } from '#protocol/examples.ts';
 import type { Frame } from '#protocol/frame.ts';
-import {
-  faultRows,
-  firstViolation,
-  type RequestRow,
-} from '#web/features/examples/picture/request-history.ts';
+import { faultRows, firstViolation } from '#web/features/examples/picture/request-history.ts';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function Request({ client, member, request, result, state }: RequestRow): JSX.Element {
@@ -61,14 +58,18 @@ export function RequestHistory({ requests, now }: RequestHistoryProps): JSX.Elem
 
 /** Shows the violated guarantee, or else why a member crashed. */
 export function Failure({ frame }: { readonly frame: Frame }): JSX.Element | undefined {
-  const { violated } = useMessages(englishExamples);
+  const { violated, resultsDiffer } = useMessages(englishExamples);
   const { found } = useMessages(englishInspect).safety;
   const first = firstViolation(frame);
   const crashed = frame.members.find(({ life }) => life === 'crashed');
+  const members = [...new Set(first?.violation?.members)];
   const [title, detail] = first?.violation
     ? [
         violated(first.property),
-        found({ ...first.violation, members: [...new Set(first.violation.members)] }),
+        // The checker says “the same entry” for equal terms, but a broken log can hold two.
+        first.violation.message?.kind === 'resultsDiffer'
+          ? resultsDiffer(members, first.violation.index)
+          : found({ ...first.violation, members }),
       ]
     : [crashed?.name, crashed?.crash?.split('\n')[0]];
   if (title === undefined) return undefined;

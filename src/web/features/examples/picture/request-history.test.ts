@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
 import { englishPicture } from '#i18n/en/picture.ts';
-import { faultRows, requestRows } from '#web/features/examples/picture/request-history.ts';
+import {
+  clientsWithOutcomes,
+  faultRows,
+  requestRows,
+} from '#web/features/examples/picture/request-history.ts';
 
 /** Describes a command that runs from time 10 to 20. */
 function rowAt(now: number, line: string, text: string): string {
@@ -16,7 +20,7 @@ function rowAt(now: number, line: string, text: string): string {
 }
 
 it.each([
-  ['etcdctl get x --consistency=s', 'x\nfig\n', 'get x --consistency=s: idle, fig'],
+  ['etcdctl get x --consistency=s', 'x\nfig\n', 'get x --consistency=s: idle, fig (serializable)'],
   ['etcdctl get x', '', 'get x: idle, not found'],
   ['etcdctl watch x', 'PUT\nx\nfig\nDELETE\nx\n\n', 'watch x: idle, fig, DELETE'],
   [
@@ -40,6 +44,12 @@ it('shows neither a request nor its outcome before their time', () => {
     '',
     'get x: pending, waiting',
   ]);
+});
+
+it('draws the processes of one client as one client', () => {
+  const idle = { state: 'idle', request: undefined, result: undefined, member: undefined } as const;
+  const clients = ['anna', 'anna_2', 'ben_1'].map((name) => ({ ...idle, name, title: name }));
+  expect(clientsWithOutcomes(clients, []).map(({ title }) => title)).toEqual(['anna', 'ben']);
 });
 
 it('merges simultaneous faults, and omits future ones', () => {

@@ -1,10 +1,12 @@
 /** Lists an example's requests with their outcomes, and the faults between them. */
 
 import type { PictureMessages } from '#i18n/en/picture.ts';
+import type { FaultRow, RequestRow } from '#protocol/examples.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { shownClientName, type TranscriptEntry } from '#protocol/lesson-picture.ts';
 import type { SafetyView } from '#protocol/safety.ts';
+import type { DrawnClient } from '#web/features/cluster/drawing/cluster-data.ts';
 import {
   outputBlocks,
   transcriptAt,
@@ -13,18 +15,10 @@ import {
 import { requestOf, resultOf } from '#web/features/course/picture/drawing/client-text.ts';
 
 type Words = PictureMessages['client'] & { readonly waiting: string };
-type Mark = Extract<TimelineItem, { readonly type: 'mark' }>;
-
-export interface RequestRow extends Pick<TranscriptEntry, 'at' | 'client' | 'member'> {
-  readonly type: 'request';
-  readonly request: string;
-  readonly result: string;
-  readonly state: 'idle' | 'pending' | 'failed';
-}
 
 /** The flags that change what a request returns. */
 const SIGNIFICANT_FLAGS = / --(?:rev|consistency|learner)\S*/g;
-const FAULTS: ReadonlySet<Mark['kind']> = new Set([
+const FAULTS: ReadonlySet<FaultRow['kind']> = new Set([
   'crash',
   'restart',
   'freeze',
@@ -106,9 +100,27 @@ export function requestRows(
   });
 }
 
+/** Returns each client once, with its latest request and the outcome, even after it has ended. */
+export function clientsWithOutcomes(
+  clients: readonly DrawnClient[],
+  requests: readonly RequestRow[],
+): readonly DrawnClient[] {
+  const byName = new Map(clients.map((client) => [shownClientName(client.name), client]));
+  return [...byName].map(([name, process]) => {
+    const client = { ...process, title: shownClientName(process.title) };
+    const latest = requests.findLast((each) => each.client === name);
+    if (latest === undefined || client.state === 'frozen') return client;
+    const { request, result, state, member } = latest;
+    // The user may have sent a different request since. A lock runs other commands itself.
+    const [verb = ''] = request.replace(/^curl/, 'http').split(' ');
+    if (verb !== 'lock' && client.request?.startsWith(verb) === false) return client;
+    return { ...client, request, result, state, member: client.member ?? member };
+  });
+}
+
 /** Returns the faults up to `now`. One that hits several members at once is listed once. */
-export function faultRows(timeline: readonly TimelineItem[], now: number): readonly Mark[] {
-  const rows = new Map<string, Mark>();
+export function faultRows(timeline: readonly TimelineItem[], now: number): readonly FaultRow[] {
+  const rows = new Map<string, FaultRow>();
   for (const item of timeline) {
     if (item.type !== 'mark' || item.at > now || !FAULTS.has(item.kind)) continue;
     if (item.kind === 'heal' && ![...rows.values()].some(({ kind }) => kind === 'cut')) continue;
@@ -119,8 +131,10 @@ export function faultRows(timeline: readonly TimelineItem[], now: number): reado
   return [...rows.values()];
 }
 
+/** An early message may be harmless, so a violation that shows the damage takes precedence. */
+const rankOf = ({ property, since = 0 }: SafetyView): number =>
+  property === 'durable-before-sent' ? Infinity : since;
+
 /** Returns the property that was violated first. One bug often violates several. */
 export const firstViolation = ({ safety }: Frame): SafetyView | undefined =>
-  safety
-    .filter(({ state }) => state === 'violated')
-    .toSorted((a, b) => (a.since ?? 0) - (b.since ?? 0))[0];
+  safety.filter(({ state }) => state === 'violated').toSorted((a, b) => rankOf(a) - rankOf(b))[0];
