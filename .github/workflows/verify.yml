@@ -1,4 +1,4 @@
-# Tests every pull request and push, and deploys main to GitHub Pages.
+# Tests every pull request and push. The deployment does not wait for these checks.
 name: verify
 
 on:
@@ -45,8 +45,6 @@ jobs:
       image: node:20-bookworm
       options: --init --ipc=host
     timeout-minutes: 60
-    env:
-      SITE_URL: ${{ vars.SITE_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
     steps:
       - uses: actions/checkout@v4
       # The container runs as root, but the runner owns the checkout and the home directory.
@@ -60,10 +58,6 @@ jobs:
           name: etcd-playground
           path: reports/etcd-playground.zip
           if-no-files-found: error
-      - uses: actions/upload-pages-artifact@v3
-        if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
-        with:
-          path: dist
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
@@ -71,17 +65,3 @@ jobs:
           path: |
             reports
             test-results
-
-  publish:
-    needs: [test, verify]
-    if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
-    runs-on: ubuntu-latest
-    permissions:
-      pages: write
-      id-token: write
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
-    steps:
-      - id: deployment
-        uses: actions/deploy-pages@v4
