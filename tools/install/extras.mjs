@@ -1,6 +1,6 @@
 /**
  * The programs that only `npm test -- --all` installs: real etcd, its clients, kube-apiserver,
- * Firefox and WebKit.
+ * FFmpeg, Firefox and WebKit.
  */
 import { installCommand, installPackages } from './apt.mjs';
 import { ETCD_RELEASES, unpackEtcd } from './etcd.mjs';
@@ -21,6 +21,7 @@ export const DEBIAN_PACKAGES = {
   chromium: { 'chromium-headless-shell': '/usr/bin/chromium-headless-shell' },
   firefox: { 'firefox-esr': '/usr/bin/firefox-esr' },
   webkit: { 'webkit2gtk-driver': '/usr/bin/WebKitWebDriver', xvfb: '/usr/bin/Xvfb' },
+  ffmpeg: { ffmpeg: '/usr/bin/ffprobe' },
   clients: {
     curl: '/usr/bin/curl',
     openssl: '/usr/bin/openssl',

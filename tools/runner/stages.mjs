@@ -124,5 +124,9 @@ export const STAGES = [
     // The unit tests take longest in this tier, so they must not wait for a core.
     processPriority: LOWEST,
   },
-  { ...playwrightStage('browser', []), tiers: ['all'], needs: ['chromium', 'etcd', 'clients'] },
+  {
+    ...playwrightStage('browser', []),
+    tiers: ['all'],
+    needs: ['chromium', 'etcd', 'clients', 'ffmpeg'],
+  },
 ];
