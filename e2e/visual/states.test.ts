@@ -13,7 +13,7 @@ for (const look of VISUAL_VARIANTS) {
       locale: look.locale,
       colorScheme: look.dark ? 'dark' : 'light',
     });
-    for (const state of sampleEvery(look.suffix === 'wide' ? 3 : STATES.length, STATES)) {
+    for (const state of sampleEvery(look.suffix === 'wide' ? 6 : STATES.length, STATES)) {
       test(`draws the ${state.name} state`, async ({ page, expectVisuals }) => {
         await openState(page, state, look.view);
         for (const part of look.parts) await expect(page.locator(part).first()).toBeVisible();

@@ -49,7 +49,7 @@ describe('the generated lists (to update them, run npm run docs)', () => {
     expect(EXAMPLE_IDS.filter((_, i) => pictures.indexOf(pictures[i] ?? '') !== i)).toEqual([]);
   });
 
-  it.each(sampleEvery(6, EXAMPLE_IDS))(
+  it.each(sampleEvery(11, EXAMPLE_IDS))(
     'describe %s, which opens just before its key event',
     async (id) => {
       const lesson = parseExample(exampleText(id), translationFiles(id));

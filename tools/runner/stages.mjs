@@ -118,7 +118,10 @@ export const STAGES = [
     needs: ['chromium', 'firefox', 'webkit'],
   },
   {
-    ...playwrightStage('main browser', MAIN_BROWSER_TESTS, { E2E_SITE_ONLY: '1' }),
+    // Linux gives each browser its own share of the CPU, whatever its priority.
+    ...playwrightStage('main browser', [...MAIN_BROWSER_TESTS, '--workers=100%'], {
+      E2E_SITE_ONLY: '1',
+    }),
     tiers: ['default'],
     needs: ['chromium'],
     // The unit tests take longest in this tier, so they must not wait for a core.

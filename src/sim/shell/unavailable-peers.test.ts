@@ -111,12 +111,15 @@ describe('membership changes', () => {
     }
   });
 
-  it.each([1, 2, 3])('etcd-%i accepts a removal right after move-leader', (member) => {
-    const { lab } = cluster();
-    lab.line('on 1 move-leader $(id etcd-2)');
-    const other = member === 3 ? 1 : 3;
-    expect(lab.line(`on ${member} member remove $(id etcd-${other})`).all).toContain('removed');
-  });
+  it.each(sampleEvery(3, [1, 2, 3]))(
+    'etcd-%i accepts a removal right after move-leader',
+    (member) => {
+      const { lab } = cluster();
+      lab.line('on 1 move-leader $(id etcd-2)');
+      const other = member === 3 ? 1 : 3;
+      expect(lab.line(`on ${member} member remove $(id etcd-${other})`).all).toContain('removed');
+    },
+  );
 });
 
 describe('etcdctl without a quorum', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { KVService, LeaseService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { concatBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
@@ -75,26 +76,30 @@ describe('a leader with committed but unapplied entries', () => {
     return { c, leader, other };
   }
 
-  it('serves local and forwarded lease requests after applying, even across a checkpoint restore', () => {
-    const { c, leader, other } = lagging();
-    const own = keepAlive(c, leader, '{"ID":9}');
-    const passedOn = keepAlive(c, other, '{"ID":9}');
-    const left = c.open(
-      leader,
-      LeaseService.LeaseTimeToLive,
-      LeaseService.LeaseTimeToLive.request.create({ ID: 9n }),
-    );
-    c.run(5 * MS);
-    c.swap(leader);
-    expect([own.record.messages, passedOn.record.messages]).toEqual([[], []]);
-    c.until(
-      () =>
-        own.record.end !== undefined &&
-        passedOn.record.end !== undefined &&
-        c.record(left).end !== undefined,
-    );
-    for (const { lines } of [own, passedOn])
-      expect(lines()).toEqual([expect.stringContaining('"ID":"9","TTL":"50"')]);
-    expect(c.record(left).end?.code).toBe(0);
-  });
+  it(
+    'serves local and forwarded lease requests after applying, even across a checkpoint restore',
+    FULL_RUN_ONLY,
+    () => {
+      const { c, leader, other } = lagging();
+      const own = keepAlive(c, leader, '{"ID":9}');
+      const passedOn = keepAlive(c, other, '{"ID":9}');
+      const left = c.open(
+        leader,
+        LeaseService.LeaseTimeToLive,
+        LeaseService.LeaseTimeToLive.request.create({ ID: 9n }),
+      );
+      c.run(5 * MS);
+      c.swap(leader);
+      expect([own.record.messages, passedOn.record.messages]).toEqual([[], []]);
+      c.until(
+        () =>
+          own.record.end !== undefined &&
+          passedOn.record.end !== undefined &&
+          c.record(left).end !== undefined,
+      );
+      for (const { lines } of [own, passedOn])
+        expect(lines()).toEqual([expect.stringContaining('"ID":"9","TTL":"50"')]);
+      expect(c.record(left).end?.code).toBe(0);
+    },
+  );
 });

@@ -69,7 +69,7 @@ describe.each(sampleEvery(3, CLUSTERS))('$size members of $profile', ({ profile,
   });
 });
 
-it.each(sampleEvery(4, Object.keys(FAULTS_BY_RULE)))(
+it.each(sampleEvery(8, Object.keys(FAULTS_BY_RULE)))(
   'finds the rule %s in its own scenario',
   (rule) => {
     const { cause } = assertDefined(

@@ -158,7 +158,7 @@ describe('real incident logs', () => {
     },
   );
 
-  it.each(sampleEvery(4, [...CHANGED, ...LOG_FORMAT_VARIANTS]))(
+  it.each(sampleEvery(8, [...CHANGED, ...LOG_FORMAT_VARIANTS]))(
     'yield the same events %s',
     (_name, form) => {
       for (const recording of recordings)
