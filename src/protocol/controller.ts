@@ -416,6 +416,11 @@ export interface LessonControls {
    * cluster had any work in it, a `replaced` notice offers to restore it.
    */
   keepLessonCluster(): Promise<void>;
+  /**
+   * Suspends the lesson and opens a copy of its cluster as it is shown, or discards that copy and
+   * returns to the same moment of the lesson.
+   */
+  toggleDetour(): Promise<void>;
 }
 
 /** Controls for operating a member manually. Prompts arrive in updates. */

@@ -327,6 +327,8 @@ export interface RunView {
   readonly secondTab: boolean;
   /** Set if a planted bug lets a minority commit or acknowledge writes. */
   readonly ignoresQuorum?: true;
+  /** The rules that `--break` turns off. Omitted if there are none. */
+  readonly broken?: readonly string[];
 }
 
 export type PlaybackSpeed =

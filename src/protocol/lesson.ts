@@ -54,6 +54,8 @@ export interface QuizQuestion {
 }
 
 export interface LessonView {
+  /** Set while the user is on a "What if?" detour. */
+  readonly isSuspended?: true;
   /** Name in the course, or empty for an imported file. */
   readonly name: string;
   readonly title: LessonText;

@@ -60,6 +60,17 @@ export const englishReachability = defineNamespace('reachability', {
   example: 'Load an example…',
   examples: EXAMPLES,
   questions: QUESTIONS,
+  position: {
+    present: 'Present this position',
+    share: 'Share this position',
+    shifted: (entries: number, terms: number): string =>
+      `Indexes are ${entries} higher than you typed, and terms are ${terms} higher.`,
+    filled: (names: readonly string[]): string => `The simulator chose a log for ${list(names)}.`,
+    leads: (names: readonly string[]): string =>
+      `An earlier election left ${list(names)} in the leader role.`,
+    lags: (names: readonly string[]): string =>
+      `The commit index that you marked has not reached ${list(names)} yet.`,
+  },
   addMember: 'Add a member',
   removeMember: (name: string): string => `Remove ${name}`,
   addEntry: (name: string): string => `Add an entry to ${name}`,

@@ -80,6 +80,14 @@ export const messages: typeof englishReachability = {
     'lost-commit':
       'S1 已提交条目 2（任期 1），领导者 S2 在该位置却是另一个条目：已提交的写入会丢失吗？',
   },
+  position: {
+    present: '演示这个局面',
+    share: '分享这个局面',
+    shifted: (entries, terms) => `索引比你输入的大 ${entries}，任期大 ${terms}。`,
+    filled: (names) => `${names.join('、')} 的日志由模拟器选定。`,
+    leads: (names) => `${names.join('、')} 在之前的选举中当选，仍处于领导者角色。`,
+    lags: (names) => `${names.join('、')} 还不知道你标记的提交索引。`,
+  },
   addMember: '添加成员',
   removeMember: (name) => `移除 ${name}`,
   addEntry: (name) => `给 ${name} 添加条目`,

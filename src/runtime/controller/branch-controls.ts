@@ -35,7 +35,8 @@ export function branchControls(session: Session): BranchControls {
     undo: () =>
       session.withRun(async (run) => {
         const undoTarget = session.earlier.undoTarget(run);
-        if (undoTarget !== undefined) return session.restoreEarlierRun(undoTarget);
+        if (undoTarget !== undefined && session.guide?.endDetour === undefined)
+          return session.restoreEarlierRun(undoTarget);
         const undone = await travel.beforeLastCommand(run);
         if (undone === undefined) return;
         session.halt(run);

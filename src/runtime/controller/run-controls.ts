@@ -43,7 +43,7 @@ export function runControls(session: Session): RunControls {
   };
 
   return {
-    newRun: (options) => session.replace(() => keeper.begin(options)),
+    newRun: (options) => session.startNew(() => keeper.newSpec(options)),
     startOver: () => session.startOver(() => keeper.startOver()),
     deleteStored: () => session.startOver(() => keeper.deleteAll()),
     bringBack: (id) => session.turn(() => session.restoreEarlierRun(id)),

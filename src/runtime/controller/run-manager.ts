@@ -225,8 +225,13 @@ export class RunManager {
 
   /** Replaces the current run with a new cluster. */
   begin(input: RunOptionsInput): LiveRun {
+    return this.startSpec(this.newSpec(input));
+  }
+
+  /** Returns the spec of a new cluster, with a random seed unless one is given. */
+  newSpec(input: RunOptionsInput): RunSpec {
     const { seed, options } = optionsFromInput({ seed: this.#environment.newSeed(), ...input });
-    return this.startSpec(newRunSpec(seed, options));
+    return newRunSpec(seed, options);
   }
 
   /** Replaces the current run with one that starts at time 0 and runs its commands as scheduled. */

@@ -37,6 +37,8 @@ export interface Guide {
   moved(from: LiveRun, to: LiveRun): void;
   /** Called when the user leaves the lesson or starts a different cluster. */
   leave(): void;
+  /** Returns to the suspended lesson. Only a detour has this (detour.ts). */
+  readonly endDetour?: () => Promise<void>;
 }
 
 /** Manual control of a member (`runtime/takeover/takeover.ts`). */
@@ -106,10 +108,8 @@ export class Session {
       onBranched: (before) => this.#branch(before),
       head: () => this.travel.whole.recordedHead,
       onNewRun: (next) =>
-        void this.replace(() =>
-          next.type === 'options'
-            ? this.keeper.begin(next.options)
-            : this.keeper.startSpec(next.spec),
+        void this.startNew(() =>
+          next.type === 'options' ? this.keeper.newSpec(next.options) : next.spec,
         ),
       onBreak: (action) => this.breakpoints.command(action),
       onRefused: () => undefined,
@@ -229,6 +229,13 @@ export class Session {
       if (left?.touched === true)
         this.updates.tell({ type: 'replaced', left: left.id, back: false });
     });
+  }
+
+  /** Starts a new cluster. During a detour, it replaces only the detour's cluster. */
+  startNew(spec: () => RunSpec): Promise<void> {
+    if (this.guide?.endDetour === undefined)
+      return this.replace(() => this.keeper.startSpec(spec()));
+    return this.turn(async () => this.resume(await this.openAt(spec(), 0)));
   }
 
   /** Replaces the current run permanently. */

@@ -1,6 +1,7 @@
 /** Controller methods for lessons. The lesson code is loaded on first use. */
 
 import type { Session } from '#runtime/controller/session.ts';
+import { startDetour } from '#runtime/course/detour.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import type { LessonControls } from '#protocol/controller.ts';
 
@@ -50,9 +51,16 @@ export function lessonControls(session: Session): LessonControls {
     attemptTask: (lines) => withGuide(async (open) => open.attempt?.(lines)),
     showWay: () => withGuide((open) => open.showWay()),
     keepLessonCluster: () => withGuide(() => session.keepLessonRun()),
+    toggleDetour: () =>
+      session.turn(async () => {
+        if (guide !== undefined && guide === session.guide) await startDetour(session, guide);
+        else await session.guide?.endDetour?.();
+      }),
     leaveLesson: () => {
       requests++;
-      return withGuide(() => session.returnFromLesson());
+      return session.turn(async () => {
+        if (session.guide !== undefined) await session.returnFromLesson();
+      });
     },
   };
 }

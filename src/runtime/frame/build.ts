@@ -118,6 +118,7 @@ function runView({ options, seed, core }: Simulator, facts: RunMetadata): RunVie
   return {
     ...facts,
     ...(options.broken.some((rule) => QUORUM_RULES.has(rule)) && { ignoresQuorum: true }),
+    ...(options.broken.length > 0 && { broken: options.broken }),
     profile: releasesOf(core).join(' + '),
     ...(options.preset && { preset: options.preset }),
     seed,

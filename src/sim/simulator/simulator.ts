@@ -318,6 +318,11 @@ export class Simulator {
     this.#tentative = commands.map(canonicalTimed);
   }
 
+  /** The tentative commands that have not run yet. */
+  get tentative(): readonly TimedCommand[] {
+    return this.#tentative;
+  }
+
   /** Makes the remaining tentative commands part of the run. */
   confirmTentative(): void {
     this.#commands.push(...this.#tentative);

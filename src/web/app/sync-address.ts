@@ -20,6 +20,9 @@ import { loadTabRun } from '#web/app/tab-run.ts';
 const currentParameters = (): URLSearchParams => new URLSearchParams(location.search);
 const currentEntry = (): Readonly<Record<string, unknown>> => fieldsOf(history.state);
 
+/** A detour keeps its lesson's address, so that a reload returns to the step. */
+const lessonOf = ({ lesson, detour }: PlaygroundState) => lesson ?? detour?.lesson;
+
 /** Opens the lesson in the address, and reports a step that it does not have. */
 function openLinkedLesson({ store, actions }: Playground, name: string): void {
   const stepNumber = numberParameter(currentParameters(), 'beat') ?? 1;
@@ -52,8 +55,8 @@ function followAddress(playground: Playground): void {
   const route = parseRoute(currentParameters()) ?? PLAYGROUND_ROUTE;
   if (route.page === 'playground') correctRenamedLesson();
   const linked = currentParameters().get('lesson') ?? '';
-  const { lesson, lessonOpening } = store.getState();
-  const open = lessonOpening ?? lesson?.name ?? '';
+  const state = store.getState();
+  const open = state.lessonOpening ?? lessonOf(state)?.name ?? '';
   actions.navigate(route);
   if (route.page !== 'playground' || linked === open) return;
   if (linked === '') actions.leaveLesson();
@@ -79,7 +82,8 @@ export function syncAddress(
   let isFollowing = false;
   const markEntry = (address?: string): void =>
     history.replaceState({ ...currentEntry(), owner, fragment }, '', address);
-  const write = ({ route, lesson }: PlaygroundState, isNewEntry: boolean): void => {
+  const write = (state: PlaygroundState, isNewEntry: boolean): void => {
+    const [{ route }, lesson] = [state, lessonOf(state)];
     if (lesson !== undefined) fragment = ''; // a lesson has its own run
     const query = formatRoute(location.search, route, lesson?.name === '' ? undefined : lesson);
     const address = `${location.pathname}${query}${route.page === 'playground' ? fragment : ''}`;
@@ -93,7 +97,7 @@ export function syncAddress(
   playground.store.subscribe((state, before) => {
     if (isFollowing || signal.aborted) return;
     if (state.route !== before.route) write(state, true);
-    else if (state.lesson !== before.lesson) write(state, false);
+    else if (lessonOf(state) !== lessonOf(before)) write(state, false);
   });
   const onPopState = (): void => {
     const entryOwner = currentEntry()['owner'];

@@ -179,6 +179,11 @@ export interface DecisionPointState {
     | undefined;
 }
 
+/** A lesson that is suspended for a "What if?" detour, and the state that returns with it. */
+interface SuspendedLesson extends Pick<PlaygroundState, 'openPanels' | 'lastOpenedPanel'> {
+  readonly lesson: LessonView;
+}
+
 export interface BadParameter {
   readonly name: string;
   readonly value: string;
@@ -242,6 +247,11 @@ export interface PlaygroundState {
   readonly choosing: readonly string[] | undefined;
   /** The current lesson, if any. */
   readonly lesson: LessonView | undefined;
+  /** Set during a detour, when `lesson` is undefined. */
+  readonly detour: SuspendedLesson | undefined;
+  readonly hasSpotlight: boolean;
+  /** Whether this run's log shows only terms, as in the figures of the Raft paper. */
+  readonly hasSquares: boolean;
   /** The member that the user has taken over, if any. */
   readonly takeover: TakeoverView | undefined;
   readonly game: TakeoverGame;
@@ -273,6 +283,7 @@ export interface PlaygroundState {
     | 'branches'
     | 'compare'
     | 'share'
+    | 'qr'
     | 'palette'
     | 'breakpoints'
     | undefined;
@@ -288,6 +299,10 @@ export interface PlaygroundState {
   readonly language: Language;
   readonly theme: Theme;
 }
+
+/** Returns whether the election timeout is so long that elections must be started by hand. */
+export const hasSlowTimers = ({ frame }: PlaygroundState): boolean =>
+  (frame?.run.electionMicros ?? 0) >= 30_000_000;
 
 /** Returns the state before the first update from the simulation worker. */
 export function initialPlaygroundState(
@@ -333,6 +348,9 @@ export function initialPlaygroundState(
     related: UNRELATED,
     choosing: undefined,
     lesson: undefined,
+    detour: undefined,
+    hasSpotlight: false,
+    hasSquares: false,
     takeover: undefined,
     game: INITIAL_GAME,
     lessonOpening: undefined,

@@ -232,12 +232,14 @@ function withLessonProgress(
  * Applies a lesson update. Resets the user's panel overrides when the lesson changes its panels.
  */
 function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): PlaygroundState {
+  if (state.detour !== undefined)
+    return withLesson({ ...state, ...state.detour, detour: undefined }, incoming);
   if (incoming === 'none')
     return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, hands: [] };
   const { lesson } = state;
   const isSame = lesson?.name === incoming.name && lesson.panels.join() === incoming.panels.join();
   const answers = firstAnswers(state, incoming);
-  return {
+  const next = {
     ...state,
     lesson: incoming,
     openPanels: isSame ? state.openPanels : {},
@@ -250,6 +252,12 @@ function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): Play
         : undefined,
     course: withLessonProgress(state, incoming, answers),
   };
+  if (incoming.isSuspended !== true) return next;
+  const { openPanels, lastOpenedPanel } = next;
+  const detour = { lesson: incoming, openPanels, lastOpenedPanel };
+  const { picture } = incoming.guided ?? incoming.illustration ?? {};
+  const hasSquares = picture?.details.includes('squares') === true;
+  return { ...next, detour, hasSquares, lesson: undefined, openPanels: { log: true } };
 }
 
 function withTakeover(state: PlaygroundState, incoming: TakeoverView | 'none'): PlaygroundState {
@@ -316,6 +324,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     needsTime: state.needsTime && !frame.playing && !frame.isRewound,
     lastCommand: keepsLastCommand(state, update, fresh) ? state.lastCommand : undefined,
     selected: fresh || !isThere(state.selected, frame) ? undefined : state.selected,
+    hasSquares: update.opened?.['cells'] === 'squares' || (state.hasSquares && !fresh),
     choosing: fresh ? undefined : state.choosing,
     decided: fresh || isOtherBranch(state, update) ? undefined : state.decided,
     menu: fresh ? undefined : state.menu,

@@ -63,8 +63,9 @@ export const LogMatrix = memo(function LogMatrix({
 }: MatrixProps): JSX.Element {
   const messages = useMessages();
   const { select, explain, openMenu, point } = useActions();
-  const wantsSquares = useAppState(({ lesson }) =>
-    lesson?.illustration?.picture.details.includes('squares'),
+  const wantsSquares = useAppState(
+    ({ lesson, hasSquares }) =>
+      hasSquares || lesson?.illustration?.picture.details.includes('squares'),
   );
   const [box, viewport] = useLogViewport(members, wantsSquares);
   const { strip, window } = viewport;

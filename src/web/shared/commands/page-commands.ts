@@ -208,6 +208,16 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
     run: ({ store, actions }) =>
       actions.setMode(store.getState().mode === 'page' ? 'room' : 'page'),
   },
+  detour: {
+    key: 'd',
+    can: ({ lesson, detour }) => (lesson ?? detour) !== undefined,
+    run: ({ actions }) => actions.toggleDetour(),
+  },
+  qr: dialog('qr', 'q'),
+  spotlight: {
+    key: 's',
+    run: ({ store, actions }) => actions.setSpotlight(!store.getState().hasSpotlight),
+  },
   theme: {
     run: ({ store, actions }) =>
       actions.setTheme(store.getState().theme === 'light' ? 'dark' : 'light'),
@@ -240,6 +250,9 @@ const IN_GUIDED_LESSON: ReadonlySet<PageCommand> = new Set<PageCommand>([
   'attach',
   'docs',
   'room',
+  'detour',
+  'qr',
+  'spotlight',
   'theme',
   'language',
   'help',

@@ -23,9 +23,9 @@ import { exampleSectionOf } from '#protocol/examples.ts';
 export const expectedClickTarget = ({ lesson }: PlaygroundState): 'member' | 'entry' | undefined =>
   lesson?.phase === 'asking' ? lesson.click : undefined;
 
-/** Returns whether a lesson is open or being opened. */
-export const hasLesson = ({ lesson, lessonOpening }: PlaygroundState): boolean =>
-  lesson !== undefined || lessonOpening !== undefined;
+/** Returns whether a lesson is open, suspended or being opened. */
+export const hasLesson = ({ lesson, detour, lessonOpening }: PlaygroundState): boolean =>
+  (lesson ?? detour ?? lessonOpening) !== undefined;
 
 /** Clears a lesson's first answers. Unlike going back to the first step, opening it starts over. */
 const restarted = ({ course }: PlaygroundState, name: string): Partial<PlaygroundState> => ({
@@ -194,6 +194,7 @@ export function lessonActions(tools: ActionContext) {
     },
     attemptTask: (lines: readonly string[]) => send(controller.attemptTask(lines)),
     showWay: () => send(controller.showWay()),
+    toggleDetour: () => send(controller.toggleDetour()),
     /** Leaves the lesson, and saves its cluster in place of the user's previous one. */
     continueInPlayground: () => send(controller.keepLessonCluster()),
     /** Returns to the user's own cluster, and cancels a lesson that is being opened. */

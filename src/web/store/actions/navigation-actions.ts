@@ -26,6 +26,7 @@ export function navigationActions({ store, prefer }: ActionContext) {
       store.setState({ mode, dialog: undefined, openPanels: hasLog ? { log: true } : {} });
     },
     setPanelOpen,
+    setSpotlight: (hasSpotlight: boolean) => store.setState({ hasSpotlight }),
     /** Selects a tab, and opens the panel that holds it. */
     showTab: (tab: PanelTab) => {
       if (tab === 'client' || tab === 'terminal') return setPanelOpen(tab, true);

@@ -8,7 +8,7 @@ import { showTool } from '#web/store/navigation/analyze-route.ts';
 import { sketchCluster } from '#web/store/sketch-cluster.ts';
 import type { ReachabilityState } from '#web/store/state.ts';
 
-export function reachabilityActions({ env, store, send }: ActionContext) {
+export function reachabilityActions({ env, store, send, prefer }: ActionContext) {
   let end: (() => void) | undefined;
   const set = (possible: Partial<ReachabilityState>): void => {
     store.setState((state) => ({ possible: { ...state.possible, ...possible } }));
@@ -35,7 +35,12 @@ export function reachabilityActions({ env, store, send }: ActionContext) {
     },
     /** Sketches the running cluster's state. */
     drawPresent: () => send(drawPresent()),
-    /** Checks whether the sketched state is reachable. */
+    /** Opens the log with square entries, like those of a sketch. */
+    showSquares: () => {
+      prefer({ log: true });
+      store.setState({ hasSquares: true });
+    },
+    /** Checks whether the sketched state is reachable, and resolves to the answer that is shown. */
     checkSketchReachability: (drawing: StateSketch) => {
       end?.();
       const asked = env.checkSketch(drawing);
@@ -47,9 +52,11 @@ export function reachabilityActions({ env, store, send }: ActionContext) {
         store.setState({ loadFailed: true });
         return undefined;
       });
-      void found.then((answer) => {
+      return found.then((answer) => {
         // Ignore the result if the sketch has changed since.
-        if (store.getState().possible.drawing === drawing) set({ answer });
+        if (store.getState().possible.drawing !== drawing) return undefined;
+        set({ answer });
+        return answer;
       });
     },
   };

@@ -38,6 +38,7 @@ export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
     time: playing ? 'runs' : 'stands',
     stage: preferences.stage,
     ...(panels.length === 0 ? {} : { panels: panels.join('.') }),
+    ...(state.hasSquares && { cells: 'squares' }),
     ...(takeover === undefined ? {} : { takes: takeover.member }),
   };
 }

@@ -33,6 +33,12 @@ const SnapshotDialog = lazy(async () => ({
 const ShareDialog = lazy(async () => ({
   default: (await import('#web/features/share/ShareDialog.tsx')).ShareDialog,
 }));
+const MomentQr = lazy(async () => ({
+  default: (await import('#web/features/classroom/MomentQr.tsx')).MomentQr,
+}));
+const Spotlight = lazy(async () => ({
+  default: (await import('#web/features/classroom/Spotlight.tsx')).Spotlight,
+}));
 const SheetDialog = lazy(async () => ({
   default: (await import('#web/features/course/SheetDialog.tsx')).SheetDialog,
 }));
@@ -76,12 +82,18 @@ const asNotice = (): JSX.Element => <FailedOverlay />;
 
 export function Overlays(): JSX.Element {
   const dialog = useAppState((state) => state.dialog);
+  const isLit = useAppState((state) => state.hasSpotlight && state.route.page === 'playground');
   const menu = useAppState((state) => state.menu !== undefined);
   return (
     <>
       <ErrorBoundary resetKey={dialog} wrap={inDialog}>
         <Dialogs />
       </ErrorBoundary>
+      {isLit && (
+        <LazyPart wrap={asNotice}>
+          <Spotlight />
+        </LazyPart>
+      )}
       {menu && (
         <LazyPart wrap={asNotice}>
           <ContextMenu />
@@ -114,6 +126,7 @@ function Dialogs(): JSX.Element {
       )}
       {dialog === 'share' && <ShareDialog />}
       {dialog === 'snapshot' && snapshot !== undefined && <SnapshotDialog snapshot={snapshot} />}
+      {dialog === 'qr' && <MomentQr />}
       {dialog === 'sheet' && <SheetDialog />}
     </Suspense>
   );

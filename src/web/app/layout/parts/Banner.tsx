@@ -1,12 +1,30 @@
-import type { JSX, ReactNode } from 'react';
-import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
-import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { lazy, type JSX, type ReactNode } from 'react';
+import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { hasSlowTimers, type PlaygroundState } from '#web/store/state.ts';
 import { useNotice } from '#web/app/layout/parts/Notices.tsx';
+
+const DetourBar = lazy(async () => ({
+  default: (await import('#web/features/classroom/DetourBar.tsx')).DetourBar,
+}));
+
+/** A position or a shared detour has no lesson to explain why no election starts. */
+const isStaged = (state: PlaygroundState): boolean =>
+  state.route.page === 'playground' &&
+  state.mode !== 'embed' &&
+  state.lesson === undefined &&
+  (state.detour !== undefined || ((state.hasSquares || state.given) && hasSlowTimers(state)));
 
 function WithNotice({ children }: { readonly children: ReactNode }): ReactNode {
   return (
     <>
-      {children}
+      {useAppState(isStaged) ? (
+        <LazyPart>
+          <DetourBar />
+        </LazyPart>
+      ) : (
+        children
+      )}
       {useNotice()}
     </>
   );

@@ -23,7 +23,7 @@ export function SampleButton({ tool }: { readonly tool: SampleTool }): JSX.Eleme
     reachability: () => {
       const sketch = sketchFromText(EXAMPLES['figure-8']);
       actions.openSketch(sketch);
-      actions.checkSketchReachability(sketch);
+      void actions.checkSketchReachability(sketch);
     },
   };
   return <Button onClick={open[tool]}>{useMessages(englishAnalyze).tools[tool].sample}</Button>;

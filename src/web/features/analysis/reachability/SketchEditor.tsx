@@ -3,7 +3,7 @@
  * is reachable.
  */
 
-import { useState, type JSX } from 'react';
+import { useEffect, useState, type JSX } from 'react';
 import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -16,7 +16,12 @@ import {
   EXAMPLES,
 } from '#analysis/reachability/examples.ts';
 import { englishReachability } from '#i18n/en/reachability.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  usePage,
+} from '#web/shared/hooks/playground-context.ts';
 import {
   withCommitted,
   withoutEntry,
@@ -24,6 +29,7 @@ import {
   type Cell,
 } from '#web/features/analysis/reachability/edit-sketch.ts';
 import { EntryLegend } from '#web/features/analysis/reachability/EntryLegend.tsx';
+import { PositionButtons } from '#web/features/analysis/reachability/PositionButtons.tsx';
 import { ReachabilityResultView } from '#web/features/analysis/reachability/ReachabilityResultView.tsx';
 import { StateGrid } from '#web/features/analysis/reachability/StateGrid.tsx';
 import '#web/shared/styles/share.css';
@@ -81,6 +87,15 @@ export function SketchEditor(): JSX.Element {
   const { drawing = FIRST_SKETCH, about, answer } = useAppState((state) => state.possible);
   const { draw, drawPresent, checkSketchReachability } = useActions();
   const [chosen, setChosen] = useState<Cell>();
+  const route = useAppState((state) => state.route);
+  const { store } = usePage().playground;
+  useEffect(() => {
+    // The address can name an example. Coming back to it must not discard the user's edits.
+    const linked = EXAMPLE_NAMES.find((name) => name === route.section);
+    const current = store.getState().possible.drawing;
+    if (linked !== undefined && (current === undefined || exampleOf(current) !== undefined))
+      draw(sketchFromText(EXAMPLES[linked]));
+  }, [route, store, draw]);
   const example = exampleOf(drawing);
   const refusal = typeof answer === 'object' && answer.type === 'impossible' ? answer : undefined;
   const places = refusal === undefined ? [] : [refusal.breach, refusal.breach.other];
@@ -133,10 +148,11 @@ export function SketchEditor(): JSX.Element {
           <Button
             variant="primary"
             disabled={answer === 'asked'}
-            onClick={() => checkSketchReachability(drawing)}
+            onClick={() => void checkSketchReachability(drawing)}
           >
             {messages.ask}
           </Button>
+          <PositionButtons drawing={drawing} />
           {answer === 'asked' && (
             <>
               <span role="status">{messages.working}</span>

@@ -1,0 +1,24 @@
+/** English messages for the presenter's tools: detours, the QR code and the spotlight. */
+
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishClassroom = defineNamespace('classroom', {
+  detour: 'This is a detour. The lesson is unchanged.',
+  paused: 'Press Space to run.',
+  back: (step: number): string => `Back to step ${step}`,
+  slowTimers: (seconds: number): string =>
+    `The election timeout is ${seconds} s here. Start an election on:`,
+  elect: (member: string): string => `Start an election on ${member}`,
+  broken: (rules: string): string => `This cluster has a deliberate bug: ${rules}.`,
+  noEmptyEntry: 'New leaders append no empty entry here.',
+  faults: 'Some links, disks or clocks have faults.',
+  heal: 'Clear faults',
+  qr: {
+    scan: 'Scan to continue from here',
+    close: 'Close',
+    local:
+      'This address works only on this computer. For students to open it, host the site or serve it on your local network.',
+    dense: 'This link is too long to scan from across a room. Copy it and send it instead.',
+  },
+  spotlight: 'Point at a member or an entry, or use 1–9 and the arrow keys. Press s to finish.',
+});

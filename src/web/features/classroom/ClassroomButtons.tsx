@@ -1,0 +1,50 @@
+/** The presenter's buttons for a detour, the QR code and the spotlight. */
+
+import type { JSX } from 'react';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { COMMANDS } from '#web/shared/commands/page-commands.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+
+const ICONS = {
+  qr: 'M2 2h4v4H2ZM10 2h4v4h-4ZM2 10h4v4H2ZM10 13v-3h2M14 9.5V14h-2.5',
+  spotlight: 'M5 8a3 3 0 1 0 6 0a3 3 0 1 0-6 0M8 0v3M8 13v3M0 8h3M13 8h3',
+} as const;
+
+interface IconCommandProps {
+  readonly id: keyof typeof ICONS;
+  readonly isPressed?: boolean;
+}
+
+function IconCommand({ id, isPressed }: IconCommandProps): JSX.Element {
+  const label = useMessages().controls.commands[id];
+  return (
+    <CommandButton
+      id={id}
+      variant="icon"
+      aria-label={label}
+      aria-pressed={isPressed}
+      title={`${label} (${COMMANDS[id].key})`}
+    >
+      <svg width={16} height={16} viewBox="0 0 16 16" aria-hidden>
+        <path d={ICONS[id]} fill="none" stroke="currentColor" strokeWidth={1.5} />
+      </svg>
+    </CommandButton>
+  );
+}
+
+export function ClassroomButtons(): JSX.Element {
+  const { detour } = useMessages().controls.commands;
+  const isInLesson = useAppState(({ lesson }) => lesson !== undefined);
+  const hasSpotlight = useAppState((state) => state.hasSpotlight);
+  return (
+    <>
+      {isInLesson && (
+        <CommandButton id="detour" variant="outline" title={`${detour} (${COMMANDS.detour.key})`}>
+          {detour}
+        </CommandButton>
+      )}
+      <IconCommand id="qr" />
+      <IconCommand id="spotlight" isPressed={hasSpotlight} />
+    </>
+  );
+}

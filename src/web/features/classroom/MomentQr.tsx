@@ -1,0 +1,95 @@
+/** A full-screen QR code for the current moment: a lesson's step, or else the whole run. */
+
+import { useEffect, useRef, useState, type JSX } from 'react';
+import { errorMessage } from '#base/error-message.ts';
+import { englishClassroom } from '#i18n/en/classroom.ts';
+import { englishShareDialog } from '#i18n/en/share-dialog.ts';
+import { QR_TEXT_MAX } from '#protocol/shared-run.ts';
+import { COMMANDS } from '#web/shared/commands/page-commands.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { Modal } from '#web/shared/components/Modal.tsx';
+import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import type { ExportedRun } from '#web/store/actions/action-context.ts';
+import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
+import '#web/features/classroom/classroom.css';
+
+/** The capacity of the largest QR code, in bytes. */
+const QR_CAPACITY = 2953;
+const LOCAL_HOST = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|)$/;
+/** Bookmarks and the default view are left out, because a sparser code scans from farther away. */
+const OPTIONAL_PARTS = /&(marks=[^&]*|view\.stage=ring)/g;
+
+export function MomentQr(): JSX.Element {
+  const { qr } = useMessages(englishClassroom);
+  const labels = useMessages(englishShareDialog);
+  const { share, controls } = useMessages();
+  const { show, lessonLink, sharedRun, copy } = useActions();
+  const ref = useRef<HTMLDialogElement>(null);
+  const short = useAppState(({ lesson }) =>
+    lesson?.name ? lessonLink(lesson.name, lesson.stepIndex) : undefined,
+  );
+  const [run, setRun] = useState<ExportedRun>();
+  const [failure, setFailure] = useState<string>();
+  const [isCopied, setCopied] = useState<boolean>();
+  useEffect(() => {
+    if (short === undefined)
+      sharedRun(false).then(setRun, (error: unknown) => setFailure(errorMessage(error)));
+  }, [short, sharedRun]);
+  useEffect(() => {
+    const closeOnKey = (event: KeyboardEvent): void => {
+      if (event.repeat || (event.key !== COMMANDS.qr.key && !event.key.startsWith('Page'))) return;
+      event.preventDefault();
+      ref.current?.close();
+      show(undefined);
+    };
+    window.addEventListener('keydown', closeOnKey, true);
+    return () => window.removeEventListener('keydown', closeOnKey, true);
+  }, [show]);
+  const address = short ?? run?.address?.replaceAll(OPTIONAL_PARTS, '');
+  const warnings = [
+    failure !== undefined && labels.failed(failure),
+    run !== undefined && address === undefined && labels.linkTooLong(run.length),
+    address !== undefined && address.length > QR_TEXT_MAX && qr.dense,
+    LOCAL_HOST.test(location.hostname) && qr.local,
+    ...(run === undefined ? [] : sensitiveInRunFile(run.file)).map((kind) => share.sensitive[kind]),
+  ].filter((warning) => warning !== false);
+  const hasCode = address !== undefined && address.length <= QR_CAPACITY;
+  return (
+    <Modal
+      ref={ref}
+      className="qr-screen moment-qr"
+      label={controls.commands.qr}
+      onClose={() => show(undefined)}
+    >
+      <div className="moment-code">
+        {hasCode && <QrCodeSvg text={address} label={labels.qrLabel} />}
+      </div>
+      <div className="moment-text">
+        {hasCode && <h2>{qr.scan}</h2>}
+        {warnings.map((warning) => (
+          <p key={warning} role="alert">
+            {warning}
+          </p>
+        ))}
+        <Row wrap>
+          <Button onClick={() => ref.current?.close()}>{qr.close}</Button>
+          {address !== undefined && (
+            <Button onClick={() => void copy(address).then(setCopied)}>
+              {isCopied ? share.copied : share.copyLink}
+            </Button>
+          )}
+        </Row>
+        {isCopied === false && <input readOnly value={address} aria-label={labels.link} />}
+      </div>
+      {short !== undefined && (
+        <p className="moment-address">
+          {short.split(/(?=\?)/).map((part) => (
+            <span key={part}>{part}</span>
+          ))}
+        </p>
+      )}
+    </Modal>
+  );
+}
