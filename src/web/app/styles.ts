@@ -14,4 +14,3 @@ import '#web/features/cluster/cluster-view.css';
 import '#web/features/cluster/drawing/flight/flight.css';
 import '#web/shared/styles/terminal.css';
 import '#web/shared/styles/presentation-mode.css';
-import '#web/shared/styles/presenting.css';

@@ -16,15 +16,22 @@ import { ContentLayout } from '#web/app/layout/layouts/ContentLayout.tsx';
 import { EmbedLayout } from '#web/app/layout/layouts/EmbedLayout.tsx';
 import { LessonLayout } from '#web/app/layout/layouts/LessonLayout.tsx';
 import { PlaygroundLayout } from '#web/app/layout/layouts/PlaygroundLayout.tsx';
-import { PresentationLayout } from '#web/app/layout/layouts/PresentationLayout.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { loadLessonPanel } from '#web/app/layout/parts/GuidePanel.tsx';
 import { SiteHeader } from '#web/app/layout/parts/SiteHeader.tsx';
 
+const PresentationLayout = lazy(async () => ({
+  default: (await import('#web/app/layout/layouts/PresentationLayout.tsx')).PresentationLayout,
+}));
+
 const LAYOUTS: Readonly<Record<LayoutName, () => JSX.Element>> = {
   playground: PlaygroundLayout,
   lesson: LessonLayout,
-  presentation: PresentationLayout,
+  presentation: () => (
+    <LazyPart>
+      <PresentationLayout />
+    </LazyPart>
+  ),
   embed: EmbedLayout,
 };
 

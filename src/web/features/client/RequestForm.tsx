@@ -9,6 +9,7 @@ import { Select } from '#web/shared/components/Select.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
+import type { RequestInput } from '#web/store/command-lines.ts';
 import { requestTarget } from '#web/store/requests/request-target.ts';
 import { ACTIVE_REQUESTS_MAX, type RequestDraft } from '#web/store/state.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -30,13 +31,12 @@ function MethodButtons(): JSX.Element {
   );
 }
 
-function MemberSelect(): JSX.Element {
+export function MemberSelect({ input }: { readonly input: RequestInput }): JSX.Element {
   const { client } = useMessages();
   const { setEndpoint } = useActions();
   const endpoint = useAppState((state) => state.endpoint);
   const isToLeader = useAppState(
-    ({ frame, requestDraft }) =>
-      frame === undefined || requestTarget(frame, inputOf(requestDraft), undefined).isToLeader,
+    ({ frame }) => frame === undefined || requestTarget(frame, input, undefined).isToLeader,
   );
   const names = useAppState(
     useShallow((state) => state.frame?.members.map(({ name }) => name) ?? []),
@@ -156,7 +156,7 @@ export function RequestForm(): JSX.Element {
       >
         <Row gap={6} justify="between" wrap className="request-row">
           <MethodButtons />
-          <MemberSelect />
+          <MemberSelect input={inputOf(draft)} />
         </Row>
         <Row gap={6} justify="between" wrap className="request-row">
           <DraftField field="key" />

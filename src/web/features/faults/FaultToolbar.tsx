@@ -62,17 +62,25 @@ function RepairButton(): JSX.Element {
   );
 }
 
-export function FaultToolbar(): JSX.Element {
+/** The most common faults and their repair, followed by `children`. */
+export function FaultButtons({ children }: { readonly children?: JSX.Element }): JSX.Element {
   const messages = useMessages();
-  const isChoosing = useAppState((state) => state.choosing !== undefined);
   const isAlone = useAppState((state) => state.frame?.members.length === 1);
-  if (isChoosing) return <ChoosingBar />;
   return (
     <div className="cluster-view-tools" role="toolbar" aria-label={messages.faults.title}>
       <KillLeaderButton />
       {!isAlone && <MenuButton menu="partitions" />}
       <RepairButton />
-      <MenuButton menu="faults" />
+      {children}
     </div>
+  );
+}
+
+export function FaultToolbar(): JSX.Element {
+  if (useAppState((state) => state.choosing !== undefined)) return <ChoosingBar />;
+  return (
+    <FaultButtons>
+      <MenuButton menu="faults" />
+    </FaultButtons>
   );
 }

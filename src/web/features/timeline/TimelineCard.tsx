@@ -86,9 +86,11 @@ export function TimelineCard(): JSX.Element {
     >
       <div className="transport">
         <PlaybackButtons />
-        <div className="transport-choices">
-          <SpeedChoice />
-        </div>
+        {!largeText && (
+          <div className="transport-choices">
+            <SpeedChoice />
+          </div>
+        )}
       </div>
       <div className="timeline-now">{isCompact && past ? <PresentButton /> : <Clock />}</div>
       <div className="timeline-area">

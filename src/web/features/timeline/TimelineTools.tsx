@@ -3,9 +3,9 @@
 import { useId, useState, type JSX } from 'react';
 import { Button, type ButtonProps } from '#web/shared/components/Button.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useLayout, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { LastCommand } from '#web/features/timeline/LastCommand.tsx';
-import { StepSizeChoice } from '#web/features/timeline/PlaybackControls.tsx';
+import { SpeedChoice, StepSizeChoice } from '#web/features/timeline/PlaybackControls.tsx';
 
 type ToolProps = Pick<ButtonProps, 'className' | 'popoverTarget'>;
 
@@ -41,6 +41,7 @@ function TimelineTools(props: ToolProps): JSX.Element {
 
 export function TimelineMenu({ isCompact }: { readonly isCompact: boolean }): JSX.Element {
   const messages = useMessages();
+  const { largeText } = useLayout();
   const id = useId();
   const [isOpen, setOpen] = useState(false);
   // A button that targets the open popover closes it.
@@ -75,6 +76,7 @@ export function TimelineMenu({ isCompact }: { readonly isCompact: boolean }): JS
             <TimelineTools {...item} />
             <BranchesButton {...item} />
             <StepSizeChoice />
+            {largeText && <SpeedChoice />}
           </>
         )}
       </div>

@@ -21,9 +21,12 @@ function isTyping(target: EventTarget | null): boolean {
   );
 }
 
-/** A clicker must work right after the presenter has typed a count. */
-const isClickerInPoll = ({ key, target }: KeyboardEvent): boolean =>
-  key.startsWith('Page') && target instanceof Element && target.matches('.lesson-hands input');
+/** A clicker and the shortcuts must work right after the presenter enters a count or a choice. */
+function passesPresenterField({ key, target }: KeyboardEvent): boolean {
+  if (!(target instanceof Element)) return false;
+  if (target.matches('.lesson-hands input')) return /^(Page|Arrow|\D$)/.test(key);
+  return target.matches('.presenter-row select') && /^(Page|ArrowLeft|ArrowRight|\S$)/.test(key);
+}
 
 /** A lesson's scrubber keeps only the keys that move its thumb. */
 const passesScrubber = ({ key, target }: KeyboardEvent): boolean =>
@@ -146,7 +149,7 @@ export function useKeyboard(): void {
         return;
       }
       if (store.getState().dialog !== undefined) return;
-      if (isTyping(event.target) && !isClickerInPoll(event) && !passesScrubber(event)) return;
+      if (isTyping(event.target) && !passesPresenterField(event) && !passesScrubber(event)) return;
       if ((event.key === ' ' || event.key === 'Enter') && isButton(event.target)) return;
       if ((event.key === 'Home' || event.key === 'End') && handlesNavigationKeys(event.target))
         return;

@@ -21,9 +21,7 @@ export function navigationActions({ store, prefer }: ActionContext) {
       store.setState({ route, dialog: undefined, menu: undefined, pointed: undefined });
     },
     setMode: (mode: PageMode) => {
-      // A presentation starts with the cluster alone, plus the log if the user asked for it.
-      const hasLog = mode === 'room' && store.getState().preferences.log === true;
-      store.setState({ mode, dialog: undefined, openPanels: hasLog ? { log: true } : {} });
+      store.setState({ mode, dialog: undefined, openPanels: {} });
     },
     setPanelOpen,
     setSpotlight: (hasSpotlight: boolean) => store.setState({ hasSpotlight }),

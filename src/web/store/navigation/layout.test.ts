@@ -40,11 +40,11 @@ describe('the playground layout', () => {
 });
 
 describe('the presentation layout', () => {
-  it('starts without panels and leaves those of the playground unchanged', () => {
+  it('starts with only the log and leaves the panels of the playground unchanged', () => {
     const { store, actions, open } = setUp();
     actions.showTab('terminal');
     actions.setMode('room');
-    expect(open()).toEqual([]);
+    expect(open()).toEqual(['log']);
     actions.showTab('client');
     actions.showTab('why');
     expect(frontPanelOf(store.getState())).toBe('details');

@@ -39,7 +39,7 @@ const OPTIONS: Readonly<Record<LayoutName, LayoutOptions>> = {
   presentation: {
     ...PLAYGROUND,
     largeText: true,
-    maxScale: 2,
+    maxScale: 6,
     hasAudience: true,
     fixedPanels: false,
     stepPreference: 'roomStep',
@@ -65,6 +65,10 @@ export function isPanelOpen(state: PlaygroundState, panel: Panel): boolean {
     const { log = true, terminal } = preferences;
     return { log, terminal, client: !terminal, details: true }[panel];
   }
+  // A projector shows the log, unless an example needs the room for a table or its objects.
+  const picture = lesson?.illustration?.picture;
+  if (panel === 'log' && state.mode === 'room' && !picture?.panel && !picture?.objects?.length)
+    return openPanels.log ?? true;
   if (lesson !== undefined) return openPanels[panel] ?? lesson.panels.some((id) => id === panel);
   return openPanels[panel] ?? (panel === 'log' && layoutOf(state) === 'lesson');
 }

@@ -12,10 +12,10 @@ import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
 import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
 import { LessonPicture } from '#web/features/course/picture/LessonPicture.tsx';
 import { EmbedTools } from '#web/app/layout/layouts/EmbedLayout.tsx';
-import { LeavePresentation } from '#web/app/layout/layouts/PresentationLayout.tsx';
 import { useRoomForChoices } from '#web/app/layout/layouts/use-room-for-choices.ts';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { GuidePanel } from '#web/app/layout/parts/GuidePanel.tsx';
+import { PresenterTools } from '#web/app/layout/parts/PresenterTools.tsx';
 import { SiteTools } from '#web/app/layout/parts/SiteHeader.tsx';
 import '#web/app/layout/layouts/guided-layout.css';
 
@@ -58,8 +58,7 @@ function ToolsMenu(): JSX.Element {
 function TopBar({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
   const layout = useAppState(layoutOf);
   const isNarrow = useMedia(NARROW);
-  const tools =
-    layout === 'embed' ? <EmbedTools /> : layout === 'presentation' && <LeavePresentation />;
+  const tools = layout === 'embed' && <EmbedTools />;
   if (!isNarrow) return tools === false ? undefined : <div className="guided-corner">{tools}</div>;
   return (
     <div className="guided-bar">
@@ -72,6 +71,7 @@ function TopBar({ lesson }: { readonly lesson: LessonView }): JSX.Element | unde
 export function GuidedLayout(): JSX.Element | undefined {
   const messages = useMessages();
   const lesson = useAppState((state) => state.lesson);
+  const isPresenting = useAppState(layoutOf) === 'presentation';
   const main = useRef<HTMLElement>(null);
   useRoomForChoices(main, `${lesson?.name} ${lesson?.stepIndex}`);
   if (lesson?.guided === undefined) return undefined;
@@ -87,6 +87,7 @@ export function GuidedLayout(): JSX.Element | undefined {
         <ErrorBoundary className="card" resetKey={`${lesson.name} ${lesson.stepIndex}`}>
           <LessonPicture lesson={lesson} guided={lesson.guided} />
         </ErrorBoundary>
+        {isPresenting && <PresenterTools />}
       </main>
     </>
   );

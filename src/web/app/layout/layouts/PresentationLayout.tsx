@@ -1,28 +1,21 @@
-/** For a projector: the headline, the cluster and the timeline in large type. */
+/** For a projector: the headline, the cluster and the log in large type, and a row of controls. */
 
 import type { JSX } from 'react';
-import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
-import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { EventCaption } from '#web/features/cluster/EventCaption.tsx';
 import { ChoosingBar } from '#web/features/faults/ChoosingBar.tsx';
+import { FaultButtons } from '#web/features/faults/FaultToolbar.tsx';
+import { QuickPut } from '#web/features/client/QuickPut.tsx';
+import { TimelineSection } from '#web/app/layout/parts/TimelineSection.tsx';
 import { Banner } from '#web/app/layout/parts/Banner.tsx';
 import { ClusterContent, ClusterFrame } from '#web/app/layout/parts/ClusterCard.tsx';
 import { GuidePanel, hasGuideOrPanel } from '#web/app/layout/parts/GuidePanel.tsx';
 import { Headline } from '#web/app/layout/parts/Headline.tsx';
 import { LogSection } from '#web/app/layout/parts/LogSection.tsx';
 import { FrontPanel } from '#web/app/layout/parts/PanelCard.tsx';
-import { TimelineSection } from '#web/app/layout/parts/TimelineSection.tsx';
+import { PresenterTools } from '#web/app/layout/parts/PresenterTools.tsx';
 import { Workspace } from '#web/app/layout/parts/Workspace.tsx';
-
-export function LeavePresentation(): JSX.Element {
-  const messages = useMessages();
-  return (
-    <CommandButton id="room" className="presentation-leave" aria-label={messages.header.leaveRoom}>
-      ×
-    </CommandButton>
-  );
-}
 
 export function PresentationLayout(): JSX.Element {
   const isChoosing = useAppState((state) => state.choosing !== undefined);
@@ -38,7 +31,6 @@ export function PresentationLayout(): JSX.Element {
         <ErrorBoundary>
           <Headline />
         </ErrorBoundary>
-        <LeavePresentation />
       </header>
       <Banner />
       <Workspace name="presentation" side={side}>
@@ -48,7 +40,14 @@ export function PresentationLayout(): JSX.Element {
         </ClusterFrame>
         <LogSection />
       </Workspace>
-      <TimelineSection />
+      <footer className="presenter-row">
+        <ErrorBoundary>
+          <QuickPut />
+          <FaultButtons />
+        </ErrorBoundary>
+        <TimelineSection />
+        <PresenterTools />
+      </footer>
     </>
   );
 }

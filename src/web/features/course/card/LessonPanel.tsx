@@ -33,6 +33,7 @@ import { Notes, SampleAnswer, Snippet } from '#web/features/course/card/StepExtr
 import { Cue, OtherAnswers, StepResult } from '#web/features/course/card/StepResult.tsx';
 import { TaskActions, TaskHelp } from '#web/features/course/card/Task.tsx';
 import { useBelowFold, type BelowFold } from '#web/features/course/card/use-below-fold.ts';
+import { useFittedType } from '#web/features/course/card/use-fitted-type.ts';
 import { useStepFocus } from '#web/features/course/card/use-step-focus.ts';
 import { LessonHeader } from '#web/features/course/LessonHeader.tsx';
 import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
@@ -187,6 +188,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
   const body = useRef<HTMLDivElement>(null);
   const { name, stepIndex, phase, guided } = lesson;
   useStepFocus(lesson, card, body);
+  useFittedType(body, useLayout().largeText);
   const below = useBelowFold(body);
   return (
     <Card

@@ -1,0 +1,23 @@
+/** The presenter's buttons, which end the row of controls in a lesson and in the playground. */
+
+import type { JSX } from 'react';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import '#web/app/layout/layouts/presentation-layout.css';
+
+export function PresenterTools(): JSX.Element {
+  const messages = useMessages();
+  return (
+    <div className="presenter-tools">
+      <CommandButton
+        id="room"
+        variant="icon"
+        className="presentation-leave"
+        aria-label={messages.header.leaveRoom}
+        title={messages.header.leaveRoom}
+      >
+        ×
+      </CommandButton>
+    </div>
+  );
+}
