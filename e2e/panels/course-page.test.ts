@@ -160,13 +160,22 @@ test('the glossary finds a term and links to its lesson, which defines it', asyn
   await expect(page.locator('.word-card')).toContainText('stores each value under a name');
 });
 
-test('the page for teachers prints the plan of a chapter', async ({ page }) => {
-  await page.goto('?page=course/teachers');
+test('a teacher repairs a linked plan, reorders it and prints it', async ({ page }) => {
+  await page.goto('?lecture=quorum.qourum');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('For teachers');
+  const planner = page.getByRole('region', { name: 'Plan your own lecture' });
+  await expect(planner.getByRole('alert')).toContainText('does not exist: “qourum”');
   expect(await axeViolations(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Introduction' }).click();
-  await expect(page.getByRole('dialog').getByRole('article')).toHaveText(
-    [/What are etcd and Raft\?/],
-    LESSON_PATIENCE,
-  );
+  await planner.getByRole('button', { name: 'Add', exact: true }).click();
+  const down = planner.getByRole('button', { name: 'Move down: Quorum' });
+  await down.press('Enter');
+  await expect(page).toHaveURL(/page=course\/teachers&lecture=what-is-etcd\.quorum$/);
+  await expect(down).toBeFocused();
+  await expect(planner.getByRole('status')).toHaveText(/^Total: \d\d minutes$/);
+  await planner.getByRole('button', { name: 'Plan and questions' }).click();
+  await expect(page.getByRole('button', { name: 'Print' })).toBeEnabled(LESSON_PATIENCE);
+  await expect(page.getByRole('dialog').getByRole('article')).toHaveText([
+    /What are etcd and Raft\?/,
+    /Quorum and cluster size/,
+  ]);
 });

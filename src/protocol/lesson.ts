@@ -129,6 +129,8 @@ export interface SheetStep {
   }[];
   /** The correct item to click. */
   readonly clicked: string | undefined;
+  /** All items that can be clicked. */
+  readonly clickable: readonly string[];
   /** Commands that solve the task. */
   readonly way: readonly string[];
   /** The buttons of a guided task. */

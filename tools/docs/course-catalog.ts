@@ -3,15 +3,19 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 import type { CourseCatalog, CourseLesson, CourseOutline } from '#protocol/course/catalog.ts';
+import type { Lecture } from '#protocol/course/lecture.ts';
 import { translationsIn, withTranslations, type LessonText } from '#protocol/lesson-text.ts';
 import { isQuiz, type Lesson, type LessonStep } from '#runtime/lessons/lesson.ts';
+import { classSecondsOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
 import { updateGeneratedFile } from './generated-file.ts';
 
 export const COURSE_CATALOG = 'src/web/shared/course/catalog.json';
 export const COURSE_IDS = 'src/protocol/course/ids.json';
+export const LECTURE_CATALOG = 'src/web/features/course/lecture/catalog.json';
 
+const LECTURES = new URL('../../content/lectures/', import.meta.url);
 const LESSONS = new URL('../../content/lessons/', import.meta.url);
 
 /** Returns the translation files of a lesson, an example or `course`, in every language. */
@@ -81,6 +85,7 @@ function summarizeLesson(name: string): readonly CourseLesson[] {
       title,
       stepCount: steps.length,
       minutes: estimateMinutes(lesson),
+      classMinutes: Math.round(steps.reduce((sum, step) => sum + classSecondsOf(step), 0) / 60),
       isQuiz: isQuiz(lesson),
     },
   ];
@@ -99,7 +104,15 @@ export const courseIds = (): object => ({
   renamed: OUTLINE.renamed,
 });
 
+/** Reads the ready-made lectures. The compiler checks their type in the generated file. */
+export const readLectures = (): readonly Lecture[] =>
+  readdirSync(LECTURES)
+    .filter((file) => file.endsWith('.json'))
+    .toSorted()
+    .map((file) => JSON.parse(readFileSync(new URL(file, LECTURES), 'utf8')) as Lecture);
+
 export async function updateCourseCatalog(): Promise<void> {
+  await updateGeneratedFile(LECTURE_CATALOG, JSON.stringify(readLectures()));
   await updateGeneratedFile(COURSE_IDS, JSON.stringify(courseIds()));
   await updateGeneratedFile(COURSE_CATALOG, JSON.stringify(summarizeCourse()));
 }

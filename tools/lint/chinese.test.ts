@@ -10,11 +10,16 @@ const under = (folder: string, name: RegExp): readonly string[] =>
 
 const CATALOGS = [...under('src/i18n/zh-CN', /\.ts$/)];
 const LESSONS = under('content', /\.(?:play|txt)$/);
-const LINES = [...CATALOGS, ...LESSONS, 'content/course.json', 'docs/README.zh-CN.md'].flatMap(
-  (path) =>
-    readFileSync(new URL(path, ROOT), 'utf8')
-      .split('\n')
-      .map((text, at) => ({ place: `${path}:${at + 1}`, text })),
+const LINES = [
+  ...CATALOGS,
+  ...LESSONS,
+  'content/course.json',
+  'content/lectures/raft.json',
+  'docs/README.zh-CN.md',
+].flatMap((path) =>
+  readFileSync(new URL(path, ROOT), 'utf8')
+    .split('\n')
+    .map((text, at) => ({ place: `${path}:${at + 1}`, text })),
 );
 
 const linesWith = (pattern: RegExp): readonly string[] =>

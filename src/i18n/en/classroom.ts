@@ -5,6 +5,7 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 export const englishClassroom = defineNamespace('classroom', {
   detour: 'This is a detour. The lesson is unchanged.',
   paused: 'Press Space to run.',
+  backToLecture: 'Back to the lecture',
   back: (step: number): string => `Back to step ${step}`,
   slowTimers: (seconds: number): string =>
     `The election timeout is ${seconds} s here. Start an election on:`,

@@ -44,18 +44,18 @@ export const englishCourse = defineNamespace('course', {
   },
   teachers: {
     title: 'For teachers',
-    about: 'Present any lesson on a projector, or send it to your students as a link.',
+    about: 'Give a ready-made lecture, plan your own, or send your students a link.',
     present: {
-      title: 'Present to a class',
+      title: 'Present a single lesson',
       about:
         'Open a lesson and click Present. Everything is enlarged, and each question waits while you count a show of hands. Click Share for a link and a QR code.',
       guide: 'Guide: Teach a class',
     },
-    plans: {
-      title: 'Print a lesson plan',
-      about: 'A plan lists each lesson’s steps, answers and timing. Choose a path or a chapter.',
-      ofPath: 'Print the plan of a path',
-      ofChapter: 'Print the plan of a chapter',
+    position: {
+      title: 'Start from your own example',
+      about:
+        'Enter the logs, terms and leader from your slides, or use Figure 7 of the Raft paper. Then present that cluster or share it.',
+      open: 'Set up a position',
     },
     write: {
       title: 'Write your own lesson',

@@ -69,6 +69,7 @@ export const englishPlayer = defineNamespace('player', {
   compare: 'Compare with a sample answer',
   keysTitle: 'Shortcuts in a lesson',
   keys: {
+    notes: 'Open the speaker notes of a lecture',
     choose: 'Choose an answer or an action',
     next: 'Next step, or try again after a mistake',
     forward: 'Skip to the result, then go to the next step',
@@ -94,6 +95,12 @@ export const englishPlayer = defineNamespace('player', {
     commands === 1 ? 'Your solution: one command' : `Your solution: ${commands} commands`,
   knownWay: (commands: number): string =>
     commands === 1 ? 'Shortest known: one command' : `Shortest known: ${commands} commands`,
+  lecture: {
+    position: (scene: number, count: number): string => `Scene ${scene} of ${count}`,
+    end: 'The end',
+    notes: 'Speaker notes',
+    blocked: 'Allow pop-ups to see your notes.',
+  },
   sheet: 'For teachers',
   print: 'Print',
   sheetWorking: (done: number, all: number): string =>

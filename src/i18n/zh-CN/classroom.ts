@@ -3,6 +3,7 @@ import type { englishClassroom } from '#i18n/en/classroom.ts';
 export const messages: typeof englishClassroom = {
   detour: '这是临时实验，不会影响课程。',
   paused: '按空格键运行。',
+  backToLecture: '继续讲课',
   back: (step) => `回到第 ${step} 步`,
   slowTimers: (seconds) => `这里的选举超时是 ${seconds} 秒。让成员发起选举：`,
   elect: (member) => `让 ${member} 发起选举`,

@@ -43,18 +43,17 @@ export const messages: typeof englishCourse = {
   },
   teachers: {
     title: '教师资源',
-    about: '每一课都可以投影演示，也可以用链接发给学生。',
+    about: '讲一堂现成的课，安排自己的课，或把链接发给学生。',
     present: {
-      title: '课堂演示',
+      title: '演示单独一课',
       about:
         '打开一课并点击“演示”。所有内容都会放大，每道题都会等你统计完举手人数。点击“分享”可获得链接和二维码。',
       guide: '指南：课堂教学',
     },
-    plans: {
-      title: '打印教案',
-      about: '教案列出每一课的步骤、答案和用时。请选择一条路线或一章。',
-      ofPath: '打印一条路线的教案',
-      ofChapter: '打印一章的教案',
+    position: {
+      title: '从自己的例子开始',
+      about: '输入幻灯片中的日志、任期和领导者，或使用 Raft 论文的图 7，然后演示或分享这个集群。',
+      open: '设置局面',
     },
     write: {
       title: '编写自己的课程',

@@ -67,6 +67,7 @@ export const messages: typeof englishPlayer = {
   compare: '对照参考答案',
   keysTitle: '课程中的快捷键',
   keys: {
+    notes: '讲课时打开讲者备注',
     choose: '选择答案或操作',
     next: '下一步，或在出错后再试一次',
     forward: '跳到结果，再进入下一步',
@@ -87,6 +88,12 @@ export const messages: typeof englishPlayer = {
   lost: (keys) => `集群已达到目标状态，但一个已确认的值不见了：${keys}。请重新开始这一步。`,
   ownWay: (commands) => `你的做法：${commands} 条命令`,
   knownWay: (commands) => `已知最短的做法：${commands} 条命令`,
+  lecture: {
+    position: (scene, count) => `场景 ${scene} / ${count}`,
+    end: '结束',
+    notes: '讲者备注',
+    blocked: '请允许弹出窗口以查看备注。',
+  },
   sheet: '给老师',
   print: '打印',
   sheetWorking: (done, all) => `集群正在找出答案：${all} 课中已完成 ${done} 课。`,

@@ -37,6 +37,8 @@ export interface CourseLesson {
   readonly stepCount: number;
   /** Estimated time to finish the lesson. */
   readonly minutes: number;
+  /** Estimated time to present it, with voting and discussion. */
+  readonly classMinutes: number;
   readonly isQuiz: boolean;
 }
 

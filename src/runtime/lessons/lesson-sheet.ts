@@ -28,12 +28,17 @@ const TALK: Readonly<Record<LessonStep['type'], number>> = {
 const USUAL_SPEED = 1 / 4;
 /** Maximum time spent watching one step, in seconds. */
 const WATCHED_MAX = 40;
-const GUIDED_WATCHED_MAX = 7;
+/** Time allowed for a guided step's animation, in seconds. */
+const GUIDED_WATCHED = 7;
 
 const wordsOf = (text: LessonText | undefined): number =>
   Object.values(text ?? {})[0]?.split(/\s+/).length ?? 0;
 
-function secondsOf(step: LessonStep, { from, to }: PlayedStep): number {
+/**
+ * Estimates the seconds that a step takes in class.
+ * @param micros the step's virtual duration, which matters only in an unguided lesson
+ */
+export function classSecondsOf(step: LessonStep, micros = 0): number {
   const { text, because, guide } = step;
   const choices =
     step.type === 'predict'
@@ -44,8 +49,10 @@ function secondsOf(step: LessonStep, { from, to }: PlayedStep): number {
   const texts = [text, because, guide?.sampleAnswer, ...choices];
   const read = texts.reduce((sum, each) => sum + wordsOf(each), 0) / WORDS_A_SECOND;
   const talk = guide?.sampleAnswer === undefined ? TALK[step.type] : TALK.do;
-  const played = (to - from) / MICROS_PER_SECOND / (step.pace ?? USUAL_SPEED);
-  return talk + read + Math.min(guide === undefined ? WATCHED_MAX : GUIDED_WATCHED_MAX, played);
+  const played = micros / MICROS_PER_SECOND / (step.pace ?? USUAL_SPEED);
+  return Math.round(
+    talk + read + (guide === undefined ? Math.min(WATCHED_MAX, played) : GUIDED_WATCHED),
+  );
 }
 
 function actionsOf({ actions }: TaskStep, solution: readonly string[]): SheetStep['actions'] {
@@ -78,6 +85,7 @@ function stepOf(step: LessonStep, played: PlayedStep, commands: readonly string[
       isTrue: right.includes(`${i + 1}`),
     })),
     clicked: question?.click === undefined ? undefined : right[0],
+    clickable: question?.click === undefined ? [] : played.choices.map(({ name }) => name),
     way: task?.actions.length === 0 && task.takes === undefined ? commands : [],
     actions: task === undefined ? [] : actionsOf(task, commands),
     hint: task?.hint,
@@ -86,7 +94,7 @@ function stepOf(step: LessonStep, played: PlayedStep, commands: readonly string[
       notes: guide.notes,
       sampleAnswer: guide.sampleAnswer,
     },
-    seconds: Math.round(secondsOf(step, played)),
+    seconds: classSecondsOf(step, played.to - played.from),
   };
 }
 

@@ -12,6 +12,7 @@ const KNOWN = new Set([
   'section',
   'lesson',
   'beat',
+  'lecture',
   'preset',
   'embed',
   'scope',

@@ -49,6 +49,21 @@ function correctRenamedLesson(): void {
   history.replaceState(history.state, '', `${query}${location.hash}`);
 }
 
+/** Presents the lecture in the address. Its code loads behind the status of an opening lesson. */
+function openLinkedLecture(playground: Playground): void {
+  const { store, actions } = playground;
+  const { route } = store.getState();
+  const parameters = currentParameters();
+  store.setState({ lessonOpening: '', isLessonLinked: true });
+  import('#web/features/course/lecture/lectures.ts').then(
+    ({ openLectureLink }) =>
+      store.getState().route === route
+        ? openLectureLink(playground, parameters)
+        : actions.leaveLesson(),
+    () => store.setState({ lessonOpening: undefined, loadFailed: true }),
+  );
+}
+
 /** Shows what the address selects. */
 function followAddress(playground: Playground): void {
   const { store, actions } = playground;
@@ -58,6 +73,8 @@ function followAddress(playground: Playground): void {
   const state = store.getState();
   const open = state.lessonOpening ?? lessonOf(state)?.name ?? '';
   actions.navigate(route);
+  if (route.page === 'playground' && route.lecture !== undefined)
+    return openLinkedLecture(playground);
   if (route.page !== 'playground' || linked === open) return;
   if (linked === '') actions.leaveLesson();
   else openLinkedLesson(playground, linked);
@@ -85,7 +102,12 @@ export function syncAddress(
   const write = (state: PlaygroundState, isNewEntry: boolean): void => {
     const [{ route }, lesson] = [state, lessonOf(state)];
     if (lesson !== undefined) fragment = ''; // a lesson has its own run
-    const query = formatRoute(location.search, route, lesson?.name === '' ? undefined : lesson);
+    const lecture = route.page === 'playground' ? lesson && state.lecture?.id : route.lecture;
+    const query = formatRoute(
+      location.search,
+      { ...route, lecture },
+      lesson?.name === '' ? undefined : lesson,
+    );
     const address = `${location.pathname}${query}${route.page === 'playground' ? fragment : ''}`;
     if (address === `${location.pathname}${location.search}${location.hash}`) return;
     if (!isNewEntry) return markEntry(address);
@@ -96,7 +118,8 @@ export function syncAddress(
   followAddress(playground);
   playground.store.subscribe((state, before) => {
     if (isFollowing || signal.aborted) return;
-    if (state.route !== before.route) write(state, true);
+    // Editing a lecture's plan adds no history entries.
+    if (state.route !== before.route) write(state, state.route.lecture === undefined);
     else if (lessonOf(state) !== lessonOf(before)) write(state, false);
   });
   const onPopState = (): void => {

@@ -3,6 +3,7 @@
  * only by actions.
  */
 
+import type { Lecture } from '#protocol/course/lecture.ts';
 import type { Refusal } from '#analysis/findings/diagnosed-files.ts';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
 import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
@@ -268,8 +269,10 @@ export interface PlaygroundState {
   readonly firstAnswers: FirstAnswers;
   /** Show-of-hands count for each answer to the current question, in presentation mode. */
   readonly hands: readonly number[];
-  /** Names of the lessons in the print view. */
-  readonly printed: readonly string[];
+  /** The lecture, or the name of the lesson, in the print view. */
+  readonly printed: Lecture | string;
+  /** The lecture that is being presented, which decides the order of steps. */
+  readonly lecture?: Lecture | undefined;
   readonly course: CourseProgress;
   readonly route: Route;
   /** The open dialog. */
@@ -359,7 +362,7 @@ export function initialPlaygroundState(
     lastOpenedPanel: preferences.rail ? 'details' : undefined,
     firstAnswers: {},
     hands: [],
-    printed: [],
+    printed: '',
     course,
     route: PLAYGROUND_ROUTE,
     dialog: undefined,

@@ -47,6 +47,7 @@ export function DetourBar(): JSX.Element {
   const { commands } = useMessages().controls;
   const { say } = useActions();
   const stepIndex = useAppState(({ detour }) => detour?.lesson.stepIndex);
+  const isLecture = useAppState(({ lecture }) => lecture !== undefined);
   const isPlaying = useAppState(({ frame }) => frame?.playing);
   const broken = useAppState(({ frame }) => frame?.run.broken) ?? [];
   const bugs = broken.filter((rule) => rule !== 'no-empty-entry');
@@ -61,7 +62,7 @@ export function DetourBar(): JSX.Element {
             {messages.detour} {!isPlaying && messages.paused}
           </span>
           <CommandButton id="detour" variant="primary">
-            {messages.back(stepIndex + 1)} (d)
+            {isLecture ? messages.backToLecture : messages.back(stepIndex + 1)} (d)
           </CommandButton>
         </p>
       )}

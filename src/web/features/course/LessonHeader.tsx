@@ -4,7 +4,8 @@ import type { JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { listRouteOf } from '#web/features/course/lesson-list.ts';
+import { useLecturePlace } from '#web/features/course/lecture/use-lecture-place.ts';
+import { listRouteOf, plannerRoute } from '#web/features/course/lesson-list.ts';
 import { OpenInPlayground } from '#web/features/course/OpenInPlayground.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import '#web/features/course/lesson-header.css';
@@ -19,11 +20,18 @@ interface LessonHeaderProps {
 export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { name, title, chapter, stepIndex, stepCount } = lesson;
-  const list = listRouteOf(name);
-  const listName = list.page === 'course' ? messages.allLessons : messages.allExamples;
+  const place = useLecturePlace();
+  const list = place ? plannerRoute(place.lecture.id) : listRouteOf(name);
+  const allName = list.page === 'course' ? messages.allLessons : messages.allExamples;
+  const listName = place ? messages.sheet : allName;
+  const [number, count] = place
+    ? [place.sceneNumber, place.lecture.scenes.length]
+    : [stepIndex + 1, stepCount];
+  const { position } = place ? messages.lecture : messages;
+  const percent = place ? 100 * place.progress : (100 * number) / count;
   const heading = (
     <h2>
-      <Sentence text={title} />
+      <Sentence text={place?.scene.title ?? title} />
     </h2>
   );
   if (isCompact)
@@ -33,20 +41,20 @@ export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): 
           ←
         </PageLink>
         {heading}
-        <span className="lesson-position">{messages.shortPosition(stepIndex + 1, stepCount)}</span>
+        <span className="lesson-position">{messages.shortPosition(number, count)}</span>
       </header>
     );
   return (
     <div className="lesson-header">
       <PageLink to={list} title={listName}>
         <span aria-hidden>← </span>
-        {chapter === undefined ? listName : <Sentence text={chapter} />}
+        {place || chapter === undefined ? listName : <Sentence text={chapter} />}
       </PageLink>
-      <span className="lesson-position">{messages.position(stepIndex + 1, stepCount)}</span>
+      <span className="lesson-position">{position(number, count)}</span>
       <div className="lesson-progress" aria-hidden>
-        <i style={{ width: `${(100 * (stepIndex + 1)) / stepCount}%` }} />
+        <i style={{ width: `${percent}%` }} />
       </div>
-      <OpenInPlayground />
+      {!place && <OpenInPlayground />}
       {heading}
     </div>
   );

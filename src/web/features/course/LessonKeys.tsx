@@ -12,6 +12,7 @@ export function LessonKeys(): JSX.Element {
     ['←', keys.back],
     ['Space', keys.pause],
     ['R', keys.replay],
+    ['n', keys.notes],
   ];
   return (
     <>

@@ -6,3 +6,10 @@ export function listRouteOf(name: string): Route {
   const section = exampleSectionOf(name)?.id;
   return section === undefined ? { page: 'course' } : { page: 'examples', section };
 }
+
+/** Returns the teachers' page, with a lecture in its planner. */
+export const plannerRoute = (lecture: string): Route => ({
+  page: 'course',
+  path: 'teachers',
+  lecture,
+});

@@ -257,7 +257,7 @@ function LessonLink({ copy }: { readonly copy: (text: string) => void }): JSX.El
           {messages.share.copyLink}
         </Button>
         <QrButton name={messages.share.showQr} shown={qr} onShown={setQr} />
-        <Button onClick={() => showSheets([lesson.name])}>{messages.lesson.paper}</Button>
+        <Button onClick={() => showSheets(lesson.name)}>{messages.lesson.paper}</Button>
       </Row>
       {qr && <QrCode text={address} label={messages.lesson.linkQr} onClose={() => setQr(false)} />}
     </section>

@@ -56,7 +56,11 @@ export function lessonKeyHandler(key: string, playground: Playground): Handler |
   // When an unguided lesson is presented, the clicker steps through time.
   const move = !hasAudience ? ARROWS[key] : guided && CLICKER[key];
   // A clicker has no other key that could start an animation.
-  if (move === 'forward' && hasAudience && animation?.readingMicros) return toggle;
+  if (move === 'forward' && hasAudience && animation?.readingMicros)
+    return () => void actions.controlAnimation({ type: 'start' });
+  // The room should see the solution happen.
+  if (move === 'forward' && hasAudience && (phase === 'doing' || phase === 'mistake'))
+    return actions.showWay;
   if (move === 'forward') return advance ?? actions.skipStep;
-  return move === 'back' && stepIndex > 0 ? () => actions.goToStep(stepIndex - 1) : undefined;
+  return move === 'back' ? actions.previousStep : undefined;
 }

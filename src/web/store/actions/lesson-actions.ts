@@ -9,6 +9,7 @@ import type { Route } from '#web/store/navigation/route.ts';
 import { withAnswers } from '#web/store/saved/course-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
+import { placeIn, type Lecture } from '#protocol/course/lecture.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
 import {
   COURSE_LESSONS,
@@ -127,6 +128,16 @@ export function lessonActions(tools: ActionContext) {
       });
     });
   };
+  /** Moves one step in the lecture, and stops at either end. */
+  const moveIn = (lecture: Lecture, by: 1 | -1): void => {
+    const { lesson } = store.getState();
+    const { steps, at } = placeIn(lecture, lesson);
+    const to = steps[at + by];
+    if (to === undefined) return;
+    if (to.name !== lesson?.name) openLesson(to.name, to.stepIndex);
+    else if (to.stepIndex === lesson.stepIndex + 1) send(controller.nextStep(lesson.stepIndex));
+    else send(controller.goToStep(to.stepIndex));
+  };
   const leaveLesson = (): void => {
     requests++;
     store.setState({ lessonOpening: undefined });
@@ -166,23 +177,30 @@ export function lessonActions(tools: ActionContext) {
       // Submit the most popular answer, so the class sees the feedback for it.
       send(controller.answerLesson(most === 0 ? '' : `${hands.indexOf(most) + 1}`));
     },
-    /** Shows the print view for the given lessons. */
-    showSheets: (names: readonly string[]) => {
-      store.setState({ printed: names, dialog: 'sheet' });
+    /** Shows the print view for a lecture or a named lesson. */
+    showSheets: (printed: Lecture | string) => {
+      store.setState({ printed, dialog: 'sheet' });
     },
     /** Returns the URL of a lesson at a step index. */
     lessonLink: (name: string, stepIndex: number) =>
       `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${stepIndex + 1}`,
     /** Advances to the next step, or to the next lesson after the last step. */
     nextStep: () => {
-      const { lesson, lessonOpening } = store.getState();
+      const { lesson, lessonOpening, lecture } = store.getState();
       if (lesson?.phase !== 'standing' || lessonOpening !== undefined) return;
+      if (lecture !== undefined) return moveIn(lecture, 1);
       const isLast = lesson.stepIndex + 1 === lesson.stepCount;
       const next = isLast ? nameAfter(lesson.name) : undefined;
       if (next !== undefined) openLesson(next, 0);
       else if (isLast && lesson.guided !== undefined && lesson.name !== '')
         store.setState({ route: { page: 'course' } });
       else send(controller.nextStep(lesson.stepIndex));
+    },
+    previousStep: () => {
+      const { lesson, lessonOpening, lecture } = store.getState();
+      if (lesson === undefined || lessonOpening !== undefined) return;
+      if (lecture !== undefined) moveIn(lecture, -1);
+      else if (lesson.stepIndex > 0) send(controller.goToStep(lesson.stepIndex - 1));
     },
     goToStep: (step: number) => send(controller.goToStep(step)),
     skipStep: () => send(controller.skipStep()),

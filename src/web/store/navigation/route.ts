@@ -4,6 +4,8 @@
  * fragment is not available for this, because it holds shared runs.
  */
 
+import type { LessonPosition } from '#protocol/course/lecture.ts';
+
 export const PAGES = ['playground', 'course', 'build-raft', 'examples', 'analyze', 'docs'] as const;
 export type PageId = (typeof PAGES)[number];
 
@@ -13,6 +15,8 @@ export interface Route {
   readonly path?: string;
   /** The heading to scroll to. */
   readonly section?: string;
+  /** The ID of the lecture to plan or, on the playground page, to present. */
+  readonly lecture?: string | undefined;
 }
 
 export const PLAYGROUND_ROUTE: Route = { page: 'playground' };
@@ -30,13 +34,13 @@ export function parseRoute(parameters: URLSearchParams): Route | undefined {
   if (page === undefined) return undefined;
   const path = rest.filter((part) => part !== '').join('/');
   const section = parameters.get('section');
-  return { page, ...(path === '' ? {} : { path }), ...(section === null ? {} : { section }) };
-}
-
-/** A built-in lesson and its step, counting from 0. */
-export interface LessonPosition {
-  readonly name: string;
-  readonly stepIndex: number;
+  const lecture = parameters.get('lecture');
+  return {
+    page,
+    ...(path === '' ? {} : { path }),
+    ...(section === null ? {} : { section }),
+    ...(lecture === null ? {} : { lecture }),
+  };
 }
 
 /**
@@ -45,8 +49,8 @@ export interface LessonPosition {
  */
 export function formatRoute(current: string, route: Route, lesson?: LessonPosition): string {
   const parameters = new URLSearchParams(current);
-  for (const name of ['page', 'section', 'lesson', 'beat']) parameters.delete(name);
-  const { page, path, section } = route;
+  for (const name of ['page', 'section', 'lesson', 'beat', 'lecture']) parameters.delete(name);
+  const { page, path, section, lecture } = route;
   if (page !== 'playground') {
     parameters.set('page', path === undefined ? page : `${page}/${path}`);
     if (section !== undefined) parameters.set('section', section);
@@ -54,6 +58,7 @@ export function formatRoute(current: string, route: Route, lesson?: LessonPositi
     parameters.set('lesson', lesson.name);
     parameters.set('beat', `${lesson.stepIndex + 1}`);
   }
+  if (lecture) parameters.set('lecture', lecture);
   // A slash is valid in a query, and easier to read.
   const query = parameters.toString().replaceAll('%2F', '/');
   return query === '' ? '' : `?${query}`;

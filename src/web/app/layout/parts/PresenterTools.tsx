@@ -1,6 +1,7 @@
 /** The presenter's buttons, which end the row of controls in a lesson and in the playground. */
 
 import type { JSX } from 'react';
+import { NotesButton } from '#web/features/course/lecture/NotesButton.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/app/layout/layouts/presentation-layout.css';
@@ -9,6 +10,7 @@ export function PresenterTools(): JSX.Element {
   const messages = useMessages();
   return (
     <div className="presenter-tools">
+      <NotesButton />
       <CommandButton
         id="room"
         variant="icon"

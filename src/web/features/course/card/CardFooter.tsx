@@ -15,6 +15,7 @@ import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { forwardOf, isWaiting, type Forward } from '#web/features/course/card/forward-state.ts';
 import type { BelowFold } from '#web/features/course/card/use-below-fold.ts';
+import { useLecturePlace } from '#web/features/course/lecture/use-lecture-place.ts';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
 import { useNextLesson } from '#web/features/course/use-lesson-summaries.ts';
 
@@ -34,7 +35,8 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
   const { hasAudience } = useLayout();
   const isOpening = useAppState((state) => state.lessonOpening !== undefined);
   const { name, stepIndex, stepCount } = lesson;
-  const isLast = stepIndex + 1 === stepCount;
+  const place = useLecturePlace();
+  const isLast = !place && stepIndex + 1 === stepCount;
   const next = useNextLesson(name, isLast);
   const hasMore = useMedia(NARROW) && below.hasEssentials;
   const forward = forwardOf(lesson, { hasAudience, hasMore });
@@ -57,22 +59,23 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
   const plain = move === 'next' && isLast ? onward : messages[move];
   const hasChoices = hasMore && below.choices > 0;
   const label = hasChoices ? messages.moreChoices(below.choices) : plain;
+  const isEnd = move === 'next' && place?.isLast === true;
   const isStrong = hasChoices || !forward.isSkip;
   return (
     <Button
-      variant={isStrong ? 'primary' : 'outline'}
+      variant={isStrong && !isEnd ? 'primary' : 'outline'}
       size="large"
       className="lesson-next"
       data-move={move}
-      aria-disabled={isBlocked}
+      aria-disabled={isBlocked || isEnd}
       data-busy={isBusy || undefined}
       onClick={() => {
-        if (isBlocked) return;
+        if (isBlocked || isEnd) return;
         setPressed(forward);
         act();
       }}
     >
-      {isOpening ? opening : label}
+      {isOpening ? opening : isEnd ? messages.lecture.end : label}
       {hasMore && <span aria-hidden>↓</span>}
     </Button>
   );
@@ -80,14 +83,16 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
 
 export function CardFooter({ lesson, below }: Props): JSX.Element {
   const messages = useMessages(englishPlayer);
-  const { goToStep, navigate } = useActions();
+  const { goToStep, previousStep, navigate } = useActions();
+  const place = useLecturePlace();
   const { name, stepIndex, phase } = lesson;
   const isRetry = useMedia(NARROW) && phase === 'mistake';
   return (
     <footer>
       <Button
         size="large"
-        onClick={() => (stepIndex === 0 ? navigate(listRouteOf(name)) : goToStep(stepIndex - 1))}
+        aria-disabled={place?.isFirst}
+        onClick={() => (stepIndex === 0 && !place ? navigate(listRouteOf(name)) : previousStep())}
       >
         {messages.back}
       </Button>

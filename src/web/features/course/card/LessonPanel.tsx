@@ -47,8 +47,11 @@ const Turn = lazy(async () => ({
   default: (await import('#web/features/takeover/Turn.tsx')).Turn,
 }));
 
-const isFinished = ({ stepIndex, stepCount, phase }: LessonView): boolean =>
-  stepIndex + 1 === stepCount && phase === 'standing';
+/** Returns whether to suggest where to go next, which a lecture has already decided. */
+const useIsFinished = ({ stepIndex, stepCount, phase }: LessonView): boolean =>
+  useAppState(({ lecture }) => lecture === undefined) &&
+  stepIndex + 1 === stepCount &&
+  phase === 'standing';
 
 /** Shows the takeover controls if the lesson lets the user control a member. */
 function Takeover(): JSX.Element | undefined {
@@ -104,6 +107,7 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { hasAudience } = useLayout();
   const { stepIndex, stepCount, type, text, guided } = lesson;
+  const isFinished = useIsFinished(lesson);
   return (
     <>
       <div className="lesson-text" tabIndex={-1}>
@@ -124,7 +128,7 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
       <Cue lesson={lesson} />
       <DrillLoss lesson={lesson} />
       <StepResult lesson={lesson} />
-      {isFinished(lesson) && <PathEnd name={lesson.name} />}
+      {isFinished && <PathEnd name={lesson.name} />}
       <OtherAnswers lesson={lesson} />
       {type === 'do' && <TaskHelp lesson={lesson} />}
       {guided === undefined && <ClientResponses heard={lesson.heard} />}
@@ -187,6 +191,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
   const card = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const { name, stepIndex, phase, guided } = lesson;
+  const isFinished = useIsFinished(lesson);
   useStepFocus(lesson, card, body);
   useFittedType(body, useLayout().largeText);
   const below = useBelowFold(body);
@@ -203,7 +208,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
       {!(isNarrow && guided) && <LessonHeader lesson={lesson} isCompact={isNarrow} />}
       <div className="lesson-body" ref={body} aria-busy={isOpening}>
         <Step key={`${name} ${stepIndex}`} lesson={lesson} />
-        {isFinished(lesson) ? (
+        {isFinished ? (
           <LessonEnd name={name} />
         ) : (
           // The compact header has no room for this button, and only a guided lesson has a menu.

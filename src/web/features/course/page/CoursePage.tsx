@@ -1,17 +1,26 @@
 /** The Course page, and its parts at `?page=course/glossary` and `?page=course/teachers`. */
 
-import type { JSX } from 'react';
+import { lazy, type JSX } from 'react';
 import { englishCourse } from '#i18n/en/course.ts';
 import { CourseOverview } from '#web/features/course/page/CourseOverview.tsx';
 import { GlossaryPage } from '#web/features/course/page/GlossaryPage.tsx';
-import { TeachersPage } from '#web/features/course/page/TeachersPage.tsx';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/page/course.css';
 
+const TeachersPage = lazy(async () => ({
+  default: (await import('#web/features/course/page/TeachersPage.tsx')).TeachersPage,
+}));
+
 const PARTS = new Map<string | undefined, JSX.Element>([
   ['glossary', <GlossaryPage key="glossary" />],
-  ['teachers', <TeachersPage key="teachers" />],
+  [
+    'teachers',
+    <LazyPart key="teachers">
+      <TeachersPage />
+    </LazyPart>,
+  ],
 ]);
 
 export function CoursePage(): JSX.Element {

@@ -2,7 +2,14 @@ import { expect, it } from 'vitest';
 import { nextLessonOf, savedStepOf } from '#web/features/course/page/next-lesson.ts';
 import { NO_PROGRESS, withStep } from '#web/store/saved/course-progress.ts';
 
-const lesson = (name: string) => ({ name, title: {}, minutes: 3, stepCount: 4, isQuiz: false });
+const lesson = (name: string) => ({
+  name,
+  title: {},
+  minutes: 3,
+  classMinutes: 9,
+  stepCount: 4,
+  isQuiz: false,
+});
 const COURSE = ['a', 'b', 'c'].map(lesson);
 const finished = (...names: string[]) =>
   names.reduce((progress, name) => withStep(progress, name, 0, true), NO_PROGRESS);

@@ -1,0 +1,44 @@
+/** Messages for preparing a lecture: the planner, the printed plan and the speaker notes. */
+
+import { defineNamespace } from '#i18n/registry/namespaces.ts';
+
+export const englishLecture = defineNamespace('lecture', {
+  about:
+    'A ready-made lecture of live scenes, with questions for the room. Use a clicker or the arrow keys, and press n to open your speaker notes in a second window.',
+  start: 'Start presenting',
+  startHere: 'Start here',
+  printPlan: 'Plan and questions',
+  copyLink: 'Copy link',
+  copyQuestions: 'Copy questions',
+  copied: 'Copied.',
+  notCopied: 'The clipboard is unavailable. Copy the text below.',
+  columns: { minutes: 'Minutes', scene: 'Scene', actions: 'Actions' },
+  total: (minutes: number): string => `Total: ${minutes} minutes`,
+  slot: (range: string): string => `Minutes ${range}`,
+  plan: 'Lecture plan',
+  keys: 'PageDown or → goes forward, and PageUp or ← goes back. Press d to start or end a “What if?” detour, n for speaker notes, q for a QR code, and s for the spotlight.',
+  whatIf: 'What if?',
+  feedback: 'Feedback:',
+  explanation: 'Explanation:',
+  nextScene: 'Next scene:',
+  picture: (step: number): string => `The cluster after step ${step}`,
+  drawing: 'Drawing the pictures…',
+  planner: {
+    title: 'Plan your own lecture',
+    about:
+      'Choose lessons and put them in order. Times include voting and discussion. To keep your plan, bookmark this page or copy its link.',
+    lesson: 'Lesson to add',
+    chapter: 'Chapter: ',
+    path: 'Path: ',
+    choice: (title: string, minutes: number): string => `${title} (${minutes} min in class)`,
+    add: 'Add',
+    up: (title: string): string => `Move up: ${title}`,
+    down: (title: string): string => `Move down: ${title}`,
+    remove: (title: string): string => `Remove: ${title}`,
+    clear: 'Remove all',
+    empty: 'Your plan has no lessons yet.',
+    start: 'Present your plan',
+    unknown: (names: string): string =>
+      `The link refers to a lecture or lesson that does not exist: “${names}”. Check that the link is complete, or add the missing lessons below.`,
+  },
+});

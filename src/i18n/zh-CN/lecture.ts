@@ -1,0 +1,43 @@
+/** Chinese messages for preparing a lecture. */
+
+import type { englishLecture } from '#i18n/en/lecture.ts';
+
+export const messages: typeof englishLecture = {
+  about:
+    '一堂现成的课，由实时场景和课堂提问组成。用翻页笔或方向键翻页，按 n 在另一个窗口中打开讲者备注。',
+  start: '开始演示',
+  startHere: '从这里开始',
+  printPlan: '教案与问题',
+  copyLink: '复制链接',
+  copyQuestions: '复制问题',
+  copied: '已复制。',
+  notCopied: '剪贴板不可用，请复制下面的文本。',
+  columns: { minutes: '分钟', scene: '场景', actions: '操作' },
+  total: (minutes) => `共 ${minutes} 分钟`,
+  slot: (range) => `第 ${range} 分钟`,
+  plan: '教案',
+  keys: '按 PageDown 或 → 前进，按 PageUp 或 ← 后退。按 d 开始或结束“如果……？”尝试，按 n 打开讲者备注，按 q 显示二维码，按 s 使用聚光灯。',
+  whatIf: '如果……？',
+  feedback: '反馈：',
+  explanation: '解释：',
+  nextScene: '下一场景：',
+  picture: (step) => `第 ${step} 步之后的集群`,
+  drawing: '正在绘制图片…',
+  planner: {
+    title: '安排自己的一堂课',
+    about: '选择课程并排好顺序。时间包括投票和讨论。收藏本页或复制链接即可保存教案。',
+    lesson: '要添加的课程',
+    chapter: '整章：',
+    path: '路线：',
+    choice: (title, minutes) => `${title}（课堂用时 ${minutes} 分钟）`,
+    add: '添加',
+    up: (title) => `上移：${title}`,
+    down: (title) => `下移：${title}`,
+    remove: (title) => `移除：${title}`,
+    clear: '全部移除',
+    empty: '教案中还没有课程。',
+    start: '演示你的教案',
+    unknown: (names) =>
+      `链接指向的讲座或课程不存在：“${names}”。请检查链接是否完整，或在下面添加缺少的课程。`,
+  },
+};

@@ -1,0 +1,41 @@
+/** A lecture is a sequence of scenes from lessons. This is also the format of content/lectures. */
+
+import type { LessonText } from '#protocol/lesson-text.ts';
+
+export interface Scene {
+  readonly title: LessonText;
+  readonly lesson: string;
+  /** The lesson's steps to show, counting from 1. A step occurs only once in a lecture. */
+  readonly steps: readonly number[];
+  /** Time in class, including discussion. */
+  readonly minutes: number;
+  /** Speaker notes, which are not projected. */
+  readonly notes: readonly LessonText[];
+  /** A suggested detour, and its outcome. */
+  readonly whatIf?: LessonText;
+}
+
+export interface Lecture {
+  /** The value of `?lecture=`: the name of a ready-made lecture, or a list of lessons. */
+  readonly id: string;
+  /** Only a ready-made lecture has a title. */
+  readonly title?: LessonText;
+  readonly scenes: readonly Scene[];
+}
+
+/** A built-in lesson and its step, counting from 0. */
+export interface LessonPosition {
+  readonly name: string;
+  readonly stepIndex: number;
+}
+
+/** Returns all steps of a lecture, and the index of the current one, or -1 if it is not there. */
+export function placeIn({ scenes }: Lecture, current: LessonPosition | undefined) {
+  const steps = scenes.flatMap((scene) =>
+    scene.steps.map((step) => ({ name: scene.lesson, stepIndex: step - 1, scene })),
+  );
+  const at = steps.findIndex(
+    ({ name, stepIndex }) => name === current?.name && stepIndex === current.stepIndex,
+  );
+  return { steps, at };
+}

@@ -1,0 +1,195 @@
+/** The ready-made lectures, and the planner, which keeps the teacher's own one in the address. */
+
+import { useRef, useState, type JSX } from 'react';
+import { elementAt } from '#base/assert.ts';
+import { englishLecture } from '#i18n/en/lecture.ts';
+import type { Lecture, Scene } from '#protocol/course/lecture.ts';
+import type { LessonGroup } from '#protocol/course/catalog.ts';
+import { COURSE_LESSONS } from '#protocol/course/outline.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { Select } from '#web/shared/components/Select.tsx';
+import { CHAPTERS, lessonsNamed, PATHS } from '#web/shared/course/course-catalog.ts';
+import {
+  useActions,
+  useAppState,
+  useMessages,
+  usePage,
+} from '#web/shared/hooks/playground-context.ts';
+import { formatRoute } from '#web/store/navigation/route.ts';
+import { CopyButton } from '#web/features/course/lecture/CopyButton.tsx';
+import {
+  lectureOf,
+  presentLecture,
+  readLecture,
+  READY_LECTURES,
+  totalMinutes,
+} from '#web/features/course/lecture/lectures.ts';
+import { Schedule } from '#web/features/course/lecture/Schedule.tsx';
+import { plannerRoute } from '#web/features/course/lesson-list.ts';
+import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+
+const QUOTED_MAX = 120;
+
+function LectureButtons({ lecture }: { readonly lecture: Lecture }): JSX.Element {
+  const messages = useMessages(englishLecture);
+  const { opening } = useMessages().lesson;
+  const { playground } = usePage();
+  const isOpening = useAppState(
+    (state) => state.lecture?.id === lecture.id && state.lessonOpening !== undefined,
+  );
+  const isReadyMade = READY_LECTURES.includes(lecture);
+  const start = isReadyMade ? messages.start : messages.planner.start;
+  const query = formatRoute(
+    '',
+    isReadyMade ? { page: 'playground', lecture: lecture.id } : plannerRoute(lecture.id),
+  );
+  return (
+    <Row wrap>
+      <Button variant="primary" onClick={() => presentLecture(playground, lecture)}>
+        {isOpening ? opening : start}
+      </Button>
+      <Button onClick={() => playground.actions.showSheets(lecture)}>{messages.printPlan}</Button>
+      <CopyButton label={messages.copyLink} text={new URL(query, location.href).href} />
+    </Row>
+  );
+}
+
+export function ReadyLecture({ lecture }: { readonly lecture: Lecture }): JSX.Element {
+  const messages = useMessages(englishLecture);
+  const { playground } = usePage();
+  const localize = useLocalizeLessonText();
+  const startButton = ({ title, lesson, steps }: Scene): JSX.Element => (
+    <Button
+      variant="text"
+      aria-label={`${messages.startHere}: ${localize(title)[1]}`}
+      onClick={() =>
+        presentLecture(playground, lecture, { name: lesson, stepIndex: elementAt(steps, 0) - 1 })
+      }
+    >
+      {messages.startHere}
+    </Button>
+  );
+  return (
+    <Card as="section" padding="normal">
+      <h2>{lecture.title ? <Sentence text={lecture.title} /> : lecture.id}</h2>
+      <p>{messages.about}</p>
+      <LectureButtons lecture={lecture} />
+      <Schedule lecture={lecture} controls={startButton} />
+    </Card>
+  );
+}
+
+interface PickerProps {
+  readonly chosen: readonly string[];
+  readonly onAdd: (names: readonly string[]) => void;
+}
+
+/** Adding takes a button press, because arrow keys change a closed list's value. */
+function LessonPicker({ chosen, onAdd }: PickerProps): JSX.Element {
+  const { planner } = useMessages(englishLecture);
+  const localize = useLocalizeLessonText();
+  const [picked, setPicked] = useState(0);
+  const choicesOf = (groups: readonly LessonGroup[], label: string) =>
+    groups.map(({ title, lessons }) => ({ title: label + localize(title)[1], lessons }));
+  const all = [
+    ...lessonsNamed(COURSE_LESSONS).map(({ name, title }) => ({
+      title: localize(title)[1],
+      lessons: [name],
+    })),
+    ...choicesOf(CHAPTERS, planner.chapter),
+    ...choicesOf(PATHS, planner.path),
+  ];
+  const isNew = ({ lessons }: (typeof all)[number]): boolean =>
+    lessons.some((name) => !chosen.includes(name));
+  // Once a choice has been added, the list moves on to the next one.
+  const current = all.slice(picked).find(isNew) ?? all.find(isNew);
+  return (
+    <Row className="lecture-picker">
+      <Select
+        aria-label={planner.lesson}
+        value={current ? all.indexOf(current) : 0}
+        onChange={setPicked}
+        options={all
+          .filter(isNew)
+          .map(
+            (choice) =>
+              [
+                all.indexOf(choice),
+                planner.choice(choice.title, totalMinutes(lectureOf(choice.lessons).scenes)),
+              ] as const,
+          )}
+      />
+      <Button
+        aria-disabled={current === undefined}
+        onClick={() => current && onAdd(current.lessons)}
+      >
+        {planner.add}
+      </Button>
+    </Row>
+  );
+}
+
+export function Planner(): JSX.Element {
+  const { planner, total } = useMessages(englishLecture);
+  const { navigate } = useActions();
+  const localize = useLocalizeLessonText();
+  const card = useRef<HTMLElement>(null);
+  const linked = readLecture(useAppState((state) => state.route.lecture ?? ''));
+  const lecture = READY_LECTURES.includes(linked.lecture) ? lectureOf([]) : linked.lecture;
+  const names = lecture.scenes.map(({ lesson }) => lesson);
+  const choose = (chosen: readonly string[]): void => navigate(plannerRoute(lectureOf(chosen).id));
+  const keepOnly = (kept: readonly string[]): void => {
+    // The focused button is about to disappear.
+    card.current?.querySelector('select')?.focus({ preventScroll: true });
+    choose(kept);
+  };
+  const controls = (scene: Scene, at: number): JSX.Element => {
+    const [, title] = localize(scene.title);
+    const others = names.toSpliced(at, 1);
+    const moveButton = (to: number, label: string, icon: string): JSX.Element => (
+      <Button
+        variant="icon"
+        aria-label={label}
+        aria-disabled={!(to in names)}
+        onClick={() => to in names && choose(others.toSpliced(to, 0, scene.lesson))}
+      >
+        {icon}
+      </Button>
+    );
+    return (
+      <Row gap={6}>
+        {moveButton(at - 1, planner.up(title), '↑')}
+        {moveButton(at + 1, planner.down(title), '↓')}
+        <Button variant="icon" aria-label={planner.remove(title)} onClick={() => keepOnly(others)}>
+          ×
+        </Button>
+      </Row>
+    );
+  };
+  return (
+    <Card ref={card} as="section" padding="normal" aria-label={planner.title}>
+      <h2>{planner.title}</h2>
+      <p>{planner.about}</p>
+      {linked.unknown.length > 0 && (
+        <Card padding="compact" tone="danger" role="alert" className="lecture-error">
+          {planner.unknown(linked.unknown.join(', ').slice(0, QUOTED_MAX))}
+        </Card>
+      )}
+      <LessonPicker chosen={names} onAdd={(added) => choose([...names, ...added])} />
+      {names.length > 0 && <Schedule lecture={lecture} controls={controls} />}
+      <Row className="lecture-total">
+        <span role="status">
+          {names.length > 0 ? <b>{total(totalMinutes(lecture.scenes))}</b> : planner.empty}
+        </span>
+        {names.length > 0 && (
+          <Button variant="text" onClick={() => keepOnly([])}>
+            {planner.clear}
+          </Button>
+        )}
+      </Row>
+      {names.length > 0 && <LectureButtons lecture={lecture} />}
+    </Card>
+  );
+}

@@ -1,0 +1,72 @@
+import { expect, it } from 'vitest';
+import type { SheetStep } from '#protocol/lesson.ts';
+import { testPlayground } from '#web/store/testing/test-playground.ts';
+import {
+  openLectureLink,
+  pollText,
+  readLecture,
+  timeSlotOf,
+} from '#web/features/course/lecture/lectures.ts';
+
+it('keeps the order of a linked plan, drops repeats and reports unknown lessons', () => {
+  expect(readLecture('locks..quorum.nope.locks')).toMatchObject({
+    lecture: { id: 'locks.quorum' },
+    unknown: ['nope'],
+  });
+});
+
+it('starts each scene when the previous one ends', () => {
+  const { lecture } = readLecture('raft');
+  expect(lecture.scenes.map((scene) => timeSlotOf(lecture, scene)).join(' ')).toMatch(
+    /^0–(?:(\d+) \1–)+50$/,
+  );
+});
+
+it.each(['', 'rfat', 'quorum.nope'])('opens the planner for the bad link "%s"', (lecture) => {
+  const playground = testPlayground();
+  openLectureLink(playground, new URLSearchParams({ lecture }));
+  expect(playground.store.getState()).toMatchObject({
+    mode: 'page',
+    route: { path: 'teachers', lecture },
+  });
+});
+
+it('starts from the beginning and reports a linked step that the lecture lacks', () => {
+  const playground = testPlayground();
+  openLectureLink(playground, new URLSearchParams('lecture=raft&lesson=quorum&beat=8'));
+  expect(playground.store.getState()).toMatchObject({
+    mode: 'room',
+    lessonOpening: 'raft-lecture',
+    badParameter: { problem: 'step' },
+  });
+});
+
+it('ends the lecture when the teacher opens another page', () => {
+  const playground = testPlayground();
+  openLectureLink(playground, new URLSearchParams('lecture=raft'));
+  playground.actions.navigate({ page: 'course' });
+  expect(playground.store.getState()).toMatchObject({ mode: 'page', lecture: undefined });
+});
+
+it('copies questions without markup, feedback or the right answer', () => {
+  const step: SheetStep = {
+    type: 'predict',
+    text: { en: 'Who **leads**?' },
+    because: { en: 'Because.' },
+    answers: [],
+    clicked: 'b',
+    clickable: ['a', 'b'],
+    way: [],
+    actions: [],
+    hint: undefined,
+    guided: undefined,
+    seconds: 1,
+  };
+  const answers = [{ text: { en: '`c`' }, idea: { en: 'Idea' }, isTrue: true }];
+  expect(
+    pollText(
+      [step, { ...step, type: 'see' }, { ...step, clickable: [], answers }],
+      (text) => text['en'] ?? '',
+    ),
+  ).toBe('Who leads?\na\nb\n\nWho leads?\nc');
+});

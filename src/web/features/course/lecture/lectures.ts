@@ -1,0 +1,119 @@
+/** Finds and presents lectures, and derives their times and poll questions. */
+
+import { elementAt } from '#base/assert.ts';
+import { toPlainText } from '#base/text/text-span.ts';
+import type { SheetStep } from '#protocol/lesson.ts';
+import type { LessonText } from '#protocol/lesson-text.ts';
+import {
+  placeIn,
+  type Lecture,
+  type LessonPosition,
+  type Scene,
+} from '#protocol/course/lecture.ts';
+import { currentLessonName } from '#protocol/course/outline.ts';
+import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
+import { parseMarkup } from '#web/shared/text/markup.ts';
+import { hasLesson } from '#web/store/actions/lesson-actions.ts';
+import type { Playground } from '#web/store/playground.ts';
+import { plannerRoute } from '#web/features/course/lesson-list.ts';
+import catalog from '#web/features/course/lecture/catalog.json' with { type: 'json' };
+
+/** `npm run docs` collects these from content/lectures. */
+export const READY_LECTURES: readonly Lecture[] = catalog;
+
+/** Unlike a comma, a period needs no escaping in an address. */
+const SEPARATOR = '.';
+
+/** Returns a lecture with one scene for each of the named course lessons. */
+export function lectureOf(names: readonly string[]): Lecture {
+  const lessons = [...new Set(names)].flatMap((name) => lessonsNamed([name]));
+  return {
+    id: lessons.map(({ name }) => name).join(SEPARATOR),
+    scenes: lessons.map(({ name, title, stepCount, classMinutes }) => ({
+      title,
+      lesson: name,
+      steps: Array.from({ length: stepCount }, (_, i) => i + 1),
+      minutes: classMinutes,
+      notes: [],
+    })),
+  };
+}
+
+/** Returns the lecture with an ID, and the names in the ID that had to be left out. */
+export function readLecture(id: string): {
+  readonly lecture: Lecture;
+  readonly unknown: readonly string[];
+} {
+  const ready = READY_LECTURES.find((each) => each.id === id);
+  if (ready !== undefined) return { lecture: ready, unknown: [] };
+  const names = id
+    .split(SEPARATOR)
+    .filter((name) => name !== '')
+    .map(currentLessonName);
+  return {
+    lecture: lectureOf(names),
+    unknown: names.filter((name) => lessonsNamed([name]).length === 0),
+  };
+}
+
+/** Opens a lecture in presentation mode. It ends when the teacher leaves its page or its lesson. */
+export function presentLecture(
+  { store, actions }: Playground,
+  lecture: Lecture,
+  from?: LessonPosition,
+): void {
+  const { steps, at } = placeIn(lecture, from);
+  const { name, stepIndex } = elementAt(steps, Math.max(0, at));
+  store.setState({ lecture });
+  actions.setMode('room');
+  actions.openLesson(name, stepIndex, true);
+  const unsubscribe = store.subscribe((state, before) => {
+    const hasLeft = state.route !== before.route && state.route.page !== 'playground';
+    const isInOtherLesson =
+      state.lesson !== undefined &&
+      state.lessonOpening === undefined &&
+      steps.every((step) => step.name !== state.lesson?.name);
+    if (state.lecture !== lecture) return unsubscribe();
+    if (hasLesson(state) && !hasLeft && !isInOtherLesson) return;
+    store.setState({ lecture: undefined, mode: hasLeft ? 'page' : state.mode });
+  });
+}
+
+/** Presents the lecture in an address. A bad link opens the planner, which shows the error. */
+export function openLectureLink(playground: Playground, parameters: URLSearchParams): void {
+  const { actions } = playground;
+  const id = parameters.get('lecture') ?? '';
+  const { lecture, unknown } = readLecture(id);
+  if (unknown.length > 0 || lecture.scenes.length === 0) {
+    actions.leaveLesson();
+    return actions.navigate(plannerRoute(id));
+  }
+  const [name, step] = [parameters.get('lesson'), parameters.get('beat') ?? '1'];
+  const from = name === null ? undefined : { name, stepIndex: Number(step) - 1 };
+  presentLecture(playground, lecture, from);
+  if (from !== undefined && placeIn(lecture, from).at < 0)
+    actions.setBadParameter({ name: 'lesson', value: `${name}&beat=${step}`, problem: 'step' });
+}
+
+export const totalMinutes = (scenes: readonly Scene[]): number =>
+  scenes.reduce((sum, { minutes }) => sum + minutes, 0);
+
+/** Returns the minutes of the lecture at which a scene starts and ends, such as `4–7`. */
+export function timeSlotOf({ scenes }: Lecture, scene: Scene): string {
+  const start = totalMinutes(scenes.slice(0, scenes.indexOf(scene)));
+  return `${start}–${start + scene.minutes}`;
+}
+
+/** Returns the questions as plain text, with one choice per line and no hint of the right one. */
+export function pollText(
+  steps: readonly SheetStep[],
+  localize: (text: LessonText) => string,
+): string {
+  const plain = (text: LessonText): string => toPlainText(parseMarkup(localize(text)));
+  return steps
+    .filter(({ type }) => type === 'predict')
+    .map(({ text, answers, clickable }) =>
+      [plain(text), ...answers.map((answer) => plain(answer.text)), ...clickable].join('\n'),
+    )
+    .join('\n\n');
+}
