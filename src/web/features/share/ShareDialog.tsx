@@ -3,6 +3,7 @@
 import { useEffect, useState, useMemo, type JSX } from 'react';
 import { errorMessage } from '#base/error-message.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
+import { lessonEmbedHtml, runEmbedHtml } from '#web/features/share/embed-html.ts';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
@@ -226,7 +227,14 @@ function EmbedPart({
   readonly copy: (text: string) => void;
 }): JSX.Element {
   const labels = useMessages(englishShareDialog);
-  const html = `<iframe src="${address.replace('#', '?embed#')}" title="etcd playground" width="800" height="520"></iframe>`;
+  const { lessonLink } = useActions();
+  const [hasSide, setSide] = useState(true);
+  const step = useAppState(
+    ({ lesson }) => lesson?.name && lessonLink(lesson.name, lesson.stepIndex),
+  );
+  const html = useAppState((state) =>
+    step ? lessonEmbedHtml(step) : runEmbedHtml(address, state, hasSide),
+  );
   return (
     <section>
       <h3>{labels.embed}</h3>
@@ -235,6 +243,12 @@ function EmbedPart({
         <AddressField value={html} label={labels.embed} />
         <Button onClick={() => copy(html)}>{labels.copyEmbed}</Button>
       </Row>
+      {!step && (
+        <label className="check">
+          <input type="checkbox" checked={hasSide} onChange={() => setSide(!hasSide)} />
+          {labels.embedSide}
+        </label>
+      )}
     </section>
   );
 }

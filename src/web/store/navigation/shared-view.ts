@@ -22,7 +22,7 @@ export interface SharedViewState {
 /** @param playing whether playback starts after seeking to the shared time */
 export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
   const { preferences, frame, takeover } = state;
-  // Leave out what the playground shows by default, so that it does not crowd an embedded view.
+  // Leave out what the playground shows by default, which keeps the link short.
   const { fixedPanels } = layoutOptionsOf(state);
   const hasDetails = fixedPanels
     ? preferences.rail || preferences.railTab !== 'why'
@@ -58,7 +58,7 @@ export function readView(view: ViewOptions): SharedViewState {
     },
     panels: [
       ...(railTab === undefined ? [] : ['details' as const]),
-      ...(['terminal', 'log'] as const).filter((panel) => open.includes(panel)),
+      ...(['client', 'terminal', 'log'] as const).filter((panel) => open.includes(panel)),
     ],
   };
 }
