@@ -309,8 +309,8 @@ for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
     await open(page, link);
     await press(page, 'w');
     await expect(page.locator('.presentation-leave')).toBeVisible();
+    await expect(page.locator('.log-card')).toBeVisible();
     await walk(page, PROJECTORS, {
-      l: '.log-card',
       n: '.request-form',
       e: '.event-list',
       t: '.terminal',

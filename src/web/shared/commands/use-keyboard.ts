@@ -150,7 +150,13 @@ export function useKeyboard(): void {
       }
       if (store.getState().dialog !== undefined) return;
       if (isTyping(event.target) && !passesPresenterField(event) && !passesScrubber(event)) return;
-      if ((event.key === ' ' || event.key === 'Enter') && isButton(event.target)) return;
+      // Enter confirms a partition, even if the presenter's last button still has the focus.
+      const confirms =
+        store.getState().choosing !== undefined &&
+        event.target instanceof Element &&
+        event.target.matches('.presenter-row *');
+      if ((event.key === ' ' || (event.key === 'Enter' && !confirms)) && isButton(event.target))
+        return;
       if ((event.key === 'Home' || event.key === 'End') && handlesNavigationKeys(event.target))
         return;
       if (act(event, isDoublePress(event), playground)) event.preventDefault();
