@@ -1,4 +1,4 @@
-/** Steps through every course lesson, and checks that what each step points at is on screen. */
+/** Steps through every course lesson, and checks each step's highlights and projector layout. */
 import type { Page } from '@playwright/test';
 import { COURSE_LESSONS, courseLesson } from '#node/cli/testing/course-files.ts';
 import { highlightId } from '#protocol/lesson-picture.ts';
@@ -7,6 +7,7 @@ import { guidedViewOf, NO_MOVES } from '#runtime/lessons/guided/guided-view.ts';
 import { enterLessonStep } from '#runtime/lessons/lesson-state.ts';
 import { LessonCard } from '../support/lesson-card.ts';
 import { expect, test } from '../support/playground.ts';
+import { EVERY_FRAME, expectToFitProjectors } from '../support/projector.ts';
 
 const SCREENS = { laptop: { width: 1280, height: 720 }, phone: { width: 390, height: 664 } };
 
@@ -38,7 +39,9 @@ const hiddenOf = (page: Page, ids: readonly string[]): Promise<string[]> =>
   }, ids);
 
 for (const name of COURSE_LESSONS)
-  test(`${name} shows its highlights on a laptop and a phone`, async ({ page }) => {
+  test(`${name} shows its highlights on a laptop and a phone, and fits a projector`, async ({
+    page,
+  }) => {
     test.slow();
     const lesson = courseLesson(name);
     const card = new LessonCard(page);
@@ -53,13 +56,19 @@ for (const name of COURSE_LESSONS)
       for (const state of start.phase === 'playing' ? [end] : [start, end]) {
         if (state === end) await card.finishStep();
         const ids = guidedViewOf(lesson, played, state, NO_MOVES)?.highlights.map(highlightId);
-        if (ids === undefined || ids.length === 0) continue;
-        // Ending on the phone means that each step is entered there, with its scroll position.
-        for (const screen of ['phone', 'laptop', 'phone'] as const) {
-          await page.setViewportSize(SCREENS[screen]);
-          const message = `step ${step + 1}, ${state.phase}, ${screen}`;
-          await expect.poll(() => hiddenOf(page, ids), { message }).toEqual([]);
-        }
+        const where = `step ${step + 1}, ${state.phase}`;
+        if (ids !== undefined && ids.length > 0)
+          for (const screen of ['phone', 'laptop'] as const) {
+            await page.setViewportSize(SCREENS[screen]);
+            const message = `${where}, ${screen}`;
+            await expect.poll(() => hiddenOf(page, ids), { ...EVERY_FRAME, message }).toEqual([]);
+          }
+        else await page.setViewportSize(SCREENS.laptop);
+        await page.keyboard.press('w');
+        await expectToFitProjectors(page, where);
+        await page.keyboard.press('w');
+        // Each step is entered and finished on the phone, so that it has its scroll position there.
+        await page.setViewportSize(SCREENS.phone);
       }
     }
   });

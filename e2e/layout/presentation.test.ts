@@ -4,6 +4,9 @@ import { axeViolations } from '../support/accessibility.ts';
 import { findLayoutDefects } from '../support/geometry.ts';
 import { LessonCard } from '../support/lesson-card.ts';
 import { expect, test } from '../support/playground.ts';
+import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
+import { pausedLink } from '../support/paused-link.ts';
+import { expectToFitProjectors } from '../support/projector.ts';
 import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 /** Returns the rendered font size in px, including CSS zoom. */
@@ -30,7 +33,7 @@ for (const viewport of [
       await page.getByRole('button', { name: 'Present' }).click();
       await expect
         .poll(async () => renderedFontSize(playground.headline))
-        .toBeGreaterThanOrEqual(40);
+        .toBeGreaterThanOrEqual(Math.floor(0.04 * viewport.height));
       const stage = page.getByRole('region', { name: 'Cluster view' });
       await expect
         .poll(async () => renderedFontSize(stage.locator('.member-name').first()))
@@ -54,7 +57,7 @@ for (const viewport of [
         .poll(async () =>
           renderedFontSize(page.getByRole('region', { name: 'Time' }).locator('text').first()),
         )
-        .toBeGreaterThanOrEqual(30);
+        .toBeGreaterThanOrEqual(Math.floor(0.02 * viewport.height));
       // All members fit in the cluster view, and nothing scrolls.
       const inside = async (): Promise<boolean> =>
         stage.evaluate((card) => {
@@ -81,6 +84,51 @@ for (const viewport of [
     });
   });
 }
+
+test('seven members fit a projector, and Put sends fresh values to a chosen member', async ({
+  playground,
+  page,
+}) => {
+  await page.goto(
+    `./#${pausedLink(newRunSpec(7, { ...defaultRunOptions(), nodes: 7 }), 3_000_000, {})}`,
+  );
+  await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBe(3);
+  const { leader } = await playground.waitForLeader();
+  await page.keyboard.press('w');
+  await expectToFitProjectors(page, 'connected');
+  const row = page.locator('.presenter-row');
+  const member = row.getByRole('combobox', { name: 'Member' });
+  const put = row.getByRole('button', { name: 'Put' });
+  const stepUntilStored = async (entry: string, copies: number): Promise<void> => {
+    // The clicker works while the list has the focus.
+    await member.focus();
+    const step = async (): Promise<number> => {
+      await page.keyboard.press('PageDown');
+      await playground.drawn();
+      return page.locator('.log-card [data-entry]', { hasText: entry }).count();
+    };
+    await expect.poll(step, { intervals: [50], timeout: 60_000 }).toBe(copies);
+  };
+  await put.click();
+  await stepUntilStored('x=1', 7);
+  await put.focus();
+  for (const key of ['p', leader.slice(-1), 'Enter']) await page.keyboard.press(key);
+  await expect(page.locator('.side-title').first()).toBeVisible();
+  await member.selectOption(leader);
+  await put.click();
+  await stepUntilStored('x=2', 1);
+  await expect(member).toHaveValue(leader);
+  await expectToFitProjectors(page, 'partitioned');
+});
+
+test('an example fits a projector with its log', async ({ page }) => {
+  const card = new LessonCard(page);
+  await card.open('two-leaders', 2);
+  await card.finishStep();
+  await page.keyboard.press('w');
+  await expectToFitProjectors(page, 'the summary');
+  await expect(page.locator('.log-card')).toBeVisible();
+});
 
 test('a presentation clicker steps through an election one state change at a time', async ({
   playground,

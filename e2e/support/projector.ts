@@ -1,14 +1,14 @@
 /** Checks that a presentation can be read from the back of a room without scrolling. */
-import type { Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 
-export const PROJECTOR_SIZES = [
-  { width: 1024, height: 768 },
+const PROJECTOR_SIZES = [
   { width: 1280, height: 720 },
   { width: 1920, height: 1080 },
+  { width: 1024, height: 768 },
 ] as const;
 
 /** Returns a description of each part that scrolls, is too small, or leaves the row of controls. */
-export const findProjectorDefects = (page: Page): Promise<readonly string[]> =>
+const findProjectorDefects = (page: Page): Promise<readonly string[]> =>
   page.evaluate(async () => {
     /** Minimum font sizes, in percent of the screen's height. */
     const LEAST = { text: 2, drawing: 2 };
@@ -49,3 +49,14 @@ export const findProjectorDefects = (page: Page): Promise<readonly string[]> =>
     }
     return [...defects].map((defect) => defect.join(' '));
   });
+
+/** A layout settles within a few frames, so Playwright's usual intervals would mostly be idle. */
+export const EVERY_FRAME = { intervals: [16, 16, 50, 100] };
+
+export async function expectToFitProjectors(page: Page, state: string): Promise<void> {
+  for (const size of PROJECTOR_SIZES) {
+    await page.setViewportSize(size);
+    const message = `${state}, ${size.width} × ${size.height}`;
+    await expect.poll(() => findProjectorDefects(page), { ...EVERY_FRAME, message }).toEqual([]);
+  }
+}
