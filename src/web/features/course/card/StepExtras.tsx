@@ -10,6 +10,9 @@ import { useActions, useLayout, useMessages } from '#web/shared/hooks/playground
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 
+/** A longer snippet does not fit beside the picture on a projector. */
+const SHORT_LINES = 10;
+
 export function Snippet({
   snippet,
 }: {
@@ -21,7 +24,7 @@ export function Snippet({
   const [, text] = useLocalizeLessonText()(snippet.text);
   const [isCopied, setIsCopied] = useState(false);
   return (
-    <figure className="lesson-snippet">
+    <figure className="lesson-snippet" data-long={text.split('\n').length > SHORT_LINES}>
       <figcaption>
         <span>{title && <Sentence text={title} />}</span>
         <Button variant="link" onClick={() => void copy(text).then(setIsCopied)}>
