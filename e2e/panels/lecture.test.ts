@@ -71,6 +71,10 @@ test(
       await expect(notes.getByRole('heading', { level: 1 })).toHaveText('Why replicate?');
       await click('PageUp', notes);
       await isAt(0);
+      await notes.keyboard.press('q');
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await click('PageDown', notes);
+      await expect(page.getByRole('dialog')).toBeHidden();
       await notes.close();
     });
 

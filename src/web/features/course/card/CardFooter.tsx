@@ -66,7 +66,7 @@ function ForwardButton({ lesson, below }: Props): JSX.Element {
       variant={isStrong && !isEnd ? 'primary' : 'outline'}
       size="large"
       className="lesson-next"
-      data-move={move}
+      data-move={isEnd ? 'end' : move}
       aria-disabled={isBlocked || isEnd}
       data-busy={isBusy || undefined}
       onClick={() => {

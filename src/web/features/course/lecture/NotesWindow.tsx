@@ -72,7 +72,7 @@ export function showNotes(
 ): void {
   if (popup.closed || popup.document.body.hasChildNodes()) return;
   const { body, documentElement } = popup.document;
-  const { store } = page.playground;
+  const { store, actions } = page.playground;
   copyStyles(popup);
   documentElement.lang = document.documentElement.lang;
   documentElement.dataset['theme'] = store.getState().theme;
@@ -90,6 +90,8 @@ export function showNotes(
   popup.addEventListener('keydown', (event) => {
     const { key, repeat, ctrlKey, metaKey, altKey } = event;
     if (ctrlKey || metaKey || altKey) return;
+    // The browser closes a dialog only for a real key press.
+    if (key === 'Escape') actions.show(undefined);
     const copy = new KeyboardEvent('keydown', { key, repeat, bubbles: true, cancelable: true });
     const target = document.querySelector('dialog[open]') ?? document.body;
     if (!target.dispatchEvent(copy)) event.preventDefault();

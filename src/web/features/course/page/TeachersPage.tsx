@@ -10,6 +10,7 @@ import { ProgressFile } from '#web/features/course/page/ProgressFile.tsx';
 import { PageHeading } from '#web/shared/components/PageHeading.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/course/page/course.css';
 
 export function TeachersPage(): JSX.Element {
   const { title, about, present, position, write, progress } = useMessages(englishCourse).teachers;
