@@ -8,6 +8,7 @@ import type { ManualAction } from '#base/manual-action.ts';
 import type { EtcdVersion } from '#base/etcd-version.ts';
 import type { BranchComparison } from '#protocol/branch-comparison.ts';
 import type { AddBreakpointResult, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
+import type { ClipControls } from '#protocol/clip.ts';
 import type { DataResponse, DataQuery } from '#protocol/data/data.ts';
 import type { MemberStates } from '#protocol/data/member-states.ts';
 import type { KeyCopies, KeyCopiesQuery } from '#protocol/data/key-copies.ts';
@@ -488,6 +489,7 @@ export interface SimController
     TakeoverControls,
     ExternalControls,
     RunQueries,
+    ClipControls,
     Explainer {
   /** Opens or restores the saved run, or starts a new one. Calls `onUpdate` from then on. */
   boot(options: BootOptions, onUpdate: (update: Update) => void | Promise<void>): Promise<void>;

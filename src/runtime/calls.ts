@@ -2,6 +2,7 @@
 
 import { branchControls } from '#runtime/controller/branch-controls.ts';
 import { breakpointControls } from '#runtime/controller/breakpoint-controls.ts';
+import { clipControls } from '#runtime/clips/controls.ts';
 import { explainer } from '#runtime/controller/explainer.ts';
 import { lessonControls } from '#runtime/course/controls.ts';
 import { lookups } from '#runtime/controller/lookups.ts';
@@ -28,6 +29,7 @@ export function createControllerMethods(session: Session): ControllerMethods {
     ...takeoverControls(session),
     ...externalControls(session),
     ...lookups(session),
+    ...clipControls(session),
     ...explainer(session),
   };
 }

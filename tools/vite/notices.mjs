@@ -87,6 +87,9 @@ function noticeOf(folder) {
     }
     texts.push(readText(join(PROJECT, supplied)));
   }
+  // Section 3.2 of the MPL requires directions to the source code.
+  if (license === 'MPL-2.0')
+    texts.unshift(`Source code: https://www.npmjs.com/package/${name}/v/${version}`);
   const text = [...texts, ...textsOf(NOTICE_FILE)].join('\n\n');
   // The rest of Vite's file covers its own dependencies, which run only at build time.
   return {

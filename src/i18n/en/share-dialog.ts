@@ -4,6 +4,7 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishShareDialog = defineNamespace('share-dialog', {
   title: 'Share this run',
+  exportExplained: 'Save a picture, an animated GIF or a video.',
   link: 'Link',
   linkExplained:
     'The link contains the seed, the options and every command so far. It opens at the current time, and nothing is sent to a server.',

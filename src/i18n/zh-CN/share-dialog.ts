@@ -2,6 +2,7 @@ import type { englishShareDialog } from '#i18n/en/share-dialog.ts';
 
 export const messages: typeof englishShareDialog = {
   title: '分享本次运行',
+  exportExplained: '保存图片、GIF 动画或视频。',
   link: '链接',
   linkExplained:
     '种子、选项和到此为止的每条命令都在链接里。打开后停在同一时刻，不会向任何服务器发送内容。',

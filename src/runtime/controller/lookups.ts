@@ -6,6 +6,7 @@ import { readKeyCopies } from '#runtime/client-panel/read-key-copies.ts';
 import { readMemberStates } from '#runtime/client-panel/read-member-states.ts';
 import { readLogWindow } from '#runtime/data/read-log.ts';
 import { readPersistentStates } from '#runtime/data/read-persistent-states.ts';
+import type { ClipQuery } from '#protocol/clip.ts';
 import type { RunQueries } from '#protocol/controller.ts';
 import { readObjects } from '#runtime/objects/read-objects.ts';
 
@@ -13,6 +14,13 @@ export function lookups(session: Session): RunQueries {
   return {
     log: (query) => session.ask(() => readLogWindow(session.shown, query)),
     history: (query) => session.ask(() => session.travel.whole.historyOf(session.run, query)),
+    ...stateLookups(session),
+  };
+}
+
+/** Returns the queries that pictures use, which a clip answers too. */
+export function stateLookups(session: Pick<Session, 'ask' | 'shown'>): Pick<RunQueries, ClipQuery> {
+  return {
     data: (query) =>
       session.ask(() => {
         const run = session.shown;

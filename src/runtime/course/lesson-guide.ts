@@ -30,6 +30,14 @@ const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean
 
 const NOT_PLAYED: PlayedLesson = { steps: [], problem: undefined };
 
+/** A step of a lesson as it runs without learner actions. */
+export interface PlannedStep {
+  readonly name: string;
+  readonly lesson: Lesson;
+  readonly model: PlayedLesson;
+  readonly stepIndex: number;
+}
+
 /** Mutable; one per open lesson, owned by the session. */
 export abstract class LessonGuide implements Guide {
   protected readonly session: Session;
@@ -62,6 +70,11 @@ export abstract class LessonGuide implements Guide {
       lost: this.#liveTask?.lost ?? [],
       ways: this.#liveTask?.ways,
     };
+  }
+
+  get plannedStep(): PlannedStep {
+    const { lesson, model, state } = this;
+    return { name: this.#name, lesson, model, stepIndex: state.stepIndex };
   }
 
   get hasLearnerCommands(): boolean {

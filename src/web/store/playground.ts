@@ -6,6 +6,7 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { errorMessage } from '#base/error-message.ts';
+import type { ClipControls } from '#protocol/clip.ts';
 import type { RunQueries } from '#protocol/controller.ts';
 import type { DataSource } from '#protocol/data/data.ts';
 import { createActions, type Actions } from '#web/store/actions/actions.ts';
@@ -31,7 +32,8 @@ export interface Playground {
   readonly store: StoreApi<PlaygroundState>;
   readonly clock: VirtualClock;
   readonly actions: Actions;
-  readonly queries: RunQueries;
+  readonly queries: RunQueries & ClipControls;
+  readonly lessons: LessonFiles;
   /** Data source for the data views. */
   readonly source: DataSource;
   /** Shows what another tab has stored. */
@@ -97,6 +99,7 @@ export function createPlayground(env: PageEnvironment): Playground {
     clock,
     actions: createActions(tools),
     queries: tools.env.controller,
+    lessons: tools.env.lessons,
     source: simulatedSource(tools.env.controller),
     readStorage,
   };

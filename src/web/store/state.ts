@@ -287,6 +287,7 @@ export interface PlaygroundState {
     | 'compare'
     | 'share'
     | 'qr'
+    | 'export'
     | 'palette'
     | 'breakpoints'
     | undefined;

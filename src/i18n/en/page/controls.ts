@@ -129,6 +129,7 @@ export const englishControls = {
     newCluster: 'New cluster',
     branches: 'Branches',
     share: 'Share this run',
+    export: 'Export for slides',
     course: 'Course: learn Raft and etcd',
     scenarios: 'Examples: scenarios and experiments',
     defects: 'Known etcd bugs and pitfalls',

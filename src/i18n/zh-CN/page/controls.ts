@@ -124,6 +124,7 @@ export const chineseControls: ControlMessages = {
     newCluster: '新集群',
     branches: '分支',
     share: '分享本次运行',
+    export: '导出到幻灯片',
     course: '课程：从头认识 Raft 和 etcd',
     scenarios: '示例：场景与实验',
     defects: 'etcd 的缺陷与意外行为：短场景',

@@ -28,7 +28,12 @@ import { CLUSTER_VIEW_PARTS } from '#web/features/cluster/ClusterViewParts.tsx';
 import { useUserOutcome } from '#web/features/cluster/use-user-outcome.ts';
 
 /** The user's client, which is shown even before the first request. */
-const USER: ClientView = { name: 'you', frozen: false, activity: undefined, endpoint: undefined };
+export const USER: ClientView = {
+  name: 'you',
+  frozen: false,
+  activity: undefined,
+  endpoint: undefined,
+};
 
 /** In square pixels. */
 const ROOMY_AREA = 160_000;

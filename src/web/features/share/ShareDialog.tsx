@@ -4,6 +4,7 @@ import { useEffect, useState, useMemo, type JSX } from 'react';
 import { errorMessage } from '#base/error-message.ts';
 import { englishShareDialog } from '#i18n/en/share-dialog.ts';
 import { lessonEmbedHtml, runEmbedHtml } from '#web/features/share/embed-html.ts';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
@@ -180,7 +181,7 @@ function ToolsPart({
     [
       labels.png,
       async () => {
-        const { svgToPng } = await import('#web/features/share/diagram-picture.tsx');
+        const { svgToPng } = await import('#web/features/export/standalone-svg.ts');
         saveFile('space-time.png', await svgToPng(await svg()));
       },
     ],
@@ -353,6 +354,12 @@ export function ShareDialog(): JSX.Element {
         {shared !== undefined && shared.address === undefined && (
           <p className="share-note">{labels.linkTooLong(shared.length)}</p>
         )}
+        <Row wrap>
+          <CommandButton id="export" variant="outline">
+            {messages.controls.commands.export}
+          </CommandButton>
+          <p>{labels.exportExplained}</p>
+        </Row>
         {shared !== undefined && (
           <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />
         )}

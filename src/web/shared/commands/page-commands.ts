@@ -195,6 +195,7 @@ export const COMMANDS: Readonly<Record<PageCommand, CommandDefinition>> = {
   newCluster: dialog('new'),
   branches: dialog('branches'),
   share: dialog('share'),
+  export: dialog('export', 'x'),
   course: page({ page: 'course' }),
   scenarios: page({ page: 'examples' }),
   defects: page({ page: 'examples', section: 'bugs' }),
@@ -243,6 +244,7 @@ export function commandOfKey(key: string): PageCommand | undefined {
 /** The commands that leave a guided lesson's cluster, time and picture alone. */
 const IN_GUIDED_LESSON: ReadonlySet<PageCommand> = new Set<PageCommand>([
   'share',
+  'export',
   'course',
   'scenarios',
   'defects',

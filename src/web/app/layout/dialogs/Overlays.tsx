@@ -30,6 +30,9 @@ const CompareDialog = lazy(async () => ({
 const SnapshotDialog = lazy(async () => ({
   default: (await import('#web/features/share/SnapshotDialog.tsx')).SnapshotDialog,
 }));
+const ExportDialog = lazy(async () => ({
+  default: (await import('#web/features/export/ExportDialog.tsx')).ExportDialog,
+}));
 const ShareDialog = lazy(async () => ({
   default: (await import('#web/features/share/ShareDialog.tsx')).ShareDialog,
 }));
@@ -124,6 +127,7 @@ function Dialogs(): JSX.Element {
       {dialog === 'compare' && compared !== undefined && (
         <CompareDialog key={compared} branch={compared} />
       )}
+      {dialog === 'export' && <ExportDialog />}
       {dialog === 'share' && <ShareDialog />}
       {dialog === 'snapshot' && snapshot !== undefined && <SnapshotDialog snapshot={snapshot} />}
       {dialog === 'qr' && <MomentQr />}

@@ -2,10 +2,11 @@
 
 import { useMemo, type JSX } from 'react';
 import { englishExamples } from '#i18n/en/examples.ts';
+import type { RequestRow } from '#protocol/examples.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { PictureView } from '#protocol/lesson-picture.ts';
 import { ClusterViewArea } from '#web/features/cluster/ClusterViewArea.tsx';
-import { drawnClients } from '#web/features/cluster/drawing/cluster-data.ts';
+import { drawnClients, type ClusterData } from '#web/features/cluster/drawing/cluster-data.ts';
 import { storedValues } from '#web/features/course/picture/drawing/member-text.ts';
 import { PicturePanel } from '#web/features/course/picture/LessonPicture.tsx';
 import { usePictureWords } from '#web/features/course/picture/picture-words.ts';
@@ -26,8 +27,11 @@ interface IllustrationProps {
   readonly frame: Frame;
 }
 
-function Illustration({ view, frame }: IllustrationProps): JSX.Element {
-  const { picture, transcript } = view;
+/** Returns an example's requests, and its additions to the cluster drawing. */
+export function useIllustration(
+  { picture, transcript }: PictureView,
+  frame: Frame,
+): { readonly requests: readonly RequestRow[]; readonly extra: Partial<ClusterData> } {
   const words = usePictureWords();
   const states = useMemberStates(picture.valueKey);
   const requests = requestRows(transcript, frame, {
@@ -47,7 +51,12 @@ function Illustration({ view, frame }: IllustrationProps): JSX.Element {
         ? undefined
         : storedValues(picture.valueKey, states?.values ?? {}, words.picture),
   };
-  const extra = useKeepUnchanged<typeof current>()(current);
+  return { requests, extra: useKeepUnchanged<typeof current>()(current) };
+}
+
+function Illustration({ view, frame }: IllustrationProps): JSX.Element {
+  const { picture, transcript } = view;
+  const { requests, extra } = useIllustration(view, frame);
   // Restarts explain the disks, even without requests.
   const hasHistory = transcript.length > 0 || picture.panel === 'disks';
   // Only the list follows every frame.

@@ -34,7 +34,9 @@ export function RequestHistory({ requests, now }: RequestHistoryProps): JSX.Elem
   useLayoutEffect(() => {
     const element = list.current;
     if (element === null) return undefined;
-    const observer = new ResizeObserver(() => element.scrollTo(0, element.scrollHeight));
+    const reveal = (): void => element.scrollTo(0, element.scrollHeight);
+    reveal();
+    const observer = new ResizeObserver(reveal);
     observer.observe(element);
     return () => observer.disconnect();
   }, [content]);

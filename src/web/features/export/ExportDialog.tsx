@@ -1,0 +1,265 @@
+/** Exports the current picture, or a clip of the run, the example or the lesson step. */
+
+import { useCallback, useMemo, useState, type JSX } from 'react';
+import { englishExport } from '#i18n/en/export.ts';
+import { CLIP_MINUTES_MAX, CLIP_SPEEDS, type ClipSource, type ClipSpeed } from '#protocol/clip.ts';
+import {
+  openRenderer,
+  type ClipRenderer,
+  type PictureOptions,
+} from '#web/features/export/clip-renderer.tsx';
+import {
+  clipSeconds,
+  encodeClip,
+  FORMATS,
+  type ExportFormat,
+} from '#web/features/export/encode-clip.ts';
+import { SLIDE_CONTENTS } from '#web/features/export/Slide.tsx';
+import { svgAddress } from '#web/features/export/standalone-svg.ts';
+import { useTask, type TaskState } from '#web/features/export/use-task.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { Row, Stack } from '#web/shared/components/Flex.tsx';
+import { Segmented } from '#web/shared/components/Segmented.tsx';
+import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
+import { useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
+import { saveFile } from '#web/shared/save-file.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
+
+const MOMENT: ClipSource = { type: 'moment' };
+/** The length of the suggested range, in virtual µs. */
+const SUGGESTED_MICROS = 10_000_000;
+
+const toSeconds = (micros: number): number => Math.ceil(micros / 1000) / 1000;
+
+/** Returns the choices for a clip, and its source unless they are invalid. */
+function useClipFields({ frame, lesson }: PlaygroundState): {
+  readonly fields: JSX.Element;
+  readonly source: ClipSource | undefined;
+  readonly hint: string;
+} {
+  const words = useMessages(englishExport);
+  const { since = 0, now = 0, head = 0 } = frame ?? {};
+  const [first, last] = [toSeconds(since), toSeconds(Math.max(now, head))];
+  // After rewinding, the user is at the start of something that they want to show.
+  const start = now < head ? now : Math.max(since, now - SUGGESTED_MICROS);
+  const [from, setFrom] = useState(String(toSeconds(start)));
+  const [to, setTo] = useState(String(Math.min(last, toSeconds(start + SUGGESTED_MICROS))));
+  const [speed, setSpeed] = useState<ClipSpeed>(1);
+  const [isRange, setRange] = useState(lesson === undefined);
+  const source = useMemo((): ClipSource | undefined => {
+    if (!isRange) return { type: 'step', speed };
+    const [a, b] = [Number(from), Number(to)];
+    if (!(a >= first && a < b && b <= last)) return undefined;
+    return { type: 'range', from: Math.round(a * 1e6), to: Math.round(b * 1e6), speed };
+  }, [isRange, from, to, speed, first, last]);
+  const fields = (
+    <Row wrap align="end">
+      {lesson !== undefined && lesson.guided === undefined && (
+        <Segmented
+          aria-label={words.part}
+          value={isRange}
+          options={[
+            [false, words.whole],
+            [true, words.range],
+          ]}
+          onChange={setRange}
+        />
+      )}
+      {isRange && <TextField small label={words.from} value={from} onChange={setFrom} />}
+      {isRange && <TextField small label={words.to} value={to} onChange={setTo} />}
+      <Segmented
+        aria-label={words.speed}
+        value={speed}
+        options={CLIP_SPEEDS.map((each) => [each, words.speeds[each]])}
+        onChange={setSpeed}
+      />
+    </Row>
+  );
+  return { fields, source, hint: words.badRange(first, last) };
+}
+
+function useClip(source: ClipSource | undefined): TaskState<ClipRenderer | undefined> {
+  const { playground } = usePage();
+  const state = useTask(
+    useCallback(
+      async (signal: AbortSignal) => source && openRenderer(playground, source, signal),
+      [playground, source],
+    ),
+  );
+  // The previous clip is closed by now.
+  return state.isPending ? { isPending: true } : state;
+}
+
+/** Returns the address of a clip's last frame. */
+function usePreview(
+  clip: ClipRenderer | undefined,
+  picture: PictureOptions,
+): TaskState<string | undefined> {
+  return useTask(
+    useCallback(
+      async () => clip && svgAddress(await clip.draw(clip.frameCount - 1, picture)),
+      [clip, picture],
+    ),
+  );
+}
+
+interface Job {
+  readonly clip: ClipRenderer;
+  readonly format: ExportFormat;
+  readonly picture: PictureOptions;
+  readonly name: string;
+}
+
+/** Encodes and downloads a file. Removing the job or closing the dialog cancels it. */
+function useSaving(job: Job | undefined): {
+  readonly progress: number | undefined;
+  readonly saved: string | undefined;
+  readonly error: string | undefined;
+} {
+  const [share, setShare] = useState(0);
+  const { isPending, value, error } = useTask(
+    useCallback(
+      async (signal: AbortSignal) => {
+        if (job === undefined) return undefined;
+        setShare(0);
+        const file = await encodeClip(job.clip, { ...job, signal, onProgress: setShare });
+        signal.throwIfAborted();
+        saveFile(job.name, file);
+        return job.name;
+      },
+      [job],
+    ),
+  );
+  return { progress: isPending ? job && share : undefined, saved: value, error };
+}
+
+function PictureFields({
+  picture,
+  onChange,
+}: {
+  readonly picture: PictureOptions;
+  readonly onChange: (picture: PictureOptions) => void;
+}): JSX.Element {
+  const words = useMessages(englishExport);
+  return (
+    <>
+      <Segmented
+        aria-label={words.content}
+        value={picture.content}
+        options={SLIDE_CONTENTS.map((each) => [each, words.contents[each]])}
+        onChange={(content) => onChange({ ...picture, content })}
+      />
+      <Segmented
+        aria-label={words.theme}
+        value={picture.theme}
+        options={[
+          ['light', words.light],
+          ['dark', words.dark],
+        ]}
+        onChange={(theme) => onChange({ ...picture, theme })}
+      />
+      <CheckField
+        label={words.caption}
+        checked={picture.hasCaption}
+        onChange={(hasCaption) => onChange({ ...picture, hasCaption })}
+      />
+    </>
+  );
+}
+
+const fileNameOf = ({ lesson }: PlaygroundState, extension: string): string =>
+  `${lesson?.name || 'etcd-playground'}${lesson?.guided ? `-step-${lesson.stepIndex + 1}` : ''}.${extension}`;
+
+const extensionOf = async (format: ExportFormat) =>
+  format === 'video'
+    ? (await import('#web/features/export/video-encoder.ts')).findVideoFormat()
+    : format;
+
+export function ExportDialog(): JSX.Element {
+  const words = useMessages(englishExport);
+  // The run continues behind the dialog, which keeps the moment at which it was opened.
+  const [opened] = useState(usePage().playground.store.getState);
+  const [format, setFormat] = useState<ExportFormat>('png');
+  const [picture, setPicture] = useState<PictureOptions>({
+    theme: opened.theme,
+    content: 'all',
+    hasCaption: true,
+  });
+  const [job, setJob] = useState<Job>();
+  const isMoving = format === 'gif' || format === 'video';
+  const { fields, source, hint } = useClipFields(opened);
+  const [still, moving] = [useClip(MOMENT), useClip(isMoving ? source : undefined)];
+  const { value: clip, ...opening } = isMoving ? moving : still;
+  const preview = usePreview(clip, picture);
+  const file = useTask(useCallback(() => extensionOf(format), [format]));
+  const extension = file.isPending ? undefined : file.value;
+  const isJobCurrent = job?.clip === clip && job?.format === format && job.picture === picture;
+  if (job !== undefined && !isJobCurrent) setJob(undefined);
+  const { progress, saved, ...saving } = useSaving(job);
+  const isSaving = progress !== undefined;
+  const next =
+    clip && extension && extension !== 'none'
+      ? { clip, format, picture, name: fileNameOf(opened, extension) }
+      : undefined;
+  const error = [opening, preview, file, saving].find((each) => each.error !== undefined)?.error;
+  const status = (): string => {
+    if (error !== undefined) return words.failed(error);
+    if (isSaving) return words.saving;
+    if (saved !== undefined) return words.saved(saved);
+    if (opening.isPending) return words.preparing;
+    if (clip === undefined) return source === undefined ? hint : words.tooLong(CLIP_MINUTES_MAX);
+    if (!isMoving) return '';
+    return clip.frameCount <= 2
+      ? words.motionless
+      : words.length(clipSeconds(clip), CLIP_MINUTES_MAX);
+  };
+  return (
+    <Dialog title={words.title}>
+      <Stack gap={12}>
+        <Stack as="fieldset" disabled={isSaving}>
+          <Row wrap gap={12} lineGap={8}>
+            <Segmented
+              aria-label={words.format}
+              value={format}
+              options={FORMATS.map((each) => [
+                each,
+                each === 'video' ? words.video : each.toUpperCase(),
+              ])}
+              onChange={setFormat}
+            />
+            <PictureFields picture={picture} onChange={setPicture} />
+          </Row>
+          {isMoving && fields}
+        </Stack>
+        {preview.value === undefined ? (
+          <div className="export-preview" />
+        ) : (
+          <img
+            className="export-preview"
+            src={preview.value}
+            alt={words.preview}
+            aria-busy={preview.isPending}
+          />
+        )}
+        <p className="export-note">
+          {extension === undefined ? words.preparing : words.notes[extension]}
+        </p>
+        <Row gap={12} wrap>
+          {/* One button keeps the focus. A double click must not cancel the export that it starts. */}
+          <Button
+            variant="primary"
+            disabled={next === undefined}
+            onClick={({ detail }) => detail < 2 && setJob(isSaving ? undefined : next)}
+          >
+            {isSaving ? words.cancel : words.save}
+          </Button>
+          <p role="status">{status()}</p>
+          {isSaving && (
+            <progress className="export-progress" aria-label={words.progress} value={progress} />
+          )}
+        </Row>
+      </Stack>
+    </Dialog>
+  );
+}

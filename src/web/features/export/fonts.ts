@@ -1,0 +1,40 @@
+/** The page's fonts as data. They cover Latin letters, and other scripts use system fonts. */
+
+import sans from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2';
+import mono from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2';
+
+export interface EmbeddedFont {
+  readonly family: string;
+  readonly weight: string;
+  readonly bytes: ArrayBuffer;
+  readonly base64: string;
+}
+
+/** Must match tokens.css. */
+const FONTS = [
+  { family: 'Inter Variable', weight: '100 900', address: sans },
+  { family: 'JetBrains Mono Variable', weight: '100 800', address: mono },
+] as const;
+
+export async function fetchAsset(address: string): Promise<Response> {
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`${address}: HTTP ${response.status}`);
+  return response;
+}
+
+export const loadFonts = (): Promise<readonly EmbeddedFont[]> =>
+  Promise.all(
+    FONTS.map(async ({ family, weight, address }) => {
+      const bytes = await (await fetchAsset(address)).arrayBuffer();
+      const binary = Array.from(new Uint8Array(bytes), (byte) => String.fromCharCode(byte));
+      return { family, weight, bytes, base64: btoa(binary.join('')) };
+    }),
+  );
+
+export const fontRules = (fonts: readonly EmbeddedFont[]): string =>
+  fonts
+    .map(
+      ({ family, weight, base64 }) =>
+        `@font-face{font-family:'${family}';font-weight:${weight};src:url(data:font/woff2;base64,${base64})}`,
+    )
+    .join('');
