@@ -1,4 +1,4 @@
-/** The presenter's buttons for a detour, the QR code and the spotlight. */
+/** The presenter's buttons for a detour, the QR code, the spotlight and exporting. */
 
 import type { JSX } from 'react';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
@@ -8,6 +8,7 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 const ICONS = {
   qr: 'M2 2h4v4H2ZM10 2h4v4h-4ZM2 10h4v4H2ZM10 13v-3h2M14 9.5V14h-2.5',
   spotlight: 'M5 8a3 3 0 1 0 6 0a3 3 0 1 0-6 0M8 0v3M8 13v3M0 8h3M13 8h3',
+  export: 'M8 1v9M4 6l4 4l4-4M2 11v3h12v-3',
 } as const;
 
 interface IconCommandProps {
@@ -45,6 +46,7 @@ export function ClassroomButtons(): JSX.Element {
       )}
       <IconCommand id="qr" />
       <IconCommand id="spotlight" isPressed={hasSpotlight} />
+      <IconCommand id="export" />
     </>
   );
 }

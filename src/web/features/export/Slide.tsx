@@ -20,7 +20,7 @@ import { useIllustration } from '#web/features/examples/picture/IllustratedClust
 import { Failure, RequestHistory } from '#web/features/examples/picture/RequestHistory.tsx';
 import { DelayBars, TimeoutBars } from '#web/features/examples/picture/TimeBars.tsx';
 import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
-import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/export/export.css';
 
@@ -88,6 +88,7 @@ function RunSlide({ frame, lesson, content, hasCaption }: ClipFrame & SlideOptio
   const view = lesson?.illustration ?? PLAYGROUND;
   const { requests, extra } = useIllustration(view, frame);
   const details = [...view.picture.details, ...PLAYGROUND.picture.details];
+  if (useAppState((state) => state.hasSquares)) details.push('squares');
   const picture = narrowed({ ...view.picture, hasCluster: true, details }, content);
   const isWhole = content === 'all';
   return (

@@ -82,11 +82,12 @@ function contextAt(
         return result;
       }),
   });
-  const { language } = live.store.getState();
+  const { language, hasSquares } = live.store.getState();
   const store = createStore<PlaygroundState>(() => ({
     ...live.store.getInitialState(),
     ...shown,
     language,
+    hasSquares,
   }));
   return {
     playground: { ...live, store, queries, source: simulatedSource(queries) },
