@@ -74,13 +74,10 @@ class Writer {
     return { lines: this.#lines, steps: this.#steps, bootstrap };
   }
 
-  /**
-   * Records that the lines so far complete a step.
-   * @param mayPause false if a message is in flight that would change a log
-   */
-  #complete(step: RunStep, mayPause = true): void {
+  /** Records that the lines so far complete a step. */
+  #complete(step: RunStep): void {
     const last = this.#steps.at(-1)?.step;
-    if (this.#isForPlayground && mayPause) this.#lines.push(`play run ${this.#pauseMillis}ms`);
+    if (this.#isForPlayground) this.#lines.push(`play run ${this.#pauseMillis}ms`);
     const lineCount = this.#lines.length;
     if (step.type === 'append' && last?.type === 'elect')
       this.#steps.splice(-1, 1, { step: { ...last, to: step.to }, lineCount });
@@ -91,6 +88,8 @@ class Writer {
     const flags = [
       this.#isForPlayground ? '--preset paper' : '--prevote=false --check-quorum=false',
       '--election-timeout 300s',
+      // Large values would separate the entries too, but would not fit in a link.
+      ...(this.#isForPlayground && this.#alone.size > 0 ? ['--max-append-entries 1'] : []),
       ...(this.#emptyEntry ? [] : ['--break no-empty-entry']),
     ];
     const names = this.#drawing.map(({ name }, member) => `${nameOf(member)} is ${name}`);
@@ -111,7 +110,7 @@ class Writer {
         ? ['play run 100ms']
         : ['play timeout etcd-1', `play until "applied = ${this.#offset} on all" --within 30s`]),
       'play isolate all',
-      ...(this.#alone.size === 0 ? [] : [FILLING]),
+      ...(this.#alone.size === 0 || this.#isForPlayground ? [] : [FILLING]),
     );
     if (!this.#isForPlayground) this.#leading.add(0);
   }
@@ -131,8 +130,7 @@ class Writer {
     for (const reach of reaches) {
       this.#write(leader, log, length, reach.length);
       length = Math.max(length, reach.length);
-      const isWholeLog = reach.length === length;
-      if (isWholeLog) this.#reach(leader, reach, log);
+      if (reach.length === length) this.#reach(leader, reach, log);
       else
         for (const member of reach.members)
           this.#reachSlowly(leader, member, log.slice(0, reach.length));
@@ -140,7 +138,6 @@ class Writer {
       if (followers.length > 0)
         this.#complete(
           { type: 'replicate', member: leader, followers, to: reach.length },
-          isWholeLog,
         );
     }
     this.#write(leader, log, length, log.length);
@@ -178,7 +175,7 @@ class Writer {
     if (to <= from) return;
     for (let entry = from + 1; entry <= to; entry++) {
       const term = log[entry - 1] ?? 0;
-      const value = this.#alone.has(`${term} ${entry}`) ? '$filling' : term;
+      const value = !this.#isForPlayground && this.#alone.has(`${term} ${entry}`) ? '$filling' : term;
       const put = `at ${nameOf(leader)}: etcdctl put entry-${entry} ${value}`;
       // An isolated leader never responds. Each background command would add a client to the view.
       this.#lines.push(
@@ -207,8 +204,17 @@ class Writer {
    * the link can be cut before the next one.
    */
   #reachSlowly(leader: number, member: number, log: readonly number[]): void {
-    this.#lines.push(`play link ${nameOf(leader)} > ${nameOf(member)} --bandwidth 100MB`);
+const bandwidth = this.#isForPlayground ? '5KB' : '100MB';
+    this.#lines.push(`play link ${nameOf(leader)} > ${nameOf(member)} --bandwidth ${bandwidth}`);
     this.#reach(leader, { length: log.length, members: [member], commits: false }, log);
+    if (!this.#isForPlayground) return;
+    // A cut does not stop the entries that are in flight, so the member crashes and misses them.
+    this.#lines.push(
+      `play kill ${nameOf(member)}`,
+      'play run 1s',
+      `play restart ${nameOf(member)}`,
+      `play link ${nameOf(leader)} > ${nameOf(member)} --bandwidth off`,
+    );
   }
 
   /** Returns a condition on how a member's log ends. */

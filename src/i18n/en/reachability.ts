@@ -66,8 +66,6 @@ export const englishReachability = defineNamespace('reachability', {
     shifted: (entries: number, terms: number): string =>
       `Indexes are ${entries} higher than you typed, and terms are ${terms} higher.`,
     filled: (names: readonly string[]): string => `The simulator chose a log for ${list(names)}.`,
-    leads: (names: readonly string[]): string =>
-      `An earlier election left ${list(names)} in the leader role.`,
     lags: (names: readonly string[]): string =>
       `The commit index that you marked has not reached ${list(names)} yet.`,
   },

@@ -85,7 +85,6 @@ export const messages: typeof englishReachability = {
     share: '分享这个局面',
     shifted: (entries, terms) => `索引比你输入的大 ${entries}，任期大 ${terms}。`,
     filled: (names) => `${names.join('、')} 的日志由模拟器选定。`,
-    leads: (names) => `${names.join('、')} 在之前的选举中当选，仍处于领导者角色。`,
     lags: (names) => `${names.join('、')} 还不知道你标记的提交索引。`,
   },
   addMember: '添加成员',

@@ -1,0 +1,48 @@
+/** The presenter's tools: detours, the QR code, the spotlight and positions. */
+
+import { axeViolationsInBothThemes } from '../support/accessibility.ts';
+import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
+import { expect, test } from '../support/playground.ts';
+
+test('a question keeps its hands through a detour, a QR code and a spotlight', async ({ page }) => {
+  const lesson = new LessonCard(page);
+  await lesson.open('quorum', 3);
+  await page.keyboard.press('w');
+  const votes = page.getByRole('spinbutton', { name: 'Votes for answer 2' });
+  await votes.fill('14');
+  await page.keyboard.press('d');
+  await expect(page.getByRole('button', { name: 'Back to step 3' })).toBeVisible();
+  await expect(page).toHaveURL(/lesson=quorum&beat=3$/);
+  expect(await axeViolationsInBothThemes(page, '.detour-bar')).toEqual([]);
+  await page.keyboard.press('d');
+  await lesson.isAt(3);
+
+  await page.keyboard.press('q');
+  await expect(page.getByRole('dialog')).toContainText('?lesson=quorum&beat=3');
+  await expect(page.getByRole('dialog')).toContainText('works only on this computer');
+  expect(await axeViolationsInBothThemes(page, 'dialog')).toEqual([]);
+  await page.keyboard.press('q');
+
+  await page.keyboard.press('s');
+  const light = page.locator('.spotlight');
+  await expect(light).toHaveAttribute('style', /width/);
+  await page.keyboard.press('2');
+  await expect(light).toHaveAttribute('data-target', 'etcd-2');
+  await page.keyboard.press('Escape');
+  await expect(light).toHaveCount(0);
+  await expect(votes).toHaveValue('14');
+});
+
+test('a link to the position of Figure 7 opens with the typed logs', async ({ page }) => {
+  await page.goto('./?page=analyze/reachability&section=figure-7');
+  await page.getByRole('button', { name: 'Share this position' }).click();
+  const link = page.getByRole('textbox', { name: 'Link', exact: true });
+  const address = await link.inputValue(LESSON_PATIENCE);
+  await page.goto('about:blank');
+  await page.goto(address);
+  await expect(page.locator('.headline')).toContainText(/etcd.1 .* term.8/, LESSON_PATIENCE);
+  const terms = (member: string) => page.locator(`[data-entry^="${member} "] .entry-chip`);
+  await expect(terms('etcd-2')).toHaveText('111445566'.split(''));
+  await expect(terms('etcd-7')).toHaveText('11122233333'.split(''));
+  await expect(page.getByRole('button', { name: 'Start an election on etcd-5' })).toBeEnabled();
+});
