@@ -136,9 +136,7 @@ class Writer {
           this.#reachSlowly(leader, member, log.slice(0, reach.length));
       const followers = reach.members.toSorted((a, b) => a - b);
       if (followers.length > 0)
-        this.#complete(
-          { type: 'replicate', member: leader, followers, to: reach.length },
-        );
+        this.#complete({ type: 'replicate', member: leader, followers, to: reach.length });
     }
     this.#write(leader, log, length, log.length);
   }
@@ -175,7 +173,8 @@ class Writer {
     if (to <= from) return;
     for (let entry = from + 1; entry <= to; entry++) {
       const term = log[entry - 1] ?? 0;
-      const value = !this.#isForPlayground && this.#alone.has(`${term} ${entry}`) ? '$filling' : term;
+      const value =
+        !this.#isForPlayground && this.#alone.has(`${term} ${entry}`) ? '$filling' : term;
       const put = `at ${nameOf(leader)}: etcdctl put entry-${entry} ${value}`;
       // An isolated leader never responds. Each background command would add a client to the view.
       this.#lines.push(
@@ -204,7 +203,7 @@ class Writer {
    * the link can be cut before the next one.
    */
   #reachSlowly(leader: number, member: number, log: readonly number[]): void {
-const bandwidth = this.#isForPlayground ? '5KB' : '100MB';
+    const bandwidth = this.#isForPlayground ? '5KB' : '100MB';
     this.#lines.push(`play link ${nameOf(leader)} > ${nameOf(member)} --bandwidth ${bandwidth}`);
     this.#reach(leader, { length: log.length, members: [member], commits: false }, log);
     if (!this.#isForPlayground) return;

@@ -67,7 +67,7 @@ export function MomentQr(): JSX.Element {
         {hasCode && <QrCodeSvg text={address} label={labels.qrLabel} />}
       </div>
       <div className="moment-text">
-{(short ?? run ?? failure) === undefined && <h2>{labels.working}</h2>}
+        {(short ?? run ?? failure) === undefined && <h2>{labels.working}</h2>}
         {hasCode && <h2>{qr.scan}</h2>}
         {warnings.map((warning) => (
           <p key={warning} role="alert">

@@ -62,7 +62,12 @@ export function Spotlight(): JSX.Element {
     const onKey = (event: KeyboardEvent): void => {
       const { key, target } = event;
       if (event.ctrlKey || event.metaKey || event.altKey) return;
-      if (target instanceof Element && target.closest('input:not(.lesson-hands *, [type="range"]), textarea, dialog, [role="menu"]'))
+      if (
+        target instanceof Element &&
+        target.closest(
+          'input:not(.lesson-hands *, [type="range"]), textarea, dialog, [role="menu"]',
+        )
+      )
         return;
       const direction = DIRECTIONS[key];
       if (key === 'Escape') actions.setSpotlight(false);

@@ -4,12 +4,14 @@ import type { JSX } from 'react';
 import { NotesButton } from '#web/features/course/lecture/NotesButton.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { ClassroomButtons } from '#web/features/classroom/ClassroomButtons.tsx';
 import '#web/app/layout/layouts/presentation-layout.css';
 
 export function PresenterTools(): JSX.Element {
   const messages = useMessages();
   return (
     <div className="presenter-tools">
+      <ClassroomButtons />
       <NotesButton />
       <CommandButton
         id="room"

@@ -5,7 +5,10 @@ import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { englishReachability } from '#i18n/en/reachability.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { positionDifferences, positionScenario } from '#web/features/analysis/reachability/position.ts';
+import {
+  positionDifferences,
+  positionScenario,
+} from '#web/features/analysis/reachability/position.ts';
 
 export function PositionButtons({ drawing }: { readonly drawing: StateSketch }): JSX.Element {
   const messages = useMessages(englishReachability);

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { sketchFromText } from '#analysis/reachability/examples.ts';
 import type { ReplayedMember } from '#analysis/reachability/steps.ts';
 import { englishReachability } from '#i18n/en/reachability.ts';
-import { positionDifferences, positionScenario } from '#web/features/analysis/reachability/position.ts';
+import {
+  positionDifferences,
+  positionScenario,
+} from '#web/features/analysis/reachability/position.ts';
 
 const after: readonly ReplayedMember[] = [
   { role: 'leader', term: 2, log: [1, 2], committed: 1 },
@@ -17,7 +20,10 @@ const ANSWER = {
   lines: ['play heal'],
   steps: [],
   bootstrap: { entries: 8, terms: 2 },
-  replay: { type: 'ok', steps: [{ step: { type: 'stop', members: [] }, at: 0, before: [], after }] },
+  replay: {
+    type: 'ok',
+    steps: [{ step: { type: 'stop', members: [] }, at: 0, before: [], after }],
+  },
 } as const;
 
 describe('a position', () => {
