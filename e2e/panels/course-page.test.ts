@@ -174,6 +174,8 @@ test('a teacher repairs a linked plan, reorders it and prints it', async ({ page
   await expect(planner.getByRole('status')).toHaveText(/^Total: \d\d minutes$/);
   await planner.getByRole('button', { name: 'Plan and questions' }).click();
   await expect(page.getByRole('button', { name: 'Print' })).toBeEnabled(LESSON_PATIENCE);
+  await expect(page.locator('.step-picture[src]')).toHaveCount(2);
+  expect(await axeViolations(page)).toEqual([]);
   await expect(page.getByRole('dialog').getByRole('article')).toHaveText([
     /What are etcd and Raft\?/,
     /Quorum and cluster size/,

@@ -43,7 +43,7 @@ const Spotlight = lazy(async () => ({
   default: (await import('#web/features/classroom/Spotlight.tsx')).Spotlight,
 }));
 const SheetDialog = lazy(async () => ({
-  default: (await import('#web/features/course/lecture/SheetDialog.tsx')).SheetDialog,
+  default: (await import('#web/features/export/SheetDialog.tsx')).SheetDialog,
 }));
 const NewClusterDialog = lazy(async () => ({
   default: (await import('#web/app/layout/dialogs/NewClusterDialog.tsx')).NewClusterDialog,

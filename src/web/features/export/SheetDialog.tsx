@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useRef, useState, type JSX, type RefObject } from 'react';
+import { elementAt } from '#base/assert.ts';
 import { englishLecture } from '#i18n/en/lecture.ts';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { Lecture, Scene } from '#protocol/course/lecture.ts';
@@ -19,6 +20,7 @@ import { Schedule } from '#web/features/course/lecture/Schedule.tsx';
 import { SceneNotes, StepItem } from '#web/features/course/lecture/SheetParts.tsx';
 import { useSheets } from '#web/features/course/lecture/use-sheets.ts';
 import { HasMarkup, Sentence, useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
+import { StepPicture } from '#web/features/export/StepPicture.tsx';
 
 /** Returns a scene that covers a whole lesson or example. */
 const wholeScene = ({ name, title, steps }: LessonSheet): Scene => ({
@@ -45,6 +47,10 @@ function Sheet({ sheet, scene, lecture }: SheetProps): JSX.Element {
   const { lessonLink } = useActions();
   const { name, belief, source } = sheet;
   const steps = stepsOf({ sheet, scene });
+  // The outcome of the last question says more than a summary, in which the cluster is at rest.
+  const asked = steps.findLastIndex(({ type }) => type === 'predict');
+  const pictured = asked < 0 ? steps.length - 1 : asked;
+  const caption = messages.picture(pictured + 1);
   const link = lessonLink(name, Math.min(...scene.steps) - 1);
   return (
     <article>
@@ -72,6 +78,10 @@ function Sheet({ sheet, scene, lecture }: SheetProps): JSX.Element {
         <QrCodeSvg text={link} label={linkQr} />
       </header>
       <div className="sheet-summary">
+        <figure>
+          <StepPicture name={name} stepIndex={elementAt(scene.steps, pictured) - 1} alt={caption} />
+          <figcaption aria-hidden>{caption}</figcaption>
+        </figure>
         <SceneNotes scene={scene} />
       </div>
       <ol className="sheet-steps">
