@@ -103,7 +103,7 @@ test(
       await isAt(last - back);
     }
 
-    await lesson.card.getByRole('link', { name: 'For teachers' }).click();
+    await page.keyboard.press('w');
     await playground.goTo('Playground');
     await expect(lesson.card).toBeHidden();
     await expect(playground.member('etcd-3')).toHaveAccessibleName(/down/i);

@@ -45,7 +45,10 @@ export function LessonHeader({ lesson, isCompact = false }: LessonHeaderProps): 
       </header>
     );
   return (
-    <div className="lesson-header">
+    <div
+      className="lesson-header"
+      data-new-scene={place?.scene.steps[0] === stepIndex + 1 || undefined}
+    >
       <PageLink to={list} title={listName}>
         <span aria-hidden>← </span>
         {place || chapter === undefined ? listName : <Sentence text={chapter} />}
