@@ -1,11 +1,9 @@
 import type { Playground } from '#web/store/playground.ts';
 import { localeOf } from '#i18n/registry/language.ts';
+import { presentationZoom } from '#web/shared/styles/breakpoints.ts';
 import { showLanguage, shownTranslation } from '#web/store/shown-language.ts';
 
 export const PREFERS_DARK = window.matchMedia('(prefers-color-scheme: dark)');
-
-/** A presentation is laid out for at least this size, in px, and zoomed to fill the window. */
-const SLIDE = { width: 800, height: 600 } as const;
 
 /**
  * Applies the language and theme to the document, loads a newly selected language, and
@@ -20,8 +18,10 @@ export function syncDocument(
     document.documentElement.lang = localeOf(shownTranslation.getState().language).tag;
     document.documentElement.dataset['theme'] = theme;
     document.documentElement.dataset['mode'] = mode;
-    const zoom = Math.max(1, Math.min(innerWidth / SLIDE.width, innerHeight / SLIDE.height));
-    document.documentElement.style.setProperty('--room', mode === 'room' ? String(zoom) : null);
+    document.documentElement.style.setProperty(
+      '--room',
+      mode === 'room' ? String(presentationZoom(window)) : null,
+    );
   };
   apply();
   window.addEventListener('resize', () => store.getState().mode === 'room' && apply(), listening);

@@ -10,6 +10,7 @@ import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterV
 import type { ClusterData } from '#web/features/cluster/drawing/cluster-data.ts';
 import { KillButtons } from '#web/features/cluster/KillButtons.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
+import { presentationZoom } from '#web/shared/styles/breakpoints.ts';
 import { isPanelOpen } from '#web/store/navigation/layout.ts';
 
 const SpaceTime = lazy(async () => ({
@@ -26,16 +27,23 @@ const SHRUNK_HEIGHT = 110;
 /** Below this width, a partition needs these heights for its buttons and indexes, in pixels. */
 const SPLIT = { width: 440, few: 290, many: 390 } as const;
 
+/** Keeps text readable on a projector, but leaves a larger cluster room for roles and messages. */
+function projectedScale(fitting: number, count: number): number {
+  const least = presentationZoom(window);
+  return Math.max(least, count > 3 ? Math.min(fitting, 1.2 * least) : fitting);
+}
+
 /** Shows the members as a ring, a space-time diagram or a table, in the space that it is given. */
 export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterData> }): JSX.Element {
   const messages = useMessages();
   const { largeText, maxScale } = useLayout();
   const [ref, place] = useSize<HTMLDivElement>();
   const count = useAppState((state) => state.frame?.members.length ?? 0);
-  const zoom =
+  const fitting =
     maxScale === undefined
       ? 1
       : fittingScale(count, place.width, place.height, maxScale, largeText);
+  const zoom = largeText ? projectedScale(fitting, count) : fitting;
   const size = useMemo(
     () => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }),
     [place, zoom],

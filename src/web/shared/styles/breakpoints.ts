@@ -24,3 +24,7 @@ export const TOUCH = `${NARROW}, (pointer: coarse)`;
  * for each query because `and` binds tighter than the comma.
  */
 export const PHONE = TOO_SMALL.map((query) => `${query} and (pointer: coarse)`).join(', ');
+
+/** Returns the zoom at which a presentation, which needs 800 × 600 px, fills a window. */
+export const presentationZoom = (view: { innerWidth: number; innerHeight: number }): number =>
+  Math.max(1, Math.min(view.innerWidth / 800, view.innerHeight / 600));
