@@ -114,7 +114,7 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       await expect(
         page.getByRole('dialog').getByRole('textbox', { name: 'Link', exact: true }),
       ).toHaveValue(/#run=/);
-      await page.getByRole('button', { name: 'QR code' }).click();
+      await page.getByRole('dialog').getByRole('button', { name: 'QR code' }).click();
       const code = await page.getByRole('img', { name: 'QR code for this run' }).boundingBox();
       expect(Math.min(code?.width ?? 0, code?.height ?? 0)).toBeGreaterThanOrEqual(
         Math.min(viewport.width, viewport.height),

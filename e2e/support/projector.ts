@@ -10,8 +10,8 @@ const PROJECTOR_SIZES = [
 /** Returns a description of each part that scrolls, is too small, or leaves the row of controls. */
 const findProjectorDefects = (page: Page): Promise<readonly string[]> =>
   page.evaluate(async () => {
-    /** Minimum font sizes, in percent of the screen's height. */
-    const LEAST = { text: 2, drawing: 2 };
+    /** The minimum font size, in percent of the screen's height. */
+    const LEAST = 2;
     await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
     const defects = new Map<string, string>();
     const all = (selector: string): readonly Element[] =>
@@ -41,7 +41,7 @@ const findProjectorDefects = (page: Page): Promise<readonly string[]> =>
       const scale = matrix === null ? parent.currentCSSZoom : Math.hypot(matrix.a, matrix.b);
       const size =
         (100 * scale * Number.parseFloat(getComputedStyle(parent).fontSize)) / innerHeight;
-      if (size < LEAST[matrix === null ? 'text' : 'drawing'] - 0.01)
+      if (size < LEAST - 0.01)
         defects.set(
           parent.closest('[class]')?.classList[0] ?? '',
           `“${text}” is ${size.toFixed(2)}% high`,
