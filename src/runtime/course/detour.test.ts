@@ -11,6 +11,9 @@ see: A client writes a key.
 picture: cluster
 play run 200ms
 etcdctl put taught 1
+play run 100ms
+see: A member crashes.
+play kill etcd-3
 play run 100ms`;
 
 const keysOf = async (page: Page): Promise<readonly string[]> =>
@@ -44,6 +47,16 @@ describe('a detour', () => {
     await page.until(() => !page.frame.playing, 120 * SECOND);
     expect(page.lesson?.phase).toBe('standing');
     expect(await keysOf(page)).toEqual(['taught']);
+  });
+
+  it("returns to the start of a step without running the step's first command", async () => {
+    const page = await inLesson();
+    await page.controller.goToStep(1);
+    await page.controller.toggleDetour();
+    await page.controller.toggleDetour();
+    expect(page.frame.members[2]?.life).toBe('up');
+    await page.controller.skipStep();
+    expect(page.frame.members[2]?.life).toBe('dead');
   });
 
   it('survives an undo and a new cluster, and leaves the saved cluster alone', async () => {

@@ -14,12 +14,11 @@ function suspend(session: Session, guide: LessonGuide, run: LiveRun): () => Prom
   const { overwrittenSince } = updates;
   const [spec, head] = [run.sim.spec(), Math.floor(run.playhead)];
   const viewedAt = travel.viewedPast?.playhead;
-  const due = run.sim.tentative.filter(({ at }) => at <= head);
-  const planned = run.sim.tentative.slice(due.length);
+  const planned = run.sim.tentative;
   // A member that is taken over only shows its prompt again while time runs.
   const resumes = session.isPlaying || decider?.isAsked === true;
   return async () => {
-    const restored = await session.openAt({ ...spec, commands: [...spec.commands, ...due] }, head);
+    const restored = await session.openAt(spec, head);
     if (planned.length > 0) restored.sim.scheduleTentative(planned);
     Object.assign(playback, { until, tempo, delayMicros, pace, inLesson });
     updates.overwrittenSince = overwrittenSince;

@@ -62,7 +62,8 @@ export function ClusterViewArea({ extra }: { readonly extra?: Partial<ClusterDat
   const view = choosing === undefined ? wanted : 'ring';
   const yieldsToLog = useAppState(
     (state) =>
-      isPanelOpen(state, 'log') && state.lesson?.illustration?.picture.details.includes('squares'),
+      isPanelOpen(state, 'log') &&
+      (state.hasSquares || state.lesson?.illustration?.picture.details.includes('squares')),
   );
   // A lesson needs the room for its text.
   const isSplit = useAppState(

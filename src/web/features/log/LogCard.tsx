@@ -81,7 +81,9 @@ export function LogCard(): JSX.Element {
     state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined,
   );
   const detailed = useAppState(({ selected }) => selected?.type === 'member');
-  const isSubject = useAppState(({ lesson }) => lesson?.illustration?.picture.panel === 'log');
+  const isSubject = useAppState(
+    ({ lesson, hasSquares }) => hasSquares || lesson?.illustration?.picture.panel === 'log',
+  );
   const height = useAppState((state) => state.preferences.sizes.log);
   const canCompare = useAppState(({ frame }) => canCompareLogs(frame?.safety ?? []));
   const status = canCompare ? logStatus(members, messages) : undefined;
