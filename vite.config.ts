@@ -20,6 +20,16 @@ const WORKER_COMMANDS = {
   test: /src[\\/](?:sim[\\/]traffic[\\/]programs|runtime[\\/]terminal[\\/]shell)\.ts$/,
 };
 
+/**
+ * Keeps the first screen's code in one file. Otherwise each module that it shares with a lazy chunk
+ * gets a file of its own, and thirty small files compress much worse. The entry point stays apart,
+ * because the page for real clusters shares this code and must not start the engine.
+ */
+const FIRST_SCREEN = {
+  name: 'first-screen',
+  test: /src[\\/]web[\\/](?:app[\\/](?:styles\.ts|layout[\\/]App\.tsx)|store[\\/]playground\.ts)$/,
+};
+
 const notices = thirdPartyNotices();
 
 /**
@@ -53,7 +63,10 @@ export default defineConfig({
     },
   },
   build: {
-    rolldownOptions: { input: ['index.html', REAL_PAGE] },
+    rolldownOptions: {
+      input: ['index.html', REAL_PAGE],
+      output: { codeSplitting: { groups: [FIRST_SCREEN] } },
+    },
     target: 'es2023',
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1024,
