@@ -110,13 +110,13 @@ test('seven members fit a projector, and Put sends fresh values to a chosen memb
     await expect.poll(step, { intervals: [50], timeout: 60_000 }).toBe(copies);
   };
   await put.click();
-  await stepUntilStored('x=1', 7);
+  await stepUntilStored('x=fig', 7);
   await put.focus();
   for (const key of ['p', leader.slice(-1), 'Enter']) await page.keyboard.press(key);
   await expect(page.locator('.side-title').first()).toBeVisible();
   await member.selectOption(leader);
   await put.click();
-  await stepUntilStored('x=2', 1);
+  await stepUntilStored('x=pear', 1);
   await expect(member).toHaveValue(leader);
   await expectToFitProjectors(page, 'partitioned');
 });

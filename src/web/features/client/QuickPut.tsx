@@ -7,15 +7,20 @@ import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-
 import { ACTIVE_REQUESTS_MAX, type PlaygroundState } from '#web/store/state.ts';
 
 const PUT = { method: 'put', key: 'x', value: '' } as const;
-const NUMBERED = new RegExp(`^${PUT.key}=(\\d{1,9})$`);
+/** Numbers would look like terms and indexes. */
+const FRUITS = ['fig', 'pear', 'kiwi', 'mango', 'melon', 'plum', 'lime', 'apple', 'peach', 'grape'];
 
-/** Returns the next number. It checks the logs too, because a reload forgets the requests. */
+/** Returns an unused value. It checks the logs too, because a reload forgets the requests. */
 function freshValue({ frame, requests }: PlaygroundState): string {
-  const writes = [
+  const writes = new Set([
     ...requests.map(({ input }) => (input.method === 'put' ? `${input.key}=${input.value}` : '')),
     ...(frame?.members ?? []).flatMap(({ log }) => log.cells.map(({ label }) => label)),
-  ];
-  return String(1 + Math.max(0, ...writes.map((write) => Number(NUMBERED.exec(write)?.[1] ?? 0))));
+  ]);
+  for (let round = 1; ; round++) {
+    const values = FRUITS.map((fruit) => (round === 1 ? fruit : `${fruit}${round}`));
+    const fresh = values.find((value) => !writes.has(`${PUT.key}=${value}`));
+    if (fresh !== undefined) return fresh;
+  }
 }
 
 export function QuickPut(): JSX.Element {

@@ -5,7 +5,7 @@ import { NotesButton } from '#web/features/course/lecture/NotesButton.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { ClassroomButtons } from '#web/features/classroom/ClassroomButtons.tsx';
-import '#web/app/layout/layouts/presentation-layout.css';
+import '#web/app/layout/parts/presentation.css';
 
 export function PresenterTools(): JSX.Element {
   const messages = useMessages();
