@@ -53,8 +53,9 @@ test(
     };
 
     await playground.open();
-    await playground.pause();
     await playground.clickMemberAction('etcd-3', 'Kill');
+    await expect(playground.member('etcd-3')).toHaveAccessibleName(/down/i);
+    await playground.pause();
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     await playground.goOffline();
     await playground.goTo('Course');
@@ -106,6 +107,7 @@ test(
     await page.keyboard.press('w');
     await playground.goTo('Playground');
     await expect(lesson.card).toBeHidden();
+    await playground.resume();
     await expect(playground.member('etcd-3')).toHaveAccessibleName(/down/i);
     await expect(playground.member('etcd-1')).not.toHaveAccessibleName(/down/i);
   },
