@@ -1,20 +1,19 @@
 /**
- * `npm run picture`: records the README animation (docs/picture.gif) and captures the link preview
+ * `npm run picture`: exports the README animation (docs/picture.gif) and captures the link preview
  * image (public/social.png) by clicking through the built site. Run the build first.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, expect as baseExpect } from '@playwright/test';
 import { CHROMIUM_FLAGS, DETERMINISTIC_RASTER_FLAGS } from '#node/bench/measure/chromium-flags.ts';
 import { ENGINE } from '../e2e/support/engine-exports.ts';
 import { ensureChromium } from './install/chromium.mjs';
-import { addPointer } from './picture/pointer.mjs';
-import { startRecording, writeAnimation } from './picture/recorder.mjs';
 import { serveSite } from './serve-site.mjs';
 import { ROOT } from './setup.mjs';
 
 const BASE = '/etcd-playground/';
 const SEED = 7;
+const SCRIPT = 'tools/picture.play';
 const ANIMATION = 'docs/picture.gif';
 const ANIMATION_BYTES_MAX = 1_500_000;
 const PREVIEW = 'public/social.png';
@@ -46,32 +45,19 @@ async function openCluster(page, site) {
   return index;
 }
 
-/** Puts a key, kills the leader, puts again, and restarts the member. Returns the frames. */
-async function record(page, site) {
-  const index = await openCluster(page, site);
-  const [, leader] = await headline(page, /^(\S+) is leader/);
-  const pointer = await addPointer(page, { x: 760, y: 200 });
-  const { scene, stop } = await startRecording(page);
-  const send = () => pointer.click(button(requestForm(page), 'Send'));
-
-  await scene(900, send);
-  await scene(2200, () => committed(page, index + 1, 3));
-  await scene(900, () => pointer.click(button(page, 'Kill the leader')));
-  // The new leader commits an empty entry.
-  await scene(3200, () => committed(page, index + 2, 2));
-  await scene(1600, async () => {
-    const value = requestForm(page).getByLabel('Value');
-    await pointer.click(value);
-    await value.selectText();
-    await value.pressSequentially('pear', { delay: 80 });
-    await send();
-  });
-  await scene(2000, () => committed(page, index + 3, 2));
-  await scene(900, () => pointer.click(page.getByRole('button', { name: `Restart ${leader}` })));
-  // The member catches up and then publishes itself again.
-  await scene(1900, () => committed(page, index + 4, 3));
-  await scene(1400, () => page.waitForTimeout(1400));
-  return stop();
+/** Opens the animation's script as an example, and saves it with the Export dialog. */
+async function exportAnimation(page, site) {
+  await openCluster(page, site);
+  await button(page, 'Share').click();
+  await page.locator('input[type=file]').setInputFiles(join(ROOT, SCRIPT));
+  await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toBeVisible();
+  await page.keyboard.press('x');
+  await button(page, 'GIF').click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download', { timeout: 600_000 }),
+    button(page, 'Download').click(),
+  ]);
+  await download.saveAs(join(ROOT, ANIMATION));
 }
 
 /** Shows a cluster that has stored a key and replaced its leader. */
@@ -108,9 +94,9 @@ const newPage = (width, height) =>
   });
 try {
   const page = await newPage(1280, 720);
-  const frames = await record(page, site);
+  await exportAnimation(page, site);
   await page.close();
-  const bytes = await writeAnimation(frames, join(ROOT, ANIMATION));
+  const bytes = statSync(join(ROOT, ANIMATION)).size;
   console.log(`${ANIMATION} (${Math.round(bytes / 1000)} kB)`);
   if (bytes > ANIMATION_BYTES_MAX) {
     console.error(`${ANIMATION} is larger than ${ANIMATION_BYTES_MAX / 1000} kB`);

@@ -33,6 +33,11 @@ export interface SlideOptions {
   readonly hasCaption: boolean;
 }
 
+interface SlideProps extends ClipFrame, SlideOptions {
+  /** The size of the largest database at the start of the clip. */
+  readonly earlierBytes: number;
+}
+
 const PLAYGROUND: PictureView = {
   picture: {
     hasCluster: true,
@@ -83,7 +88,7 @@ function Cluster({
   );
 }
 
-function RunSlide({ frame, lesson, content, hasCaption }: ClipFrame & SlideOptions): JSX.Element {
+function RunSlide({ frame, lesson, content, hasCaption, earlierBytes }: SlideProps): JSX.Element {
   const messages = useMessages();
   const view = lesson?.illustration ?? PLAYGROUND;
   const { requests, extra } = useIllustration(view, frame);
@@ -103,7 +108,7 @@ function RunSlide({ frame, lesson, content, hasCaption }: ClipFrame & SlideOptio
           </div>
         )}
         <div className="slide-side">
-          <PictureObjects picture={picture} />
+          <PictureObjects picture={picture} earlierBytes={earlierBytes} />
           <PicturePanel guided={{ ...view, picture }} />
           {isWhole && details.includes('timers') && <TimeoutBars frame={frame} />}
           {isWhole && details.includes('messages') && <DelayBars frame={frame} />}
@@ -119,12 +124,18 @@ function RunSlide({ frame, lesson, content, hasCaption }: ClipFrame & SlideOptio
   );
 }
 
-interface StepSlideProps extends SlideOptions {
+interface StepSlideProps extends SlideProps {
   readonly lesson: LessonView;
   readonly view: GuidedView;
 }
 
-function StepSlide({ lesson, view, content, hasCaption }: StepSlideProps): JSX.Element {
+function StepSlide({
+  lesson,
+  view,
+  content,
+  hasCaption,
+  earlierBytes,
+}: StepSlideProps): JSX.Element {
   const picture = narrowed(view.picture, content);
   const guided = { ...view, picture };
   return (
@@ -141,7 +152,11 @@ function StepSlide({ lesson, view, content, hasCaption }: StepSlideProps): JSX.E
           </div>
         )}
         <div className="slide-side">
-          <PictureObjects picture={picture} highlights={guided.highlights} />
+          <PictureObjects
+            picture={picture}
+            highlights={guided.highlights}
+            earlierBytes={earlierBytes}
+          />
           <PicturePanel guided={guided} />
         </div>
       </div>
@@ -150,7 +165,7 @@ function StepSlide({ lesson, view, content, hasCaption }: StepSlideProps): JSX.E
   );
 }
 
-export function Slide(props: ClipFrame & SlideOptions): JSX.Element {
+export function Slide(props: SlideProps): JSX.Element {
   const { lesson } = props;
   if (lesson?.guided === undefined) return <RunSlide {...props} />;
   return <StepSlide {...props} lesson={lesson} view={lesson.guided} />;

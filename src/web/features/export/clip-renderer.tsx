@@ -12,6 +12,7 @@ import type { ClipFrame, ClipQuery, ClipSource } from '#protocol/clip.ts';
 import { fetchAsset, loadFonts, type EmbeddedFont } from '#web/features/export/fonts.ts';
 import { Slide, SLIDE, type SlideOptions } from '#web/features/export/Slide.tsx';
 import { standaloneSvg } from '#web/features/export/standalone-svg.ts';
+import { largestFile } from '#web/features/objects/drawing/quota-card.tsx';
 import { PlaygroundContext, type PageContext } from '#web/shared/hooks/playground-context.ts';
 import { simulatedSource } from '#web/store/actions/data-actions.ts';
 import type { Playground } from '#web/store/playground.ts';
@@ -100,6 +101,13 @@ function contextAt(
   };
 }
 
+/** Returns the size of the largest database in the first frame, so that its bar can shrink. */
+async function bytesAtStart(live: Playground, id: number): Promise<number> {
+  const { queries } = contextAt(live, id, await live.queries.clipFrame(id, 0), []).playground;
+  const [quota] = await queries.objects([{ type: 'quota', argument: '' }]);
+  return quota?.type === 'quota' ? largestFile(quota.databases) : 0;
+}
+
 const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 /** Opens a clip until `closed` is aborted. Returns undefined if it is too long. */
@@ -113,6 +121,7 @@ export async function openRenderer(
   closed.addEventListener('abort', () => void live.queries.closeClip(id));
   const [frameCount, fonts] = await Promise.all([live.queries.openClip(id, source), loadFonts()]);
   if (frameCount === undefined) return undefined;
+  const earlierBytes = source.type === 'step' ? await bytesAtStart(live, id) : 0;
   const page = await openDocument(fonts, closed);
   const place = page.body.appendChild(page.createElement('div'));
 
@@ -131,7 +140,7 @@ export async function openRenderer(
           root.render(
             <PlaygroundContext value={context}>
               <Suspense fallback={<progress />}>
-                <Slide {...shown} {...options} />
+                <Slide {...shown} {...options} earlierBytes={earlierBytes} />
               </Suspense>
             </PlaygroundContext>,
           ),

@@ -157,7 +157,8 @@ function copyText(node: Node, parent: Element, clip: DOMRect): string {
       const before = i === 0 ? generated('::before') : '';
       const after = i === lines.length - 1 ? generated('::after') : '';
       return (
-        (before && tag('text', { ...place, 'text-anchor': 'end' }, escapeXml(before))) +
+        (before &&
+          tag('text', { ...place, 'text-anchor': 'end' }, escapeXml(`${before.trim()} `))) +
         tag('text', place, escapeXml(text + after))
       );
     })

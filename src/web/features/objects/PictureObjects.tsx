@@ -18,6 +18,8 @@ const WIDTH_MIN = 320;
 interface PictureObjectsProps {
   readonly picture: LessonPicture;
   readonly highlights?: readonly LessonHighlight[];
+  /** The size of the largest database before this component was mounted. */
+  readonly earlierBytes?: number;
 }
 
 /** Returns the largest size seen in this cluster. */
@@ -33,6 +35,7 @@ function ChosenObjects({
   picture,
   highlights,
   choices,
+  earlierBytes = 0,
 }: PictureObjectsProps & { readonly choices: readonly ObjectChoice[] }): JSX.Element {
   const words = useMessages(englishObjects);
   const [ref, { width }] = useSize<HTMLElement>();
@@ -56,7 +59,7 @@ function ChosenObjects({
           width={Math.max(WIDTH_MIN, Math.min(width, widthMax))}
           words={words}
           highlights={highlights}
-          peakBytes={peakBytes}
+          peakBytes={Math.max(peakBytes, earlierBytes)}
         />
       )}
     </section>
