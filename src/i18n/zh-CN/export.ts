@@ -24,7 +24,7 @@ export const messages: typeof englishExport = {
   notes: {
     png: 'PNG，1920 × 1080。适用于 PowerPoint、Keynote 和 Google 幻灯片。',
     svg: 'SVG，已嵌入西文字体，中文使用系统字体。如果幻灯片软件替换了字体，请改用 PNG。',
-    gif: '循环播放的 GIF，1280 × 720。适用于 PowerPoint、Keynote 和 Google 幻灯片。',
+    gif: '循环的 GIF 动画，1280 × 720。适用于 PowerPoint、Keynote 和 Google 幻灯片。',
     mp4: 'MP4（H.264），1920 × 1080。适用于 PowerPoint、Keynote 和 Google 幻灯片。',
     webm: '此浏览器无法编码 MP4，因此导出 WebM，1920 × 1080。适用于 Google 幻灯片和较新的 Windows 版 PowerPoint。Keynote 请用 GIF。',
     none: '此浏览器无法在本页面编码视频。请改用 GIF，或用较新的浏览器通过 HTTPS 打开本站。',

@@ -172,7 +172,7 @@ function ToolsPart({
   };
   const svg = async (): Promise<string> => {
     const { found, now } = await known();
-    const { diagramSvg } = await import('#web/features/share/diagram-picture.tsx');
+    const { diagramSvg } = await import('#web/features/export/diagram-picture.tsx');
     const { timeline } = playground.store.getState();
     return diagramSvg({ history: found, timeline, now, busy: BUSY, messages, nameOf });
   };
