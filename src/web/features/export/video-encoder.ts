@@ -6,6 +6,7 @@ import {
   getFirstEncodableVideoCodec,
   Mp4OutputFormat,
   Output,
+  Quality,
   WebMOutputFormat,
   type VideoCodec,
 } from 'mediabunny';
@@ -13,7 +14,11 @@ import { assertDefined } from '#base/assert.ts';
 import { FRAMES_PER_SECOND } from '#protocol/clip.ts';
 import type { ClipEncoder } from '#web/features/export/clip-encoder.ts';
 
-const SETTINGS = { width: 1920, height: 1080, bitrate: 4_000_000 } as const;
+const SETTINGS = {
+  width: 1920,
+  height: 1080,
+  quality: new Quality({ bitrate: 4_000_000 }),
+} as const;
 
 /** H.264 comes first, because every slide program plays it. */
 const findCodec = async (): Promise<VideoCodec | undefined> =>
@@ -31,7 +36,7 @@ export async function videoEncoder(canvas: HTMLCanvasElement): Promise<ClipEncod
   const format =
     codec === 'avc' ? new Mp4OutputFormat({ fastStart: 'in-memory' }) : new WebMOutputFormat();
   const output = new Output({ format, target: new BufferTarget() });
-  const source = new CanvasSource(canvas, { codec, bitrate: SETTINGS.bitrate });
+  const source = new CanvasSource(canvas, { codec, quality: SETTINGS.quality });
   output.addVideoTrack(source, { frameRate: FRAMES_PER_SECOND });
   await output.start();
   let count = 0;
