@@ -15,6 +15,7 @@ export function terminalControls(session: Session): TerminalControls {
   const settle = async (run: LiveRun): Promise<void> => {
     for (let n = 0; n < PAUSED_COMMANDS_MAX && run.saveCommands() > 0 && !session.isPlaying; n++) {
       if (await run.runNextStep()) await session.stops(run);
+      run.savePosition();
     }
   };
 
