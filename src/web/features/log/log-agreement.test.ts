@@ -35,6 +35,13 @@ describe('logStatus', () => {
     expect(logStatus(logs(...rows), english)).toBe(status);
   });
 
+  it('does not say that the log of a wiped member matches', () => {
+    const members = logs('12', '12').map((member, at): MemberView =>
+      at === 0 ? member : { ...member, life: 'dead', badge: 'wiped' },
+    );
+    expect(logStatus(members, english)).toBeUndefined();
+  });
+
   it('does not compare a single log, empty logs or separate clusters', () => {
     expect(logStatus(logs('12'), english)).toBeUndefined();
     expect(logStatus(logs('', ''), english)).toBeUndefined();

@@ -1,5 +1,6 @@
 /** Compares the members' logs by their last entries (Raft §5.3 and §5.4.1). */
 
+import { isDown } from '#base/process-status.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { SafetyView } from '#protocol/safety.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
@@ -25,6 +26,8 @@ interface LogDifferences {
 function compareLogs(members: readonly MemberView[]): LogDifferences | undefined {
   const [newest] = members.toSorted((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
   if (!newest?.lastIndex || members.length < 2 || hasOutsiders(members)) return undefined;
+  // The frame still has the log that a wiped member had.
+  if (members.some((member) => member.badge === 'wiped' && isDown(member))) return undefined;
   const hasDiverged = ({ lastIndex, lastTerm }: MemberView): boolean => {
     // An older entry than those in the frame is at least far behind.
     const term = newest.log.cells.find(({ index }) => index === lastIndex)?.term ?? lastTerm;

@@ -14,6 +14,7 @@ import { useMemberStates } from '#web/features/course/picture/use-member-states.
 import {
   clientsWithOutcomes,
   requestRows,
+  faultRows,
 } from '#web/features/examples/picture/request-history.ts';
 import { Failure, RequestHistory } from '#web/features/examples/picture/RequestHistory.tsx';
 import { DelayBars, TimeoutBars } from '#web/features/examples/picture/TimeBars.tsx';
@@ -43,9 +44,16 @@ export function useIllustration(
     const text = timer && timeout((timer.ticks * frame.run.heartbeatMicros) / 1e6);
     return [name, text === undefined ? [] : [{ kind: 'note' as const, text }]] as const;
   });
+  const cutAt = useAppState(
+    ({ timeline }) => faultRows(timeline, frame.now).findLast(({ kind }) => kind === 'cut')?.at,
+  );
   const current = {
     notes: picture.details.includes('timers') ? Object.fromEntries(timeouts) : undefined,
-    clients: clientsWithOutcomes(drawnClients(frame, words.page), requests),
+    clients: clientsWithOutcomes(
+      drawnClients(frame, words.page),
+      requests,
+      frame.partition.length > 1 ? cutAt : 0,
+    ),
     values:
       picture.valueKey === undefined
         ? undefined

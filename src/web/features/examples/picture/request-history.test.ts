@@ -58,3 +58,19 @@ it('merges simultaneous faults, and omits future ones', () => {
   );
   expect(faultRows(marks, 100).map(({ label }) => label)).toEqual(['etcd-1, etcd-2']);
 });
+
+it('leaves out an OK from before the partition', () => {
+  const clients = [{ name: 'anna', title: 'anna', state: 'idle' }] as const;
+  const put = {
+    type: 'request',
+    at: 5,
+    client: 'anna',
+    request: 'put x fig',
+    result: 'OK',
+    state: 'idle',
+  } as const;
+  expect([4, 6].map((splitAt) => clientsWithOutcomes(clients, [put], splitAt)[0]?.result)).toEqual([
+    'OK',
+    undefined,
+  ]);
+});

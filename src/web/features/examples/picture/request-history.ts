@@ -100,10 +100,15 @@ export function requestRows(
   });
 }
 
-/** Returns each client once, with its latest request and the outcome, even after it has ended. */
+/**
+ * Returns each client once, with its latest request and the outcome, even after it has ended.
+ * @param splitAt the start of the current partition. Inside it, an earlier OK would look like a
+ * write that a minority has committed.
+ */
 export function clientsWithOutcomes(
   clients: readonly DrawnClient[],
   requests: readonly RequestRow[],
+  splitAt = 0,
 ): readonly DrawnClient[] {
   const byName = new Map(clients.map((client) => [shownClientName(client.name), client]));
   return [...byName].map(([name, process]) => {
@@ -111,6 +116,7 @@ export function clientsWithOutcomes(
     const latest = requests.findLast((each) => each.client === name);
     if (latest === undefined || client.state === 'frozen') return client;
     const { request, result, state, member } = latest;
+    if (result === 'OK' && latest.at < splitAt) return client;
     // The user may have sent a different request since. A lock runs other commands itself.
     const [verb = ''] = request.replace(/^curl/, 'http').split(' ');
     if (verb !== 'lock' && client.request?.startsWith(verb) === false) return client;
