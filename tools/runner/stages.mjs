@@ -119,7 +119,7 @@ export const STAGES = [
   },
   {
     // Linux gives each browser its own share of the CPU, whatever its priority.
-    ...playwrightStage('main browser', [...MAIN_BROWSER_TESTS, '--workers=100%'], {
+    ...playwrightStage('main browser', [...MAIN_BROWSER_TESTS, '--workers=50%'], {
       E2E_SITE_ONLY: '1',
     }),
     tiers: ['default'],

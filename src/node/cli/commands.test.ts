@@ -139,17 +139,21 @@ describe('etcd-playground scenario', () => {
     expect([status, stderr]).toEqual([1, expect.stringContaining('the scenario has no commands')]);
   });
 
-  it('stops at the first failed expectation, reports its line and exits with 1', () => {
-    const { status, stdout, stderr } = run(
-      'scenario',
-      file('play until "leader"\netcdctl get a\nexpect nonsense\nplay status\n'),
-    );
-    expect(status).toBe(1);
-    expect(stderr).toMatch(
-      /scenario\.play:3: expect nonsense\n {2}expected "nonsense" in the output/,
-    );
-    expect(stdout).not.toContain('play status');
-  });
+  it(
+    'stops at the first failed expectation, reports its line and exits with 1',
+    FULL_RUN_ONLY,
+    () => {
+      const { status, stdout, stderr } = run(
+        'scenario',
+        file('play until "leader"\netcdctl get a\nexpect nonsense\nplay status\n'),
+      );
+      expect(status).toBe(1);
+      expect(stderr).toMatch(
+        /scenario\.play:3: expect nonsense\n {2}expected "nonsense" in the output/,
+      );
+      expect(stdout).not.toContain('play status');
+    },
+  );
 
   it.each([
     [[], 'missing FILE argument'],
@@ -254,9 +258,13 @@ describe('etcd-playground chaos', () => {
     expect(error.mock.calls.join('\n')).toContain(message);
   });
 
-  it('prints the error and a pointer to the help, and exits with 2 on invalid arguments', () => {
-    const { status, stderr } = run('chaos', '--seeds', 'x');
-    expect(status).toBe(2);
-    expect(stderr).toMatch(/^etcd-playground: --seeds must be a range.*\nTry: /);
-  });
+  it(
+    'prints the error and a pointer to the help, and exits with 2 on invalid arguments',
+    FULL_RUN_ONLY,
+    () => {
+      const { status, stderr } = run('chaos', '--seeds', 'x');
+      expect(status).toBe(2);
+      expect(stderr).toMatch(/^etcd-playground: --seeds must be a range.*\nTry: /);
+    },
+  );
 });

@@ -193,7 +193,7 @@ describe('viewing the past', () => {
     expect(page.branches).toHaveLength(1);
   });
 
-  it('shows the same frame regardless of seek order', async () => {
+  it('shows the same frame regardless of seek order', FULL_RUN_ONLY, async () => {
     const { page, between } = await withHistory();
     const pictures = new Map<number, unknown>();
     const times = [
@@ -355,7 +355,7 @@ describe('acting in the past', () => {
 });
 
 describe('a link with future commands', () => {
-  it('is kept as a branch when the user acts before them', async () => {
+  it('is kept as a branch when the user acts before them', FULL_RUN_ONLY, async () => {
     const put: TimedCommand = {
       at: 20 * SECOND,
       command: {
