@@ -58,7 +58,7 @@ test.describe('a new user', () => {
     await expect(answer).toContainText('fig');
   });
 
-  test('freezes a member and thaws it', async ({ playground }) => {
+  test('freezes a member and thaws it', { tag: '@full' }, async ({ playground }) => {
     await playground.open();
     const { leader, term } = await playground.waitForLeader();
     await playground.clickMemberAction(leader, 'Freeze');
@@ -128,7 +128,7 @@ test.describe('a new user', () => {
     await expect.poll(async () => playground.seconds()).toBeGreaterThan(running + 10);
   });
 
-  test('starts a new five-member cluster', async ({ playground, page }) => {
+  test('starts a new five-member cluster', { tag: '@full' }, async ({ playground, page }) => {
     await playground.open();
     await page.getByRole('button', { name: '3 members' }).click();
     const dialog = page.getByRole('dialog');
@@ -138,49 +138,51 @@ test.describe('a new user', () => {
     await playground.waitForLeader();
   });
 
-  test('starts a cluster with a different etcd version from the cluster settings', async ({
-    playground,
-    page,
-  }) => {
-    await playground.open();
-    await page.getByRole('button', { name: /^New cluster.*etcd 3\.5/ }).click();
-    const choice = page.getByRole('dialog').getByLabel('etcd version');
-    await expect(choice).toHaveValue(/^3\.5/);
-    await choice.selectOption('3.6');
-    await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
-    await expect(page.getByRole('button', { name: /^New cluster.*etcd 3\.6/ })).toBeVisible();
-    await playground.waitForLeader();
-  });
+  test(
+    'starts a cluster with a different etcd version from the cluster settings',
+    { tag: '@full' },
+    async ({ playground, page }) => {
+      await playground.open();
+      await page.getByRole('button', { name: /^New cluster.*etcd 3\.5/ }).click();
+      const choice = page.getByRole('dialog').getByLabel('etcd version');
+      await expect(choice).toHaveValue(/^3\.5/);
+      await choice.selectOption('3.6');
+      await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
+      await expect(page.getByRole('button', { name: /^New cluster.*etcd 3\.6/ })).toBeVisible();
+      await playground.waitForLeader();
+    },
+  );
 });
 
 test.describe('keyboard navigation', () => {
-  test('selects, kills and restarts a member, partitions and heals the network, and lists the shortcuts', async ({
-    playground,
-    page,
-  }) => {
-    await playground.open();
-    await page.keyboard.press('1');
-    await expect(page.getByRole('region', { name: 'etcd-1', exact: true })).toBeVisible();
-    await page.keyboard.press('k');
-    await expect(playground.lastLine).toHaveText('play kill etcd-1');
-    await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/);
-    await page.keyboard.press('r');
-    await expect(playground.member('etcd-1')).toHaveAccessibleName(/up/, { timeout: 15_000 });
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('p');
-    await page.keyboard.press('2');
-    await page.keyboard.press('Enter');
-    await expect(playground.lastLine).toContainText('play partition etcd-2 / etcd-1,etcd-3');
-    await page.keyboard.press('h');
-    await expect(playground.lastLine).toHaveText('play heal');
-    await page.keyboard.press('t');
-    await expect(playground.terminal).toBeVisible();
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('?');
-    await expect(page.getByRole('dialog')).toContainText('Kill selected member');
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('dialog')).toBeHidden();
-  });
+  test(
+    'selects, kills and restarts a member, partitions and heals the network, and lists the shortcuts',
+    { tag: '@full' },
+    async ({ playground, page }) => {
+      await playground.open();
+      await page.keyboard.press('1');
+      await expect(page.getByRole('region', { name: 'etcd-1', exact: true })).toBeVisible();
+      await page.keyboard.press('k');
+      await expect(playground.lastLine).toHaveText('play kill etcd-1');
+      await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/);
+      await page.keyboard.press('r');
+      await expect(playground.member('etcd-1')).toHaveAccessibleName(/up/, { timeout: 15_000 });
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('p');
+      await page.keyboard.press('2');
+      await page.keyboard.press('Enter');
+      await expect(playground.lastLine).toContainText('play partition etcd-2 / etcd-1,etcd-3');
+      await page.keyboard.press('h');
+      await expect(playground.lastLine).toHaveText('play heal');
+      await page.keyboard.press('t');
+      await expect(playground.terminal).toBeVisible();
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('?');
+      await expect(page.getByRole('dialog')).toContainText('Kill selected member');
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('dialog')).toBeHidden();
+    },
+  );
 
   test('Tab reaches every member and Enter selects it', async ({ playground, page }) => {
     await playground.open();

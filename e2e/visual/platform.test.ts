@@ -56,7 +56,7 @@ test('pins a container to its recorded size only if it is close to that size', (
   expect(pinningStyles('.history width: 300\n', '.history width: 200\n')).toBe('');
 });
 
-test.describe('with loose comparison', () => {
+test.describe('with loose comparison', { tag: '@full' }, () => {
   test.use({ ...FULL_MOTION, forceLoose: true });
 
   test('passes with other fonts and slightly different sizes, and adds a notice', async ({

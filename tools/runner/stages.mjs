@@ -35,8 +35,11 @@ const LOW = 2;
 /** Short checks fill the gaps in which a core would be idle. */
 const LOWEST = 10;
 
-/** The browser tests that `npm test` runs without `--all`. */
+/** The browser tests that `npm test` runs without `--all`, unless they are tagged `@full`. */
 export const MAIN_BROWSER_TESTS = ['e2e/visual/', 'e2e/cluster-view/journeys.test.ts'];
+
+/** tsc and the type-aware linter are Go programs, and collect garbage too eagerly. */
+const LAZY_GO_GC = { GOGC: '400', GOMEMLIMIT: '4GiB' };
 
 const reportFile = (name) => join(ROOT, 'reports', `${name.replaceAll(' ', '-')}.json`);
 
@@ -72,15 +75,14 @@ function vitestStage(name, project) {
 /** @type {Stage[]} */
 export const STAGES = [
   { name: 'build', tiers: DEFAULT_AND_ALL, steps: [['build'], ['size']] },
-  { name: 'lint', tiers: EVERY_TIER, steps: [['lint']], priority: LOWEST },
+  { name: 'lint', tiers: EVERY_TIER, steps: [['lint']], env: LAZY_GO_GC, priority: LOWEST },
   { name: 'format', tiers: DEFAULT_AND_ALL, steps: [['format:check']], priority: LOWEST },
-  // Each additional checker would recompute the shared types. tsc is a Go program, and collects
-  // garbage too eagerly.
+  // Each additional checker would recompute the shared types.
   {
     name: 'types and layers',
     tiers: EVERY_TIER,
     steps: [['typecheck', '--checkers', '1']],
-    env: { GOGC: '400' },
+    env: LAZY_GO_GC,
     priority: LOWEST,
   },
   { name: 'dead code', tiers: DEFAULT_AND_ALL, steps: [['dead-code']], priority: LOWEST },
@@ -119,9 +121,13 @@ export const STAGES = [
   },
   {
     // Linux gives each browser its own share of the CPU, whatever its priority.
-    ...playwrightStage('main browser', [...MAIN_BROWSER_TESTS, '--workers=50%'], {
-      E2E_SITE_ONLY: '1',
-    }),
+    ...playwrightStage(
+      'main browser',
+      [...MAIN_BROWSER_TESTS, '--grep-invert=@full', '--workers=50%'],
+      {
+        E2E_SITE_ONLY: '1',
+      },
+    ),
     tiers: ['default'],
     needs: ['chromium'],
     // The unit tests take longest in this tier, so they must not wait for a core.

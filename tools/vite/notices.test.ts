@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { NOTICES_FILE, packageFolderOf, thirdPartyNotices } from './notices.mjs';
 
 type Files = Readonly<Record<string, string>>;
@@ -58,25 +59,29 @@ async function noticesOf(files: Files): Promise<string> {
 }
 
 describe('third-party notices', () => {
-  it('cover the page, lazy chunks, nested workers and fonts, and omit unused packages', async () => {
-    const bundled = ['@scope/in-page', 'in-lazy-chunk', 'in-worker', 'in-nested-worker', 'font'];
-    const text = await noticesOf({
-      ...Object.fromEntries(
-        [...bundled, 'unused'].flatMap((name) => Object.entries(installed(name))),
-      ),
-      'node_modules/font/font.woff2': 'glyphs',
-      'main.js': `import 'unused'; import './style.css'; ${using('@scope/in-page')} import('./lazy.js'); ${starting('outer.js')}`,
-      'style.css': "@font-face { font-family: f; src: url('font/font.woff2'); }",
-      'lazy.js': using('in-lazy-chunk'),
-      'outer.js': `${using('in-worker')} ${starting('inner.js')}`,
-      'inner.js': using('in-nested-worker'),
-    });
-    for (const name of bundled)
-      expect(text).toMatch(
-        new RegExp(`^${name} 1\\.2\\.3 \\(MIT\\)\\n=+\\n\\nLicense of ${name}$`, 'm'),
-      );
-    expect(text).not.toContain('License of unused');
-  });
+  it(
+    'cover the page, lazy chunks, nested workers and fonts, and omit unused packages',
+    FULL_RUN_ONLY,
+    async () => {
+      const bundled = ['@scope/in-page', 'in-lazy-chunk', 'in-worker', 'in-nested-worker', 'font'];
+      const text = await noticesOf({
+        ...Object.fromEntries(
+          [...bundled, 'unused'].flatMap((name) => Object.entries(installed(name))),
+        ),
+        'node_modules/font/font.woff2': 'glyphs',
+        'main.js': `import 'unused'; import './style.css'; ${using('@scope/in-page')} import('./lazy.js'); ${starting('outer.js')}`,
+        'style.css': "@font-face { font-family: f; src: url('font/font.woff2'); }",
+        'lazy.js': using('in-lazy-chunk'),
+        'outer.js': `${using('in-worker')} ${starting('inner.js')}`,
+        'inner.js': using('in-nested-worker'),
+      });
+      for (const name of bundled)
+        expect(text).toMatch(
+          new RegExp(`^${name} 1\\.2\\.3 \\(MIT\\)\\n=+\\n\\nLicense of ${name}$`, 'm'),
+        );
+      expect(text).not.toContain('License of unused');
+    },
+  );
 
   it("always cover etcd and the bundler's runtime helpers", async () => {
     const text = await noticesOf({ 'main.js': 'console.log(1);' });

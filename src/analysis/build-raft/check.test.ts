@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 import { checkSolution } from '#analysis/build-raft/check.ts';
 import { Clients } from '#analysis/build-raft/suite/clients.ts';
@@ -130,24 +131,28 @@ describe('shrinking', () => {
     expect(run.events.at(-1)?.at).toBeLessThan(36_000);
   });
 
-  it('keeps the election, the request and few heartbeats if nothing is replicated', () => {
-    const program = edited('persistent.log.slice(prevLogIndex + 1)', '[]');
-    const { violation, run } = failureOf(program, partitions(2));
-    expect(violation.rule).toBe('request-liveness');
-    expect(run.events.length).toBeLessThan(70);
-    const ids = run.events.map(({ id }) => id);
-    const calls = run.events.filter((event) => event.type === 'handler');
-    const causes = calls.flatMap(({ event, cause }) =>
-      event.type === 'timer' ? [] : (cause ?? []),
-    );
-    const cited = violation.facts.flatMap(({ event }) => event ?? []);
-    expect(ids).toEqual(expect.arrayContaining([...cited, ...causes]));
-    const roles = calls.map(
-      ({ before, after }) => `${before.volatile.role} ${after.volatile.role}`,
-    );
-    expect(roles).toContain('candidate leader');
-    expect(run.gapsAfter?.length).toBeGreaterThan(0);
-  });
+  it(
+    'keeps the election, the request and few heartbeats if nothing is replicated',
+    FULL_RUN_ONLY,
+    () => {
+      const program = edited('persistent.log.slice(prevLogIndex + 1)', '[]');
+      const { violation, run } = failureOf(program, partitions(2));
+      expect(violation.rule).toBe('request-liveness');
+      expect(run.events.length).toBeLessThan(70);
+      const ids = run.events.map(({ id }) => id);
+      const calls = run.events.filter((event) => event.type === 'handler');
+      const causes = calls.flatMap(({ event, cause }) =>
+        event.type === 'timer' ? [] : (cause ?? []),
+      );
+      const cited = violation.facts.flatMap(({ event }) => event ?? []);
+      expect(ids).toEqual(expect.arrayContaining([...cited, ...causes]));
+      const roles = calls.map(
+        ({ before, after }) => `${before.volatile.role} ${after.volatile.role}`,
+      );
+      expect(roles).toContain('candidate leader');
+      expect(run.gapsAfter?.length).toBeGreaterThan(0);
+    },
+  );
 
   it('reports the original run if the code keeps state in a top-level variable', () => {
     const counter =

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 import { chaosOptions } from '#analysis/chaos/clusters.ts';
 import { runChaos, type ChaosResult } from '#analysis/chaos/run.ts';
@@ -24,7 +25,7 @@ function asScenario({ spec, endedAt }: ChaosResult) {
   );
 }
 
-it('a chaos run replays from its recorded commands', () => {
+it('a chaos run replays from its recorded commands', FULL_RUN_ONLY, () => {
   const sink = new Coverage();
   const options = chaosOptions(4, 3, []);
   const once = runChaos(
@@ -46,24 +47,32 @@ it('a chaos run replays from its recorded commands', () => {
   expect(sink.count('message', 'MsgApp')).toBeGreaterThan(100);
 });
 
-it('a chaos run with single-message faults converts to a scenario with the same trace', () => {
-  const once = runChaos(seedPlan(311, 3, 10_000_000, mixOfSeed(311)), createEtcdHost());
-  expect(once.spec.commands.some(({ command }) => command.type === 'message')).toBe(true);
-  const { sim, failure } = asScenario(once);
-  expect(failure).toBeUndefined();
-  expect(sim.traceHash().hash).toBe(once.hash);
-});
+it(
+  'a chaos run with single-message faults converts to a scenario with the same trace',
+  FULL_RUN_ONLY,
+  () => {
+    const once = runChaos(seedPlan(311, 3, 10_000_000, mixOfSeed(311)), createEtcdHost());
+    expect(once.spec.commands.some(({ command }) => command.type === 'message')).toBe(true);
+    const { sim, failure } = asScenario(once);
+    expect(failure).toBeUndefined();
+    expect(sim.traceHash().hash).toBe(once.hash);
+  },
+);
 
-it('a chaos run with killed and restarted clients converts to a scenario with the same trace', () => {
-  // Regression from seed 671: the restarted client's name could not be parsed.
-  const once = runChaos(seedPlan(671, 3, 33_000_000, mixOfSeed(671), []), createEtcdHost());
-  expect(
-    once.spec.commands.some(
-      ({ command }) =>
-        command.type === 'kill' && command.nodes.some((node) => !node.startsWith('etcd-')),
-    ),
-  ).toBe(true);
-  const { sim, failure } = asScenario(once);
-  expect(failure).toBeUndefined();
-  expect(sim.traceHash().hash).toBe(once.hash);
-});
+it(
+  'a chaos run with killed and restarted clients converts to a scenario with the same trace',
+  FULL_RUN_ONLY,
+  () => {
+    // Regression from seed 671: the restarted client's name could not be parsed.
+    const once = runChaos(seedPlan(671, 3, 33_000_000, mixOfSeed(671), []), createEtcdHost());
+    expect(
+      once.spec.commands.some(
+        ({ command }) =>
+          command.type === 'kill' && command.nodes.some((node) => !node.startsWith('etcd-')),
+      ),
+    ).toBe(true);
+    const { sim, failure } = asScenario(once);
+    expect(failure).toBeUndefined();
+    expect(sim.traceHash().hash).toBe(once.hash);
+  },
+);

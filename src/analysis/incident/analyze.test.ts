@@ -1,5 +1,6 @@
 /** Tests for incident analysis using small handwritten logs. */
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 import { LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import { eventLine } from '#analysis/incident/event-line.ts';
@@ -185,7 +186,7 @@ describe('analyzeIncident', () => {
     expect(problem('<!DOCTYPE html><html></html>')).toEqual({ type: 'no-log', kind: 'page' });
   });
 
-  it('reads incrementally so that the caller can show progress and cancel', () => {
+  it('reads incrementally so that the caller can show progress and cancel', FULL_RUN_ONLY, () => {
     const line = `${JSON.stringify({ level: 'info', ts: '2024-05-06T07:08:09Z', caller: 'mvcc/index.go:1', msg: 'compact tree index' })}\n`;
     const bytes = utf8(line.repeat(Math.ceil(3_000_000 / line.length)));
     const steps = analyzeIncident([{ name: 'a.log', bytes }], 2024);

@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { detectFileType } from '#base/files/file-type.ts';
 import { readTextChunks } from '#base/files/text-chunks.ts';
 import { readText } from '#base/files/text.ts';
@@ -55,7 +56,7 @@ describe('gzip files', () => {
     }
   });
 
-  it('are accepted with any number of members and any compression level', () => {
+  it('are accepted with any number of members and any compression level', FULL_RUN_ONLY, () => {
     const member = fc.tuple(
       fc.string({ minLength: 1 }),
       fc.integer({ min: 1, max: 5000 }),

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { eventJson, rfc3339 } from '#etcd/v2store/event.ts';
 import { readV2Store, writeV2Store } from '#etcd/v2store/store-codec.ts';
@@ -106,47 +107,53 @@ const action = fc.oneof(
 );
 
 describe('V2Store', () => {
-  it('matches the reference model, increments its index once per change and survives encoding', () => {
-    fc.assert(
-      fc.property(fc.array(action, { maxLength: 60 }), (actions) => {
-        let real = store();
-        const model = new Model();
-        let changes = 0;
-        for (const [i, a] of actions.entries()) {
-          let result: V2Result;
-          let expected: string;
-          if (a.type === 'swap') {
-            result = real.compareAndSwap(
-              a.path,
-              { prevValue: a.before, prevIndex: 0n },
-              { value: a.value, lifetime: FOREVER },
-              NOW,
-            );
-            expected = model.swap(a.path, a.before, a.value);
-          } else if (a.type === 'delete') {
-            result = real.delete(a.path, a, NOW);
-            expected = model.delete(a.path, a.dir, a.recursive);
-          } else {
-            const creation = { dir: a.dir, value: a.value, lifetime: FOREVER };
-            result =
-              a.type === 'set'
-                ? real.set(a.path, creation, NOW)
-                : real.create(a.path, false, creation, NOW);
-            expected = model[a.type](a.path, a.dir ? undefined : a.value);
+  it(
+    'matches the reference model, increments its index once per change and survives encoding',
+    FULL_RUN_ONLY,
+    () => {
+      fc.assert(
+        fc.property(fc.array(action, { maxLength: 60 }), (actions) => {
+          let real = store();
+          const model = new Model();
+          let changes = 0;
+          for (const [i, a] of actions.entries()) {
+            let result: V2Result;
+            let expected: string;
+            if (a.type === 'swap') {
+              result = real.compareAndSwap(
+                a.path,
+                { prevValue: a.before, prevIndex: 0n },
+                { value: a.value, lifetime: FOREVER },
+                NOW,
+              );
+              expected = model.swap(a.path, a.before, a.value);
+            } else if (a.type === 'delete') {
+              result = real.delete(a.path, a, NOW);
+              expected = model.delete(a.path, a.dir, a.recursive);
+            } else {
+              const creation = { dir: a.dir, value: a.value, lifetime: FOREVER };
+              result =
+                a.type === 'set'
+                  ? real.set(a.path, creation, NOW)
+                  : real.create(a.path, false, creation, NOW);
+              expected = model[a.type](a.path, a.dir ? undefined : a.value);
+            }
+            expect(result.ok ? 'ok' : `${result.error.code} ${result.error.cause}`).toBe(expected);
+            if (result.ok) changes += 1;
+            expect(real.index).toBe(changes);
+            if (i % 7 === 6) real = copyOf(real, 'all');
           }
-          expect(result.ok ? 'ok' : `${result.error.code} ${result.error.cause}`).toBe(expected);
-          if (result.ok) changes += 1;
-          expect(real.index).toBe(changes);
-          if (i % 7 === 6) real = copyOf(real, 'all');
-        }
-        for (const [key, expected] of model.values) {
-          const got = real.get(key, all, NOW);
-          expect(got.ok && (got.event.node.dir ? undefined : got.event.node.value)).toBe(expected);
-        }
-      }),
-      { numRuns: 300 },
-    );
-  });
+          for (const [key, expected] of model.values) {
+            const got = real.get(key, all, NOW);
+            expect(got.ok && (got.event.node.dir ? undefined : got.event.node.value)).toBe(
+              expected,
+            );
+          }
+        }),
+        { numRuns: 300 },
+      );
+    },
+  );
 
   it('rejects changes to root directories', () => {
     const s = store();

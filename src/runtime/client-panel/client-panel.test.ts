@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -46,7 +46,7 @@ describe('the states of the members', () => {
     expect((await page.controller.memberStates('color')).values).toEqual(expected);
   });
 
-  it("read a stopped member's value from history if it had many keys", async () => {
+  it("read a stopped member's value from history if it had many keys", FULL_RUN_ONLY, async () => {
     const page = await after(
       'for i in $(seq 20); do etcdctl put a$i v; done; etcdctl put color blue; sleep 1',
       'play kill etcd-2; etcdctl put color red; sleep 1',

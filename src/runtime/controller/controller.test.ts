@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { utf8 } from '#base/bytes.ts';
 import { encodeLink } from '#runtime/share/export-run.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -482,7 +483,7 @@ describe('links and storage', () => {
 });
 
 describe('member added to the cluster', () => {
-  it('appears on the page, survives a reload and stops when removed', async () => {
+  it('appears on the page, survives a reload and stops when removed', FULL_RUN_ONLY, async () => {
     const page = await new Page(new FakeStorage()).boot();
     await page.controller.setSpeed({ type: 'fixed', rate: 1 });
     await page.run('play run 8s', 60 * SECOND);

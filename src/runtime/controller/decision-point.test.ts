@@ -58,7 +58,7 @@ describe('decision point analysis', () => {
     });
   });
 
-  it('returns nothing for an outcome that is no longer retained', async () => {
+  it('returns nothing for an outcome that is no longer retained', FULL_RUN_ONLY, async () => {
     const page = await begin();
     expect(
       await page.controller.replayed({ type: 'request', id: 5, label: '' }, 0),

@@ -18,7 +18,7 @@ const PORT = 12_379;
 const FOLDER = new URL('../../../content/', import.meta.url);
 
 it.each(
-  sampleEvery(16, [
+  sampleEvery(48, [
     ...COURSE_LESSONS.map((name) => `lessons/${name}.play`),
     ...SCENARIO_IDS.map((id) => `scenarios/${id}.play`),
     'experiments/rule-broken.play',

@@ -189,24 +189,29 @@ play run 1s`;
     expect(page.frame).toMatchObject({ now, playing: false });
   });
 
-  it('shows the same moments in both directions, and plays on from any of them', async () => {
-    const page = await open(WRITES);
-    const moments = new Map<number, unknown>();
-    const moment = () => page.frame.members.map((each) => [each.life, each.lastIndex, each.commit]);
-    for (const share of [0, 0.3, 0.6, 0.3, 0.999, 1, 0.999, 0, 0.6]) {
-      await seek(page, share);
-      expect(page.frame.now).toBe(timeAt(page, share));
-      expect(moment()).toEqual(moments.get(share) ?? moment());
-      moments.set(share, moment());
-    }
-    for (const share of [0.3, 0.999, 1]) {
-      await seek(page, share);
-      await toggle(page);
-      expect([page.frame.playing, page.lesson?.phase]).toEqual([true, 'standing']);
-      await page.until(() => !page.frame.playing, 8 * SECOND);
-      expect([moment(), page.lesson?.isAnew]).toEqual([moments.get(1), false]);
-    }
-  });
+  it(
+    'shows the same moments in both directions, and plays on from any of them',
+    FULL_RUN_ONLY,
+    async () => {
+      const page = await open(WRITES);
+      const moments = new Map<number, unknown>();
+      const moment = () =>
+        page.frame.members.map((each) => [each.life, each.lastIndex, each.commit]);
+      for (const share of [0, 0.3, 0.6, 0.3, 0.999, 1, 0.999, 0, 0.6]) {
+        await seek(page, share);
+        expect(page.frame.now).toBe(timeAt(page, share));
+        expect(moment()).toEqual(moments.get(share) ?? moment());
+        moments.set(share, moment());
+      }
+      for (const share of [0.3, 0.999, 1]) {
+        await seek(page, share);
+        await toggle(page);
+        expect([page.frame.playing, page.lesson?.phase]).toEqual([true, 'standing']);
+        await page.until(() => !page.frame.playing, 8 * SECOND);
+        expect([moment(), page.lesson?.isAnew]).toEqual([moments.get(1), false]);
+      }
+    },
+  );
 
   it('does not exist before a question is answered, and keeps the answer afterward', async () => {
     const page = await open(WRITES, 1);
@@ -249,23 +254,27 @@ describe('a guided step', () => {
     expect(page.lesson).toMatchObject({ stepIndex: 1, phase: 'standing' });
   });
 
-  it('reaches the same frame by Skip, and by Back and Replay, as by watching', async () => {
-    const page = await open(courseText('partitions'));
-    const frames: unknown[] = [];
-    const frame = () => [page.lesson, page.frame.now, page.frame.members];
-    const count = page.lesson?.stepCount ?? 0;
-    for (let step = 0; step < count; step++) {
-      await page.controller.skipStep();
-      expect(page.lesson).toMatchObject({ stepIndex: step, phase: 'standing' });
-      frames.push(frame());
-      if (step + 1 < count) await page.controller.nextStep();
-    }
-    for (let step = count - 1; step >= 0; step--) {
-      await page.controller.goToStep(step);
-      await page.controller.answerLesson('');
-      await page.controller.showWay();
-      await page.until(() => page.lesson?.phase === 'standing', 8 * SECOND);
-      expect(frame()).toEqual(frames[step]);
-    }
-  });
+  it(
+    'reaches the same frame by Skip, and by Back and Replay, as by watching',
+    FULL_RUN_ONLY,
+    async () => {
+      const page = await open(courseText('partitions'));
+      const frames: unknown[] = [];
+      const frame = () => [page.lesson, page.frame.now, page.frame.members];
+      const count = page.lesson?.stepCount ?? 0;
+      for (let step = 0; step < count; step++) {
+        await page.controller.skipStep();
+        expect(page.lesson).toMatchObject({ stepIndex: step, phase: 'standing' });
+        frames.push(frame());
+        if (step + 1 < count) await page.controller.nextStep();
+      }
+      for (let step = count - 1; step >= 0; step--) {
+        await page.controller.goToStep(step);
+        await page.controller.answerLesson('');
+        await page.controller.showWay();
+        await page.until(() => page.lesson?.phase === 'standing', 8 * SECOND);
+        expect(frame()).toEqual(frames[step]);
+      }
+    },
+  );
 });

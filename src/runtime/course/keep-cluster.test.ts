@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -87,14 +87,18 @@ describe('continuing a lesson in the playground', () => {
     expect(await keysOf(await page.reload())).toEqual(['mine']);
   });
 
-  it('replaces a cluster from a link instead of the stored one, and offers it back', async () => {
-    const page = await withLinkedKey();
-    await playFirstStep(page);
-    await page.controller.keepLessonCluster();
-    await bringBack(page);
-    expect(await keysOf(page)).toEqual(['linked']);
-    expect(await keysOf(await page.reload())).toEqual(['mine']);
-  });
+  it(
+    'replaces a cluster from a link instead of the stored one, and offers it back',
+    FULL_RUN_ONLY,
+    async () => {
+      const page = await withLinkedKey();
+      await playFirstStep(page);
+      await page.controller.keepLessonCluster();
+      await bringBack(page);
+      expect(await keysOf(page)).toEqual(['linked']);
+      expect(await keysOf(await page.reload())).toEqual(['mine']);
+    },
+  );
 
   it("stays in memory in a second tab, and leaves the first tab's cluster alone", async () => {
     const storage = new FakeStorage();

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { courseText } from '#node/cli/testing/course-files.ts';
 import type { ObjectChoice } from '#protocol/data/objects.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -84,22 +85,26 @@ it('reads the contents of backups while no member is running', async () => {
   });
 });
 
-it('marks an expired lease but not a revoked one, also after rewinding', async () => {
-  const page = await new Page(new FakeStorage()).boot();
-  await page.controller.setSpeed({ type: 'fixed', rate: 10 });
-  await page.run('play until leader; sleep 1', 60 * SECOND);
-  expect(page.frame.hasObjects).toBeUndefined();
-  const grant = "L=$(etcdctl lease grant 2 | cut -d' ' -f2); etcdctl put x fig --lease=$L";
-  await page.run(`${grant}; sleep 12`, 60 * SECOND);
-  const expired = { leases: [{ state: 'expired', keys: ['x'] }] };
-  expect(await read(page, 'leases')).toMatchObject(expired);
-  const then = page.frame.now;
-  await page.run(`sleep 1; ${grant}; etcdctl lease revoke $L; sleep 3`, 60 * SECOND);
-  expect(await read(page, 'leases')).toMatchObject({ leases: [] });
-  await page.controller.seek(then);
-  expect(await read(page, 'leases')).toMatchObject(expired);
-  expect(page.frame.hasObjects).toBe(true);
-});
+it(
+  'marks an expired lease but not a revoked one, also after rewinding',
+  FULL_RUN_ONLY,
+  async () => {
+    const page = await new Page(new FakeStorage()).boot();
+    await page.controller.setSpeed({ type: 'fixed', rate: 10 });
+    await page.run('play until leader; sleep 1', 60 * SECOND);
+    expect(page.frame.hasObjects).toBeUndefined();
+    const grant = "L=$(etcdctl lease grant 2 | cut -d' ' -f2); etcdctl put x fig --lease=$L";
+    await page.run(`${grant}; sleep 12`, 60 * SECOND);
+    const expired = { leases: [{ state: 'expired', keys: ['x'] }] };
+    expect(await read(page, 'leases')).toMatchObject(expired);
+    const then = page.frame.now;
+    await page.run(`sleep 1; ${grant}; etcdctl lease revoke $L; sleep 3`, 60 * SECOND);
+    expect(await read(page, 'leases')).toMatchObject({ leases: [] });
+    await page.controller.seek(then);
+    expect(await read(page, 'leases')).toMatchObject(expired);
+    expect(page.frame.hasObjects).toBe(true);
+  },
+);
 
 /** Runs commands in a cluster of three that etcd-1 leads. */
 async function after(commands: string, flags = ''): Promise<Page> {

@@ -3,6 +3,7 @@
  * them separate.
  */
 import { expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
@@ -28,7 +29,7 @@ const RESTORE = [
   'play restart all; play until leader; sleep 1',
 ];
 
-it('reports no violation after a restore into the same directories', async () => {
+it('reports no violation after a restore into the same directories', FULL_RUN_ONLY, async () => {
   const page = await after(...RESTORE, 'etcdctl put c new; etcdctl put d new; etcdctl get a');
   expect(page.output()).toMatch(/OK\nOK\na\nold\n$/);
   expect(broken(page)).toEqual([]);
@@ -55,7 +56,7 @@ it('reports no violation or stale leader for a second cluster', async () => {
   expect(page.frame.headline).toMatchObject({ type: 'leader', stale: [] });
 });
 
-it('checks the clients of a second cluster', async () => {
+it('checks the clients of a second cluster', FULL_RUN_ONLY, async () => {
   const [client, peer] = ['http://127.0.0.1:3379', 'http://127.0.0.1:3380'];
   const start = `etcd --name copy --listen-client-urls ${client} --advertise-client-urls ${client} --listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer} --initial-cluster copy=${peer} 2> copy.log &`;
   const put = `etcdctl --endpoints ${client} put a`;

@@ -1,21 +1,26 @@
 import { expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 
 const WAIT = 60_000_000;
 
-it('continues a run with the paper preset after a reload, and exports it', async () => {
-  const first = await new Page(new FakeStorage()).boot();
-  await first.run('play new --preset paper --nodes 3 --seed 7');
-  await first.run('play until leader; etcdctl put x fig; play run 20s', WAIT);
-  const page = await first.reload();
-  await page.run('play kill followers; play restart all; play run 500ms', WAIT);
-  expect(page.frame.run.preset).toBe('paper');
-  expect(page.frame.headline).toMatchObject({ type: 'leader', term: 1, commit: 2 });
-  expect(page.frame.members.map(({ log }) => log.bootstrapTo)).toEqual([0, 0, 0]);
-  expect(await page.isReproducible()).toBe(true);
-});
+it(
+  'continues a run with the paper preset after a reload, and exports it',
+  FULL_RUN_ONLY,
+  async () => {
+    const first = await new Page(new FakeStorage()).boot();
+    await first.run('play new --preset paper --nodes 3 --seed 7');
+    await first.run('play until leader; etcdctl put x fig; play run 20s', WAIT);
+    const page = await first.reload();
+    await page.run('play kill followers; play restart all; play run 500ms', WAIT);
+    expect(page.frame.run.preset).toBe('paper');
+    expect(page.frame.headline).toMatchObject({ type: 'leader', term: 1, commit: 2 });
+    expect(page.frame.members.map(({ log }) => log.bootstrapTo)).toEqual([0, 0, 0]);
+    expect(await page.isReproducible()).toBe(true);
+  },
+);
 
 it('opens a link to the preset without replacing the stored run', async () => {
   const own = await new Page(new FakeStorage()).boot();

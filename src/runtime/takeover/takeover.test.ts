@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -79,7 +80,7 @@ describe('a manually controlled member', () => {
     });
   });
 
-  it('leaves the run unchanged if every decision is correct', async () => {
+  it('leaves the run unchanged if every decision is correct', FULL_RUN_ONLY, async () => {
     const files: string[] = [];
     for (const member of ['etcd-3', undefined]) {
       const page = await open();
@@ -131,7 +132,7 @@ describe('a manually controlled member', () => {
     expect(page.frame.members[2]?.life).toBe('dead');
   });
 
-  it('is assigned by a lesson whose goals need only correct decisions', async () => {
+  it('is assigned by a lesson whose goals need only correct decisions', FULL_RUN_ONLY, async () => {
     const text = readFileSync(
       new URL('../../../testdata/lessons/22m-you-are-the-member.play', import.meta.url),
       'utf8',

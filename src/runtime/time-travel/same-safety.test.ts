@@ -1,6 +1,6 @@
 /** The Safety panel depends only on the run and the time, not on how the page got there. */
 import { describe, expect, it } from 'vitest';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
@@ -63,33 +63,38 @@ const RUNS = [
 ];
 
 describe.each(sampleEvery(3, RUNS))('a run with $name', ({ lines, requests, broken }) => {
-  it('shows the same panel live, after a reload, from a link, from a file, after rewinding and on a branch', async () => {
-    const page = await after(...lines);
-    const live = await panelOf(page);
-    expect(live.history).toMatchObject({ since: 0, operations: { length: requests } });
-    expect(violated(page)).toEqual(broken === undefined ? [] : expect.arrayContaining([broken]));
+  it(
+    'shows the same panel live, after a reload, from a link, from a file, after rewinding and on a branch',
+    FULL_RUN_ONLY,
+    async () => {
+      const page = await after(...lines);
+      const live = await panelOf(page);
+      expect(live.history).toMatchObject({ since: 0, operations: { length: requests } });
+      expect(violated(page)).toEqual(broken === undefined ? [] : expect.arrayContaining([broken]));
 
-    const reloaded = await new Page(page.storage.copy()).boot();
-    expect(await panelOf(reloaded)).toEqual(live);
-    expect(reloaded.timeline).toEqual(page.timeline);
+      const reloaded = await new Page(page.storage.copy()).boot();
+      expect(await panelOf(reloaded)).toEqual(live);
+      expect(reloaded.timeline).toEqual(page.timeline);
 
-    const { fragment, file } = await page.controller.share();
-    for (const given of [fragment, file])
-      expect(
-        await panelOf(await seek(await new Page(new FakeStorage()).boot(given), live.now)),
-      ).toEqual(live);
+      const { fragment, file } = await page.controller.share();
+      for (const given of [fragment, file])
+        expect(
+          await panelOf(await seek(await new Page(new FakeStorage()).boot(given), live.now)),
+        ).toEqual(live);
 
-    await page.controller.play();
-    await page.run('sleep 4');
-    expect(await panelOf(await seek(page, live.now))).toEqual(live);
+      await page.controller.play();
+      await page.run('sleep 4');
+      expect(await panelOf(await seek(page, live.now))).toEqual(live);
 
-    await seek(page, live.now - 5 * SECOND);
-    await page.controller.play();
-    await page.until(() => page.frame.now > live.now + SECOND, 30 * SECOND);
-    await page.controller.execute('second', 'etcdctl put branch 1');
-    await page.until(() => page.branches?.length === 2, SECOND);
-    expect(await panelOf(await seek(page, live.now))).toEqual(live);
-  }, 180_000);
+      await seek(page, live.now - 5 * SECOND);
+      await page.controller.play();
+      await page.until(() => page.frame.now > live.now + SECOND, 30 * SECOND);
+      await page.controller.execute('second', 'etcdctl put branch 1');
+      await page.until(() => page.branches?.length === 2, SECOND);
+      expect(await panelOf(await seek(page, live.now))).toEqual(live);
+    },
+    180_000,
+  );
 });
 
 it('a checkpoint without checker state keeps its verdicts and reports when recording started', async () => {

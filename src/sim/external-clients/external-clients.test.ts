@@ -248,7 +248,7 @@ describe('external clients', () => {
     },
   );
 
-  it('are rejected with a reason when too much input is buffered', () => {
+  it('are rejected with a reason when too much input is buffered', FULL_RUN_ONLY, () => {
     const refusals: unknown[] = [];
     const line = new ExternalClients().connect(about, {
       call: () => undefined,

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 
 import { FAULT_MIXES, DEFAULT_MIX } from '#analysis/chaos/fault-plans/mix.ts';
 import { runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
-import { sampleSize, sampleEvery } from '#base/testing/sampling.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 
-const SEEDS = sampleSize(10);
+const SEEDS = 10;
 
-it.each(sampleEvery(2, [3, 5]))(
+it.each([3, 5])(
   '%d members stay safe through voter and learner changes, leadership transfers and crashes (paper §6)',
-  { timeout: 900_000 },
+  { ...FULL_RUN_ONLY, timeout: 900_000 },
   (nodes) => {
     const { violations, changes, joins, transfers } = runSeeds(
       nodes,

@@ -5,13 +5,13 @@ import { runChaos } from '#analysis/chaos/run.ts';
 import { mixOfSeed, seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { formatViolation } from '#analysis/checker/report/violation.ts';
 import { assertDefined } from '#base/assert.ts';
-import { sampleEvery } from '#base/testing/sampling.ts';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 const PAPER = { preset: 'paper', preVote: false, checkQuorum: false } as const;
 const MEMBERSHIP = assertDefined(FAULT_MIXES['membership'], 'the membership mix');
 
-it.each(sampleEvery(4, [3, 4, 5, 6]))('the paper preset stays safe with seed %d', (seed) => {
+it.each([3, 4, 5, 6])('the paper preset stays safe with seed %d', FULL_RUN_ONLY, (seed) => {
   const plan = seedPlan(seed, 5, 30_000_000, seed % 5 === 0 ? MEMBERSHIP : mixOfSeed(seed));
   const result = runChaos({ ...plan, options: { ...plan.options, ...PAPER } }, createEtcdHost());
   expect(result.violations.map((violation) => formatViolation(violation))).toEqual([]);

@@ -37,7 +37,7 @@ const BOUNCE: readonly SimCommand[] = [
 ];
 
 describe('each injected bug is detected by the checker for its guarantee', () => {
-  it('finds nothing in a correct cluster', () => {
+  it('finds nothing in a correct cluster', FULL_RUN_ONLY, () => {
     expect([...found([])]).toEqual([]);
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { checkHistory } from '#analysis/checker/guarantees/all.ts';
 import type {
   TxnAction,
@@ -405,26 +406,30 @@ describe('the exhaustive search and the revision-based fast path', () => {
     }
   }
 
-  it('agree on 400 valid histories, and the fast path catches everything the search does on 800 corrupted ones', () => {
-    const random = createPrng(11, 'test/linearizable');
-    for (let n = 0; n < 400; n++) {
-      const { operations, replay } = draw(random, 3 + random.nextBelow(10));
-      expect(checkHistory({ operations, watches: [] }, replay, '3.5')).toEqual([]);
-      expect(checkLinearizable(operations, { revisions: true }).type).toBe('holds');
-      expect(checkLinearizable(operations, { revisions: false }).type).toBe('holds');
-    }
-    let [found, both] = [0, 0];
-    for (let n = 0; n < 800; n++) {
-      const { operations, replay } = draw(random, 3 + random.nextBelow(10));
-      spoil(operations, random);
-      const isFast = checkHistory({ operations, watches: [] }, replay, '3.5').length > 0;
-      const isFound = checkLinearizable(operations, { revisions: true }).type === 'violated';
-      if (isFound) expect(isFast).toBe(true);
-      if (isFast) found++;
-      if (isFound) both++;
-    }
-    // The fast path also knows what was applied, so it finds slightly more.
-    expect(both).toBeGreaterThan(200);
-    expect(both / found).toBeGreaterThan(0.8);
-  });
+  it(
+    'agree on 400 valid histories, and the fast path catches everything the search does on 800 corrupted ones',
+    FULL_RUN_ONLY,
+    () => {
+      const random = createPrng(11, 'test/linearizable');
+      for (let n = 0; n < 400; n++) {
+        const { operations, replay } = draw(random, 3 + random.nextBelow(10));
+        expect(checkHistory({ operations, watches: [] }, replay, '3.5')).toEqual([]);
+        expect(checkLinearizable(operations, { revisions: true }).type).toBe('holds');
+        expect(checkLinearizable(operations, { revisions: false }).type).toBe('holds');
+      }
+      let [found, both] = [0, 0];
+      for (let n = 0; n < 800; n++) {
+        const { operations, replay } = draw(random, 3 + random.nextBelow(10));
+        spoil(operations, random);
+        const isFast = checkHistory({ operations, watches: [] }, replay, '3.5').length > 0;
+        const isFound = checkLinearizable(operations, { revisions: true }).type === 'violated';
+        if (isFound) expect(isFast).toBe(true);
+        if (isFast) found++;
+        if (isFound) both++;
+      }
+      // The fast path also knows what was applied, so it finds slightly more.
+      expect(both).toBeGreaterThan(200);
+      expect(both / found).toBeGreaterThan(0.8);
+    },
+  );
 });

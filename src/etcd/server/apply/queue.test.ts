@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import {
   Compare,
   RangeRequest,
@@ -196,19 +197,23 @@ describe('defragmentation', () => {
     return c.now - before;
   };
 
-  it('takes time proportional to the size in use, and blocks writes and all reads', () => {
-    const [small, large] = [grown(2), grown(20)];
-    const [short, long] = [timed(small), timed(large)];
-    expect(long).toBeGreaterThan(6 * short);
-    const defragment = large.open(0, MaintenanceService.Defragment, {});
-    large.run(20 * MS);
-    const waiting = [put(large, 'x'), get(large, 'k1', true), get(large, 'k1', false)];
-    large.run(100 * MS);
-    expect(waiting.map((id) => large.record(id).end)).toEqual([undefined, undefined, undefined]);
-    large.until(() => large.record(defragment).end !== undefined);
-    large.run(50 * MS);
-    expect(waiting.map((id) => large.record(id).end?.code)).toEqual([0, 0, 0]);
-  });
+  it(
+    'takes time proportional to the size in use, and blocks writes and all reads',
+    FULL_RUN_ONLY,
+    () => {
+      const [small, large] = [grown(2), grown(20)];
+      const [short, long] = [timed(small), timed(large)];
+      expect(long).toBeGreaterThan(6 * short);
+      const defragment = large.open(0, MaintenanceService.Defragment, {});
+      large.run(20 * MS);
+      const waiting = [put(large, 'x'), get(large, 'k1', true), get(large, 'k1', false)];
+      large.run(100 * MS);
+      expect(waiting.map((id) => large.record(id).end)).toEqual([undefined, undefined, undefined]);
+      large.until(() => large.record(defragment).end !== undefined);
+      large.run(50 * MS);
+      expect(waiting.map((id) => large.record(id).end?.code)).toEqual([0, 0, 0]);
+    },
+  );
 
   it.each([
     ['3.4.23', 'defragmented'],

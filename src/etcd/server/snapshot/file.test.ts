@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { leaseId, simTime } from '#base/brand.ts';
 import { concatBytes, EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { writeBolt } from '#base/files/bolt-writer.ts';
@@ -138,7 +139,7 @@ describe('a snapshot file', () => {
     });
   });
 
-  it('is restored or rejected, whichever byte of its buckets is damaged', () => {
+  it('is restored or rejected, whichever byte of its buckets is damaged', FULL_RUN_ONLY, () => {
     const options = { skipHashCheck: true, bumpRevision: 0, markCompacted: false };
     fc.assert(
       fc.property(fc.integer({ min: 8192, max: 9700 }), fc.nat(255), (at, byte) => {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { concatBytes, equalBytes, fromUtf8 } from '#base/bytes.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
@@ -266,36 +267,43 @@ describe('arbitrary v2 requests', () => {
     expect(equalBytes(swapped ?? new Uint8Array(0), original ?? new Uint8Array(0))).toBe(true);
   });
 
-  it('always get a response, never halt the member, and behave the same after a restore', () => {
-    fc.assert(
-      fc.property(
-        fc.array(
-          fc.oneof(
-            { weight: 5, arbitrary: request },
-            { weight: 1, arbitrary: fc.constant('pass' as const) },
+  it(
+    'always get a response, never halt the member, and behave the same after a restore',
+    FULL_RUN_ONLY,
+    () => {
+      fc.assert(
+        fc.property(
+          fc.array(
+            fc.oneof(
+              { weight: 5, arbitrary: request },
+              { weight: 1, arbitrary: fc.constant('pass' as const) },
+            ),
+            { maxLength: 25 },
           ),
-          { maxLength: 25 },
+          (asks) => {
+            const [original, swapped] = [cluster(1), cluster(1)];
+            const ids = [original, swapped].map((c) =>
+              asks.map((one, i) => {
+                if (c === swapped && i % 3 === 0) c.swap(0);
+                c.run(one === 'pass' ? 700 * MS : 3 * MS);
+                return one === 'pass'
+                  ? undefined
+                  : c.http(0, one.method, one.target, one.body, one.headers);
+              }),
+            );
+            for (const c of [original, swapped]) c.run(1000 * MS);
+            expect([original.slots[0]?.halt, swapped.slots[0]?.halt]).toEqual([
+              undefined,
+              undefined,
+            ]);
+            for (const id of ids[0] ?? [])
+              if (id !== undefined) expect(original.record(id).head).toBeDefined();
+            expect(equalBytes(concatBytes(swapped.trace), concatBytes(original.trace))).toBe(true);
+            expect(swapped.member(0).digest()).toBe(original.member(0).digest());
+          },
         ),
-        (asks) => {
-          const [original, swapped] = [cluster(1), cluster(1)];
-          const ids = [original, swapped].map((c) =>
-            asks.map((one, i) => {
-              if (c === swapped && i % 3 === 0) c.swap(0);
-              c.run(one === 'pass' ? 700 * MS : 3 * MS);
-              return one === 'pass'
-                ? undefined
-                : c.http(0, one.method, one.target, one.body, one.headers);
-            }),
-          );
-          for (const c of [original, swapped]) c.run(1000 * MS);
-          expect([original.slots[0]?.halt, swapped.slots[0]?.halt]).toEqual([undefined, undefined]);
-          for (const id of ids[0] ?? [])
-            if (id !== undefined) expect(original.record(id).head).toBeDefined();
-          expect(equalBytes(concatBytes(swapped.trace), concatBytes(original.trace))).toBe(true);
-          expect(swapped.member(0).digest()).toBe(original.member(0).digest());
-        },
-      ),
-      { numRuns: 60 },
-    );
-  });
+        { numRuns: 60 },
+      );
+    },
+  );
 });

@@ -155,7 +155,7 @@ it('gateway watches are also flow-controlled', () => {
   expect(found).toEqual(revisions(2, 201));
 });
 
-it('an unread v2 stream is closed once it is 100 events behind, as in etcd', () => {
+it('an unread v2 stream is closed once it is 100 events behind, as in etcd', FULL_RUN_ONLY, () => {
   const c = new TestCluster({ nodes: 1, config: { settings: { enableV2: true } } }).boot();
   const call = c.http(0, 'GET', '/v2/keys/a?wait=true&stream=true');
   c.run(10 * MS);

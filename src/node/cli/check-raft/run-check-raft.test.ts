@@ -145,7 +145,7 @@ it(
   },
 );
 
-it('fails a command whose answers depend on anything but the call', async () => {
+it('fails a command whose answers depend on anything but the call', FULL_RUN_ONLY, async () => {
   const script = `console.log('{"protocol":1}');
     require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
       const { state } = JSON.parse(line);
@@ -159,13 +159,17 @@ it('fails a command whose answers depend on anything but the call', async () => 
   });
 });
 
-it("checks a command, and includes its standard error in a failure's verdict", async () => {
-  const script = `console.log('{"protocol":1}'); console.error('gave up')`;
-  expect(await runJson('--', process.execPath, '-e', script)).toMatchObject({
-    status: 1,
-    json: { step: 1, rule: 'invalid-behavior', seed: 1, stderr: ['gave up'], repeatable: true },
-  });
-});
+it(
+  "checks a command, and includes its standard error in a failure's verdict",
+  FULL_RUN_ONLY,
+  async () => {
+    const script = `console.log('{"protocol":1}'); console.error('gave up')`;
+    expect(await runJson('--', process.execPath, '-e', script)).toMatchObject({
+      status: 1,
+      json: { step: 1, rule: 'invalid-behavior', seed: 1, stderr: ['gave up'], repeatable: true },
+    });
+  },
+);
 
 it.each([
   [[], 'name a file'],

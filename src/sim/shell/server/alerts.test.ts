@@ -1,6 +1,7 @@
 /** Checks `/metrics` against the alerts and the dashboard in etcd's contrib/mixin. */
 
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { PROFILES } from '#base/etcd-version.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
@@ -160,29 +161,33 @@ describe('a fault moves a metric past the threshold of', () => {
     expect(handled('"Unavailable",grpc_method="Put"') / handled('"Put"')).toBeGreaterThan(0.05);
   });
 
-  it('etcdDatabaseQuotaLowSpace, and the ratio of etcdDatabaseHighFragmentationRatio', () => {
-    const lab = cluster('--quota-backend-bytes 200000 --experimental-compaction-batch-limit 10');
-    const ratio = (part: string, whole: string): number => {
+  it(
+    'etcdDatabaseQuotaLowSpace, and the ratio of etcdDatabaseHighFragmentationRatio',
+    FULL_RUN_ONLY,
+    () => {
+      const lab = cluster('--quota-backend-bytes 200000 --experimental-compaction-batch-limit 10');
+      const ratio = (part: string, whole: string): number => {
+        const samples = scrape(lab);
+        return sum(samples, part) / sum(samples, whole);
+      };
+      const size = 'etcd_mvcc_db_total_size_in_bytes';
+      expect(ratio(size, 'etcd_server_quota_backend_bytes')).toBeLessThan(0.95);
+      lab.line(
+        'for i in $(seq 60); do etcdctl put a $(printf %04000d 1) || break; done; play run 1s',
+      );
+      expect(ratio(size, 'etcd_server_quota_backend_bytes')).toBeGreaterThan(0.95);
+      lab.line(
+        'etcdctl compact --physical $(etcdctl get a -w json | jq .header.revision); play run 1s',
+      );
+      lab.line('etcdctl del a; play run 1s'); // A later commit releases the freed pages.
+      expect(ratio('etcd_mvcc_db_total_size_in_use_in_bytes', size)).toBeLessThan(0.5);
       const samples = scrape(lab);
-      return sum(samples, part) / sum(samples, whole);
-    };
-    const size = 'etcd_mvcc_db_total_size_in_bytes';
-    expect(ratio(size, 'etcd_server_quota_backend_bytes')).toBeLessThan(0.95);
-    lab.line(
-      'for i in $(seq 60); do etcdctl put a $(printf %04000d 1) || break; done; play run 1s',
-    );
-    expect(ratio(size, 'etcd_server_quota_backend_bytes')).toBeGreaterThan(0.95);
-    lab.line(
-      'etcdctl compact --physical $(etcdctl get a -w json | jq .header.revision); play run 1s',
-    );
-    lab.line('etcdctl del a; play run 1s'); // A later commit releases the freed pages.
-    expect(ratio('etcd_mvcc_db_total_size_in_use_in_bytes', size)).toBeLessThan(0.5);
-    const samples = scrape(lab);
-    const compaction = (name: string): number =>
-      sum(samples, `etcd_debugging_mvcc_db_compaction_${name}`);
-    const pauses = compaction('pause_duration_milliseconds_count');
-    expect(pauses).toBeGreaterThan(1);
-    // Batches are 10 ms apart, rounded up to the time grid.
-    expect(Math.floor(compaction('total_duration_milliseconds_sum') / 10)).toBe(pauses);
-  });
+      const compaction = (name: string): number =>
+        sum(samples, `etcd_debugging_mvcc_db_compaction_${name}`);
+      const pauses = compaction('pause_duration_milliseconds_count');
+      expect(pauses).toBeGreaterThan(1);
+      // Batches are 10 ms apart, rounded up to the time grid.
+      expect(Math.floor(compaction('total_duration_milliseconds_sum') / 10)).toBe(pauses);
+    },
+  );
 });

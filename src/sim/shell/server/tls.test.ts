@@ -4,6 +4,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const HTTPS =
@@ -410,7 +411,7 @@ describe('peer TLS', () => {
   const health =
     'etcdctl --endpoints=127.0.0.1:12379,127.0.0.1:22379,127.0.0.1:32379 endpoint health --command-timeout=1s 2>&1 | grep -c "is healthy"';
 
-  it('members form a cluster and advertise https URLs', () => {
+  it('members form a cluster and advertise https URLs', FULL_RUN_ONLY, () => {
     const lab = begin(['peer', 'peer', 'peer']);
     expect(lab.line(health).stdout).toBe('3\n');
     expect(
@@ -422,7 +423,7 @@ describe('peer TLS', () => {
     );
   });
 
-  it('an added member uses the same certificates as the others', () => {
+  it('an added member uses the same certificates as the others', FULL_RUN_ONLY, () => {
     const lab = begin(['peer', 'peer', 'peer']);
     lab.line(
       'etcdctl --endpoints=127.0.0.1:12379 member add m4 --peer-urls=https://127.0.0.1:42380; play start m4',
@@ -456,7 +457,7 @@ describe('peer TLS', () => {
     expect(log).toContain(`"error":"${dialer}"`);
   });
 
-  it('an expired certificate takes effect at the next restart', () => {
+  it('an expired certificate takes effect at the next restart', FULL_RUN_ONLY, () => {
     const lab = begin(['short', 'short', 'short']);
     lab.line('play clock all --jump=48h');
     lab.pass(5000);

@@ -1,6 +1,7 @@
 /** Checks the panels' commands against the timeline of a real controller. */
 
 import { expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { lastShownRun } from '#web/store/data-state.ts';
@@ -52,7 +53,7 @@ async function opened() {
   };
 }
 
-it('shows the requests and watch events of the viewed time', async () => {
+it('shows the requests and watch events of the viewed time', FULL_RUN_ONLY, async () => {
   const { actions, controller, store, start, pass, put, shown } = await opened();
   await pass();
   actions.request(WATCH, undefined);
@@ -69,27 +70,31 @@ it('shows the requests and watch events of the viewed time', async () => {
   expect(shown()).toEqual(['watch(2) running', 'blue exit 0', 'red exit 0']);
 });
 
-it('keeps only the shared past on a new branch, and the rest on the old one', async () => {
-  const { actions, controller, pass, put, shown } = await opened();
-  actions.request(WATCH, undefined);
-  await pass();
-  const afterBlue = await put('blue');
-  await put('red');
-  actions.say('play kill all');
-  await pass();
-  await controller.seek(afterBlue - 0.1 * SECOND);
-  await put('green');
-  await put('white');
-  await pass(SECOND);
-  expect(shown().toSorted()).toEqual([
-    'blue exit 0',
-    'green exit 0',
-    'watch(3) running',
-    'white exit 0',
-  ]);
-  await controller.switchBranch(1);
-  expect(shown().toSorted()).toEqual(['blue exit 0', 'red exit 0', 'watch(2) running']);
-});
+it(
+  'keeps only the shared past on a new branch, and the rest on the old one',
+  FULL_RUN_ONLY,
+  async () => {
+    const { actions, controller, pass, put, shown } = await opened();
+    actions.request(WATCH, undefined);
+    await pass();
+    const afterBlue = await put('blue');
+    await put('red');
+    actions.say('play kill all');
+    await pass();
+    await controller.seek(afterBlue - 0.1 * SECOND);
+    await put('green');
+    await put('white');
+    await pass(SECOND);
+    expect(shown().toSorted()).toEqual([
+      'blue exit 0',
+      'green exit 0',
+      'watch(3) running',
+      'white exit 0',
+    ]);
+    await controller.switchBranch(1);
+    expect(shown().toSorted()).toEqual(['blue exit 0', 'red exit 0', 'watch(2) running']);
+  },
+);
 
 it('lists a replayed watch once, and can stop it', async () => {
   const { actions, controller, store, start, pass, put, shown } = await opened();
@@ -108,7 +113,7 @@ it('lists a replayed watch once, and can stop it', async () => {
   expect(store.getState().frame?.clients.flatMap(({ activity }) => activity ?? [])).toEqual([]);
 });
 
-it('hides the response to a command that was undone', async () => {
+it('hides the response to a command that was undone', FULL_RUN_ONLY, async () => {
   const { actions, controller, store, pass, put, shown } = await opened();
   await put('blue');
   await put('red');

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { PERFORMANCE_RULES } from '#analysis/diagnose/rules/performance.ts';
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { capnslog, journal, routine, zap } from '#analysis/diagnose/testing/timed-lines.ts';
@@ -153,12 +154,16 @@ describe('slow disks and pauses', () => {
     expect(found.map(({ rule }) => rule)).toEqual(expected);
   });
 
-  it('does not mistake syncs that were dropped from a very long log for a pause', () => {
-    const syncs = (from: number, count: number, step: number) =>
-      Array.from({ length: count }, (_, at) => sync(from + at * step, '4.1s'));
-    const lines = [...syncs(0, 15, 20), ...late(280, '4s'), ...syncs(300, 15, 20)];
-    expect(rulesOf([...lines, ...syncs(600, 4000, 0.1)])).toEqual(['disk-slow-wal']);
-  });
+  it(
+    'does not mistake syncs that were dropped from a very long log for a pause',
+    FULL_RUN_ONLY,
+    () => {
+      const syncs = (from: number, count: number, step: number) =>
+        Array.from({ length: count }, (_, at) => sync(from + at * step, '4.1s'));
+      const lines = [...syncs(0, 15, 20), ...late(280, '4s'), ...syncs(300, 15, 20)];
+      expect(rulesOf([...lines, ...syncs(600, 4000, 0.1)])).toEqual(['disk-slow-wal']);
+    },
+  );
 
   it('counts only the leadership losses during slow writes', () => {
     const lines = [sync(9, '2.41s'), deposed(9), sync(70, '1.7s'), deposed(71), deposed(400)];
