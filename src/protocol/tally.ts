@@ -2,6 +2,7 @@
 
 import { majorityOf } from '#base/majority.ts';
 import type { LogCell, MemberView, TallyView } from '#protocol/frame.ts';
+import { isSameEntry } from '#protocol/same-entry.ts';
 
 /** Returns whether a member voted for a candidate in the candidate's current term. */
 const hasVotedFor = (voter: MemberView, { name, term }: MemberView): boolean =>
@@ -57,8 +58,14 @@ interface Leadership {
 
 const isWrite = ({ kind }: LogCell): boolean => kind === 'normal' || kind === 'conf-change';
 
-const copyOn = ({ log }: MemberView, { index, term }: LogCell): LogCell | undefined =>
-  log.cells.find((cell) => cell.index === index && cell.term === term);
+const copyOn = ({ log }: MemberView, entry: LogCell): LogCell | undefined =>
+  log.cells.find((cell) => cell.index === entry.index && isSameEntry(cell, entry));
+
+/** Returns whether a member is known to lack an entry. A frame has only the end of each log. */
+function lacks({ log, lastIndex }: MemberView, entry: LogCell): boolean {
+  const cell = log.cells.find(({ index }) => index === entry.index);
+  return cell === undefined ? lastIndex < entry.index : !isSameEntry(cell, entry);
+}
 
 function entryTally({ leader, voters, size }: Leadership, cell: LogCell): TallyView {
   const { index, term, kind, label, committed, stable } = cell;
@@ -67,8 +74,9 @@ function entryTally({ leader, voters, size }: Leadership, cell: LogCell): TallyV
     leader.progress.some((peer) => peer.name === name && peer.match >= index),
   );
   const isOwnCounted = stable || (committed && acknowledged.length < empty.quorum);
+  // An acknowledgment outlives a copy that was wiped or replaced.
   const counted = voters.filter((each) =>
-    each === leader ? isOwnCounted : acknowledged.includes(each),
+    each === leader ? isOwnCounted : acknowledged.includes(each) && !lacks(each, cell),
   );
   return {
     ...empty,

@@ -191,14 +191,14 @@ function callEnds(
       };
     }
     case 'request-answered':
+    case 'watch-created':
+    case 'watch-cancelled':
       return {
         kind: 'reply',
         from: nameOf(context, root.actor),
         to: nameOf(context, event.client),
       };
     case 'watch-delivered':
-    case 'watch-created':
-    case 'watch-cancelled':
       return {
         kind: 'watch-event',
         from: nameOf(context, root.actor),

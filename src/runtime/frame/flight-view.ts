@@ -12,6 +12,8 @@ import {
   messageKind,
   requestedEntry,
 } from '#runtime/frame/message-text.ts';
+import { WatchResponse } from '#etcd/api/gen/rpc.ts';
+import { WatchService } from '#etcd/api/rpc.ts';
 import { openEnvelope } from '#etcd/server/contract/envelope.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { MESSAGE_TYPES } from '#etcd/raft/message.ts';
@@ -196,7 +198,12 @@ function segmentKind(
   if (item.type === 'reply') {
     if (item.reply.type === 'end' && item.reply.code === 0) return undefined;
     const { client, call } = item.reply.id;
-    return methodOf(client, call)?.endsWith('/Watch') === true ? 'watch-event' : 'reply';
+    // A watch's stream also carries confirmations, progress reports and errors.
+    const hasEvents =
+      item.reply.type === 'message' &&
+      methodOf(client, call) === WatchService.Watch.path &&
+      WatchResponse.decode(item.reply.body).events.length > 0;
+    return hasEvents ? 'watch-event' : 'reply';
   }
   if (item.type !== 'swallowed') return undefined;
   return item.flight.from >= FIRST_CLIENT ? 'call' : 'reply';

@@ -124,14 +124,16 @@ export function memberView(
   usual: UsualLatency,
   detail: MemberDetail = EMPTY_DETAIL,
 ): MemberView {
-  const { status, config } = slot;
+  const { config } = slot;
+  // A stopped member shows its last status, unless the data that it describes is gone.
+  const status = isDown(slot) && slot.disruption === 'wiped' ? undefined : slot.status;
   const name = (id: NodeId | undefined): string | undefined =>
     id === undefined || id === 0n ? undefined : actorNames.nodeName(id);
   const shown = status ?? NO_STATUS;
   const inForce = memberFaults(slot, usual);
   return {
     name: slot.name,
-    id: status === undefined ? '' : idToHex(status.id),
+    id: slot.status === undefined ? '' : idToHex(slot.status.id),
     number: slot.actor,
     clientUrl: config.clientUrls[0] ?? '',
     peerUrl: config.peerUrls[0] ?? '',

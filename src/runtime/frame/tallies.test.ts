@@ -43,6 +43,21 @@ describe("a leader's tally", () => {
     expect(messages.find(({ entries }) => entries > 0)?.carried).toEqual([tallies?.[0]?.entry]);
   });
 
+  it('does not count a wiped member, whose log is empty', async () => {
+    const { tallies, members } = await after(
+      PUT,
+      'sleep 0.3',
+      'play wipe etcd-3 etcd-4; play restart etcd-3; play kill etcd-5; rm -rf etcd-5.etcd; sleep 0.5',
+    );
+    expect(members.slice(2)).toMatchObject(
+      [3, 4, 5].map(() => ({ lastIndex: 0, log: { cells: [] } })),
+    );
+    expect(tallies).toBeUndefined();
+    expect((await after(PUT, 'sleep 0.3', 'play wipe etcd-5')).tallies).toMatchObject([
+      { counted: 4, uncounted: 0 },
+    ]);
+  });
+
   it('shows no old success once the leader is cut off', async () => {
     expect((await after('play isolate etcd-1')).tallies).toBeUndefined();
   });
