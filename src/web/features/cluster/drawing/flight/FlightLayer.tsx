@@ -75,7 +75,7 @@ export function FlightLayer(props: FlightLayerProps): JSX.Element {
     [titleOf(from), titleOf(to)] as const;
   return (
     <>
-      {pointers !== '' && <path className="flight-pointer" d={pointers} />}
+      {pointers !== '' && <path className="tally-pointer" d={pointers} />}
       <g
         className="messages"
         aria-hidden

@@ -6,10 +6,9 @@ import type { EntryView, TallyView } from '#protocol/frame.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { rectOf, textWidth, truncate } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import type { MeterShape } from '#web/features/cluster/drawing/flight/tally-layout.ts';
+import { METER_LINE, type MeterShape } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 
 const FONT = 12.5;
-const LINE = 15;
 
 /** Returns a tally's state in a short and a long form. */
 function stateOf(tally: TallyView, words: LocaleMessages['tally']): readonly [string, string] {
@@ -109,10 +108,13 @@ interface MeterProps {
 export function TallyMeter({ meter, words, hasTerms }: MeterProps): JSX.Element {
   const { tally, box } = meter;
   const { x, y, width, height } = rectOf(box);
-  const lines = linesOf(meter, words);
-  const isRoomy = height - lines.length * LINE > 30;
+  const lines = [
+    ...(meter.isNamed ? [truncate(tally.member, FONT, width - 4)] : []),
+    ...linesOf(meter, words),
+  ];
+  const isRoomy = height - lines.length * METER_LINE > 30;
   const cellHeight = isRoomy ? 13 : 8;
-  const top = y + (height - cellHeight - lines.length * LINE) / 2 - Math.min(lines.length, 1);
+  const top = y + (height - cellHeight - lines.length * METER_LINE) / 2 - Math.min(lines.length, 1);
   const cells = Math.min(width - 12, tally.voters * 28);
   return (
     <g
@@ -125,7 +127,7 @@ export function TallyMeter({ meter, words, hasTerms }: MeterProps): JSX.Element 
         <TallyCells tally={tally} width={cells} height={cellHeight} />
       </g>
       {lines.map((line, at) => (
-        <text key={line} x={x + width / 2} y={top + cellHeight + 1 + (at + 1) * LINE}>
+        <text key={line} x={x + width / 2} y={top + cellHeight + 1 + (at + 1) * METER_LINE}>
           {line}
         </text>
       ))}

@@ -30,6 +30,8 @@ export function recentLosses(feed: readonly FeedItem[]): readonly Loss[] {
 /** Marks a committed entry as `failed` if applying it returned an error, such as a full quota. */
 export function withFailure(tally: TallyView, feed: readonly FeedItem[]): TallyView {
   if (tally.outcome !== 'reached') return tally;
+  // The error that follows an alarm belongs to the rejected write that raised it.
+  if (tally.entry?.label === 'alarm') return tally;
   const hasFailed = feed.some(({ fact, at, member, term }, position) => {
     if (fact.type !== 'applied' || fact.index !== tally.entry?.index || term !== tally.term)
       return false;

@@ -1,3 +1,4 @@
+import { least } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { english } from '#i18n/en/page.ts';
 import type { FeedEvent } from '#protocol/feed.ts';
@@ -7,6 +8,7 @@ import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/
 import {
   contains,
   grow,
+  nearestIn,
   overlap,
   touchesDisc,
 } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
@@ -172,4 +174,21 @@ it.each<[string, TallyView]>([
   ['pear: 3 copies, old term', { ...copies, counted: 3, outcome: 'earlier-term' }],
 ])('words a tally as "%s"', (text, tally) => {
   expect(tallyText(tally, english)).toBe(text);
+});
+
+it.each([5, 7, 9])('names the owner of a meter that is nearer another of %i members', (count) => {
+  for (const width of [358, 600, 860]) {
+    const { scene } = layOut([], undefined, { count, width });
+    for (const { member } of scene.members) {
+      const { meters } = placeMeters(scene, [{ ...votes, member: member.name }]);
+      const apparentOwners = meters.map(({ box, isNamed }) => {
+        const nearest = least(scene.members, ({ place }) => {
+          const { x, y } = nearestIn(box, place);
+          return Math.hypot(x - place.x, y - place.y);
+        });
+        return isNamed ? member.name : nearest?.member.name;
+      });
+      expect(apparentOwners.filter((name) => name !== member.name)).toEqual([]);
+    }
+  }
 });

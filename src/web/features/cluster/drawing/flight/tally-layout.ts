@@ -29,14 +29,24 @@ const METERS = [
   { form: 'compact', width: 88, height: 36, cost: 110 },
   { form: 'cells', width: 60, height: 20, cost: 400 },
 ] as const;
+/** The height of a line of text in a meter. */
+export const METER_LINE = 15;
+/** Each form can have an extra line for its member's name. */
+const SIZES = METERS.flatMap((size) => [
+  { ...size, isNamed: false },
+  { ...size, isNamed: true, height: size.height + METER_LINE, cost: size.cost + 60 },
+]);
+/** A meter needs a name unless every other member is this much further away than its own. */
+const CLEAR_MARGIN = 12;
 const DISTANCES = [3, 16, 32, 50, 72, 92];
 /** Points along a link that a meter should leave free for messages. */
 const ALONG = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8];
 /**
- * The costs of covering one such point, of standing behind a label, and of being closer to another
- * member. Like the cost of a smaller form, each is added to the distance from the member.
+ * The costs of covering one such point, of standing behind a label, of being closer to another
+ * member, and of lacking a name that is needed. Like the cost of a smaller form, each is added to
+ * the distance from the member.
  */
-const COST = { covering: 24, behind: 50, misleading: 150 } as const;
+const COST = { covering: 24, behind: 50, misleading: 90, unnamed: 1000 } as const;
 
 function gapTo(box: Box, point: Point): number {
   const { x, y } = nearestIn(box, point);
@@ -47,6 +57,7 @@ export interface MeterShape {
   readonly tally: TallyView;
   readonly form: (typeof METERS)[number]['form'];
   readonly box: Box;
+  readonly isNamed: boolean;
   /** The SVG path from the member's ring to the meter. It skips the texts on the way. */
   readonly pointer: string;
 }
@@ -72,18 +83,22 @@ function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterP
   const traffic = [...scene.members, ...scene.clients]
     .filter((other) => other !== own)
     .flatMap((other) => ALONG.map((share) => between(place, other.place, share)));
-  const penaltyOf = (box: Box, anchor: Point): number => {
+  const penaltyOf = (box: Box, anchor: Point, isNamed: boolean): number => {
     const pointer = between(anchor, nearestIn(box, place), 0.5);
     const gap = gapTo(box, place);
+    const otherGap = Math.min(
+      ...scene.members.filter((each) => each !== own).map((each) => gapTo(box, each.place)),
+    );
     return (
       COST.covering * traffic.filter((each) => touchesDisc(box, each, 12)).length +
       COST.behind * Number(space.boxes.some((each) => touchesDisc(each, pointer, 6))) +
-      COST.misleading * Number(scene.members.some((each) => gapTo(box, each.place) < gap))
+      COST.misleading * Number(otherGap < gap) +
+      COST.unnamed * Number(!isNamed && otherGap < gap + CLEAR_MARGIN)
     );
   };
   let best: MeterPlace | undefined;
   let least = Infinity;
-  for (const size of METERS.slice(scene.isCompact ? 1 : 0))
+  for (const size of SIZES.filter(({ form }) => form !== 'full' || !scene.isCompact))
     for (const distance of DISTANCES) {
       const base = distance + size.cost;
       if (base >= least) break;
@@ -95,9 +110,12 @@ function placeMeter(name: string, scene: ClusterViewScene, space: Space): MeterP
         const box = { ...wanted, left, right: left + size.width };
         if (!isFree(grow(box, 2), space) || (side && !contains(side.box, box))) continue;
         const anchor = towards(place, nearestIn(box, place), radius + RING_GAP - 2);
-        const cost = base + penaltyOf(box, anchor);
+        const cost = base + penaltyOf(box, anchor, size.isNamed);
         if (cost >= least) continue;
-        [best, least] = [{ form: size.form, box, pointer: pointerPath(anchor, box, scene) }, cost];
+        [best, least] = [
+          { form: size.form, isNamed: size.isNamed, box, pointer: pointerPath(anchor, box, scene) },
+          cost,
+        ];
       }
     }
   return best;
