@@ -215,6 +215,10 @@ export const english = defineNamespace('page', {
     dead: 'down',
     stale: 'leader without a quorum',
     entry: 'entry, in the color of its term',
+    match: 'last entry that the leader knows to match',
+    next: 'next entry that the leader will send',
+    cause: 'cause of the selected item',
+    effect: 'effect of the selected item',
     tally: 'votes or copies (dashed: not counted), and the quorum line',
   },
   actions: {
@@ -341,6 +345,8 @@ export const english = defineNamespace('page', {
       names.length === 1 ? `${names.join()} is behind` : `${names.length} logs are behind`,
     diverged: (names: readonly string[]): string =>
       names.length === 1 ? `${names.join()} has diverged` : `${names.length} logs have diverged`,
+    conflictAt: (index: number | undefined): string =>
+      index === undefined ? 'Logs conflict' : `Logs conflict at index ${index}`,
     overwritten: 'overwritten',
     leaderKnows: (leader: string): string => `● match ▸ next, as tracked by ${leader}`,
     bootstrap: 'bootstrap',

@@ -177,6 +177,10 @@ export const messages: LocaleMessages = {
     dead: '已停止',
     stale: '没有多数派支持的领导者',
     entry: '条目，颜色表示任期',
+    match: '领导者已知一致的最后一个条目',
+    next: '领导者将发送的下一个条目',
+    cause: '所选内容的起因',
+    effect: '所选内容的结果',
     tally: '选票或副本（虚线：未计入），竖线表示多数派',
   },
   actions: {
@@ -283,6 +287,7 @@ export const messages: LocaleMessages = {
     behind: (names) => (names.length === 1 ? `${names.join()} 落后` : `${names.length} 份日志落后`),
     diverged: (names) =>
       names.length === 1 ? `${names.join()} 已分叉` : `${names.length} 份日志已分叉`,
+    conflictAt: (index) => (index === undefined ? '日志存在冲突' : `日志在索引 ${index} 处冲突`),
     overwritten: '已被覆盖',
     leaderKnows: (leader) => `● match ▸ next，${leader} 所知`,
     bootstrap: '启动条目',

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { withFailure } from '#web/features/cluster/drawing/flight/feed-marks.ts';
 import { tableFaults } from '#web/features/cluster/table-faults.ts';
 import { logStatus } from '#web/features/log/log-agreement.ts';
 import { placeBandLabels } from '#web/features/timeline/drawing/band-label.ts';
@@ -84,6 +85,23 @@ describe('at the end of an example', () => {
     expect(logStatus(frame.members, english)).toBe('etcd-1 has diverged');
   });
 
+  it('entries that differ only in content conflict, and are not copies', async () => {
+    const { frame } = await atEndOfExample('experiments/break-lead-into-higher-term');
+    expect(frame.tallies?.[0]).toMatchObject({
+      entry: { label: 'seat=anna' },
+      counted: 1,
+      uncounted: 0,
+    });
+    expect(logStatus(frame.members, english, false)).toBe('Logs conflict at index 2');
+  });
+
+  it('an alarm does not fail with the write that raised it', async () => {
+    const { frame, feed } = await atEndOfExample('known-issues/issue-14267');
+    expect(frame.tallies?.map((tally) => withFailure(tally, feed))).toMatchObject([
+      { entry: { label: 'alarm' }, outcome: 'reached' },
+    ]);
+  });
+
   it('the timeline keeps the other leaders of a term when one is killed', async () => {
     const page = await atEndOfExample('known-issues/issue-13093');
     await page.controller.keepLessonCluster();
@@ -136,4 +154,17 @@ it('the table lists partitions and link faults with their members', async () => 
     'none',
     'partitioned',
   ]);
+});
+
+it('a forgotten vote is still on disk, as the example says', async () => {
+  const [setup, story] = contentOf('experiments/break-forget-vote-on-restart').split('see:');
+  const page = await new Page(new FakeStorage()).boot();
+  await page.controller.openCopy(
+    `${setup?.slice(setup.indexOf('play new'))}play kill etcd-3\nplay restart etcd-3\nplay run 20ms`,
+  );
+  expect((await page.controller.persistentStates())?.at(-1)).toMatchObject({
+    memory: { vote: undefined },
+    disk: { vote: 'etcd-1' },
+  });
+  expect(story).toContain('do not reload their votes');
 });

@@ -5,6 +5,7 @@ import { messageForm } from '#web/features/cluster/drawing/flight/message-place.
 import { MessageGlyph } from '#web/features/cluster/drawing/flight/MessageDrawing.tsx';
 import { TallyCells } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 import { TimerArc } from '#web/features/cluster/drawing/MemberDrawing.tsx';
+import { LogLegendItems } from '#web/features/log/LogLegendItems.tsx';
 import { EntryChip } from '#web/shared/drawing/EntryChip.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -56,6 +57,7 @@ export function Legend(): JSX.Element {
         </svg>
         {messages.legend.entry}
       </li>
+      <LogLegendItems messages={messages} />
       <li>
         <svg className="term-1" width={66} height={20} viewBox="-1 -5 66 20" aria-hidden>
           <TallyCells tally={TALLY} width={64} height={10} />

@@ -86,7 +86,7 @@ export function LogCard(): JSX.Element {
   );
   const height = useAppState((state) => state.preferences.sizes.log);
   const canCompare = useAppState(({ frame }) => canCompareLogs(frame?.safety ?? []));
-  const status = canCompare ? logStatus(members, messages) : undefined;
+  const status = logStatus(members, messages, canCompare);
   return (
     <Card
       as="section"

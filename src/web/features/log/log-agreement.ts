@@ -1,9 +1,10 @@
 /** Compares the members' logs by their last entries (Raft §5.3 and §5.4.1). */
 
-import { isDown } from '#base/process-status.ts';
+import { min } from 'd3';
 import type { MemberView } from '#protocol/frame.ts';
 import type { SafetyView } from '#protocol/safety.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
+import { conflictingIndexes } from '#web/features/log/drawing/log-scene.ts';
 
 /** Returns whether some leader does not replicate to every other member. */
 const hasOutsiders = (members: readonly MemberView[]): boolean =>
@@ -16,6 +17,8 @@ const hasOutsiders = (members: readonly MemberView[]): boolean =>
 
 /** The members whose log differs from the most up-to-date one. */
 interface LogDifferences {
+  /** Whether that log is the latest leader's. Otherwise, an election decides which log survives. */
+  readonly hasLeader: boolean;
   /** Logs that only lack entries. */
   readonly behind: readonly string[];
   /** Logs that end with an entry that the most up-to-date one does not have. */
@@ -24,10 +27,13 @@ interface LogDifferences {
 
 /** Returns undefined if there is nothing to compare, as with the logs of different clusters. */
 function compareLogs(members: readonly MemberView[]): LogDifferences | undefined {
-  const [newest] = members.toSorted((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
+  const leader = members.find(
+    ({ role, life, term }) =>
+      role === 'leader' && life === 'up' && members.every(({ lastTerm }) => lastTerm <= term),
+  );
+  const newest =
+    leader ?? members.toSorted((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex)[0];
   if (!newest?.lastIndex || members.length < 2 || hasOutsiders(members)) return undefined;
-  // The frame still has the log that a wiped member had.
-  if (members.some((member) => member.badge === 'wiped' && isDown(member))) return undefined;
   const hasDiverged = ({ lastIndex, lastTerm }: MemberView): boolean => {
     // An older entry than those in the frame is at least far behind.
     const term = newest.log.cells.find(({ index }) => index === lastIndex)?.term ?? lastTerm;
@@ -37,18 +43,26 @@ function compareLogs(members: readonly MemberView[]): LogDifferences | undefined
     (each) => each.lastTerm !== newest.lastTerm || each.lastIndex !== newest.lastIndex,
   );
   return {
+    hasLeader: leader !== undefined,
     behind: others.filter((each) => !hasDiverged(each)).map(({ name }) => name),
     diverged: others.filter(hasDiverged).map(({ name }) => name),
   };
 }
 
-/** Summarizes whether the logs match. Returns undefined if they cannot be compared. */
+/**
+ * Summarizes whether the logs match. Returns undefined if that is unknown.
+ * @param canCompare the result of {@link canCompareLogs}
+ */
 export function logStatus(
   members: readonly MemberView[],
   { log }: LocaleMessages,
+  canCompare = true,
 ): string | undefined {
+  const conflict = min(conflictingIndexes(members));
+  if (!canCompare) return conflict === undefined ? undefined : log.conflictAt(conflict);
   const found = compareLogs(members);
   if (found === undefined) return undefined;
+  if (!found.hasLeader && found.diverged.length > 0) return log.conflictAt(conflict);
   const parts = (['behind', 'diverged'] as const).flatMap((kind) =>
     found[kind].length === 0 ? [] : log[kind](found[kind]),
   );

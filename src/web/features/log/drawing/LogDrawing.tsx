@@ -4,6 +4,7 @@ import { memo, type JSX } from 'react';
 import { isDown } from '#base/process-status.ts';
 import type { RelatedEntry, RelatedSide } from '#protocol/explain/why.ts';
 import type { EntryView, PeerProgress } from '#protocol/frame.ts';
+import { isSameEntry } from '#protocol/same-entry.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import {
   LOG,
@@ -14,6 +15,12 @@ import {
   type LogScene,
   type RowPart,
 } from '#web/features/log/drawing/log-scene.ts';
+import {
+  ConflictMark,
+  MatchMark,
+  NextMark,
+  RelatedMark,
+} from '#web/features/log/drawing/EntryMarks.tsx';
 import { entryLabel, textColumns, type ChipContent } from '#web/shared/drawing/entry-chip.ts';
 import { EntryChip } from '#web/shared/drawing/EntryChip.tsx';
 import '#web/features/log/drawing/log-drawing.css';
@@ -90,11 +97,9 @@ const Cell = memo(function Cell(props: CellProps): JSX.Element {
     >
       <title>{text}</title>
       <EntryChip {...{ width, height, term, label, state }} />
-      {(emphasis === 'cause' || emphasis === 'effect') && (
-        <path className="cell-lit" d={`M4 ${height - 3.5}H${width - 4}`} />
-      )}
-      {conflict && label && <path className="cell-conflict" d={`M${width - 11} 1.5h9.5v9.5Z`} />}
-      {match && <circle className="cell-match" cx={width - 2} cy={height / 2} r={3.5} />}
+      {(emphasis === 'cause' || emphasis === 'effect') && <RelatedMark {...{ width, height }} />}
+      {conflict && label && <ConflictMark right={width} />}
+      {match && <MatchMark x={width - 2} y={height / 2} />}
     </g>
   );
 });
@@ -199,15 +204,13 @@ function Row(props: RowProps): JSX.Element {
             {...{ cell, x, width, height, messages }}
             member={name}
             match={peer?.match === from}
-            conflict={((leader && cellAt(leader, from)) ?? cell).term !== cell.term}
+            conflict={!isSameEntry((leader && cellAt(leader, from)) ?? cell, cell)}
             emphasis={isThis(selected) ? 'selected' : side}
           />
         );
       })}
       <StruckEntries {...props} />
-      {nextX !== undefined && (
-        <path className="cell-next" d={`M${nextX} ${height / 2 - 5}l7 5l-7 5Z`} />
-      )}
+      {nextX !== undefined && <NextMark x={nextX} y={height / 2} />}
       {row.parts.every(({ type }) => type === 'missing') && (
         <g role="cell" className="block" aria-label={isUnknown ? '?' : messages.member.none}>
           {isUnknown &&

@@ -4,6 +4,7 @@
  */
 
 import type { EntryView, LogCell, LogView, MemberView, PeerProgress } from '#protocol/frame.ts';
+import { isSameEntry } from '#protocol/same-entry.ts';
 
 export const LOG = { gap: 4, header: 18, rowMin: 16 } as const;
 
@@ -66,16 +67,22 @@ export const cellAt = ({ log }: LogRow, index: number): DrawnCell | undefined =>
 export const overwrittenIn = (rows: readonly LogRow[]): readonly EntryView[] =>
   rows.flatMap(({ log }) => log.overwritten ?? []);
 
+/** Returns the indexes at which the logs have different entries. */
+export function conflictingIndexes(rows: readonly LogRow[]): ReadonlySet<number> {
+  const conflicting = new Set<number>();
+  const seen = new Map<number, EntryView>();
+  for (const { log } of rows)
+    for (const cell of log.cells) {
+      if (!isSameEntry(seen.get(cell.index) ?? cell, cell)) conflicting.add(cell.index);
+      seen.set(cell.index, cell);
+    }
+  return conflicting;
+}
+
 /** Returns the indexes at which the logs have, or just had, different entries, in order. */
 export function disputedIndexes(rows: readonly LogRow[]): readonly number[] {
-  const disputed = new Set(overwrittenIn(rows).map(({ index }) => index));
-  const terms = new Map<number, number>();
-  for (const { log } of rows)
-    for (const { index, term } of log.cells) {
-      if ((terms.get(index) ?? term) !== term) disputed.add(index);
-      terms.set(index, term);
-    }
-  return [...disputed].toSorted((a, b) => a - b);
+  const overwritten = overwrittenIn(rows).map(({ index }) => index);
+  return [...new Set([...overwritten, ...conflictingIndexes(rows)])].toSorted((a, b) => a - b);
 }
 
 /** Counts the lines of entries, including those of overwritten ones. */
