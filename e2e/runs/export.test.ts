@@ -142,3 +142,13 @@ test('a lesson step without a cluster exports its table and commands', async ({ 
     .allTextContents())
     expect(text).toContain(each);
 });
+
+test('a picture of the playground includes its locks', async ({ playground, page }) => {
+  const commands = [etcdctlAt(2_000_000, 'lock', 'door')];
+  await playground.open(pausedLink({ ...RUN, commands }, 3_000_000, {}));
+  await expect.poll(() => playground.seconds()).toBe(3);
+  await page.keyboard.press('x');
+  expect(await textOf(page, readFileSync(await download(page, 'SVG'), 'utf8'))).toContain(
+    'door · ',
+  );
+});

@@ -19,6 +19,7 @@ import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useIllustration } from '#web/features/examples/picture/IllustratedCluster.tsx';
 import { Failure, RequestHistory } from '#web/features/examples/picture/RequestHistory.tsx';
 import { DelayBars, TimeoutBars } from '#web/features/examples/picture/TimeBars.tsx';
+import { ObjectsStrip } from '#web/features/objects/ObjectsStrip.tsx';
 import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
@@ -119,6 +120,11 @@ function RunSlide({ frame, lesson, content, hasCaption, earlierBytes }: SlidePro
           )}
         </div>
       </div>
+      {lesson === undefined && picture.hasCluster && (
+        <div className="slide-objects">
+          <ObjectsStrip />
+        </div>
+      )}
       {isWhole && <Failure frame={frame} />}
     </div>
   );

@@ -149,7 +149,10 @@ export async function openRenderer(
         await nextTask();
         closed.throwIfAborted();
         if (errors.length > 0) throw errors[0];
-        if (isTranslated && pending.length === 0) return standaloneSvg(place, fonts);
+        if (isTranslated && pending.length === 0) {
+          place.querySelector('.slide')?.toggleAttribute('data-measured', true);
+          return standaloneSvg(place, fonts);
+        }
         await Promise.all(pending.splice(0));
         await nextTask();
       }
