@@ -41,6 +41,8 @@ test('an embed has the panels of the view that it was copied from', async ({
   await openEmbed(page, narrow);
   await expect(page.getByRole('tab')).toHaveCount(0);
   await expectWhole(page);
+  await page.setViewportSize({ width: 360, height: 680 });
+  await expect(page.getByRole('button', { name: 'Table' })).toBeInViewport({ ratio: 0.99 });
 });
 
 test('an embed that is copied during a lesson shows that step', async ({ page }) => {
