@@ -46,3 +46,26 @@ test('a link to the position of Figure 7 opens with the typed logs', async ({ pa
   await expect(terms('etcd-7')).toHaveText('11122233333'.split(''));
   await expect(page.getByRole('button', { name: 'Start an election on etcd-5' })).toBeEnabled();
 });
+
+test('a position survives a reload, and has a short address until it changes', async ({ page }) => {
+  await page.goto('./?page=analyze/reachability&section=figure-7');
+  await page.getByRole('button', { name: 'Present this position' }).click();
+  await expect(page.locator('.presenter-row')).toBeVisible(LESSON_PATIENCE);
+  await expect(page.locator('.what-happened')).toContainText('from this position');
+  const terms = page.locator('[data-entry^="etcd-7 "] .entry-chip');
+  await page.reload();
+  await expect(terms).toHaveText('11122233333'.split(''), LESSON_PATIENCE);
+  await expect(page.locator('.detour-bar')).toBeAttached();
+
+  await page.goto('./?position=figure-7');
+  await expect(terms).toHaveText('11122233333'.split(''), LESSON_PATIENCE);
+  const dialog = page.getByRole('dialog');
+  await page.keyboard.press('q');
+  await expect(dialog).toContainText('Scan to continue');
+  await expect(dialog).not.toContainText('too long');
+  await page.keyboard.press('q');
+  await page.getByRole('button', { name: 'Start an election on etcd-5' }).click();
+  await expect(page.locator('.what-happened')).not.toContainText('from this position');
+  await page.keyboard.press('q');
+  await expect(dialog).toContainText('too long');
+});

@@ -11,8 +11,7 @@ export const englishClassroom = defineNamespace('classroom', {
     `The election timeout is ${seconds} s here. Start an election on:`,
   elect: (member: string): string => `Start an election on ${member}`,
   broken: (rules: string): string => `This cluster has a deliberate bug: ${rules}.`,
-  noEmptyEntry:
-    'New leaders append no empty entry here, so old entries commit with the next write.',
+  noEmptyEntry: 'New leaders skip the no-op entry here, so old entries commit with the next write.',
   faults: 'Some links, disks or clocks have faults.',
   heal: 'Clear faults',
   qr: {

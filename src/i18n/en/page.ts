@@ -103,6 +103,7 @@ export const english = defineNamespace('page', {
   spoken: (sentences: readonly string[]): string =>
     sentences.map((sentence) => `${sentence}.`).join(' '),
   caption: {
+    position: 'What will Raft do from this position?',
     label: 'Latest event',
     arrived: (from: string, to: string, kind: string): string =>
       `From ${from} to ${to}: ${kind}, arrived.`,

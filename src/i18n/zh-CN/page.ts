@@ -49,6 +49,7 @@ export const messages: LocaleMessages = {
   space: chineseSpace,
   spoken: (sentences) => sentences.map((sentence) => `${sentence}。`).join(''),
   caption: {
+    position: '从这个局面开始，Raft 会怎么做？',
     label: '刚刚发生了什么',
     arrived: (from, to, kind) =>
       ['从', from, '到', to, `的${kind}已到达。`].reduce(chineseSentence),

@@ -14,6 +14,7 @@ const KNOWN = new Set([
   'beat',
   'lecture',
   'preset',
+  'position',
   'embed',
   'scope',
   'clients',

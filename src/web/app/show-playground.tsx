@@ -8,7 +8,7 @@ import type { ExternalControls } from '#protocol/controller.ts';
 import { ATTACH_PATH, type AttachResponse, type AttachQuery } from '#protocol/remote.ts';
 import { showLanguage } from '#web/store/shown-language.ts';
 import { runFragment } from '#web/store/navigation/route.ts';
-import { createPlayground } from '#web/store/playground.ts';
+import { createPlayground, type Playground } from '#web/store/playground.ts';
 import { App } from '#web/app/layout/App.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { createFrameTicker, reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
@@ -128,6 +128,16 @@ function connectExternalClients(
   return () => isOpen;
 }
 
+/** Opens a linked position. Its code loads behind the status of an opening lesson. */
+function showPosition(playground: Playground, value: string): void {
+  const { store, actions } = playground;
+  store.setState({ lessonOpening: '', isLessonLinked: true });
+  import('#web/features/analysis/reachability/open-position.ts')
+    .then(({ openLinkedPosition }) => openLinkedPosition(playground, value))
+    .finally(() => store.setState({ lessonOpening: undefined }))
+    .catch(() => actions.setLoadFailed(true));
+}
+
 /**
  * Shows the playground. When the URL fragment changes, replaces it with a new one on the same,
  * already compiled engine.
@@ -188,8 +198,12 @@ export function showPlayground(place: HTMLElement): void {
   if (!embedded) persistRunInTab(playground, signal);
   startFromCopy(playground);
   const expectsLesson = parameters.has('lesson');
-  const preset = parameters.get('preset') === 'paper' ? 'paper' : undefined;
+  const isBare = fragment === '' && !expectsLesson && !parameters.has('page');
+  const position = isBare ? parameters.get('position') : null;
+  // A position starts from the preset's cluster, which leaves the saved run untouched.
+  const preset = parameters.get('preset') === 'paper' || position !== null ? 'paper' : undefined;
   playground.actions.open({ fragment, scope, forgets: embedded, expectsLesson, preset });
+  if (position !== null) showPosition(playground, position);
   const motion = reducedMotion();
   if (motion.matches) playground.actions.setReducedMotion(true);
   motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), {

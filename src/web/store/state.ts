@@ -308,6 +308,10 @@ export interface PlaygroundState {
 export const hasSlowTimers = ({ frame }: PlaygroundState): boolean =>
   (frame?.run.electionMicros ?? 0) >= 30_000_000;
 
+/** Recognizes a run that was built from a sketch by its options, which are saved with it. */
+export const isPosition = ({ run }: Frame): boolean =>
+  run.preset === 'paper' && run.seed === 1 && run.electionMicros === 300_000_000;
+
 /** Returns the state before the first update from the simulation worker. */
 export function initialPlaygroundState(
   preferences: Preferences,

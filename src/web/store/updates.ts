@@ -16,6 +16,7 @@ import {
 import { withChangedRun } from '#web/store/data-state.ts';
 import {
   FEED_MAX,
+  isPosition,
   type NoticeState,
   type PlaygroundState,
   type RequestState,
@@ -282,6 +283,9 @@ function keepsLastCommand(state: PlaygroundState, update: Update, fresh: boolean
   return !isOpened && state.lastCommand?.line.startsWith('play new') === true;
 }
 
+const showsSquares = (state: PlaygroundState, { opened, frame }: Update, fresh: boolean): boolean =>
+  opened?.['cells'] === 'squares' || isPosition(frame) || (state.hasSquares && !fresh);
+
 /** Applies an update to the state. A new run (a different generation) starts with an empty feed. */
 export function withUpdate(state: PlaygroundState, update: Update): PlaygroundState {
   const fresh =
@@ -324,7 +328,7 @@ export function withUpdate(state: PlaygroundState, update: Update): PlaygroundSt
     needsTime: state.needsTime && !frame.playing && !frame.isRewound,
     lastCommand: keepsLastCommand(state, update, fresh) ? state.lastCommand : undefined,
     selected: fresh || !isThere(state.selected, frame) ? undefined : state.selected,
-    hasSquares: update.opened?.['cells'] === 'squares' || (state.hasSquares && !fresh),
+    hasSquares: showsSquares(state, update, fresh),
     choosing: fresh ? undefined : state.choosing,
     decided: fresh || isOtherBranch(state, update) ? undefined : state.decided,
     menu: fresh ? undefined : state.menu,

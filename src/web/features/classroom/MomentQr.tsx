@@ -11,6 +11,7 @@ import { Row } from '#web/shared/components/Flex.tsx';
 import { Modal } from '#web/shared/components/Modal.tsx';
 import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { shortAddressOf } from '#web/shared/short-address.ts';
 import type { ExportedRun } from '#web/store/actions/action-context.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import '#web/features/classroom/classroom.css';
@@ -47,7 +48,8 @@ export function MomentQr(): JSX.Element {
     window.addEventListener('keydown', closeOnKey, true);
     return () => window.removeEventListener('keydown', closeOnKey, true);
   }, [show]);
-  const address = short ?? run?.address?.replaceAll(OPTIONAL_PARTS, '');
+  const address =
+    short ?? shortAddressOf(run?.address) ?? run?.address?.replaceAll(OPTIONAL_PARTS, '');
   const warnings = [
     failure !== undefined && labels.failed(failure),
     run !== undefined && address === undefined && labels.linkTooLong(run.length),

@@ -4,10 +4,15 @@
  */
 
 import { useEffect, useState, type JSX } from 'react';
-import type { PlaygroundState } from '#web/store/state.ts';
+import { isPosition, type PlaygroundState } from '#web/store/state.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { Button } from '#web/shared/components/Button.tsx';
-import { useActions, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  usePage,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { useShrinkToFit } from '#web/shared/hooks/use-shrink-to-fit.ts';
 import {
   EMPTY_CAPTION,
@@ -63,12 +68,22 @@ export function EventCaption(): JSX.Element {
   const event = useNewestEvent();
   const { explain } = useActions();
   const item = event?.type === 'fact' ? event.item : undefined;
-  const text = event === undefined ? '' : sentence(event, messages);
+  // A position is built behind partitions. Their removal is not an event for the audience.
+  const isSetUp = useAppState(
+    ({ frame, feed, lastCommand }) =>
+      item?.fact.type === 'healed' &&
+      frame !== undefined &&
+      isPosition(frame) &&
+      lastCommand === undefined &&
+      feed.find(({ fact }) => fact.type === 'healed')?.id === item.id,
+  );
+  const told = event === undefined ? '' : sentence(event, messages);
+  const text = isSetUp ? messages.caption.position : told;
   const ref = useShrinkToFit(text, 'what-happened-long');
   return (
     <p ref={ref} className="what-happened" aria-label={messages.caption.label}>
       <GlossaryText text={text} />{' '}
-      {item !== undefined && item.id !== 0 && (
+      {item !== undefined && item.id !== 0 && !isSetUp && (
         <Button variant="link" onClick={() => explain({ type: 'event', id: item.id, at: item.at })}>
           {messages.events.why}
         </Button>

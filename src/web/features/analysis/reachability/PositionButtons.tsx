@@ -5,10 +5,8 @@ import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { englishReachability } from '#i18n/en/reachability.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
-import {
-  positionDifferences,
-  positionScenario,
-} from '#web/features/analysis/reachability/position.ts';
+import { openPosition } from '#web/features/analysis/reachability/open-position.ts';
+import { positionDifferences } from '#web/features/analysis/reachability/position.ts';
 
 export function PositionButtons({ drawing }: { readonly drawing: StateSketch }): JSX.Element {
   const messages = useMessages(englishReachability);
@@ -22,10 +20,8 @@ export function PositionButtons({ drawing }: { readonly drawing: StateSketch }):
     if (answer?.type !== 'possible' || answer.replay.type !== 'ok') return;
     setBusy(true);
     const notice = positionDifferences(answer, messages).join(' ') || undefined;
-    const scenario = positionScenario(answer);
-    const failed = await actions.playFirst('position.play', [scenario], { bookmarks: [] }, notice);
+    const failed = await openPosition(actions, answer, notice);
     if (failed !== undefined) return setFailure(failed);
-    actions.showSquares();
     showIt();
   };
   const start = (showIt: () => void): void => {

@@ -3,7 +3,7 @@
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { englishReachability } from '#i18n/en/reachability.ts';
 
-type Reachable = Extract<ReplayedResult, { readonly type: 'possible' }>;
+export type Reachable = Extract<ReplayedResult, { readonly type: 'possible' }>;
 
 const finalMembers = (replay: Reachable['replay']) =>
   replay.type === 'ok' ? (replay.steps.at(-1)?.after ?? []) : [];
