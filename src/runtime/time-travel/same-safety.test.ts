@@ -93,7 +93,6 @@ describe.each(sampleEvery(3, RUNS))('a run with $name', ({ lines, requests, brok
       await page.until(() => page.branches?.length === 2, SECOND);
       expect(await panelOf(await seek(page, live.now))).toEqual(live);
     },
-    180_000,
   );
 });
 
