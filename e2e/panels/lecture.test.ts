@@ -80,7 +80,26 @@ test(
     });
 
     const task = steps.findIndex(({ name, stepIndex }) => name === 'partitions' && stepIndex === 1);
-    await advance(0, task);
+    const poll = steps.findIndex(({ name }) => name === 'terms-and-elections') - 1;
+    await advance(0, poll);
+    await test.step('polls keep their counts and results, even across scenes', async () => {
+      const votes = lesson.card.getByRole('spinbutton').nth(1);
+      await votes.fill('7');
+      await advance(poll, poll + 2);
+      await votes.fill('9');
+      await playOut();
+      await expect(votes).toBeVisible();
+      for (const at of [poll + 1, poll]) {
+        await click('PageUp');
+        await isAt(at);
+      }
+      await expect(lesson.card).toContainText('Correct.');
+      await expect(votes).toHaveValue('7');
+      await advance(poll, poll + 2);
+      await expect(lesson.card).toContainText('Correct.');
+      await expect(votes).toHaveValue('9');
+    });
+    await advance(poll + 2, task);
     await test.step('a detour and a reload both return to the same step', async () => {
       await page.keyboard.press('d');
       await expect(page.locator('.detour-bar')).toBeVisible();
@@ -98,16 +117,16 @@ test(
     await playOut();
     await expect(lesson.button('The end')).toBeDisabled();
     await click('PageDown');
-    // Going back crosses two scenes and a step that the lecture leaves out.
+    // Going back crosses two scenes, to a question that has been answered.
     for (const back of [1, 2, 3]) {
       await click('PageUp');
       await isAt(last - back);
     }
+    await expect(lesson.card).toContainText('Correct.');
 
     await page.keyboard.press('w');
     await playground.goTo('Playground');
     await expect(lesson.card).toBeHidden();
-    await playground.resume();
     await expect(playground.member('etcd-3')).toHaveAccessibleName(/down/i);
     await expect(playground.member('etcd-1')).not.toHaveAccessibleName(/down/i);
   },

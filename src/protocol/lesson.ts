@@ -69,6 +69,8 @@ export interface LessonView {
   readonly answers: readonly AnswerView[];
   /** Kind of item to click instead of choosing an answer. */
   readonly click: 'member' | 'entry' | undefined;
+  /** The choices of a question that asks for a member. */
+  readonly memberChoices?: readonly string[];
   /** 1-based answer number, or the name of the clicked item. */
   readonly chosen: string | undefined;
   /** Correct answer in the same form as {@link chosen}. Undefined until revealed. */

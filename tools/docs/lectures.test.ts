@@ -41,6 +41,17 @@ describe.each(LECTURES)('the lecture $id', ({ title, scenes }) => {
     expect(seconds).toBeLessThanOrEqual(minutes * 60);
   });
 
+  it('never has the right answer in the same place three polls in a row', () => {
+    const places = scenes.flatMap(({ lesson, steps }) => {
+      const played = playLessonSync(parse(textOf(lesson))).steps;
+      return steps
+        .map((step) => elementAt(played, step - 1).choices.findIndex(({ isTrue }) => isTrue))
+        .filter((place) => place >= 0);
+    });
+    expect(places.length).toBeGreaterThan(2);
+    expect(places.join('')).not.toMatch(/(.)\1\1/);
+  });
+
   it('has all its text in English and Chinese', () => {
     const texts = scenes.flatMap((scene) =>
       [scene.title, ...scene.notes].concat(scene.whatIf ?? []),

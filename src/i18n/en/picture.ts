@@ -21,6 +21,8 @@ export const englishPicture = defineNamespace('picture', {
     last: (index: number, term: number): string => `last entry ${index} (term ${term})`,
     previous: (index: number, term: number): string => `after ${index} (term ${term})`,
     stored: (index: number): string => `has entry ${index}`,
+    copy: 'copy',
+    update: 'update',
     rejected: 'rejected',
     response: 'response',
     voteRefused: 'vote refused',

@@ -88,6 +88,7 @@ export const englishPlayer = defineNamespace('player', {
   answers: 'Answers',
   /** Presentation mode. */
   reveal: 'Reveal result',
+  handsHint: 'Type the count, then press Enter to move on.',
   hands: (answer: number): string => `Votes for answer ${answer}`,
   lost: (keys: string): string =>
     `The cluster reached the goal, but an acknowledged write was lost: ${keys}. Retry this step.`,
@@ -97,6 +98,7 @@ export const englishPlayer = defineNamespace('player', {
     commands === 1 ? 'Shortest known: one command' : `Shortest known: ${commands} commands`,
   lecture: {
     position: (scene: number, count: number): string => `Scene ${scene} of ${count}`,
+    loading: 'Loading the scene…',
     end: 'The end',
     notes: 'Speaker notes',
     blocked: 'Allow pop-ups to see your notes.',

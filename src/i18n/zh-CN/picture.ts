@@ -20,6 +20,8 @@ export const messages: PictureMessages = {
     last: (index, term) => `最后条目 ${index}（任期 ${term}）`,
     previous: (index, term) => `前一条 ${index}（任期 ${term}）`,
     stored: (index) => `已有条目 ${index}`,
+    copy: '复制',
+    update: '通知',
     rejected: '拒绝',
     response: '响应',
     voteRefused: '拒绝投票',

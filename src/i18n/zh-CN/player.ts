@@ -84,11 +84,13 @@ export const messages: typeof englishPlayer = {
   reached: '完成。',
   answers: '答案',
   reveal: '看看会发生什么',
+  handsHint: '输入人数，再按 Enter 跳到下一项。',
   hands: (answer) => `答案 ${answer} 的举手人数`,
   lost: (keys) => `集群已达到目标状态，但一个已确认的值不见了：${keys}。请重新开始这一步。`,
   ownWay: (commands) => `你的做法：${commands} 条命令`,
   knownWay: (commands) => `已知最短的做法：${commands} 条命令`,
   lecture: {
+    loading: '正在加载场景…',
     position: (scene, count) => `场景 ${scene} / ${count}`,
     end: '结束',
     notes: '讲者备注',

@@ -102,6 +102,9 @@ export function lessonViewOf(
     text: step.text,
     answers: question === undefined ? [] : answersOf(question.answers, run, isSeen),
     click: question?.click?.on,
+    ...(question?.click?.on === 'member' && {
+      memberChoices: run.choices.map((each) => each.name),
+    }),
     chosen: state.chosen,
     right: isSeen ? right : undefined,
     idea: isSeen && state.chosen !== undefined && state.chosen !== right ? chosen?.idea : undefined,

@@ -3,6 +3,7 @@
  * only by actions.
  */
 
+import type { Polls } from '#web/store/polls.ts';
 import type { Lecture } from '#protocol/course/lecture.ts';
 import type { Refusal } from '#analysis/findings/diagnosed-files.ts';
 import type { Diagnosis } from '#analysis/findings/diagnosis.ts';
@@ -267,8 +268,7 @@ export interface PlaygroundState {
    * Whether the first answer to each of this lesson's questions was correct, keyed by step index.
    */
   readonly firstAnswers: FirstAnswers;
-  /** Show-of-hands count for each answer to the current question, in presentation mode. */
-  readonly hands: readonly number[];
+  readonly polls: Polls;
   /** The lecture, or the name of the lesson, in the print view. */
   readonly printed: Lecture | string;
   /** The lecture that is being presented, which decides the order of steps. */
@@ -366,7 +366,7 @@ export function initialPlaygroundState(
     openPanels: {},
     lastOpenedPanel: preferences.rail ? 'details' : undefined,
     firstAnswers: {},
-    hands: [],
+    polls: {},
     printed: '',
     course,
     route: PLAYGROUND_ROUTE,

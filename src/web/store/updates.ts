@@ -6,6 +6,7 @@ import { isCourseLesson } from '#protocol/course/outline.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
+import { withPoll } from '#web/store/polls.ts';
 import { withMilestones } from '#web/store/milestones.ts';
 import {
   withAnswers,
@@ -236,17 +237,20 @@ function withLesson(state: PlaygroundState, incoming: LessonView | 'none'): Play
   if (state.detour !== undefined)
     return withLesson({ ...state, ...state.detour, detour: undefined }, incoming);
   if (incoming === 'none')
-    return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, hands: [] };
+    return { ...state, lesson: undefined, openPanels: {}, firstAnswers: {}, polls: {} };
   const { lesson } = state;
   const isSame = lesson?.name === incoming.name && lesson.panels.join() === incoming.panels.join();
   const answers = firstAnswers(state, incoming);
+  const polls = state.lecture !== undefined || lesson?.name === incoming.name ? state.polls : {};
   const next = {
     ...state,
     lesson: incoming,
     openPanels: isSame ? state.openPanels : {},
     firstAnswers: answers,
-    hands:
-      lesson?.name === incoming.name && lesson.stepIndex === incoming.stepIndex ? state.hands : [],
+    polls:
+      incoming.right === undefined
+        ? polls
+        : withPoll(polls, incoming, { revealed: incoming.chosen ?? '' }),
     decided:
       lesson?.name === incoming.name && lesson.stepIndex === incoming.stepIndex
         ? state.decided

@@ -19,12 +19,13 @@ type Handler = () => void;
 
 function numberKey(
   number: number,
-  { phase, answers, guided }: LessonView,
+  { phase, answers, memberChoices, guided }: LessonView,
   { store, actions }: Playground,
 ): Handler | undefined {
-  if (phase === 'asking' && number <= answers.length) {
-    if (!layoutOptionsOf(store.getState()).hasAudience)
-      return () => actions.answerLesson(`${number}`);
+  const { hasAudience } = layoutOptionsOf(store.getState());
+  const choices = hasAudience ? (memberChoices ?? answers) : answers;
+  if (phase === 'asking' && number <= choices.length) {
+    if (!hasAudience) return () => actions.answerLesson(`${number}`);
     // In presentation mode, focus the show-of-hands count instead of answering.
     return () =>
       document.querySelectorAll<HTMLInputElement>('.lesson-hands input')[number - 1]?.select();

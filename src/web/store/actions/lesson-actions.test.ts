@@ -1,5 +1,6 @@
 /** Tests for the course actions and for opening files. */
 import { describe, expect, it, vi } from 'vitest';
+import { pollAt } from '#web/store/polls.ts';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { testPlayground, update, PATIENCE } from '#web/store/testing/test-playground.ts';
@@ -237,6 +238,7 @@ describe('lesson actions', () => {
 
   it('counts a show of hands and submits the most popular answer', () => {
     const { actions, store, sent } = testPlayground();
+    const hands = () => pollAt(store.getState().polls, store.getState().lesson).hands;
     const asked: LessonView = {
       ...lesson,
       click: undefined,
@@ -246,13 +248,15 @@ describe('lesson actions', () => {
     actions.revealAnswer();
     actions.countHands(1, 14);
     actions.countHands(2, 3);
-    expect(store.getState().hands).toEqual([0, 14, 3]);
+    expect(hands()).toEqual([0, 14, 3]);
     actions.revealAnswer();
     expect(sent).toEqual(['answerLesson ', 'answerLesson 2']);
     actions.receive(update({ lesson: { ...asked, phase: 'standing' } }));
-    expect(store.getState().hands).toEqual([0, 14, 3]);
+    expect(hands()).toEqual([0, 14, 3]);
     actions.receive(update({ lesson: { ...asked, stepIndex: 1 } }));
-    expect(store.getState().hands).toEqual([]);
+    expect(hands()).toEqual([]);
+    actions.receive(update({ lesson: asked }));
+    expect(hands()).toEqual([0, 14, 3]);
     expect(actions.lessonLink('final-quiz', 1)).toBe(
       'https://example.org/?lesson=final-quiz&beat=2',
     );

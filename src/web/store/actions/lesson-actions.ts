@@ -6,10 +6,11 @@
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import type { Route } from '#web/store/navigation/route.ts';
+import { pollAt, withPoll } from '#web/store/polls.ts';
 import { withAnswers } from '#web/store/saved/course-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
-import { placeIn, type Lecture } from '#protocol/course/lecture.ts';
+import { placeIn, type Lecture, type LessonPosition } from '#protocol/course/lecture.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
 import {
   COURSE_LESSONS,
@@ -78,6 +79,14 @@ export function lessonActions(tools: ActionContext) {
       const unsubscribe = store.subscribe(check);
       check(store.getState());
     });
+  /** Shows the result again when a lecture returns to a question that the room has answered. */
+  const restoreAnswer = (step: LessonPosition): void => {
+    const { lecture, polls } = store.getState();
+    const { revealed } = pollAt(polls, step);
+    if (lecture === undefined || revealed === undefined) return;
+    send(controller.answerLesson(revealed));
+    send(controller.skipStep());
+  };
   const open = async (
     { title, name, text, stepIndex, route }: LessonRequest,
     isLatest: () => boolean,
@@ -90,6 +99,7 @@ export function lessonActions(tools: ActionContext) {
       return store.setState({ unopened, lessonOpening: undefined });
     }
     if (stepIndex === 0) store.setState((state) => restarted(state, name));
+    restoreAnswer({ name, stepIndex });
     await arrivalOf(name, isLatest);
     if (!isLatest()) return;
     store.setState({
@@ -134,9 +144,10 @@ export function lessonActions(tools: ActionContext) {
     const { steps, at } = placeIn(lecture, lesson);
     const to = steps[at + by];
     if (to === undefined) return;
-    if (to.name !== lesson?.name) openLesson(to.name, to.stepIndex);
-    else if (to.stepIndex === lesson.stepIndex + 1) send(controller.nextStep(lesson.stepIndex));
+    if (to.name !== lesson?.name) return openLesson(to.name, to.stepIndex);
+    if (to.stepIndex === lesson.stepIndex + 1) send(controller.nextStep(lesson.stepIndex));
     else send(controller.goToStep(to.stepIndex));
+    restoreAnswer(to);
   };
   const leaveLesson = (): void => {
     requests++;
@@ -166,16 +177,22 @@ export function lessonActions(tools: ActionContext) {
     answerLesson: (choice: string) => send(controller.answerLesson(choice)),
     /** Records the number of hands raised for an answer index. */
     countHands: (answer: number, count: number) => {
-      store.setState(({ lesson, hands }) => ({
-        hands: (lesson?.answers ?? []).map((_, i) => (i === answer ? count : (hands[i] ?? 0))),
-      }));
+      const { lesson, polls } = store.getState();
+      if (lesson === undefined) return;
+      const before = pollAt(polls, lesson).hands;
+      const hands = (lesson.memberChoices ?? lesson.answers).map((_, i) =>
+        i === answer ? count : (before[i] ?? 0),
+      );
+      store.setState({ polls: withPoll(polls, lesson, { hands }) });
     },
     /** Reveals the answer to the pending question in presentation mode. */
     revealAnswer: () => {
-      const { hands } = store.getState();
+      const { lesson, polls } = store.getState();
+      const { hands } = pollAt(polls, lesson);
       const most = Math.max(0, ...hands);
+      const at = hands.indexOf(most);
       // Submit the most popular answer, so the class sees the feedback for it.
-      send(controller.answerLesson(most === 0 ? '' : `${hands.indexOf(most) + 1}`));
+      send(controller.answerLesson(most === 0 ? '' : (lesson?.memberChoices?.[at] ?? `${at + 1}`)));
     },
     /** Shows the print view for a lecture or a named lesson. */
     showSheets: (printed: Lecture | string) => {

@@ -118,7 +118,7 @@ function Step({ lesson }: { readonly lesson: LessonView }): JSX.Element {
         <Prose text={text} isQuestion={type === 'predict' || guided?.sampleAnswer !== undefined} />
       </div>
       {guided?.snippet && <Snippet snippet={guided.snippet} />}
-      {hasAudience && lesson.answers.length > 0 ? (
+      {hasAudience && (lesson.memberChoices ?? lesson.answers).length > 0 ? (
         <Poll lesson={lesson} />
       ) : (
         <Answers lesson={lesson} />
@@ -184,6 +184,19 @@ function MoreBelow({ below }: { readonly below: BelowFold }): JSX.Element {
   );
 }
 
+/** Shows that the clicker worked while the next scene is being simulated. */
+function SceneLoading(): JSX.Element | undefined {
+  const { loading } = useMessages(englishPlayer).lecture;
+  const isLoading = useAppState(
+    ({ lecture, lessonOpening }) => lecture !== undefined && lessonOpening !== undefined,
+  );
+  return isLoading ? (
+    <p className="lesson-loading" role="status">
+      {loading}
+    </p>
+  ) : undefined;
+}
+
 export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const isOpening = useAppState((state) => state.lessonOpening !== undefined);
@@ -215,6 +228,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
           isNarrow && !guided && <OpenInPlayground />
         )}
       </div>
+      <SceneLoading />
       <MoreBelow below={below} />
       <PhoneTranscript lesson={lesson} isPinned />
       {lesson.animation && <AnimationControls key={`${name} ${stepIndex}`} {...lesson.animation} />}

@@ -8,6 +8,7 @@ import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { pollAt } from '#web/store/polls.ts';
 
 const HANDS_MAX = 999;
 
@@ -25,8 +26,11 @@ function focusNextOnEnter(event: KeyboardEvent<HTMLInputElement>): void {
 export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { countHands } = useActions();
-  const hands = useAppState((state) => state.hands);
-  const { answers, phase } = lesson;
+  const hands = useAppState((state) => pollAt(state.polls, lesson).hands);
+  const { memberChoices, right, phase } = lesson;
+  const answers =
+    memberChoices?.map((name) => ({ text: { en: name }, isTrue: name === right })) ??
+    lesson.answers;
   const all = hands.reduce((sum, count) => sum + count, 0);
   return (
     <ol className="lesson-answers lesson-poll" aria-label={messages.answers}>
@@ -49,6 +53,7 @@ export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
                 max={HANDS_MAX}
                 value={count === 0 ? '' : count}
                 placeholder="0"
+                title={messages.handsHint}
                 readOnly={phase !== 'asking'}
                 onChange={(event) =>
                   countHands(

@@ -29,11 +29,12 @@ export function Cue({ lesson }: Props): JSX.Element | undefined {
   const messages = useMessages(englishPlayer);
   const isTaken = useAppState((state) => state.takeover !== undefined);
   const { phase, type, click, guided } = lesson;
+  const isPoll = useLayout().hasAudience && click === 'member';
   const isFree = guided === undefined;
   const text = {
     playing: isFree || type === 'predict' || type === 'do' ? messages.watch : undefined,
     doing: isFree && !isTaken ? messages.doing : undefined,
-    asking: click && messages.click[click],
+    asking: isPoll ? undefined : click && messages.click[click],
     mistake: undefined,
     standing: undefined,
   }[phase];
@@ -66,7 +67,7 @@ function Verdict({ lesson }: Props): JSX.Element | undefined {
   }
   const nameOf = (item: string): string => (click === 'entry' ? messages.entry(item) : item);
   return (
-    <p className={className}>
+    <p className={hasAudience && click === 'member' ? 'visually-hidden' : className}>
       {verdict} {chosen !== undefined && messages.chosen(nameOf(chosen))}{' '}
       {!isRight && messages.was(nameOf(right))}
     </p>

@@ -4,7 +4,6 @@ import { useRef, useState, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishLecture } from '#i18n/en/lecture.ts';
 import type { Lecture, Scene } from '#protocol/course/lecture.ts';
-import type { LessonGroup } from '#protocol/course/catalog.ts';
 import { COURSE_LESSONS } from '#protocol/course/outline.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -24,6 +23,7 @@ import {
   presentLecture,
   readLecture,
   READY_LECTURES,
+  sceneName,
   totalMinutes,
 } from '#web/features/course/lecture/lectures.ts';
 import { Schedule } from '#web/features/course/lecture/Schedule.tsx';
@@ -91,15 +91,20 @@ function LessonPicker({ chosen, onAdd }: PickerProps): JSX.Element {
   const { planner } = useMessages(englishLecture);
   const localize = useLocalizeLessonText();
   const [picked, setPicked] = useState(0);
-  const choicesOf = (groups: readonly LessonGroup[], label: string) =>
-    groups.map(({ title, lessons }) => ({ title: label + localize(title)[1], lessons }));
   const all = [
     ...lessonsNamed(COURSE_LESSONS).map(({ name, title }) => ({
       title: localize(title)[1],
       lessons: [name],
     })),
-    ...choicesOf(CHAPTERS, planner.chapter),
-    ...choicesOf(PATHS, planner.path),
+    ...CHAPTERS.map(({ title, lessons }) => ({
+      title: planner.chapter + localize(title)[1],
+      lessons,
+    })),
+    // The short path's title states the time that it takes to read alone.
+    ...PATHS.map(({ id, title, lessons }) => ({
+      title: planner.path + (id === 'short' ? planner.shortPath : localize(title)[1]),
+      lessons,
+    })),
   ];
   const isNew = ({ lessons }: (typeof all)[number]): boolean =>
     lessons.some((name) => !chosen.includes(name));
@@ -138,7 +143,7 @@ export function Planner(): JSX.Element {
   const card = useRef<HTMLElement>(null);
   const linked = readLecture(useAppState((state) => state.route.lecture ?? ''));
   const lecture = READY_LECTURES.includes(linked.lecture) ? lectureOf([]) : linked.lecture;
-  const names = lecture.scenes.map(({ lesson }) => lesson);
+  const names = lecture.scenes.map(sceneName);
   const choose = (chosen: readonly string[]): void => navigate(plannerRoute(lectureOf(chosen).id));
   const keepOnly = (kept: readonly string[]): void => {
     // The focused button is about to disappear.
@@ -153,7 +158,7 @@ export function Planner(): JSX.Element {
         variant="icon"
         aria-label={label}
         aria-disabled={!(to in names)}
-        onClick={() => to in names && choose(others.toSpliced(to, 0, scene.lesson))}
+        onClick={() => to in names && choose(others.toSpliced(to, 0, sceneName(scene)))}
       >
         {icon}
       </Button>
@@ -177,7 +182,10 @@ export function Planner(): JSX.Element {
           {planner.unknown(linked.unknown.join(', ').slice(0, QUOTED_MAX))}
         </Card>
       )}
-      <LessonPicker chosen={names} onAdd={(added) => choose([...names, ...added])} />
+      <LessonPicker
+        chosen={lecture.scenes.map(({ lesson }) => lesson)}
+        onAdd={(added) => choose([...names, ...added])}
+      />
       {names.length > 0 && <Schedule lecture={lecture} controls={controls} />}
       <Row className="lecture-total">
         <span role="status">
@@ -189,7 +197,15 @@ export function Planner(): JSX.Element {
           </Button>
         )}
       </Row>
-      {names.length > 0 && <LectureButtons lecture={lecture} />}
+      {names.length > 0 ? (
+        <LectureButtons lecture={lecture} />
+      ) : (
+        READY_LECTURES.map(({ id, title, scenes }) => (
+          <Button key={id} onClick={() => keepOnly(scenes.map(sceneName))}>
+            {planner.customize(title ? localize(title)[1] : id)}
+          </Button>
+        ))
+      )}
     </Card>
   );
 }

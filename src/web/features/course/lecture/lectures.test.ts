@@ -70,3 +70,10 @@ it('copies questions without markup, feedback or the right answer', () => {
     ),
   ).toBe('Who leads?\na\nb\n\nWho leads?\nc');
 });
+
+it('mixes ready-made scenes with lessons, and shows no step twice', () => {
+  const { lecture, unknown } = readLecture('raft-1.raft-3.quorum.locks.raft-11.raft-12');
+  expect(lecture.id).toBe('raft-1.raft-3.locks.raft-11');
+  expect(lecture.scenes[1]).toBe(readLecture('raft').lecture.scenes[2]);
+  expect(unknown).toEqual(['raft-12']);
+});

@@ -24,19 +24,32 @@ export const READY_LECTURES: readonly Lecture[] = catalog;
 /** Unlike a comma, a period needs no escaping in an address. */
 const SEPARATOR = '.';
 
-/** Returns a lecture with one scene for each of the named course lessons. */
+/** The scenes of the ready-made lectures, by their names in a plan, such as `raft-3`. */
+const READY_SCENES: ReadonlyMap<string, Scene> = new Map(
+  READY_LECTURES.flatMap(({ id, scenes }) =>
+    scenes.map((scene, at) => [`${id}-${at + 1}`, scene] as const),
+  ),
+);
+
+export const sceneName = (scene: Scene): string =>
+  [...READY_SCENES].find(([, each]) => each === scene)?.[0] ?? scene.lesson;
+
+function sceneNamed(name: string): Scene | undefined {
+  const [lesson] = lessonsNamed([name]);
+  if (lesson === undefined) return READY_SCENES.get(name);
+  const steps = Array.from({ length: lesson.stepCount }, (_, i) => i + 1);
+  return { title: lesson.title, lesson: name, steps, minutes: lesson.classMinutes, notes: [] };
+}
+
+const overlap = (a: Scene, b: Scene): boolean =>
+  a.lesson === b.lesson && a.steps.some((step) => b.steps.includes(step));
+
+/** Returns a lecture of the named lessons and ready-made scenes, except those that repeat a step. */
 export function lectureOf(names: readonly string[]): Lecture {
-  const lessons = [...new Set(names)].flatMap((name) => lessonsNamed([name]));
-  return {
-    id: lessons.map(({ name }) => name).join(SEPARATOR),
-    scenes: lessons.map(({ name, title, stepCount, classMinutes }) => ({
-      title,
-      lesson: name,
-      steps: Array.from({ length: stepCount }, (_, i) => i + 1),
-      minutes: classMinutes,
-      notes: [],
-    })),
-  };
+  const scenes = names
+    .flatMap((name) => sceneNamed(name) ?? [])
+    .filter((scene, at, all) => all.findIndex((each) => overlap(each, scene)) === at);
+  return { id: scenes.map(sceneName).join(SEPARATOR), scenes };
 }
 
 /** Returns the lecture with an ID, and the names in the ID that had to be left out. */
@@ -52,7 +65,7 @@ export function readLecture(id: string): {
     .map(currentLessonName);
   return {
     lecture: lectureOf(names),
-    unknown: names.filter((name) => lessonsNamed([name]).length === 0),
+    unknown: names.filter((name) => sceneNamed(name) === undefined),
   };
 }
 
@@ -64,7 +77,7 @@ export function presentLecture(
 ): void {
   const { steps, at } = placeIn(lecture, from);
   const { name, stepIndex } = elementAt(steps, Math.max(0, at));
-  store.setState({ lecture });
+  store.setState({ lecture, polls: {} });
   actions.setMode('room');
   actions.openLesson(name, stepIndex, true);
   const unsubscribe = store.subscribe((state, before) => {

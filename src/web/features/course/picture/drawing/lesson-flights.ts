@@ -28,7 +28,7 @@ export const shownMessages = (
 /** Returns a message's name, followed by details in order of importance. */
 export function messageParts(
   { kind, term, entries, fields }: MessageView,
-  { details, panel }: LessonPicture,
+  { details, panel, valueKey }: LessonPicture,
   { page, picture }: PictureWords,
 ): readonly string[] {
   const field = (name: string): number => Number(fields.find(([key]) => key === name)?.[1]);
@@ -38,6 +38,9 @@ export function messageParts(
     panel === 'log' ? [text(field('index'), field('logTerm'))] : [];
   switch (kind) {
     case 'append': {
+      // A picture of values without terms comes before the lessons that name this message.
+      if (panel === undefined && valueKey !== undefined && !details.includes('terms'))
+        return [entries === 0 ? words.update : words.copy];
       if (panel !== 'log') return ['AppendEntries', ...ifTerms];
       if (entries === 0) return [words.commit(field('commit')), 'AppendEntries'];
       const carried = page.stage.entries(field('index') + 1, field('index') + entries);
@@ -70,11 +73,15 @@ export function messageParts(
 /** Returns the tallies whose subject the picture has introduced. */
 export function shownTallies(
   tallies: readonly TallyView[],
-  { details, panel }: LessonPicture,
+  { details, panel, valueKey }: LessonPicture,
   seenBy: string | undefined,
 ): readonly TallyView[] {
   if (details.includes('no-counts')) return [];
-  const hasCopies = panel === 'log' || details.includes('messages') || details.includes('quorum');
+  const isAboutElections = details.includes('timers') && valueKey === undefined;
+  const hasCopies =
+    panel === 'log' ||
+    (details.includes('messages') && !isAboutElections) ||
+    details.includes('quorum');
   const shown = tallies.filter(({ subject }) =>
     subject === 'vote' || subject === 'pre-vote'
       ? details.includes('votes')

@@ -242,6 +242,10 @@ describe('a message', () => {
     );
   });
 
+  it('uses a plain word in a picture of values without terms', () => {
+    expect(textsOf({ kind: 'append' }, { valueKey: 'x' })).toEqual(['copy']);
+  });
+
   it('names the log position that it is checked against if the log is shown', () => {
     expect(textsOf({ kind: 'vote' }, { panel: 'log' }).join(' · ')).toBe(
       'RequestVote · term 3 · last entry 8 (term 2)',

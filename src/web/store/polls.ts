@@ -1,0 +1,24 @@
+/** The shows of hands in presentation mode, which last until the lesson or lecture ends. */
+
+import type { LessonPosition } from '#protocol/course/lecture.ts';
+
+interface Poll {
+  /** The count for each choice. */
+  readonly hands: readonly number[];
+  /** The submitted choice, or empty if there was none. Undefined while the question is open. */
+  readonly revealed?: string | undefined;
+}
+
+export type Polls = Readonly<Record<string, Poll>>;
+
+const NEW_POLL: Poll = { hands: [] };
+
+const keyOf = ({ name, stepIndex }: LessonPosition): string => `${name} ${stepIndex}`;
+
+export const pollAt = (polls: Polls, step: LessonPosition | undefined): Poll =>
+  (step && polls[keyOf(step)]) ?? NEW_POLL;
+
+export const withPoll = (polls: Polls, step: LessonPosition, change: Partial<Poll>): Polls => ({
+  ...polls,
+  [keyOf(step)]: { ...pollAt(polls, step), ...change },
+});
