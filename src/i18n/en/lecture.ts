@@ -10,8 +10,6 @@ export const englishLecture = defineNamespace('lecture', {
   printPlan: 'Plan and questions',
   copyLink: 'Copy link',
   copyQuestions: 'Copy questions',
-  copied: 'Copied.',
-  notCopied: 'The clipboard is unavailable. Copy the text below.',
   columns: { minutes: 'Minutes', scene: 'Scene', actions: 'Actions' },
   total: (minutes: number): string => `Total: ${minutes} minutes`,
   slot: (range: string): string => `Minutes ${range}`,

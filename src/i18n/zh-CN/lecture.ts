@@ -10,8 +10,6 @@ export const messages: typeof englishLecture = {
   printPlan: '教案与问题',
   copyLink: '复制链接',
   copyQuestions: '复制问题',
-  copied: '已复制。',
-  notCopied: '剪贴板不可用，请复制下面的文本。',
   columns: { minutes: '分钟', scene: '场景', actions: '操作' },
   total: (minutes) => `共 ${minutes} 分钟`,
   slot: (range) => `第 ${range} 分钟`,

@@ -9,6 +9,7 @@ export const englishShare = {
     'Links, QR codes, embeds and files are not encrypted. Anyone who receives one can read this data.',
   copyLink: 'Copy link',
   copied: 'Copied.',
+  notCopied: 'The clipboard is unavailable. Copy the text below.',
   showQr: 'QR code',
   openFile: 'Open a file…',
   dropHere: 'Drop a saved run, a scenario, logs or a cluster snapshot to open it',

@@ -10,6 +10,7 @@ export const chineseShare: typeof englishShare = {
   notEncrypted: '链接、二维码、嵌入代码和文件都未加密，任何收到的人都能读取这些数据。',
   copyLink: '复制链接',
   copied: '已复制。',
+  notCopied: '剪贴板不可用，请复制下面的文本。',
   showQr: '二维码',
   openFile: '打开文件…',
   dropHere: '松开即可打开保存的运行、场景、成员日志或集群快照',

@@ -7,6 +7,7 @@ import { englishShareDialog } from '#i18n/en/share-dialog.ts';
 import { QR_TEXT_MAX } from '#protocol/shared-run.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { CopyButton } from '#web/shared/components/CopyButton.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Modal } from '#web/shared/components/Modal.tsx';
 import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
@@ -26,14 +27,13 @@ export function MomentQr(): JSX.Element {
   const { qr } = useMessages(englishClassroom);
   const labels = useMessages(englishShareDialog);
   const { share, controls } = useMessages();
-  const { show, lessonLink, sharedRun, copy } = useActions();
+  const { show, lessonLink, sharedRun } = useActions();
   const ref = useRef<HTMLDialogElement>(null);
   const short = useAppState(({ lesson }) =>
     lesson?.name ? lessonLink(lesson.name, lesson.stepIndex) : undefined,
   );
   const [run, setRun] = useState<ExportedRun>();
   const [failure, setFailure] = useState<string>();
-  const [isCopied, setCopied] = useState<boolean>();
   useEffect(() => {
     if (short === undefined)
       sharedRun(false).then(setRun, (error: unknown) => setFailure(errorMessage(error)));
@@ -78,13 +78,8 @@ export function MomentQr(): JSX.Element {
         ))}
         <Row wrap>
           <Button onClick={() => ref.current?.close()}>{qr.close}</Button>
-          {address !== undefined && (
-            <Button onClick={() => void copy(address).then(setCopied)}>
-              {isCopied ? share.copied : share.copyLink}
-            </Button>
-          )}
+          {address !== undefined && <CopyButton label={share.copyLink} text={address} />}
         </Row>
-        {isCopied === false && <input readOnly value={address} aria-label={labels.link} />}
       </div>
       {short !== undefined && (
         <p className="moment-address">

@@ -14,7 +14,7 @@ import { Row } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { QrCodeSvg } from '#web/shared/components/QrCode.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { CopyButton } from '#web/features/course/lecture/CopyButton.tsx';
+import { CopyButton } from '#web/shared/components/CopyButton.tsx';
 import { pollText, timeSlotOf, totalMinutes } from '#web/features/course/lecture/lectures.ts';
 import { Schedule } from '#web/features/course/lecture/Schedule.tsx';
 import { SceneNotes, StepItem } from '#web/features/course/lecture/SheetParts.tsx';

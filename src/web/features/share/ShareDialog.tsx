@@ -7,6 +7,7 @@ import { lessonEmbedHtml, runEmbedHtml } from '#web/features/share/embed-html.ts
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
+import { CopyStatus, type CopyResult } from '#web/shared/components/CopyStatus.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
@@ -38,7 +39,8 @@ const BUSY = 200_000;
 
 /** Status of the last action. */
 type ShareStatus =
-  | { readonly type: 'none' | 'working' | 'copied' }
+  | { readonly type: 'none' | 'working' }
+  | ({ readonly type: 'copy' } & CopyResult)
   | { readonly type: 'failed'; readonly reason: string };
 
 interface LinkPartProps {
@@ -313,9 +315,7 @@ export function ShareDialog(): JSX.Element {
     );
   };
   const copy = (text: string): void => {
-    void copyText(text).then((done) =>
-      setSaid(done ? { type: 'copied' } : { type: 'failed', reason: text }),
-    );
+    void copyText(text).then((isCopied) => setSaid({ type: 'copy', text, isCopied }));
   };
   const saveTrace = async (known: ExportedRun): Promise<void> => {
     const trace = await traceJson();
@@ -374,7 +374,7 @@ export function ShareDialog(): JSX.Element {
           className={said.type === 'failed' ? 'share-said share-failed' : 'share-said'}
           role="status"
         >
-          {said.type === 'copied' && messages.share.copied}
+          <CopyStatus result={said.type === 'copy' ? said : undefined} />
           {said.type === 'working' && labels.working}
           {said.type === 'failed' && labels.failed(said.reason)}
         </p>

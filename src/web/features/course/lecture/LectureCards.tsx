@@ -17,7 +17,7 @@ import {
   usePage,
 } from '#web/shared/hooks/playground-context.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
-import { CopyButton } from '#web/features/course/lecture/CopyButton.tsx';
+import { CopyButton } from '#web/shared/components/CopyButton.tsx';
 import {
   lectureOf,
   presentLecture,
