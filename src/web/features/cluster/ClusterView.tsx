@@ -5,6 +5,7 @@
 
 import { useMemo, useState, type JSX } from 'react';
 import type { ClientView, MemberView } from '#protocol/frame.ts';
+import { shownClientName } from '#protocol/lesson-picture.ts';
 import {
   clusterViewScene,
   type ClusterViewScene,
@@ -69,6 +70,7 @@ export function useClusterViewScene(
   const touch = useMedia(TOUCH);
   const membership = useAppState((state) => state.frame?.membership);
   const hidesVerdict = useAppState((state) => state.frame?.run.ignoresQuorum === true);
+  const isDetour = useAppState((state) => state.detour !== undefined);
   const outcome = useUserOutcome();
   const choosing = useAppState((state) => state.choosing);
   const messages = useMessages();
@@ -82,8 +84,13 @@ export function useClusterViewScene(
       size.width === 0
     )
       return undefined;
+    // In a detour, the user takes the place of the lesson's unnamed client.
+    const shown = clients.filter(
+      ({ name, activity }) =>
+        !isDetour || shownClientName(name) !== 'client' || activity !== undefined,
+    );
     const present = drawnClients(
-      { members, clients: clients.length === 0 ? [USER] : clients },
+      { members, clients: shown.length === 0 ? [USER] : shown },
       messages,
     ).map((each) =>
       each.name === USER.name && each.state === 'idle' ? { ...each, ...outcome } : each,
@@ -120,6 +127,7 @@ export function useClusterViewScene(
     membership,
     choosing,
     outcome,
+    isDetour,
     hidesVerdict,
     messages,
     extra,

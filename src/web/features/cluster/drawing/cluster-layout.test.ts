@@ -181,6 +181,26 @@ it("puts members and their clients inside their side's region", () => {
   ]);
 });
 
+it.each([
+  [497, 285],
+  [497, 365],
+  [497, 518],
+  [655, 214],
+])('keeps the sides and a pair in order from left to right at %i × %i', (width, height) => {
+  const { regions, members } = sceneOf(
+    5,
+    width,
+    height,
+    { details: ['roles', 'terms'] },
+    { partition: dealt(5, 2) },
+  );
+  expect(new Set(regions.map(({ box }) => box.top)).size).toBe(1);
+  const fromLeft = members
+    .toSorted((a, b) => a.place.x - b.place.x)
+    .map(({ member }) => member.name);
+  expect(fromLeft.slice(0, 2)).toEqual(['etcd-2', 'etcd-4']);
+});
+
 const isComplete = ({ members }: ClusterViewScene): boolean =>
   members.every(({ lines, label }) => lines.length === 3 && label.button);
 const placesOf = ({ members }: ClusterViewScene) => members.map(({ place }) => place);

@@ -42,6 +42,11 @@ export interface LayoutNeeds extends Metrics {
   readonly buttonHeight: number;
 }
 
+interface Attempt extends LayoutNeeds {
+  /** Whether the sides may be above each other. */
+  readonly mayStack: boolean;
+}
+
 export interface RegionLayout {
   readonly box: Box;
   /** Empty if there is no partition. */
@@ -70,6 +75,8 @@ const GOOD_RADIUS = 26;
 /** The length that a message needs to be seen traveling. Larger discs must leave this much. */
 const GOOD_LINK = 85;
 const SHORT_LINK = 28;
+/** From this width, two sides are beside each other at any height, unless they would shrink. */
+const SIDE_BY_SIDE_WIDTH = 440;
 const SHRINK = 0.92;
 /** The width of the longest title, relative to its font size. */
 const TITLE_WIDTH = 19;
@@ -181,7 +188,7 @@ function layOutRegion(
 }
 
 function layOutRegions(
-  needs: LayoutNeeds,
+  needs: Attempt,
   style: LabelStyle,
   radius: number,
 ): Scored<readonly RegionLayout[]> | undefined {
@@ -195,7 +202,7 @@ function layOutRegions(
     isWide:
       width > 1.8 * height && groups.length === 1 && groups.every(({ members }) => members > 3),
   };
-  const rows = groups.length > 2 || width < 2 * height ? [1, 2, 3] : [1];
+  const rows = needs.mayStack && (groups.length > 2 || width < 2 * height) ? [1, 2, 3] : [1];
   return bestOf(
     [...new Set(rows.map((count) => Math.ceil(groups.length / count)))].map((columns, order) => {
       const value: RegionLayout[] = [];
@@ -216,10 +223,7 @@ function layOutRegions(
 }
 
 /** Returns the regions for a label style, or undefined if it would crowd the members. */
-function withLargestDiscs(
-  needs: LayoutNeeds,
-  style: LabelStyle,
-): readonly RegionLayout[] | undefined {
+function withLargestDiscs(needs: Attempt, style: LabelStyle): readonly RegionLayout[] | undefined {
   const { groups, width, height } = needs;
   const smallest = style.isSpacious === true ? GOOD_RADIUS : needs.minRadius;
   const least = layOutRegions(needs, style, smallest);
@@ -243,6 +247,8 @@ function withLargestDiscs(
 }
 
 function search(asked: LayoutNeeds): ClusterLayout {
+  // The height changes from step to step, which must not turn a partition around.
+  const prefersRow = asked.groups.length === 2 && asked.width >= SIDE_BY_SIDE_WIDTH;
   for (let scale = 1; ; scale *= scale > 0.5 ? SHRINK : 0.7) {
     const [width, height] = [
       Math.floor(Math.max(asked.width, 1) / scale),
@@ -250,12 +256,15 @@ function search(asked: LayoutNeeds): ClusterLayout {
     ];
     const needs = { ...asked, width, height };
     // Buttons do not shrink with the drawing.
-    for (const style of scale === 1
-      ? needs.styles
-      : needs.styles.slice(-2).filter(({ button }) => button === undefined)) {
-      const regions = withLargestDiscs(needs, style);
-      if (regions !== undefined) return { width, height, scale, style, regions };
-    }
+    const styles =
+      scale === 1
+        ? needs.styles
+        : needs.styles.slice(-2).filter(({ button }) => button === undefined);
+    for (const mayStack of prefersRow ? [false, true] : [true])
+      for (const style of styles) {
+        const regions = withLargestDiscs({ ...needs, mayStack }, style);
+        if (regions !== undefined) return { width, height, scale, style, regions };
+      }
   }
 }
 

@@ -109,6 +109,7 @@ function shapesOf(count: number): readonly Shape[] {
     return [
       [[-1, 1].map((x) => ({ x, y: 0.5 })), 1],
       [zigzag, 0.9],
+      [zigzag.map(({ x, y }) => ({ x: -x, y })), 0.9],
     ];
   const last = Math.floor(count / 2);
   const angle = (at: number): number => (2 * Math.PI * at) / count;
@@ -327,7 +328,9 @@ export function layOutRing(
           const places = stretch(points, prints, area, share);
           if (places === undefined) continue;
           const link = shortestLink(places, radius);
-          const most = link * shapeWeight * ruleWeight * (1 - order / 20);
+          // A pair reads from left to right, so that it does not swap when the view changes.
+          const isSwapped = count === 2 && elementAt(places, 0).x > elementAt(places, 1).x;
+          const most = link * shapeWeight * ruleWeight * (1 - order / 20) * (isSwapped ? 0.3 : 1);
           if (most <= (best?.score ?? 0)) continue;
           const members = places.map((place, at) => {
             const unit = elementAt(points, at);
