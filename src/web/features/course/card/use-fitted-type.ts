@@ -3,7 +3,11 @@
 import { useLayoutEffect, type RefObject } from 'react';
 
 /** Font sizes before the presentation's zoom, in px. */
-const SIZES = { full: [20, 18, 16], abridged: [18, 16, 15, 14, 13, 12] } as const;
+const SIZES = {
+  full: [20, 18, 16],
+  abridged: [18, 16, 15, 14, 13, 12],
+  'abridged tight': [12],
+} as const;
 
 /** Uses the largest type that fits. Before it gets small, optional parts are hidden. */
 function fit(body: HTMLElement): void {
