@@ -121,13 +121,17 @@ test('seven members fit a projector, and Put sends fresh values to a chosen memb
   await expectToFitProjectors(page, 'partitioned');
 });
 
-test('an example fits a projector with its log', async ({ page }) => {
+test('an example fits a projector with its log, and a clicker follows its steps', async ({
+  page,
+}) => {
   const card = new LessonCard(page);
   await card.open('two-leaders', 2);
   await card.finishStep();
   await page.keyboard.press('w');
   await expectToFitProjectors(page, 'the summary');
   await expect(page.locator('.log-card')).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await card.isAt(1);
 });
 
 test('a presentation clicker steps through an election one state change at a time', async ({

@@ -14,6 +14,10 @@ test('a question keeps its hands through a detour, a QR code and a spotlight', a
   await expect(page.getByRole('button', { name: 'Back to step 3' })).toBeVisible();
   await expect(page).toHaveURL(/lesson=quorum&beat=3$/);
   expect(await axeViolationsInBothThemes(page, '.detour-bar')).toEqual([]);
+  // The clicked button has the focus, but Space still runs the cluster.
+  await page.locator('.presenter-row').getByRole('button', { name: 'Put' }).click();
+  await page.keyboard.press('Space');
+  await expect(page.getByRole('button', { name: /^Pause/ })).toBeVisible();
   await page.keyboard.press('d');
   await lesson.isAt(3);
 
@@ -23,10 +27,9 @@ test('a question keeps its hands through a detour, a QR code and a spotlight', a
   expect(await axeViolationsInBothThemes(page, 'dialog')).toEqual([]);
   await page.keyboard.press('q');
 
-  await page.keyboard.press('s');
+  // The number arrives before the spotlight's code.
+  await page.keyboard.type('s2');
   const light = page.locator('.spotlight');
-  await expect(light).toHaveAttribute('style', /width/);
-  await page.keyboard.press('2');
   await expect(light).toHaveAttribute('data-target', 'etcd-2');
   await page.keyboard.press('Escape');
   await expect(light).toHaveCount(0);

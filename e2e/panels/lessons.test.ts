@@ -317,6 +317,9 @@ test.describe('a guided lesson', () => {
     await expect(page.locator('.word-card strong')).toHaveText(/^candidate$/i);
     await term('leader').focus();
     await expect(page.locator('.word-card strong')).toHaveText(/^leader$/i);
+    // This is all that a term gets when it appears under a resting pointer.
+    await term('candidate').dispatchEvent('pointerover');
+    await expect(page.locator('.word-card')).toBeHidden();
   });
 
   test('starts each step at its first line on a phone, and scrolls to the result', async ({

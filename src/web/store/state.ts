@@ -252,6 +252,8 @@ export interface PlaygroundState {
   /** Set during a detour, when `lesson` is undefined. */
   readonly detour: SuspendedLesson | undefined;
   readonly hasSpotlight: boolean;
+  /** The member or log entry in the spotlight. */
+  readonly spotlit: string | undefined;
   /** Whether this run's log shows only terms, as in the figures of the Raft paper. */
   readonly hasSquares: boolean;
   /** The member that the user has taken over, if any. */
@@ -358,6 +360,7 @@ export function initialPlaygroundState(
     lesson: undefined,
     detour: undefined,
     hasSpotlight: false,
+    spotlit: undefined,
     hasSquares: false,
     takeover: undefined,
     game: INITIAL_GAME,

@@ -3,10 +3,10 @@
  * drawings, so it works in every layout, and lets clicks through.
  */
 
-import { useEffect, useRef, useState, type JSX } from 'react';
+import { useEffect, useRef, type JSX } from 'react';
 import { englishClassroom } from '#i18n/en/classroom.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
-import { useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/classroom/classroom.css';
 
 const DIRECTIONS: Readonly<Record<string, Point>> = {
@@ -56,9 +56,10 @@ export function Spotlight(): JSX.Element {
   const messages = useMessages(englishClassroom);
   const { store, actions } = usePage().playground;
   const light = useRef<HTMLDivElement>(null);
-  const [id, setId] = useState<string>();
+  const id = useAppState((state) => state.spotlit);
   useEffect(() => {
-    const onPointer = ({ clientX: x, clientY: y }: PointerEvent): void => setId(nearest({ x, y }));
+    const onPointer = ({ clientX: x, clientY: y }: PointerEvent): void =>
+      actions.moveSpotlight(nearest({ x, y }));
     const onKey = (event: KeyboardEvent): void => {
       const { key, target } = event;
       if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -71,13 +72,16 @@ export function Spotlight(): JSX.Element {
         return;
       const direction = DIRECTIONS[key];
       if (key === 'Escape') actions.setSpotlight(false);
-      else if (/^[1-9]$/.test(key)) setId(store.getState().frame?.members[Number(key) - 1]?.name);
+      else if (/^[1-9]$/.test(key))
+        actions.moveSpotlight(store.getState().frame?.members[Number(key) - 1]?.name);
       else if (direction === undefined) return;
-      else
-        setId((before) => {
-          const lit = find(before);
-          return (lit ? nearest(centerOf(lit), direction) : nearest({ x: 0, y: 0 })) ?? before;
-        });
+      else {
+        const before = store.getState().spotlit;
+        const lit = find(before);
+        actions.moveSpotlight(
+          (lit ? nearest(centerOf(lit), direction) : nearest({ x: 0, y: 0 })) ?? before,
+        );
+      }
       event.preventDefault();
       event.stopPropagation();
     };

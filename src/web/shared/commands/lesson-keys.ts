@@ -45,7 +45,7 @@ export function lessonKeyHandler(key: string, playground: Playground): Handler |
   const { lesson } = state;
   if (lesson === undefined || state.choosing !== undefined) return undefined;
   if (/^[1-9]$/.test(key)) return numberKey(Number(key), lesson, playground);
-  const { stepIndex, phase, guided, animation } = lesson;
+  const { stepIndex, phase, animation } = lesson;
   const { hasAudience } = layoutOptionsOf(state);
   const toggle = animation && (() => void actions.controlAnimation({ type: 'toggle' }));
   if (key === ' ') return toggle;
@@ -54,8 +54,7 @@ export function lessonKeyHandler(key: string, playground: Playground): Handler |
   const reveal = phase === 'asking' && hasAudience ? actions.revealAnswer : undefined;
   const advance = phase === 'standing' ? actions.nextStep : reveal;
   if (key === 'Enter') return advance;
-  // When an unguided lesson is presented, the clicker steps through time.
-  const move = !hasAudience ? ARROWS[key] : guided && CLICKER[key];
+  const move = (hasAudience ? CLICKER : ARROWS)[key];
   // A clicker has no other key that could start an animation.
   if (move === 'forward' && hasAudience && animation?.readingMicros)
     return () => void actions.controlAnimation({ type: 'start' });

@@ -1,6 +1,6 @@
 /**
  * Global keyboard shortcuts. They are disabled while the user types, and focused buttons keep Space
- * and Enter.
+ * and Enter. A control that a presenter has clicked does not keep the presenter's keys.
  */
 
 import { useEffect } from 'react';
@@ -41,6 +41,9 @@ function isButton(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest(control) !== null;
 }
 
+const NEEDS_KEYS =
+  'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, [contenteditable], dialog, [role="menu"]';
+
 /** Returns true for elements that handle navigation keys themselves. */
 function handlesNavigationKeys(target: EventTarget | null): boolean {
   return (
@@ -71,6 +74,11 @@ function act(
   const number = /^[1-9]$/.test(key) ? Number(key) : 0;
   const { lesson } = state;
   const { hasAudience } = layoutOptionsOf(state);
+  // The spotlight takes these keys itself, but only once its code has loaded.
+  if (state.hasSpotlight && (number > 0 || key.startsWith('Arrow'))) {
+    if (number > 0) actions.moveSpotlight(state.frame?.members[number - 1]?.name);
+    return true;
+  }
   const isOver = lesson?.phase === 'standing' || lesson?.phase === 'mistake';
   if (state.takeover !== undefined && state.game.isGradeShown && !isOver) {
     if (key === 'Enter') actions.goOn();
@@ -134,6 +142,25 @@ export function useKeyboard(): void {
   useEffect(() => {
     const { store, actions } = playground;
     const isDoublePress = createDoublePressDetector();
+    let isFocusFromPointer = false;
+    const passesClicked = ({ key, target }: KeyboardEvent): boolean => {
+      const state = store.getState();
+      return (
+        isFocusFromPointer &&
+        (layoutOptionsOf(state).hasAudience || state.detour !== undefined) &&
+        /^(Page|.$)/.test(key) &&
+        target instanceof Element &&
+        target.closest(NEEDS_KEYS) === null
+      );
+    };
+    // Runs before the focused control, which would take Space as another click.
+    const onKeyDownCapture = (event: KeyboardEvent): void => {
+      if (event.key === 'Tab') isFocusFromPointer = false;
+      if (event.key !== ' ' || !passesClicked(event)) return;
+      event.preventDefault();
+      event.stopPropagation();
+      act(event, isDoublePress(event), playground);
+    };
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.isComposing || event.defaultPrevented) return;
       if (store.getState().dialog === undefined && withModifier(event, playground)) {
@@ -145,11 +172,13 @@ export function useKeyboard(): void {
         // Let the browser close the topmost dialog.
         if (event.target instanceof Element && event.target.closest('dialog') !== null) return;
         if (isTyping(event.target) && event.target instanceof HTMLElement) event.target.blur();
+        else if (store.getState().hasSpotlight) actions.setSpotlight(false);
         else actions.letGo();
         return;
       }
       if (store.getState().dialog !== undefined) return;
-      if (isTyping(event.target) && !passesPresenterField(event) && !passesScrubber(event)) return;
+      const passes = passesPresenterField(event) || passesScrubber(event) || passesClicked(event);
+      if (isTyping(event.target) && !passes) return;
       // Enter confirms a partition, even if the presenter's last button still has the focus.
       const confirms =
         store.getState().choosing !== undefined &&
@@ -161,9 +190,12 @@ export function useKeyboard(): void {
         return;
       if (act(event, isDoublePress(event), playground)) event.preventDefault();
     };
-    window.addEventListener('keydown', onKeyDown);
-    return () => {
-      window.removeEventListener('keydown', onKeyDown);
-    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    const early = { signal, capture: true };
+    window.addEventListener('pointerdown', () => (isFocusFromPointer = true), early);
+    window.addEventListener('keydown', onKeyDownCapture, early);
+    window.addEventListener('keydown', onKeyDown, { signal });
+    return () => listening.abort();
   }, [playground]);
 }

@@ -43,22 +43,25 @@ export function GlossaryTooltip(): JSX.Element {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const look = (event: Event): void => setShown(wordAt(event.target));
-    const leave = (): void => setShown(undefined);
-    const onKey = (event: KeyboardEvent): void => {
-      if (event.key === 'Escape') leave();
+    // Unlike `pointerover`, `pointermove` does not fire when a term appears under a resting pointer.
+    let pointed: EventTarget | null = null;
+    const leave = ({ type }: Event): void => {
+      if (type === 'pointerover') pointed = null;
+      setShown(undefined);
     };
-    document.addEventListener('pointerover', look);
-    document.addEventListener('focusin', look);
-    document.addEventListener('focusout', leave);
-    document.addEventListener('scroll', leave, true);
-    document.addEventListener('keydown', onKey);
-    return () => {
-      document.removeEventListener('pointerover', look);
-      document.removeEventListener('focusin', look);
-      document.removeEventListener('focusout', leave);
-      document.removeEventListener('scroll', leave, true);
-      document.removeEventListener('keydown', onKey);
+    const onPointer = (event: PointerEvent): void => {
+      if (event.target !== pointed || event.type === 'pointerdown') look(event);
+      pointed = event.target;
     };
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    document.addEventListener('pointermove', onPointer, options);
+    document.addEventListener('pointerdown', onPointer, options);
+    document.addEventListener('focusin', look, options);
+    // A key or a new element under the pointer can mean that the term is gone.
+    for (const type of ['pointerover', 'focusout', 'scroll', 'keydown'])
+      document.addEventListener(type, leave, options);
+    return () => listening.abort();
   }, []);
   const entry = shown?.means
     ? { label: shown.word, means: shown.means }

@@ -24,7 +24,8 @@ export function navigationActions({ store, prefer }: ActionContext) {
       store.setState({ mode, dialog: undefined, openPanels: {} });
     },
     setPanelOpen,
-    setSpotlight: (hasSpotlight: boolean) => store.setState({ hasSpotlight }),
+    setSpotlight: (hasSpotlight: boolean) => store.setState({ hasSpotlight, spotlit: undefined }),
+    moveSpotlight: (spotlit: string | undefined) => store.setState({ spotlit }),
     /** Selects a tab, and opens the panel that holds it. */
     showTab: (tab: PanelTab) => {
       if (tab === 'client' || tab === 'terminal') return setPanelOpen(tab, true);
