@@ -177,6 +177,7 @@ export function useKeyboard(): void {
         return;
       }
       if (store.getState().dialog !== undefined) return;
+      const isDouble = isDoublePress(event);
       const passes = passesPresenterField(event) || passesScrubber(event) || passesClicked(event);
       if (isTyping(event.target) && !passes) return;
       // Enter confirms a partition, even if the presenter's last button still has the focus.
@@ -188,7 +189,7 @@ export function useKeyboard(): void {
         return;
       if ((event.key === 'Home' || event.key === 'End') && handlesNavigationKeys(event.target))
         return;
-      if (act(event, isDoublePress(event), playground)) event.preventDefault();
+      if (act(event, isDouble, playground)) event.preventDefault();
     };
     const listening = new AbortController();
     const { signal } = listening;
