@@ -1,6 +1,7 @@
 /** Gives the ready-made lecture as a lecturer would. */
 import { readFileSync } from 'node:fs';
 import { elementAt } from '#base/assert.ts';
+import { beatOf } from '#protocol/course/beats.ts';
 import { placeIn, type Lecture } from '#protocol/course/lecture.ts';
 import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
 import { expect, test } from '../support/playground.ts';
@@ -25,7 +26,7 @@ test(
     const isAt = async (at: number): Promise<void> => {
       const { name, stepIndex } = elementAt(steps, at);
       await page.waitForURL(
-        `**/?lesson=${name}&beat=${stepIndex + 1}&lecture=raft`,
+        `**/?lesson=${name}&beat=${beatOf(name, stepIndex)}&lecture=raft`,
         LESSON_PATIENCE,
       );
       await lesson.isAt(stepIndex + 1);

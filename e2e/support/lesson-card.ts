@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { beatOf } from '#protocol/course/beats.ts';
 import { expect, type Locator, type Page } from '@playwright/test';
 
 /** Lessons are simulated in advance and steps vary in length, so this only catches hangs. */
@@ -14,9 +15,9 @@ export class LessonCard {
     this.card = page.getByRole('region', { name: 'Lesson', exact: true });
   }
 
-  /** @param step 1-based, as in the address */
+  /** @param step the position in the lesson, from 1 */
   async open(name: string, step = 1): Promise<void> {
-    await this.#page.goto(`./?lesson=${name}&beat=${step}`);
+    await this.#page.goto(`./?lesson=${name}&beat=${beatOf(name, step - 1)}`);
     await this.isAt(step);
   }
 

@@ -102,6 +102,7 @@ export const courseIds = (): object => ({
     OUTLINE.paths.map(({ id, lessons, end }) => [id, { lessons, extra: end.extra?.lessons ?? [] }]),
   ),
   renamed: OUTLINE.renamed,
+  beats: OUTLINE.beats,
 });
 
 /** Reads the ready-made lectures. The compiler checks their type in the generated file. */

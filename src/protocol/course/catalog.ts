@@ -29,6 +29,8 @@ export interface CourseOutline {
   readonly paths: readonly CoursePath[];
   /** Maps the ID of each lesson that a release had to the lesson that replaces it. */
   readonly renamed: Readonly<Record<string, string>>;
+  /** The permanent number of each step, for lessons whose steps have changed since a release. */
+  readonly beats: Readonly<Record<string, readonly number[]>>;
 }
 
 export interface CourseLesson {
@@ -42,7 +44,7 @@ export interface CourseLesson {
   readonly isQuiz: boolean;
 }
 
-export interface CourseCatalog extends Omit<CourseOutline, 'renamed'> {
+export interface CourseCatalog extends Omit<CourseOutline, 'renamed' | 'beats'> {
   /** In course order. */
   readonly lessons: readonly CourseLesson[];
 }

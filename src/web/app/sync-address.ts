@@ -5,6 +5,7 @@
  */
 
 import { fieldsOf } from '#base/serializable.ts';
+import { stepIndexOf } from '#protocol/course/beats.ts';
 import { RENAMED_LESSONS } from '#protocol/course/outline.ts';
 import {
   formatRoute,
@@ -25,15 +26,16 @@ const lessonOf = ({ lesson, detour }: PlaygroundState) => lesson ?? detour?.less
 
 /** Opens the lesson in the address, and reports a step that it does not have. */
 function openLinkedLesson({ store, actions }: Playground, name: string): void {
-  const stepNumber = numberParameter(currentParameters(), 'beat') ?? 1;
-  actions.openLesson(name, stepNumber - 1, true);
+  const beat = numberParameter(currentParameters(), 'beat');
+  const stepIndex = beat === undefined ? 0 : stepIndexOf(name, beat);
+  actions.openLesson(name, stepIndex, true);
   let isFirst = true;
   const unsubscribe = store.subscribe(({ lesson }, before) => {
     if (lesson === before.lesson || lesson === undefined) return;
-    const isBeyondEnd = isFirst && lesson.name === name && stepNumber > lesson.stepCount;
+    const isBeyondEnd = isFirst && lesson.name === name && stepIndex >= lesson.stepCount;
     isFirst = false;
     if (isBeyondEnd)
-      actions.setBadParameter({ name: 'beat', value: `${stepNumber}`, problem: 'step' });
+      actions.setBadParameter({ name: 'beat', value: String(beat), problem: 'step' });
     if (lesson.name === name) return;
     // The user has found a lesson after all.
     unsubscribe();

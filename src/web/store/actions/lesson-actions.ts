@@ -9,6 +9,7 @@ import type { Route } from '#web/store/navigation/route.ts';
 import { pollAt, withPoll } from '#web/store/polls.ts';
 import { withAnswers } from '#web/store/saved/course-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
+import { beatOf } from '#protocol/course/beats.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import { placeIn, type Lecture, type LessonPosition } from '#protocol/course/lecture.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
@@ -200,7 +201,7 @@ export function lessonActions(tools: ActionContext) {
     },
     /** Returns the URL of a lesson at a step index. */
     lessonLink: (name: string, stepIndex: number) =>
-      `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${stepIndex + 1}`,
+      `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${beatOf(name, stepIndex)}`,
     /** Advances to the next step, or to the next lesson after the last step. */
     nextStep: () => {
       const { lesson, lessonOpening, lecture } = store.getState();

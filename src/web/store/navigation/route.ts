@@ -4,6 +4,7 @@
  * fragment is not available for this, because it holds shared runs.
  */
 
+import { beatOf } from '#protocol/course/beats.ts';
 import type { LessonPosition } from '#protocol/course/lecture.ts';
 
 export const PAGES = ['playground', 'course', 'build-raft', 'examples', 'analyze', 'docs'] as const;
@@ -56,7 +57,7 @@ export function formatRoute(current: string, route: Route, lesson?: LessonPositi
     if (section !== undefined) parameters.set('section', section);
   } else if (lesson !== undefined) {
     parameters.set('lesson', lesson.name);
-    parameters.set('beat', `${lesson.stepIndex + 1}`);
+    parameters.set('beat', `${beatOf(lesson.name, lesson.stepIndex)}`);
   }
   if (lecture) parameters.set('lecture', lecture);
   // A slash is valid in a query, and easier to read.

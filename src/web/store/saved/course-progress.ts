@@ -4,6 +4,7 @@
  */
 
 import { fieldsOf } from '#base/serializable.ts';
+import { beatOf, stepIndexOf } from '#protocol/course/beats.ts';
 import {
   currentLessonName,
   DEFAULT_PATH,
@@ -61,14 +62,28 @@ const ANSWERS_MAX = 50;
 
 type Fields = Readonly<Record<string, unknown>>;
 
+// Stored beats count from 0.
+const storedBeat = (name: string, stepIndex: number): number => beatOf(name, stepIndex) - 1;
+const storedStepIndex = (name: string, beat: number): number => stepIndexOf(name, beat + 1);
+
 /** Parses one lesson's progress. Invalid fields are treated as not started. */
-function lessonFrom(value: unknown): LessonProgress {
+function lessonFrom(name: string, value: unknown): LessonProgress {
   const { beat, done, answers } = fieldsOf(value);
-  const first = Object.entries(fieldsOf(answers)).filter(
-    (each): each is [string, boolean] => /^\d{1,3}$/.test(each[0]) && typeof each[1] === 'boolean',
-  );
+  const first = Object.entries(fieldsOf(answers))
+    .filter(
+      (each): each is [string, boolean] =>
+        /^\d{1,3}$/.test(each[0]) && typeof each[1] === 'boolean',
+    )
+    .flatMap(([key, isRight]) => {
+      const index = storedStepIndex(name, Number(key));
+      // The answer to a question that was cut must not count for the next one.
+      return storedBeat(name, index) === Number(key) ? [[index, isRight] as const] : [];
+    });
   return {
-    stepIndex: typeof beat === 'number' && Number.isInteger(beat) && beat >= 0 ? beat : 0,
+    stepIndex:
+      typeof beat === 'number' && Number.isInteger(beat) && beat >= 0
+        ? storedStepIndex(name, beat)
+        : 0,
     done: done === true,
     ...(first.length === 0 ? {} : { answers: Object.fromEntries(first.slice(0, ANSWERS_MAX)) }),
   };
@@ -79,7 +94,7 @@ function recordsFrom({ lessons, last }: Fields): LessonRecords {
     lessons: Object.fromEntries(
       Object.entries(fieldsOf(lessons))
         .slice(0, LESSONS_MAX)
-        .map(([name, value]) => [name, lessonFrom(value)]),
+        .map(([name, value]) => [name, lessonFrom(name, value)]),
     ),
     last: typeof last === 'string' ? last : undefined,
   };
@@ -87,9 +102,20 @@ function recordsFrom({ lessons, last }: Fields): LessonRecords {
 
 const storedLessons = (lessons: LessonRecords['lessons']): Fields =>
   Object.fromEntries(
-    Object.entries(lessons).map(([name, { stepIndex, ...rest }]) => [
+    Object.entries(lessons).map(([name, { stepIndex, done, answers }]) => [
       name,
-      { beat: stepIndex, ...rest },
+      {
+        beat: storedBeat(name, stepIndex),
+        done,
+        answers:
+          answers &&
+          Object.fromEntries(
+            Object.entries(answers).map(([index, isRight]) => [
+              storedBeat(name, Number(index)),
+              isRight,
+            ]),
+          ),
+      },
     ]),
   );
 

@@ -2,6 +2,7 @@
 
 import { elementAt } from '#base/assert.ts';
 import { toPlainText } from '#base/text/text-span.ts';
+import { stepIndexOf } from '#protocol/course/beats.ts';
 import type { SheetStep } from '#protocol/lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import {
@@ -102,7 +103,7 @@ export function openLectureLink(playground: Playground, parameters: URLSearchPar
     return actions.navigate(plannerRoute(id));
   }
   const [name, step] = [parameters.get('lesson'), parameters.get('beat') ?? '1'];
-  const from = name === null ? undefined : { name, stepIndex: Number(step) - 1 };
+  const from = name === null ? undefined : { name, stepIndex: stepIndexOf(name, Number(step)) };
   presentLecture(playground, lecture, from);
   if (from !== undefined && placeIn(lecture, from).at < 0)
     actions.setBadParameter({ name: 'lesson', value: `${name}&beat=${step}`, problem: 'step' });
