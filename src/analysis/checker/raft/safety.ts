@@ -9,6 +9,19 @@ import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { NodeId, SimTime } from '#base/brand.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
+type CheckedStatus = Pick<
+  MemberStatus,
+  | 'id'
+  | 'role'
+  | 'term'
+  | 'commit'
+  | 'applied'
+  | 'firstIndex'
+  | 'lastIndex'
+  | 'lastTerm'
+  | 'revision'
+>;
+
 /** A log entry. `digest` is a 32-bit hash of its content. */
 export interface LogCellProbe {
   readonly index: number;
@@ -33,7 +46,7 @@ interface LogPosition {
 interface TrackedMember {
   readonly name: string;
   incarnation: number;
-  status: MemberStatus | undefined;
+  status: CheckedStatus | undefined;
   /** Log entries by index. */
   readonly log: Map<number, LogPosition>;
   lastIndex: number;
@@ -103,7 +116,7 @@ export class SafetyChecker {
     at: SimTime,
     actor: number,
     incarnation: number,
-    status: MemberStatus,
+    status: CheckedStatus,
     name = `member ${actor}`,
   ): void {
     const member = (this.#members[actor - 1] ??= watched(name));
@@ -142,8 +155,8 @@ export class SafetyChecker {
   #checkMonotone(
     at: SimTime,
     member: TrackedMember,
-    before: MemberStatus,
-    now: MemberStatus,
+    before: CheckedStatus,
+    now: CheckedStatus,
   ): void {
     if (now.term < before.term)
       this.#report(
@@ -180,7 +193,7 @@ export class SafetyChecker {
   }
 
   /** Reads the changed tail of a log and checks Log Matching on it. */
-  #readLog(at: SimTime, actor: number, member: TrackedMember, status: MemberStatus): void {
+  #readLog(at: SimTime, actor: number, member: TrackedMember, status: CheckedStatus): void {
     let from = status.lastIndex;
     const first = status.firstIndex;
     const known = Math.min(member.lastIndex, status.lastIndex);
@@ -241,7 +254,7 @@ export class SafetyChecker {
       );
   }
 
-  #checkCommit(at: SimTime, member: TrackedMember, before: number, status: MemberStatus): void {
+  #checkCommit(at: SimTime, member: TrackedMember, before: number, status: CheckedStatus): void {
     for (let index = Math.max(before + 1, status.firstIndex); index <= status.commit; index++) {
       const place = member.log.get(index);
       const known = this.#committed.get(index);
@@ -272,7 +285,7 @@ export class SafetyChecker {
   }
 
   /** Checks that members that applied the same entries have the same revision. */
-  #checkApplied(at: SimTime, member: TrackedMember, status: MemberStatus): void {
+  #checkApplied(at: SimTime, member: TrackedMember, status: CheckedStatus): void {
     if (status.applied > status.commit)
       this.#report(
         'state-machine-safety',
@@ -297,8 +310,8 @@ export class SafetyChecker {
   #checkLeader(
     at: SimTime,
     member: TrackedMember,
-    before: MemberStatus | undefined,
-    status: MemberStatus,
+    before: CheckedStatus | undefined,
+    status: CheckedStatus,
   ): void {
     if (before?.role === 'leader' && before.term === status.term) return;
     const other = this.#leaders.get(status.term);
@@ -316,7 +329,7 @@ export class SafetyChecker {
   }
 
   /** Checks that a leader has every entry committed in an earlier term. */
-  #checkComplete(at: SimTime, member: TrackedMember, status: MemberStatus): void {
+  #checkComplete(at: SimTime, member: TrackedMember, status: CheckedStatus): void {
     for (let index = this.#commitMax; index >= status.firstIndex; index--) {
       const committed = this.#committed.get(index);
       if (committed === undefined || committed.term >= status.term) continue;
@@ -343,7 +356,7 @@ export class SafetyChecker {
   }
 }
 
-const isUnchanged = (a: MemberStatus, b: MemberStatus): boolean =>
+const isUnchanged = (a: CheckedStatus, b: CheckedStatus): boolean =>
   a.term === b.term &&
   a.role === b.role &&
   a.commit === b.commit &&
