@@ -115,7 +115,11 @@ export function leaderTally(leadership: Leadership): TallyView | undefined {
   );
   // Its own no-op and etcd's internal entries would replace the result of the election at once.
   const pending = open.find(isWrite) ?? open.find(({ term }) => term < leader.term);
-  if (pending !== undefined) return entryTally(leadership, pending);
+  // Without an entry of its own, the leader is not waiting for one that every voter has.
+  const isIdle = (cell: LogCell): boolean =>
+    leader.log.cells.every(({ term }) => term < leader.term) &&
+    voters.every((each) => copyOn(each, cell));
+  if (pending !== undefined && !isIdle(pending)) return entryTally(leadership, pending);
 
   // An old success would suggest that a leader that is cut off still has its majority.
   const reachable = voters.filter((each) => each.life === 'up' && !isCutOff(each));

@@ -11,7 +11,8 @@ export const englishClassroom = defineNamespace('classroom', {
     `The election timeout is ${seconds} s here. Start an election on:`,
   elect: (member: string): string => `Start an election on ${member}`,
   broken: (rules: string): string => `This cluster has a deliberate bug: ${rules}.`,
-  noEmptyEntry: 'New leaders skip the no-op entry here, so old entries commit with the next write.',
+  noEmptyEntry:
+    'Leaders skip the no-op entry here. Put a value to commit old entries and replace extra ones.',
   faults: 'Some links, disks or clocks have faults.',
   heal: 'Clear faults',
   qr: {

@@ -202,7 +202,7 @@ export const english = defineNamespace('page', {
     butFailed: 'committed, but failed',
     elected: 'elected',
     electedWith: (votes: number, voters: number): string => `elected with ${votes} of ${voters}`,
-    oldTerm: 'old term',
+    oldEntry: 'old entry',
     ofOldTerm: (copies: string): string => `${copies}, old term`,
   },
   legend: {

@@ -39,6 +39,7 @@ export const englishPlayer = defineNamespace('player', {
   correctAnswer: 'Correct answer:',
   wrongAnswer: 'Wrong answer:',
   yourAnswer: 'your answer',
+  whyNot: (answer: string): string => `Why not answer ${answer}?`,
   otherAnswers: (count: number): string =>
     count === 1 ? 'Why the other answer is wrong' : 'Why the other answers are wrong',
   source: 'Source:',

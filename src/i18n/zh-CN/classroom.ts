@@ -8,7 +8,7 @@ export const messages: typeof englishClassroom = {
   slowTimers: (seconds) => `这里的选举超时是 ${seconds} 秒。让成员发起选举：`,
   elect: (member) => `让 ${member} 发起选举`,
   broken: (rules) => `这个集群带有故意植入的缺陷：${rules}。`,
-  noEmptyEntry: '这里的新领导者不追加空条目，旧条目随下一次写入提交。',
+  noEmptyEntry: '这里的新领导者不追加空条目。写入一个值，即可提交旧条目并覆盖多余的条目。',
   faults: '部分链路、磁盘或时钟存在故障。',
   heal: '清除故障',
   qr: {

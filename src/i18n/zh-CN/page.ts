@@ -164,7 +164,7 @@ export const messages: LocaleMessages = {
     butFailed: '已提交，但执行失败',
     elected: '已当选',
     electedWith: (votes, voters) => `以 ${votes}/${voters} 票当选`,
-    oldTerm: '旧任期',
+    oldEntry: '旧条目',
     ofOldTerm: (copies) => `${copies}，旧任期`,
   },
   legend: {

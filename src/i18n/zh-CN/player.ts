@@ -39,6 +39,7 @@ export const messages: typeof englishPlayer = {
   correctAnswer: '正确答案：',
   wrongAnswer: '错误答案：',
   yourAnswer: '你的答案',
+  whyNot: (answer) => `为什么不选 ${answer}？`,
   otherAnswers: () => '其他答案错在哪里',
   source: '来源：',
   actions: '操作',

@@ -121,6 +121,24 @@ describe('the tally of a leader of three', () => {
     expect(tallyOf({}, {}, 5)).toBeUndefined();
   });
 
+  it('shows its win if it has only old entries that every voter has', () => {
+    const cell = { index: 1, term: 1, kind: 'normal', label: 'x=fig', stable: true } as const;
+    const log = {
+      ...DEFAULT_MEMBER_VIEW.log,
+      cells: [{ ...cell, committed: false, applied: false }],
+    };
+    const leader: MemberView = {
+      ...DEFAULT_MEMBER_VIEW,
+      name: 'a',
+      vote: 'a',
+      role: 'leader',
+      log,
+    };
+    const voters = [leader, { ...leader, name: 'b', role: 'follower' } as const];
+    const tally = leaderTally({ leader, voters, size: 3, sizeOn: () => 3, isCutOff: () => false });
+    expect(tally).toMatchObject({ subject: 'vote', outcome: 'reached' });
+  });
+
   it('shows its win even if a voter voted again for a second leader', () => {
     expect(tallyOf({ leadsWithoutQuorum: true }, { role: 'leader', vote: 'b' })?.counted).toBe(2);
   });

@@ -5,7 +5,7 @@
 
 import { useMemo, useState, type JSX } from 'react';
 import type { ClientView, MemberView } from '#protocol/frame.ts';
-import { shownClientName } from '#protocol/lesson-picture.ts';
+import { isUser } from '#i18n/user.ts';
 import {
   clusterViewScene,
   type ClusterViewScene,
@@ -84,10 +84,9 @@ export function useClusterViewScene(
       size.width === 0
     )
       return undefined;
-    // In a detour, the user takes the place of the lesson's unnamed client.
+    // In a detour, the user takes the place of the lesson's idle clients.
     const shown = clients.filter(
-      ({ name, activity }) =>
-        !isDetour || shownClientName(name) !== 'client' || activity !== undefined,
+      ({ name, activity, frozen }) => !isDetour || isUser(name) || frozen || activity !== undefined,
     );
     const present = drawnClients(
       { members, clients: shown.length === 0 ? [USER] : shown },

@@ -14,7 +14,12 @@ import { logX, stripColumns } from '#web/features/log/drawing/log-strip.ts';
 import { ScrollingLog, useLogViewport } from '#web/features/log/ScrollingLog.tsx';
 import { placeBelow } from '#web/shared/hooks/pointer-position.ts';
 import { isMenuKey } from '#web/shared/menu/use-menu.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useLayout,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { useOlderCells, withOlderCells } from '#web/features/log/use-older-cells.ts';
 
 /** Returns the entry that a DOM element represents. */
@@ -62,6 +67,7 @@ export const LogMatrix = memo(function LogMatrix({
   detailed,
 }: MatrixProps): JSX.Element {
   const messages = useMessages();
+  const { hasAudience } = useLayout();
   const { select, explain, openMenu, point } = useActions();
   const wantsSquares = useAppState(
     ({ lesson, hasSquares }) =>
@@ -105,7 +111,8 @@ export const LogMatrix = memo(function LogMatrix({
     <ScrollingLog
       {...{ box, viewport, scene, messages, lit }}
       leader={leading}
-      peers={markedPeers(leading, detailed)}
+      // A presentation has no legend that could explain the marks.
+      peers={hasAudience && !detailed ? [] : markedPeers(leading, detailed)}
       selected={chosen}
       focus={chosen?.index}
       handlers={{

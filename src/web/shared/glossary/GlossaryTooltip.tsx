@@ -43,7 +43,7 @@ export function GlossaryTooltip(): JSX.Element {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const look = (event: Event): void => setShown(wordAt(event.target));
-    // Unlike `pointerover`, `pointermove` does not fire when a term appears under a resting pointer.
+    // A term that appears under a resting pointer gets `pointerover`, but no `pointermove`.
     let pointed: EventTarget | null = null;
     const leave = ({ type }: Event): void => {
       if (type === 'pointerover') pointed = null;

@@ -1,5 +1,5 @@
 /** Checks that nothing in a cluster drawing overlaps, at the view sizes that the page uses. */
-import { range } from 'd3';
+import { polygonArea, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { sampleEvery } from '#base/testing/sampling.ts';
 import { english } from '#i18n/en/page.ts';
@@ -293,3 +293,11 @@ it.each([
     via,
   );
 });
+
+it.each([190, 220, 260])(
+  'keeps three members clockwise in a projected view %i px high',
+  (height) => {
+    const { members } = sceneOf(3, 560, height, { size: 'large' }, { clients: [1, 2].map(busy) });
+    expect(polygonArea(members.map(({ place }) => [place.x, place.y]))).toBeLessThan(0);
+  },
+);

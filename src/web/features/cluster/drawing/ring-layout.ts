@@ -104,13 +104,10 @@ type Shape = readonly [points: readonly Point[], weight: number];
 function shapesOf(count: number): readonly Shape[] {
   if (count === 1) return [[[{ x: 0, y: 0.5 }], 1]];
   const all = range(count);
-  const zigzag = all.map((at) => ({ x: at % 2 === 0 ? 1 : -1, y: at / (count - 1) }));
-  if (count === 2)
-    return [
-      [[-1, 1].map((x) => ({ x, y: 0.5 })), 1],
-      [zigzag, 0.9],
-      [zigzag.map(({ x, y }) => ({ x: -x, y })), 0.9],
-    ];
+  const zigzag = all.map((at) => ({ x: at % 2 === 0 ? -1 : 1, y: at / (count - 1) }));
+  // Members would swap sides when the view changes, so this is the last resort.
+  const mirrored: Shape = [zigzag.map(({ x, y }) => ({ x: -x, y })), 0.1];
+  if (count === 2) return [[[-1, 1].map((x) => ({ x, y: 0.5 })), 1], [zigzag, 0.9], mirrored];
   const last = Math.floor(count / 2);
   const angle = (at: number): number => (2 * Math.PI * at) / count;
   const widest = Math.max(...all.map((at) => Math.sin(angle(at))));
@@ -130,10 +127,7 @@ function shapesOf(count: number): readonly Shape[] {
     return { x: (at < half ? 1 : -1) * (1 - 2 * (y - 0.5) ** 2), y };
   });
   return count === 3
-    ? [
-        [ring, 1],
-        [zigzag, 0.6],
-      ]
+    ? [[ring, 1], [zigzag, 0.6], mirrored]
     : [
         [ring, 1],
         [rows, 0.85],

@@ -91,11 +91,13 @@ function Explanation({ lesson }: Props): JSX.Element {
   const messages = useMessages(englishPlayer);
   const { possible } = useMessages().controls.commands;
   const { seek, openSketch } = useActions();
-  const { because, moment, source, idea, draw, decided } = lesson;
+  const { because, moment, source, idea, draw, decided, chosen } = lesson;
+  const { hasAudience } = useLayout();
   return (
     <>
       {idea !== undefined && (
         <div className="lesson-idea">
+          {hasAudience && chosen !== undefined && <b>{messages.whyNot(chosen)}</b>}
           <Prose text={idea} />
         </div>
       )}

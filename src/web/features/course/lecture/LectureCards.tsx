@@ -182,6 +182,7 @@ export function Planner(): JSX.Element {
           {planner.unknown(linked.unknown.join(', ').slice(0, QUOTED_MAX))}
         </Card>
       )}
+      {names.length > 0 && <LectureButtons lecture={lecture} />}
       <LessonPicker
         chosen={lecture.scenes.map(({ lesson }) => lesson)}
         onAdd={(added) => choose([...names, ...added])}
@@ -197,15 +198,12 @@ export function Planner(): JSX.Element {
           </Button>
         )}
       </Row>
-      {names.length > 0 ? (
-        <LectureButtons lecture={lecture} />
-      ) : (
+      {names.length === 0 &&
         READY_LECTURES.map(({ id, title, scenes }) => (
           <Button key={id} onClick={() => keepOnly(scenes.map(sceneName))}>
             {planner.customize(title ? localize(title)[1] : id)}
           </Button>
-        ))
-      )}
+        ))}
     </Card>
   );
 }

@@ -45,7 +45,7 @@ function sceneNamed(name: string): Scene | undefined {
 const overlap = (a: Scene, b: Scene): boolean =>
   a.lesson === b.lesson && a.steps.some((step) => b.steps.includes(step));
 
-/** Returns a lecture of the named lessons and ready-made scenes, except those that repeat a step. */
+/** Returns a lecture of the named lessons and ready-made scenes that repeat no step. */
 export function lectureOf(names: readonly string[]): Lecture {
   const scenes = names
     .flatMap((name) => sceneNamed(name) ?? [])

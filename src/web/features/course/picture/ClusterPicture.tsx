@@ -129,8 +129,11 @@ function useScene(
       messages: words.page,
       noteLines:
         Number(showsTime) + Number(details.includes('votes') || details.includes('quorum')),
-      // The verdict could give away a later answer, or be false.
-      hidesVerdict: details.includes('no-counts') || frame.run.ignoresQuorum === true,
+      // The verdict could give away a later answer, be false, or suggest the wrong reason.
+      hidesVerdict:
+        details.includes('no-counts') ||
+        frame.run.ignoresQuorum === true ||
+        frame.tallies?.some(({ outcome }) => outcome === 'earlier-term') === true,
       fullRingMicros: fullRingMicros(members, frame.run.electionMicros),
     },
   );

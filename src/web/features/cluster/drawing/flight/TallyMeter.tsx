@@ -14,7 +14,7 @@ const FONT = 12.5;
 function stateOf(tally: TallyView, words: LocaleMessages['tally']): readonly [string, string] {
   const { subject, outcome, counted, uncounted, quorum, voters } = tally;
   if (outcome === 'earlier-term')
-    return [words.oldTerm, words.ofOldTerm(words.count.entry(counted + uncounted))];
+    return [words.oldEntry, words.ofOldTerm(words.count.entry(counted + uncounted))];
   if (outcome === 'failed') return [words.failed, words.butFailed];
   if (outcome === 'reached')
     return subject === 'entry'
