@@ -45,6 +45,9 @@ interface LayerProps {
   readonly parts: ClusterParts;
 }
 
+/** The SVG path of a person, from the top of the head. */
+export const CLIENT_PATH = 'M0 0a6 6 0 0 1 0 12a6 6 0 0 1 0 -12M-11 25a11 11 0 0 1 22 0Z';
+
 const NO_HIGHLIGHTS: readonly LessonHighlight[] = [];
 const NO_PARTS: ClusterParts = {};
 const MEMBER_KINDS = new Set(['member', 'term', 'timer', 'value']);
@@ -150,7 +153,7 @@ const ClientFigure = memo(function ClientFigure({
         <path
           className="client-mark"
           transform={`translate(${box.left + 11} ${box.top + 2})`}
-          d="M0 0a6 6 0 0 1 0 12a6 6 0 0 1 0 -12M-11 25a11 11 0 0 1 22 0Z"
+          d={CLIENT_PATH}
         />
         <TextLines lines={lines} />
       </Client>

@@ -273,7 +273,7 @@ export const fitsTrail = ({ place, path }: LossMark, space: Space): boolean =>
 /** Returns a mark close to where each lost message ended, and the space that the marks leave. */
 export function placeLosses(
   scene: MessageEnds,
-  losses: readonly Loss[],
+  losses: readonly Pick<Loss, 'from' | 'to' | 'reason'>[],
   free: Space,
 ): { readonly marks: readonly LossMark[]; readonly space: Space } {
   let space = free;

@@ -1,0 +1,59 @@
+/** Lays out a manual view. The members' places depend only on their number and the size. */
+
+import type { MemberView } from '#protocol/frame.ts';
+import type { ManualView } from '#protocol/manual-run.ts';
+import type { MemberNote, SceneOptions } from '#web/features/cluster/drawing/cluster-data.ts';
+import { occupy } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import {
+  clusterViewScene,
+  type ClusterViewScene,
+} from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { placeLosses, type LossMark } from '#web/features/cluster/drawing/flight/message-place.ts';
+import { placeMeters, type MeterShape } from '#web/features/cluster/drawing/flight/tally-layout.ts';
+import { placeChips, type Chip } from '#web/features/manual/drawing/chip-layout.ts';
+import type { ManualWords } from '#web/features/manual/drawing/message-text.ts';
+
+export interface ManualScene {
+  readonly cluster: ClusterViewScene;
+  readonly meters: readonly MeterShape[];
+  readonly chips: readonly Chip[];
+  readonly losses: readonly LossMark[];
+}
+
+export function manualScene(
+  view: ManualView,
+  size: Pick<SceneOptions, 'width' | 'height'>,
+  words: ManualWords,
+): ManualScene {
+  const { members, links, membership, tallies = [] } = view;
+  const counts = membership?.voterCounts ?? {};
+  const isResized = Object.values(counts).some((count) => count > 0 && count < members.length);
+  const notesOf = ({ name, role, vote }: MemberView): readonly MemberNote[] => {
+    const count = counts[name];
+    if (isResized && count) return [{ kind: 'note', text: words.picture.voters(count) }];
+    return role === 'follower' && vote !== undefined
+      ? [{ kind: 'note', text: words.picture.votedFor(vote) }]
+      : [];
+  };
+  const notes = Object.fromEntries(members.map((member) => [member.name, notesOf(member)]));
+  const drawn = clusterViewScene(
+    { members, links, membership, notes, partition: [], clients: [] },
+    { ...size, messages: words.page, details: ['roles', 'terms'], noteLines: 1 },
+  );
+  // Every link can be cut or hold a message, so none is faint.
+  const cluster = { ...drawn, links: drawn.links.map((link) => ({ ...link, idle: false })) };
+  const { meters, space } = placeMeters(cluster, tallies);
+  const chips = placeChips(cluster, view.messages, space, words);
+  const lost = view.handled.flatMap(({ from, to, lost: loss }) =>
+    loss ? { from, to, reason: loss.reason } : [],
+  );
+  const { marks } = placeLosses(
+    cluster,
+    lost,
+    occupy(
+      space,
+      chips.map(({ box }) => box),
+    ),
+  );
+  return { cluster, meters, chips, losses: marks };
+}
