@@ -1,5 +1,6 @@
 /** What a step of a guided lesson draws and points at. See docs/reference/lesson-format.md. */
 
+import type { RaftRule } from '#protocol/raft-rules.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { ObjectChoice } from '#protocol/data/objects.ts';
 
@@ -141,6 +142,8 @@ export interface GuidedView extends PictureView {
   readonly notes: readonly LessonText[];
   /** If set, the step asks for an explanation in the learner's own words. */
   readonly sampleAnswer: LessonText | undefined;
+  /** The rules that this step and the earlier ones teach. Set if the lesson teaches any. */
+  readonly rules?: Readonly<Record<'added' | 'earlier', readonly RaftRule[]>>;
   /** Whether only bold terms show their glossary definitions. */
   readonly marksOnlyBold: boolean;
   readonly actions: readonly TaskActionView[];

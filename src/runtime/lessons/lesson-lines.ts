@@ -43,6 +43,7 @@ const KEYWORDS = [
   'highlight',
   'highlight-after',
   'caption',
+  'teaches',
   'check',
   'note',
   'snippet',

@@ -7,6 +7,7 @@
 import type { Predicate } from '#terminal/predicate/predicate.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { DecisionPointQuestion, LessonPanel } from '#protocol/lesson.ts';
+import type { RaftRule } from '#protocol/raft-rules.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { GuidedView, LessonHighlight, LessonPicture } from '#protocol/lesson-picture.ts';
 
@@ -55,6 +56,8 @@ export interface StepGuide extends Pick<
   /** Replaces a picture that would give away the answer, until the learner has chosen. */
   readonly pictureBefore?: LessonPicture;
   readonly highlights: readonly LessonHighlight[];
+  /** The rules that this step adds to the rule card. */
+  readonly teaches?: readonly RaftRule[];
   /** The highlights once the step has played. */
   readonly highlightsAfter: readonly LessonHighlight[];
 }

@@ -30,7 +30,7 @@ export function guidedViewOf(
 ): GuidedView | undefined {
   const step = lesson.steps[stepIndex];
   if (step?.guide === undefined || guided === undefined) return undefined;
-  const { highlights, highlightsAfter, pictureBefore, ...guide } = step.guide;
+  const { highlights, highlightsAfter, pictureBefore, teaches = [], ...guide } = step.guide;
   const isAtStart = phase === 'asking' || (phase === 'doing' && moves.length === 0);
   const { transcript, absent } = isAtStart ? guided.start : guided.end;
   const hidden = new Set(absent.map(highlightId));
@@ -49,8 +49,11 @@ export function guidedViewOf(
     if (isPartOf(remaining, action)) return undefined;
     return isPartOf(commandsOf(lesson, stepIndex), action) ? 'right' : 'wrong';
   };
+  const taught = lesson.steps.map((each) => each.guide?.teaches ?? []);
+  const rules = { added: teaches, earlier: taught.slice(0, stepIndex).flat() };
   return {
     ...guide,
+    ...(taught.flat().length > 0 && { rules }),
     ...(isAtStart && pictureBefore && { picture: pictureBefore }),
     marksOnlyBold: lesson.marksOnlyBold,
     transcript,

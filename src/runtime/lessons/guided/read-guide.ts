@@ -6,6 +6,7 @@ import type { LessonStep, StepGuide } from '#runtime/lessons/lesson.ts';
 import type { LessonDirective, LessonKeyword } from '#runtime/lessons/lesson-lines.ts';
 import { PICTURE_DETAILS, PICTURE_PANELS, type LessonPicture } from '#protocol/lesson-picture.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
+import { isRaftRule, RAFT_RULES, type RaftRule } from '#protocol/raft-rules.ts';
 import { OBJECT_ARGUMENTS, type ObjectChoice } from '#protocol/data/objects.ts';
 
 export const GUIDE_KEYWORDS: readonly LessonKeyword[] = [
@@ -14,6 +15,7 @@ export const GUIDE_KEYWORDS: readonly LessonKeyword[] = [
   'highlight',
   'highlight-after',
   'caption',
+  'teaches',
   'note',
   'snippet',
   'snippet-title',
@@ -44,6 +46,7 @@ export function readGuide(
   const isText = step.word === 'see' || step.word === 'understand';
   // The explanation of a question or task takes the place of its text.
   const lastRead = because === undefined ? [step] : isText ? [step, because] : [because];
+  const [teaches] = all('teaches');
   const snippet = all('snippet');
   const [initial] = all('picture-before');
   if (initial !== undefined && isText)
@@ -54,6 +57,7 @@ export function readGuide(
     ...(pictureBefore && { pictureBefore }),
     highlights: highlightsOf(pictureBefore ?? picture, before, [step]),
     highlightsAfter: highlightsOf(picture, after ?? before, lastRead),
+    ...(teaches && { teaches: readRules(teaches) }),
     caption: all('caption')[0]?.text,
     snippet:
       snippet.length === 0
@@ -63,6 +67,15 @@ export function readGuide(
     sampleAnswer: all('sample-answer')[0]?.text,
   };
 }
+
+const readRules = ({ value, line }: LessonDirective): readonly RaftRule[] =>
+  [...new Set(listOf(value, ','))].map((id) => {
+    if (isRaftRule(id)) return id;
+    throw new LessonSyntaxError(
+      line,
+      `teaches: "${id}" is not a rule: use ${RAFT_RULES.join(', ')}`,
+    );
+  });
 
 const OBJECT_SYNTAX = Object.entries(OBJECT_ARGUMENTS).map((words) => words.join(' ').trim());
 const isObjectType = (name: string): name is ObjectChoice['type'] =>

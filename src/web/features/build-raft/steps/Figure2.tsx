@@ -2,7 +2,7 @@
 
 import { Suspense, type JSX } from 'react';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
-import { MarkedList } from '#web/features/build-raft/steps/MarkedText.tsx';
+import { MarkedList } from '#web/shared/glossary/MarkedText.tsx';
 import { PAPER_URL } from '#web/features/build-raft/steps/step-resources.ts';
 import '#web/features/build-raft/steps/steps.css';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';

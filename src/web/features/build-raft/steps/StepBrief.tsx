@@ -3,7 +3,7 @@
 import { Suspense, type JSX } from 'react';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
-import { MarkedList, MarkedText } from '#web/features/build-raft/steps/MarkedText.tsx';
+import { MarkedList, MarkedText } from '#web/shared/glossary/MarkedText.tsx';
 import { stubsFor } from '#web/features/build-raft/steps/step-code.ts';
 import {
   PAPER_URL,
