@@ -15,7 +15,7 @@ function fit(body: HTMLElement): void {
     for (const size of sizes) {
       body.setAttribute('data-form', form);
       body.style.setProperty('--type', `${size}px`);
-      if (body.scrollHeight <= body.clientHeight) return;
+      if (body.scrollHeight <= body.clientHeight && body.scrollWidth <= body.clientWidth) return;
     }
 }
 
