@@ -105,6 +105,10 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'pre-vote',
     ),
     preCandidate: englishGlossary['pre-candidate'],
+    checkQuorum: term(
+      'CheckQuorum',
+      'The rule that a leader steps down if it has not heard from a quorum for an election timeout.',
+    ),
   },
   'replicating-a-write': {
     entry: term(
@@ -142,13 +146,9 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'Two parts of a system each accepting writes, so that their data diverges. Raft prevents it, because only a quorum can commit.',
       'split-brain',
     ),
-    checkQuorum: term(
-      'CheckQuorum',
-      'The rule that a leader steps down if it has not heard from a quorum for an election timeout.',
-    ),
-    noOp: englishGlossary.empty,
   },
   'log-matching': {
+    noOp: englishGlossary.empty,
     consistencyCheck: term(
       'consistency check',
       'A follower accepts new entries only if it has the entry before them, with the same index and term as in the leader’s log.',

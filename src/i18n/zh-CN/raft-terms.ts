@@ -89,6 +89,10 @@ export const messages: typeof englishRaftTerms = {
       '不改变任期的试探性投票。只有多数派愿意投票给它，成员才发起真正的选举。',
     ),
     preCandidate: chineseGlossary['pre-candidate'],
+    checkQuorum: term(
+      'CheckQuorum',
+      '一条规则：领导者在一个选举超时内没有收到多数派的消息，就退位。',
+    ),
   },
   'replicating-a-write': {
     entry: term('条目', '日志中的一次修改，带有索引和创建它的领导者的任期。', '日志条目'),
@@ -104,13 +108,9 @@ export const messages: typeof englishRaftTerms = {
       '脑裂',
       '系统的两部分各自接受写入，导致数据不一致。Raft 中只有多数派能提交，因此不会发生脑裂。',
     ),
-    checkQuorum: term(
-      'CheckQuorum',
-      '一条规则：领导者在一个选举超时内没有收到多数派的消息，就退位。',
-    ),
-    noOp: chineseGlossary.empty,
   },
   'log-matching': {
+    noOp: chineseGlossary.empty,
     consistencyCheck: term(
       '一致性检查',
       '只有新条目之前的那个条目在索引和任期上都与领导者的一致，跟随者才接受新条目。',

@@ -2,13 +2,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { lintLesson } from '#runtime/lessons/lint.ts';
-import { checkRules, correctAnswersOf, playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { checkRules, playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { checkGuided } from '#runtime/lessons/guided/check-guided.ts';
 import { isGuided, isQuiz, type Lesson } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { questionsOf, scoreStrategies } from '#runtime/testing/blind-strategies.ts';
 import {
   chineseOf,
   COURSE_LESSONS,
@@ -22,13 +23,6 @@ import { readTranslation } from '#protocol/lesson-text.ts';
 const ROOT = new URL('../../../', import.meta.url);
 const RELEASED = nonEmpty(readdirSync(new URL('testdata/lessons', ROOT)), 'released lessons');
 
-const runs = new Map<string, PlayedLesson>();
-function run(name: string): PlayedLesson {
-  const played = runs.get(name) ?? playLessonSync(courseLesson(name));
-  runs.set(name, played);
-  return played;
-}
-
 function expectValid(lesson: Lesson, played: PlayedLesson): void {
   expect(played.problem).toBeUndefined();
   expect(played.steps).toHaveLength(lesson.steps.length);
@@ -40,8 +34,15 @@ function expectValid(lesson: Lesson, played: PlayedLesson): void {
 describe('the course', () => {
   it.each(sampleEvery(8, COURSE_LESSONS))('%s matches its run', (name) => {
     const lesson = courseLesson(name);
-    expectValid(lesson, run(name));
-    expect(checkGuided(lesson, run(name))).toEqual([]);
+    const played = playLessonSync(lesson);
+    expectValid(lesson, played);
+    expect(checkGuided(lesson, played)).toEqual([]);
+    const rights = lesson.steps.flatMap((step, i) =>
+      step.type === 'predict' && step.answers.length > 0
+        ? played.steps[i]?.choices.findIndex(({ isTrue }) => isTrue)
+        : [],
+    );
+    expect(questionsOf(lesson, 'en').map(({ right }) => right)).toEqual(rights);
   });
 
   it.each(COURSE_LESSONS)('%s is complete', (name) => {
@@ -73,26 +74,36 @@ describe('the course', () => {
     );
     expect(stale).toEqual([]);
   });
+});
 
-  it('cannot be passed by picking a position or the longest answer', FULL_RUN_ONLY, () => {
-    const questions = COURSE_LESSONS.flatMap((name) =>
-      courseLesson(name).steps.flatMap((step, i) => {
-        if (step.type !== 'predict' || step.answers.length === 0) return [];
-        const right = Number(correctAnswersOf(run(name).steps[i])[0]) - 1;
-        return [{ answers: step.answers, right }];
-      }),
+describe.each(['en', 'zh-CN'])('guessing in %s', (language) => {
+  const lessons = COURSE_LESSONS.map((name) => courseLesson(name));
+  it.each([
+    { part: 'the course', lessons, margin: 0.08 },
+    // The quizzes have a quarter of the questions, so luck moves their scores twice as far.
+    { part: 'the quizzes', lessons: lessons.filter(isQuiz), margin: 0.15 },
+  ])('scores near chance in $part with every blind strategy', ({ lessons: some, margin }) => {
+    const questions = nonEmpty(
+      some.flatMap((lesson) => questionsOf(lesson, language)),
+      'questions',
     );
-    const share = (picks: (question: (typeof questions)[number]) => boolean): number =>
-      questions.filter(picks).length / questions.length;
-    for (const position of [0, 1, 2])
-      expect(share(({ right }) => right === position)).toBeLessThan(0.45);
-    for (const language of ['en', 'zh-CN']) {
-      const isLongest = ({ answers, right }: (typeof questions)[number]): boolean => {
-        const lengths = answers.map(({ text }) => text[language]?.length ?? 0);
-        return lengths.every((length, i) => i === right || length < (lengths[right] ?? 0));
-      };
-      expect(share(isLongest), language).toBeLessThan(0.45);
-    }
+    expect(questions.filter(({ right }) => right < 0)).toEqual([]);
+    const telling = scoreStrategies(questions).filter(
+      ({ score, chance, deviations }) =>
+        Math.abs(score - chance) > margin || Math.abs(deviations) > 2.5,
+    );
+    expect(telling).toEqual([]);
+  });
+});
+
+it('scores a cue, its avoidance, and a cue that never occurs', () => {
+  const question = { prompt: 'Who leads?', answers: ['Anna', 'Ben', 'Carol'], right: 1 };
+  const scores = scoreStrategies([question, question]);
+  expect(Object.fromEntries(scores.map((each) => [each.name, each]))).toMatchObject({
+    shortest: { score: 1, deviations: expect.closeTo(2) },
+    'avoid shortest': { score: 0 },
+    'avoid middle length': { score: 1 / 2 },
+    yes: { score: 1 / 3, deviations: 0 },
   });
 });
 

@@ -48,7 +48,7 @@ it('shows that a new leader restarted a countdown', async () => {
 });
 
 it('keeps a deleted key in the cache of a client whose watch was compacted', async () => {
-  const page = await before('kubernetes-informers', 8);
+  const page = await before('kubernetes-informers', 6);
   expect(await read(page, 'watches')).toMatchObject({
     watches: [{ state: 'compacted', nextRevision: 6, events: [{ revision: 4 }, { revision: 5 }] }],
   });

@@ -34,6 +34,10 @@ describe('formatRoute', () => {
   it('includes a lesson only on the playground, and counts its steps from 1', () => {
     const lesson = { name: 'x', stepIndex: 0 };
     expect(formatRoute('', { page: 'playground' }, lesson)).toBe('?lesson=x&beat=1');
+    // An earlier step of this lesson was cut.
+    expect(formatRoute('', { page: 'playground' }, { name: 'partitions', stepIndex: 5 })).toBe(
+      '?lesson=partitions&beat=7',
+    );
     expect(formatRoute('', { page: 'course' }, lesson)).toBe('?page=course');
   });
 

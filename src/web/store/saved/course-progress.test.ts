@@ -147,3 +147,24 @@ it('counts every successor as done for a learner who finished the numbered lesso
     Object.fromEntries([...RENAMED_LESSONS.values()].map((name) => [name, inMemory(DONE)])),
   );
 });
+
+describe('progress that was saved before steps were cut', () => {
+  const stored = JSON.parse(readFileSync('testdata/progress/storage-2.json', 'utf8')) as Record<
+    string,
+    unknown
+  >;
+  const progress = progressFrom(2, stored);
+
+  it('keeps its step, its completion and its answers to the remaining questions', () => {
+    expect(progress.lessons).toEqual({
+      partitions: { stepIndex: 5, done: false, answers: { 2: true, 5: false } },
+      // This step was cut, so the next one opens.
+      'read-consistency': { stepIndex: 3, done: false },
+      'quiz-running-etcd': { stepIndex: 0, done: true, answers: { 1: true, 2: true, 4: false } },
+    });
+  });
+
+  it('does not shift when it is saved and read again', () => {
+    expect(imported(progressToFile(progress))).toEqual(progress);
+  });
+});
