@@ -4,6 +4,9 @@ import type { LessonText } from '#protocol/lesson-text.ts';
 import type { ManualReplay, Move } from '#protocol/manual-run.ts';
 import type { RaftRule } from '#protocol/raft-rules.ts';
 
+/** The most moves in one attempt. */
+export const PUZZLE_MOVES_MAX = 300;
+
 export interface PuzzleView {
   readonly title: LessonText;
   /** Describes the starting position. */
@@ -32,9 +35,38 @@ export interface Defense extends ManualReplay {
 export interface Attempt extends ManualReplay {
   /** Every move that is possible now. */
   readonly possible: readonly Move[];
-  /** Whether each of the puzzle's goals is met. */
+  /** Whether each of the puzzle's goals has been met at some point. */
   readonly goals: readonly boolean[];
   readonly isSolved: boolean;
+  /** The index of a move that was not possible. The steps end before it. */
+  readonly rejected: number | undefined;
   /** Set once a puzzle with a missing rule is solved. */
   readonly defense: Defense | undefined;
+}
+
+export interface PuzzleSummary extends Pick<PuzzleView, 'title' | 'lessons'> {
+  readonly id: string;
+  readonly missingRule?: RaftRule;
+  /** The number of moves in the best known solution. */
+  readonly best?: number;
+}
+
+export interface PuzzleError {
+  readonly type: 'error';
+  readonly line: number;
+  readonly message: string;
+}
+
+/** Each call takes the text of a puzzle file, from the course or from a teacher. */
+export interface PuzzleEngine {
+  readonly read: (
+    text: string,
+  ) => Promise<{ readonly type: 'ok'; readonly puzzle: PuzzleView } | PuzzleError>;
+  /** Plays until the win, even within a `deliver-all`. Rejects if `read` finds an error. */
+  readonly attempt: (text: string, moves: readonly Move[]) => Promise<Attempt>;
+}
+
+export interface PuzzleRunner extends PuzzleEngine {
+  /** Returns the file of one of the course's puzzles, or undefined if none has that ID. */
+  readonly source: (id: string) => Promise<string | undefined>;
 }

@@ -20,6 +20,7 @@ import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { translationFiles, updateCourseCatalog } from './course-catalog.ts';
 import { captureExample } from './example-picture.ts';
 import { updateGeneratedFile } from './generated-file.ts';
+import { PUZZLE_CATALOG, puzzleCatalog } from './puzzle-catalog.ts';
 
 export const EXAMPLE_CATALOG = 'src/web/features/examples/catalog.json';
 
@@ -83,4 +84,5 @@ export async function updateCatalogs(): Promise<void> {
   for (const id of EXAMPLE_IDS) examples.set(id, await summarizeExample(id));
   await updateGeneratedFile(EXAMPLE_CATALOG, JSON.stringify(Object.fromEntries(examples)));
   await updateCourseCatalog();
+  await updateGeneratedFile(PUZZLE_CATALOG, JSON.stringify(puzzleCatalog()));
 }

@@ -9,7 +9,7 @@ const under = (folder: string, name: RegExp): readonly string[] =>
     .map((path) => `${folder}/${path}`);
 
 const CATALOGS = [...under('src/i18n/zh-CN', /\.ts$/)];
-const LESSONS = under('content', /\.(?:play|txt)$/);
+const LESSONS = under('content', /\.(?:play|puzzle|txt)$/);
 const LINES = [
   ...CATALOGS,
   ...LESSONS,

@@ -8,12 +8,11 @@ import type { BrokenRule } from '#base/broken-rule.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { crc32c } from '#base/crc32c.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
-import type { RawNode } from '#etcd/raft/raw-node.ts';
 import type { ManualSetup, Move } from '#protocol/manual-run.ts';
 import { formatMove } from '#protocol/move-text.ts';
 import { ManualClients } from '#runtime/manual/clients.ts';
 import { encodeWrite } from '#runtime/manual/entries.ts';
-import { ManualMember, type Reaction } from '#runtime/manual/member.ts';
+import { ManualMember, type Input, type Reaction } from '#runtime/manual/member.ts';
 import { ManualNetwork, type Envelope } from '#runtime/manual/network.ts';
 import { isPossible } from '#runtime/manual/possible-moves.ts';
 
@@ -140,10 +139,10 @@ export class ManualCluster {
     const member = this.member(envelope.to);
     if (member.life !== 'up') return this.network.take(envelope, 'dead');
     this.network.take(envelope);
-    this.#run(member, (node) => node.step(envelope.message));
+    this.#run(member, envelope.message);
   }
 
-  #run(member: ManualMember, input: (node: RawNode) => void): void {
+  #run(member: ManualMember, input: Input): void {
     const reaction = member.react(input);
     this.reactions.push(reaction);
     for (const message of reaction.sent)

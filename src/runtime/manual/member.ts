@@ -15,13 +15,19 @@ import { createRaftState, type RaftSettings } from '#etcd/raft/raft-state.ts';
 import { RawNode } from '#etcd/raft/raw-node.ts';
 import { coreBroken } from '#etcd/server/contract/broken-rules.ts';
 import type { ManualSetup } from '#protocol/manual-run.ts';
+import { RULE_BROKEN_BY, type RaftRule } from '#protocol/raft-rules.ts';
 import { hasEntry, writtenValue } from '#runtime/manual/entries.ts';
 import { memberName } from '#runtime/manual/names.ts';
+import { RuleTracker } from '#runtime/rules/rule-tracker.ts';
+
+/** A peer's message, or a local call. */
+export type Input = Message | ((node: RawNode) => void);
 
 /** What a member did in response to one input. */
 export interface Reaction {
   readonly member: ManualMember;
   readonly events: RaftEvent[];
+  readonly rules: RaftRule[];
   readonly sent: Message[];
   readonly applied: Entry[];
   /** The clients whose reads can be answered now. */
@@ -50,6 +56,7 @@ export class ManualMember {
   /** The last entry that it lost at each index, unless that entry has come back. */
   readonly overwritten = new Map<number, Entry>();
   readonly #storage: MemoryStorage;
+  readonly #tracker = new RuleTracker();
   #setup: ManualSetup;
   #events: RaftEvent[] = [];
 
@@ -61,6 +68,7 @@ export class ManualMember {
     const confState = { ...empty.snapshot.confState, voters };
     this.#storage = MemoryStorage.from({ ...empty, snapshot: { ...empty.snapshot, confState } });
     this.node = this.#start();
+    for (const event of this.#events) this.#tracker.event(event);
   }
 
   /** Whether it is up and believes that it leads. */
@@ -89,18 +97,36 @@ export class ManualMember {
   }
 
   /** Gives the core an input, and does all the work that follows from it. */
-  react(input: (node: RawNode) => void): Reaction {
-    const reaction: Reaction = { member: this, events: [], sent: [], applied: [], readers: [] };
+  react(input: Input): Reaction {
+    const reaction: Reaction = {
+      member: this,
+      events: [],
+      rules: [],
+      sent: [],
+      applied: [],
+      readers: [],
+    };
     this.#events = reaction.events;
     try {
-      input(this.node);
+      if (typeof input === 'function') input(this.node);
+      else this.node.step(input);
       while (this.node.hasReady()) this.#handleReady(reaction);
     } catch (error) {
       if (!(error instanceof AssertionError)) throw error;
       this.life = 'crashed';
       this.crash = error.message;
     }
+    reaction.rules.push(...this.#rulesOf(input, reaction));
     return reaction;
+  }
+
+  #rulesOf(input: Input, { events, sent }: Reaction): readonly RaftRule[] {
+    const { broken = [] } = this.#setup;
+    return [
+      ...(typeof input === 'function' ? [] : this.#tracker.received(input)),
+      ...events.flatMap((event) => this.#tracker.event(event)),
+      ...sent.flatMap((message) => this.#tracker.sent(message)),
+    ].filter((rule) => !broken.some((each) => RULE_BROKEN_BY[each] === rule));
   }
 
   #start(): RawNode {

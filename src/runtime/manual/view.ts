@@ -168,7 +168,9 @@ export function viewOf(cluster: ManualCluster): ManualView {
       cluster.members.flatMap(({ name, value }) => (value === undefined ? [] : [[name, value]])),
     ),
     handled: network.handled.map(messageView),
-    rules: [],
+    rules: cluster.reactions.flatMap(({ member, rules }) =>
+      [...new Set(rules)].map((rule) => ({ rule, member: member.name })),
+    ),
   };
 }
 

@@ -178,6 +178,7 @@ export function showPlayground(place: HTMLElement): void {
     ticker: createFrameTicker(playground.clock, signal),
     loadSolutionRunner: async () =>
       (await import('#runtime/browser/build-raft/solution-runner.ts')).solutionRunner,
+    loadPuzzleRunner: async () => (await import('#web/app/puzzle-runner.ts')).puzzleRunner,
   };
   const root = createRoot(place);
   showLanguage(playground.store.getState().language, () => {

@@ -6,6 +6,7 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import { assertDefined } from '#base/assert.ts';
+import type { PuzzleRunner } from '#protocol/puzzle.ts';
 import type { SolutionRunner } from '#protocol/build-raft/job.ts';
 import { english, type LocaleMessages } from '#i18n/en/page.ts';
 import { shownTranslation } from '#web/store/shown-language.ts';
@@ -21,6 +22,7 @@ export interface PageContext {
   readonly ticker: FrameTicker;
   /** Absent where there is no Build Raft page, such as for a real cluster. */
   readonly loadSolutionRunner?: () => Promise<SolutionRunner>;
+  readonly loadPuzzleRunner?: () => Promise<PuzzleRunner>;
 }
 
 export const PlaygroundContext = createContext<PageContext | undefined>(undefined);
