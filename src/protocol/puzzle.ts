@@ -32,12 +32,20 @@ export interface Defense extends ManualReplay {
   readonly text: LessonText;
 }
 
+/** The members, and the log index if any, that show that a goal is met. */
+export interface Damage {
+  readonly members: readonly string[];
+  readonly index?: number;
+}
+
 export interface Attempt extends ManualReplay {
   /** Every move that is possible now. */
   readonly possible: readonly Move[];
   /** Whether each of the puzzle's goals has been met at some point. */
   readonly goals: readonly boolean[];
   readonly isSolved: boolean;
+  /** Set once the puzzle is solved, for the goal that was met last. */
+  readonly damage: Damage | undefined;
   /** The index of a move that was not possible. The steps end before it. */
   readonly rejected: number | undefined;
   /** Set once a puzzle with a missing rule is solved. */

@@ -20,8 +20,8 @@ const REGISTER: Model<string, ManualRequest, never> = {
 };
 
 export class ManualClients {
-  /** Whether one order of the requests explains every read. */
-  isLinearizable = true;
+  /** The first read that no order of the requests explains. */
+  staleRead: ManualRequest | undefined;
   readonly #calls: Call[] = [];
   #time = 0;
   #writes = 0;
@@ -51,7 +51,7 @@ export class ManualClients {
         this.#complete(call, value);
       else if (readers.includes(client)) {
         this.#complete(call, member.value);
-        this.isLinearizable &&= this.#hasOrder();
+        if (this.staleRead === undefined && !this.#hasOrder()) this.staleRead = call.request;
       } else if (!member.isLeader) call.request = { ...call.request, outcome: 'error' };
     }
   }

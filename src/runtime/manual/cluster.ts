@@ -11,7 +11,7 @@ import type { Entry } from '#etcd/raft/log/entry.ts';
 import type { ManualSetup, Move } from '#protocol/manual-run.ts';
 import { formatMove } from '#protocol/move-text.ts';
 import { ManualClients } from '#runtime/manual/clients.ts';
-import { encodeWrite } from '#runtime/manual/entries.ts';
+import { encodeWrite, writtenValue } from '#runtime/manual/entries.ts';
 import { ManualMember, type Input, type Reaction } from '#runtime/manual/member.ts';
 import { ManualNetwork, type Envelope } from '#runtime/manual/network.ts';
 import { isPossible } from '#runtime/manual/possible-moves.ts';
@@ -21,6 +21,7 @@ const DELIVERIES_MAX = 400;
 
 export interface Commit {
   readonly entry: Entry;
+  readonly value: string | undefined;
   /** The term of the leader that committed it. */
   readonly term: number;
 }
@@ -150,7 +151,7 @@ export class ManualCluster {
     for (const event of reaction.events)
       if (event.type === 'commit-advanced' && event.reason === 'quorum')
         for (const entry of member.log.slice(event.previous, event.index))
-          this.commits.push({ entry, term: member.term });
+          this.commits.push({ entry, value: writtenValue(entry), term: member.term });
     this.clients.answer(reaction);
     if (member.life === 'up') this.#check(member);
   }

@@ -19,6 +19,7 @@ export function attemptPuzzle(puzzle: Puzzle, moves: readonly Move[]): Attempt {
     steps,
     goals,
     isSolved,
+    damage: isSolved ? run.damage : undefined,
     possible: steps.length < PUZZLE_MOVES_MAX ? run.possible : [],
     rejected: isSolved || steps.length === moves.length ? undefined : steps.length,
     defense: isSolved ? defenseOf(puzzle, moves.slice(0, steps.length)) : undefined,

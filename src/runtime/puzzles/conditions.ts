@@ -4,83 +4,98 @@ import type { Property } from '#analysis/checker/report/violation.ts';
 import { majorityOf } from '#base/majority.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import type { ManualRequest } from '#protocol/manual-run.ts';
+import type { Damage } from '#protocol/puzzle.ts';
 import type { Commit, ManualCluster } from '#runtime/manual/cluster.ts';
-import { hasEntry, writtenValue } from '#runtime/manual/entries.ts';
+import { hasEntry } from '#runtime/manual/entries.ts';
 
-/** Called after every action of one run, so it may remember what it has seen. */
-type Test = () => boolean;
-export type Condition = (cluster: ManualCluster) => Test;
+/** Called after every action of one run. Returns undefined unless the condition holds. */
+export type GoalTest = () => Damage | undefined;
+export type Condition = (cluster: ManualCluster) => GoalTest;
 
+type Check = (cluster: ManualCluster) => Damage | undefined;
 type Outcome = ManualRequest['outcome'];
 
 const writes = ({ clients }: ManualCluster, outcome: Outcome): readonly ManualRequest[] =>
   clients.requests.filter((each) => each.type === 'write' && each.outcome === outcome);
 
-function includesWrite(commits: readonly Commit[], requests: readonly ManualRequest[]): boolean {
-  const values = new Set(requests.map(({ value }) => value));
-  return values.size > 0 && commits.some(({ entry }) => values.has(writtenValue(entry)));
+const atServer = (request: ManualRequest | undefined): Damage | undefined =>
+  request && { members: [request.member] };
+
+const holders = ({ members }: ManualCluster, entry: Entry): readonly string[] =>
+  members.filter(({ log }) => hasEntry(log, entry)).map(({ name }) => name);
+
+const atCopies = (cluster: ManualCluster, entry: Entry | undefined): Damage | undefined =>
+  entry && { members: holders(cluster, entry), index: entry.index };
+
+function committedWrites(cluster: ManualCluster, outcome: Outcome): readonly Commit[] {
+  const values = new Set(writes(cluster, outcome).map(({ value }) => value));
+  return cluster.commits.filter(({ value }) => values.has(value));
 }
 
 /** The safety checker looks at a leader as it wins, but an older leader can commit after that. */
-const lostCommits = ({ commits, members }: ManualCluster): readonly Commit[] =>
-  commits.filter(({ entry, term }) =>
-    members.some((each) => each.isLeader && each.term > term && !hasEntry(each.log, entry)),
-  );
-
-function writesOnMajority({ members }: ManualCluster): readonly Entry[] {
-  const copies = (entry: Entry): number => members.filter(({ log }) => hasEntry(log, entry)).length;
-  return members
-    .flatMap(({ log }) => log)
-    .filter(({ type, data }) => type === 'EntryNormal' && data.length > 0)
-    .filter((entry) => copies(entry) >= majorityOf(members.length));
+function lostCommit({ members }: ManualCluster, commits: readonly Commit[]): Damage | undefined {
+  for (const leader of members.filter(({ isLeader }) => isLeader)) {
+    const lost = commits.find(
+      ({ entry, term }) => term < leader.term && !hasEntry(leader.log, entry),
+    );
+    if (lost !== undefined) return { members: [leader.name], index: lost.entry.index };
+  }
+  return undefined;
 }
 
+const writesOnMajority = (cluster: ManualCluster): readonly Entry[] =>
+  [...new Set(cluster.members.flatMap(({ log }) => log))]
+    .filter(({ type, data }) => type === 'EntryNormal' && data.length > 0)
+    .filter((entry) => holders(cluster, entry).length >= majorityOf(cluster.members.length));
+
 const majorityOverwritten: Condition = (cluster) => {
-  let before: readonly Entry[] = [];
-  let logs = cluster.members.map(({ log }) => log);
+  let before: readonly (readonly [Entry, readonly string[]])[] = [];
   return () => {
-    const isLost = cluster.members.some(({ log }, at) =>
-      before.some((entry) => hasEntry(logs[at] ?? [], entry) && !hasEntry(log, entry)),
-    );
-    before = writesOnMajority(cluster);
-    logs = cluster.members.map(({ log }) => log);
-    return isLost;
+    for (const [entry, names] of before) {
+      const members = names.filter((name) => !hasEntry(cluster.member(name).log, entry));
+      if (members.length > 0) return { members, index: entry.index };
+    }
+    before = writesOnMajority(cluster).map((entry) => [entry, holders(cluster, entry)]);
+    return undefined;
   };
 };
 
+/** @param property any, if omitted */
+function violation({ violations }: ManualCluster, property?: Property): Damage | undefined {
+  const found = violations.find((each) => property === undefined || each.property === property);
+  return found && { members: found.members, ...(found.index > 0 && { index: found.index }) };
+}
+
+const twoLeaders: Check = (cluster) => {
+  const members = cluster.members.filter(({ isLeader }) => isLeader).map(({ name }) => name);
+  return members.length > 1 ? { members } : undefined;
+};
+
 const when =
-  (holds: (cluster: ManualCluster) => boolean): Condition =>
+  (check: Check): Condition =>
   (cluster) =>
   () =>
-    holds(cluster);
-
-const violated = (property: Property): Condition =>
-  when(({ violations }) => violations.some((each) => each.property === property));
+    check(cluster);
 
 export const CONDITIONS: ReadonlyMap<string, Condition> = new Map(
   Object.entries({
-    'write-acknowledged': when((cluster) => writes(cluster, 'ok').length > 0),
-    'write-failed': when((cluster) => writes(cluster, 'error').length > 0),
-    'failed-write-committed': when((cluster) =>
-      includesWrite(cluster.commits, writes(cluster, 'error')),
-    ),
-    'write-on-majority': when((cluster) => writesOnMajority(cluster).length > 0),
+    'write-acknowledged': when((c) => atServer(writes(c, 'ok')[0])),
+    'write-failed': when((c) => atServer(writes(c, 'error')[0])),
+    'failed-write-committed': when((c) => atCopies(c, committedWrites(c, 'error')[0]?.entry)),
+    'write-on-majority': when((c) => atCopies(c, writesOnMajority(c)[0])),
     'majority-overwritten': majorityOverwritten,
-    'earlier-term-committed': when(({ commits }) =>
-      commits.some(({ entry, term }) => entry.term < term),
+    'earlier-term-committed': when((c) =>
+      atCopies(c, c.commits.find(({ entry, term }) => entry.term < term)?.entry),
     ),
-    'two-leaders': when(({ members }) => members.filter(({ isLeader }) => isLeader).length > 1),
-    'two-leaders-in-term': violated('election-safety'),
-    'logs-mismatch': violated('log-matching'),
-    'commits-differ': violated('state-machine-safety'),
-    'commit-lost': when((cluster) => lostCommits(cluster).length > 0),
-    'write-lost': when((cluster) => includesWrite(lostCommits(cluster), writes(cluster, 'ok'))),
-    'stale-read': when(({ clients }) => !clients.isLinearizable),
+    'two-leaders': when(twoLeaders),
+    'two-leaders-in-term': when((c) => violation(c, 'election-safety')),
+    'logs-mismatch': when((c) => violation(c, 'log-matching')),
+    'commits-differ': when((c) => violation(c, 'state-machine-safety')),
+    'commit-lost': when((c) => lostCommit(c, c.commits)),
+    'write-lost': when((c) => lostCommit(c, committedWrites(c, 'ok'))),
+    'stale-read': when((c) => atServer(c.clients.staleRead)),
     'any-violation': when(
-      (cluster) =>
-        cluster.violations.length > 0 ||
-        !cluster.clients.isLinearizable ||
-        lostCommits(cluster).length > 0,
+      (c) => violation(c) ?? atServer(c.clients.staleRead) ?? lostCommit(c, c.commits),
     ),
   }),
 );

@@ -2,11 +2,11 @@
 
 import type { LessonText } from '#protocol/lesson-text.ts';
 import type { ManualSetup, Move } from '#protocol/manual-run.ts';
-import type { PuzzleView } from '#protocol/puzzle.ts';
+import type { Damage, PuzzleView } from '#protocol/puzzle.ts';
 import { ManualCluster } from '#runtime/manual/cluster.ts';
 import type { Reaction } from '#runtime/manual/member.ts';
 import { possibleMoves } from '#runtime/manual/possible-moves.ts';
-import type { Condition } from '#runtime/puzzles/conditions.ts';
+import type { Condition, GoalTest } from '#runtime/puzzles/conditions.ts';
 import type { MissingRule } from '#runtime/puzzles/missing-rules.ts';
 
 export interface Puzzle {
@@ -23,10 +23,12 @@ export class PuzzleRun {
   readonly cluster: ManualCluster;
   /** A goal stays met. */
   goals: readonly boolean[] = [];
+  /** For the goal that was met last. */
+  damage: Damage | undefined;
   /** Each message of a `deliver-all` is one action, and so is every other move. */
   actions = 0;
   readonly #puzzle: Puzzle;
-  readonly #tests: readonly (() => boolean)[];
+  readonly #tests: readonly GoalTest[];
   readonly #guardedActions: number;
 
   /** @param guardedActions the number of actions for which the missing rule still holds */
@@ -69,7 +71,12 @@ export class PuzzleRun {
 
   #update(): void {
     const { cluster, missing } = this.#puzzle;
-    this.goals = this.#tests.map((test, at) => this.goals[at] === true || test());
+    this.goals = this.#tests.map((test, at) => {
+      if (this.goals[at] === true) return true;
+      const damage = test();
+      this.damage = damage ?? this.damage;
+      return damage !== undefined;
+    });
     if (missing !== undefined && this.actions === this.#guardedActions)
       this.cluster.setBroken([...(cluster.broken ?? []), missing.rule.name]);
   }
