@@ -12,6 +12,7 @@ import { DisksPanel } from '#web/features/course/panels/DisksPanel.tsx';
 import { SafetyPanel } from '#web/features/course/panels/SafetyPanel.tsx';
 import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
 import { LogPanel } from '#web/features/course/panels/log/LogPanel.tsx';
+import { JointMajoritiesPanel, MajoritiesPanel } from '#web/features/course/panels/majorities/MajoritiesPanel.tsx';
 import { HistoryPanel } from '#web/features/course/panels/store/HistoryPanel.tsx';
 import { KeysPanel } from '#web/features/course/panels/store/KeysPanel.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -39,6 +40,8 @@ const PANELS: Readonly<Record<PanelName, ComponentType<PanelProps>>> = {
   history: HistoryPanel,
   disks: DisksPanel,
   safety: SafetyPanel,
+  majorities: MajoritiesPanel,
+  'joint-majorities': JointMajoritiesPanel,
 };
 
 /** The panel below the cluster in a guided lesson, if its picture has one. */
