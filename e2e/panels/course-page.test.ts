@@ -58,7 +58,7 @@ test('a phone lists the lessons of the path first, and the others on request', a
   await expect(rows.nth(1)).toBeInViewport();
   const chapter = page.getByRole('region', { name: /Leader election/ });
   await expect(chapter).toContainText('0 of 2 done', { useInnerText: true });
-  await page.getByRole('button', { name: 'Show all 41 lessons' }).click();
+  await page.getByRole('button', { name: 'Show all 45 lessons' }).click();
   await expect(chapter).toContainText('0 of 5 done', { useInnerText: true });
   await expect(rows).toHaveCount(lessons.length);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);

@@ -20,7 +20,15 @@ export const PICTURE_DETAILS = [
 export type PictureDetail = (typeof PICTURE_DETAILS)[number];
 
 /** Panels below the cluster. A picture has at most one, so that it fits on a phone. */
-export const PICTURE_PANELS = ['log', 'keys', 'history', 'disks', 'safety', 'majorities', 'joint-majorities'] as const;
+export const PICTURE_PANELS = [
+  'log',
+  'keys',
+  'history',
+  'disks',
+  'safety',
+  'majorities',
+  'joint-majorities',
+] as const;
 export type PicturePanel = (typeof PICTURE_PANELS)[number];
 
 export interface LessonPicture {

@@ -57,12 +57,21 @@ export const englishLessonPanels = defineNamespace('lesson-panels', {
   majorities: {
     title: 'Two majorities',
     size: 'Members',
-    help: 'Drag a tile or use ← →. Tap to add or remove one.',
+    help: 'Drag the tiles sideways, or press to add or remove one.',
     enough: (has: number, of: number): string => `✓ ${has} of ${of}`,
     short: (has: number, of: number, needs: number): string => `${has} of ${of}, needs ${needs}`,
-    stored: { label: 'Stored the entry', mark: 'entry', tooFew: 'Too few copies. The entry isn’t committed, so no client was promised anything.' },
-    voted: { label: 'Voted for the new leader', mark: 'vote', tooFew: 'Too few votes. The candidate isn’t elected, so it can’t overwrite anything.' },
-    shared: (count: number): string => `${count} members are in both groups. Can you get that to zero?`,
+    stored: {
+      label: 'Stored the entry',
+      mark: 'entry',
+      tooFew: 'Too few copies. The entry isn’t committed, so no client was promised anything.',
+    },
+    voted: {
+      label: 'Voted for the new leader',
+      mark: 'vote',
+      tooFew: 'Too few votes. The candidate isn’t elected, so it can’t overwrite anything.',
+    },
+    shared: (count: number): string =>
+      `${count} members are in both groups. Can you get that to zero?`,
     farthest: (shared: readonly string[], quorum: number, size: number): string =>
       `${shared.join(' and ')} ${shared.length === 1 ? 'is' : 'are'} still in both. Separate groups would take ${quorum} + ${quorum} members, and there are only ${size}.`,
   },
@@ -70,9 +79,12 @@ export const englishLessonPanels = defineNamespace('lesson-panels', {
     title: 'Old: etcd-1 to etcd-3. New: all five.',
     pair: 'Configurations of candidates A and B',
     names: { old: 'old', joint: 'joint', new: 'new' },
-    votes: (candidate: string, configuration: string): string => `Votes for ${candidate} (${configuration})`,
-    loses: (candidate: string): string => `${candidate} lacks a majority that it needs, so it isn’t elected.`,
-    shared: (shared: readonly string[]): string => `For both to win, ${shared.join(', ')} would have to vote twice.`,
+    votes: (candidate: string, configuration: string): string =>
+      `Votes for ${candidate} (${configuration})`,
+    loses: (candidate: string): string =>
+      `${candidate} lacks a majority that it needs, so it isn’t elected.`,
+    shared: (shared: readonly string[]): string =>
+      `Impossible: ${shared.join(', ')} would vote twice.`,
     split: 'Two leaders in one term! Both won, and no member voted twice.',
   },
   disks: {

@@ -206,6 +206,12 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'committed indirectly',
     ),
   },
+  'leader-completeness': {
+    induction: term(
+      'induction',
+      'A proof that covers a first case, and shows that each later case follows from those before it.',
+    ),
+  },
   persistence: {
     persistentState: term(
       'persistent state',
@@ -283,5 +289,40 @@ export const englishRaftTerms = defineNamespace('raft-terms', {
       'State Machine Safety',
       'No two members ever apply different entries at the same index.',
     ),
+  },
+  'late-messages': {
+    staleTerm: term(
+      'stale term',
+      'A term lower than the receiver’s own. A message that carries one never changes the receiver’s state.',
+    ),
+    broadcastTime: term(
+      'broadcast time',
+      'The average time to send a request to all other members in parallel and get their replies, including their disk writes.',
+    ),
+  },
+  'joining-and-leaving': {
+    disruptiveServer: term(
+      'disruptive server',
+      'A removed or cut-off member whose elections raise the term and unseat a working leader.',
+    ),
+    chunk: term(
+      'chunk',
+      'The part of a snapshot that one InstallSnapshot message carries in the Raft paper.',
+    ),
+  },
+  'clients-and-speed': {
+    serialNumber: term(
+      'serial number',
+      'A number that a client gives to a request and keeps for its retries, so that the state machine runs it only once.',
+    ),
+    leaseRead: term(
+      'lease read',
+      'A read that a leader answers alone, shortly after a quorum accepted its heartbeat. It is only safe if clock drift is bounded.',
+    ),
+    pipelining: term(
+      'pipelining',
+      'Sending more entries before the earlier ones are acknowledged.',
+    ),
+    batching: term('batching', 'Handling several entries with one message or one fsync.'),
   },
 });

@@ -54,11 +54,19 @@ export const messages: typeof englishLessonPanels = {
   majorities: {
     title: '两个多数派',
     size: '成员数',
-    help: '拖动方块或按 ← → 移动，点按可添加或移除。',
+    help: '左右拖动方块，点按可添加或移除。',
     enough: (has, of) => `✓ ${has}/${of}`,
     short: (has, of, needs) => `${has}/${of}，需要 ${needs}`,
-    stored: { label: '保存了条目', mark: '条目', tooFew: '副本太少。条目没有提交，也就没有向客户端承诺过什么。' },
-    voted: { label: '投票给新领导者', mark: '选票', tooFew: '票数太少。候选者没有当选，也就覆盖不了任何条目。' },
+    stored: {
+      label: '保存了条目',
+      mark: '条目',
+      tooFew: '副本太少。条目没有提交，也就没有向客户端承诺过什么。',
+    },
+    voted: {
+      label: '投票给新领导者',
+      mark: '选票',
+      tooFew: '票数太少。候选者没有当选，也就覆盖不了任何条目。',
+    },
     shared: (count) => `有 ${count} 个成员同属两组。你能把它减到零吗？`,
     farthest: (shared, quorum, size) =>
       `${shared.join(' 和 ')} 仍同属两组。完全分开需要 ${quorum} + ${quorum} 个成员，可一共只有 ${size} 个。`,
@@ -69,7 +77,7 @@ export const messages: typeof englishLessonPanels = {
     names: { old: '旧', joint: '联合', new: '新' },
     votes: (candidate, configuration) => `投给 ${candidate}（${configuration}配置）`,
     loses: (candidate) => `${candidate} 没有凑齐所需的多数派，无法当选。`,
-    shared: (shared) => `两者要都当选，${shared.join('、')} 就得投两次票。`,
+    shared: (shared) => `不可能：这样 ${shared.join('、')} 就投了两次票。`,
     split: '同一任期出现了两个领导者！两者都当选了，而且没有成员重复投票。',
   },
   disks: {

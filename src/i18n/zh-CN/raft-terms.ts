@@ -161,6 +161,12 @@ export const messages: typeof englishRaftTerms = {
       '更早任期的条目不能凭副本数提交，只能随领导者本任期的后续条目一起提交。',
     ),
   },
+  'leader-completeness': {
+    induction: term(
+      '归纳法',
+      '一种证明方法：先证明第一种情形，再证明后面每种情形都能由之前的推出。',
+    ),
+  },
   persistence: {
     persistentState: term(
       '持久状态',
@@ -223,5 +229,28 @@ export const messages: typeof englishRaftTerms = {
       '任何两个成员都不会在同一索引处应用不同的条目。',
       '状态机安全性',
     ),
+  },
+  'late-messages': {
+    staleTerm: term('过期任期', '低于接收者当前任期的任期。带着它的消息不会改变接收者的状态。'),
+    broadcastTime: term(
+      '广播时间',
+      '向其他所有成员并行发送请求并收到响应的平均时间，包括它们写磁盘的时间。',
+    ),
+  },
+  'joining-and-leaving': {
+    disruptiveServer: term(
+      '干扰服务器',
+      '被移除或被隔离的成员，它发起的选举会抬高任期，使正常的领导者退位。',
+    ),
+    chunk: term('分块', '在 Raft 论文中，一条 InstallSnapshot 消息所携带的那部分快照。'),
+  },
+  'clients-and-speed': {
+    serialNumber: term('序列号', '客户端给请求的编号，重试时保持不变，使状态机只执行一次。'),
+    leaseRead: term(
+      '租约读',
+      '多数派接受心跳后的短时间内，由领导者独自响应的读取。只有时钟漂移有上限时才安全。',
+    ),
+    pipelining: term('流水线', '不等之前的条目得到确认，就继续发送后面的条目。'),
+    batching: term('批处理', '用一条消息或一次 fsync 处理多个条目。'),
   },
 };

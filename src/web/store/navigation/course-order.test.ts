@@ -25,7 +25,7 @@ it.each([
   ['short', 'figure-8', undefined],
   ['short', 'quorum', 'prevote'],
   ['full', 'split-votes', 'quorum'],
-  ['full', 'figure-8', 'persistence'],
+  ['full', 'figure-8', 'leader-completeness'],
   ['full', 'final-quiz', undefined],
   ['operators', 'terms-and-elections', 'quorum'],
   ['operators', 'quiz-running-etcd', undefined],

@@ -12,7 +12,10 @@ import { DisksPanel } from '#web/features/course/panels/DisksPanel.tsx';
 import { SafetyPanel } from '#web/features/course/panels/SafetyPanel.tsx';
 import { PictureObjects } from '#web/features/objects/PictureObjects.tsx';
 import { LogPanel } from '#web/features/course/panels/log/LogPanel.tsx';
-import { JointMajoritiesPanel, MajoritiesPanel } from '#web/features/course/panels/majorities/MajoritiesPanel.tsx';
+import {
+  JointMajoritiesPanel,
+  MajoritiesPanel,
+} from '#web/features/course/panels/majorities/MajoritiesPanel.tsx';
 import { HistoryPanel } from '#web/features/course/panels/store/HistoryPanel.tsx';
 import { KeysPanel } from '#web/features/course/panels/store/KeysPanel.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -54,7 +57,8 @@ export function PicturePanel({ guided }: PanelProps): JSX.Element | undefined {
 export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Element {
   const words = usePictureWords();
   const isNarrow = useMedia(NARROW);
-  const { hasCluster } = guided.picture;
+  const { hasCluster, panel } = guided.picture;
+  const isAboutRun = hasCluster || (panel !== 'majorities' && panel !== 'joint-majorities');
   // A phone has no room for the cluster above a takeover's facts and choices.
   const isTakeover = useAppState((state) => state.takeover !== undefined);
   const caption = guided.caption !== undefined && (
@@ -78,7 +82,7 @@ export function LessonPicture({ lesson, guided }: LessonPictureProps): JSX.Eleme
       )}
       <PictureObjects picture={guided.picture} highlights={guided.highlights} />
       <PicturePanel guided={guided} />
-      {(!isNarrow || !hasDrawing(guided.picture)) && <Transcript guided={guided} />}
+      {isAboutRun && (!isNarrow || !hasDrawing(guided.picture)) && <Transcript guided={guided} />}
     </section>
   );
 }

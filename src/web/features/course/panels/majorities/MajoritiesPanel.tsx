@@ -11,7 +11,11 @@ import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const SIZES = [3, 4, 5, 6, 7];
-const PAIRS = [['old', 'new'], ['old', 'joint'], ['joint', 'new']] as const;
+const PAIRS = [
+  ['old', 'new'],
+  ['old', 'joint'],
+  ['joint', 'new'],
+] as const;
 
 export function MajoritiesPanel({ guided }: { readonly guided: PictureView }): JSX.Element {
   const messages = useMessages(englishLessonPanels).majorities;
@@ -21,7 +25,12 @@ export function MajoritiesPanel({ guided }: { readonly guided: PictureView }): J
     <PanelCard guided={guided} title={messages.title}>
       <div className="majority-choice">
         {messages.size}
-        <Segmented aria-label={messages.size} value={size} options={SIZES.map((each) => [each, each])} onChange={setSize} />
+        <Segmented
+          aria-label={messages.size}
+          value={size}
+          options={SIZES.map((each) => [each, each])}
+          onChange={setSize}
+        />
       </div>
       <TwoGroups
         key={size}
@@ -55,7 +64,10 @@ export function JointMajoritiesPanel({ guided }: { readonly guided: PictureView 
         <Segmented
           aria-label={messages.pair}
           value={pair}
-          options={PAIRS.map((names, i) => [i, names.map((name) => messages.names[name]).join(' / ')])}
+          options={PAIRS.map((names, i) => [
+            i,
+            names.map((name) => messages.names[name]).join(' / '),
+          ])}
           onChange={setPair}
         />
       </div>

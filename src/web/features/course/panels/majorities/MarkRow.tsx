@@ -1,7 +1,12 @@
 /** One group's marks, which can be dragged, toggled, or moved with the arrow keys. */
 
 import { useRef, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
-import { firstMembers, pushed, toggled, type Group } from '#web/features/course/panels/majorities/groups.ts';
+import {
+  firstMembers,
+  pushed,
+  toggled,
+  type Group,
+} from '#web/features/course/panels/majorities/groups.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 
 interface MarkRowProps {

@@ -2,7 +2,13 @@
 
 import { useState, type JSX } from 'react';
 import { englishLessonPanels } from '#i18n/en/lesson-panels.ts';
-import { countsOf, firstMembers, isQuorum, sharedBy, type Group } from '#web/features/course/panels/majorities/groups.ts';
+import {
+  countsOf,
+  firstMembers,
+  isQuorum,
+  sharedBy,
+  type Group,
+} from '#web/features/course/panels/majorities/groups.ts';
 import { MarkRow } from '#web/features/course/panels/majorities/MarkRow.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/panels/majorities/majorities.css';
@@ -44,13 +50,21 @@ export function TwoGroups({ size, above, below, describe }: TwoGroupsProps): JSX
   const [lower, setLower] = useState(below.initial);
   const shared = sharedBy(upper, lower);
   const problem = isQuorum(upper, above.voterSets)
-    ? isQuorum(lower, below.voterSets) ? undefined : below.tooFew
+    ? isQuorum(lower, below.voterSets)
+      ? undefined
+      : below.tooFew
     : above.tooFew;
   return (
     <div className="majorities">
       <div className="majority-above">
         <Tally side={above} group={upper} />
-        <MarkRow label={above.label} mark={above.mark} size={size} group={upper} onChange={setUpper} />
+        <MarkRow
+          label={above.label}
+          mark={above.mark}
+          size={size}
+          group={upper}
+          onChange={setUpper}
+        />
       </div>
       <div className="majority-members" aria-hidden>
         {firstMembers(size).map((member) => (
@@ -60,10 +74,20 @@ export function TwoGroups({ size, above, below, describe }: TwoGroupsProps): JSX
         ))}
       </div>
       <div className="majority-below">
-        <MarkRow label={below.label} mark={below.mark} size={size} group={lower} onChange={setLower} />
+        <MarkRow
+          label={below.label}
+          mark={below.mark}
+          size={size}
+          group={lower}
+          onChange={setLower}
+        />
         <Tally side={below} group={lower} />
       </div>
-      <p className="majority-verdict" role="status" data-unsafe={problem === undefined && shared.length === 0}>
+      <p
+        className="majority-verdict"
+        role="status"
+        data-unsafe={problem === undefined && shared.length === 0}
+      >
         {problem ?? describe(shared.map((member) => `etcd-${member}`))}
       </p>
       <p className="majority-help">{messages.help}</p>

@@ -1,19 +1,37 @@
 import { expect, it } from 'vitest';
-import { CONFIGURATIONS, firstMembers, isQuorum, pushed, sharedBy, type Group } from '#web/features/course/panels/majorities/groups.ts';
+import {
+  CONFIGURATIONS,
+  firstMembers,
+  isQuorum,
+  pushed,
+  sharedBy,
+  type Group,
+} from '#web/features/course/panels/majorities/groups.ts';
 
 function smallestOverlap(size: number, one: readonly Group[], other: readonly Group[]): number {
   const groups = Array.from({ length: 2 ** size }, (_, bits) =>
     firstMembers(size).filter((member) => (bits >> (member - 1)) % 2 === 1),
   );
-  const quorums = (sets: readonly Group[]): Group[] => groups.filter((each) => isQuorum(each, sets));
+  const quorums = (sets: readonly Group[]): Group[] =>
+    groups.filter((each) => isQuorum(each, sets));
   return Math.min(...quorums(one).flatMap((a) => quorums(other).map((b) => sharedBy(a, b).length)));
 }
 
-it.each([[3, 1], [4, 2], [5, 1], [6, 2], [7, 1]])('two majorities of %i share at least %i', (size, shared) => {
+it.each([
+  [3, 1],
+  [4, 2],
+  [5, 1],
+  [6, 2],
+  [7, 1],
+])('two majorities of %i share at least %i', (size, shared) => {
   expect(smallestOverlap(size, [firstMembers(size)], [firstMembers(size)])).toBe(shared);
 });
 
-it.each([['old', 'new', 0], ['old', 'joint', 1], ['joint', 'new', 1]] as const)('%s and %s quorums share at least %i', (one, other, shared) => {
+it.each([
+  ['old', 'new', 0],
+  ['old', 'joint', 1],
+  ['joint', 'new', 1],
+] as const)('%s and %s quorums share at least %i', (one, other, shared) => {
   expect(smallestOverlap(5, CONFIGURATIONS[one], CONFIGURATIONS[other])).toBe(shared);
 });
 

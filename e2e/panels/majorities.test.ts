@@ -1,0 +1,22 @@
+import { axeViolations } from '../support/accessibility.ts';
+import { LessonCard } from '../support/lesson-card.ts';
+import { expect, test } from '../support/playground.ts';
+
+test('two majorities come apart only if one stops being a majority', async ({ page }) => {
+  const lesson = new LessonCard(page);
+  await lesson.open('leader-completeness', 2);
+  const verdict = page.getByRole('region', { name: 'Two majorities' }).getByRole('status');
+  const votes = page.getByRole('group', { name: 'Voted for the new leader' }).getByRole('button');
+  await votes.first().dragTo(votes.last());
+  await expect(verdict).toContainText('etcd-3 is still in both');
+  await votes.nth(2).click();
+  await expect(verdict).toContainText('Too few votes');
+  // These keys would otherwise control the lesson.
+  await page.keyboard.press('Space');
+  await page.keyboard.press('ArrowLeft');
+  await expect(verdict).toContainText('etcd-2 is still in both');
+  await page.keyboard.press('Enter');
+  await expect(verdict).toContainText('Too few votes');
+  await lesson.isAt(2);
+  expect(await axeViolations(page)).toEqual([]);
+});
