@@ -19,6 +19,8 @@ const CONTAINERS = [
   { selector: '.log-body', dimension: 'height' },
   { selector: 'div:has(> .timeline-slider)', dimension: 'width' },
   { selector: '.history', dimension: 'width' },
+  { selector: '.manual-area', dimension: 'width' },
+  { selector: '.manual-log > div', dimension: 'width' },
 ] as const;
 
 /** Returns a line such as `.cluster-view-place height: 360` for each container on the page. */

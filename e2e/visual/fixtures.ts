@@ -26,6 +26,7 @@ const COMPONENTS = {
   safety: DETAILS,
   terminal: '.terminal',
   request: '.client-panel',
+  board: '.manual-board',
   picture: '.lesson-picture',
 } as const;
 

@@ -8,6 +8,11 @@ export const englishCourse = defineNamespace('course', {
   start: (title: string): string => `Start: ${title}`,
   resume: (title: string): string => `Continue: ${title}`,
   review: (title: string): string => `Review: ${title}`,
+  activities: {
+    puzzles: { title: 'Break Raft', about: 'Puzzles: one rule is missing, and you attack.' },
+    rules: { title: 'The rule card', about: 'The whole algorithm on one printable page.' },
+    practice: { title: 'Exam practice', about: 'Endless problems that adapt to your level.' },
+  },
   paths: 'Your path',
   lessons: (count: number): string => `${count} lessons`,
   duration: (minutes: number): string =>

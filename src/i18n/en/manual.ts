@@ -21,6 +21,7 @@ export const englishManual = defineNamespace('manual', {
   },
   append: (entries: string): string => `Append ${entries}`,
   to: (member: string): string => `to ${member}`,
+  route: (from: string, to: string): string => `${from} to ${to}`,
   message: (name: string, from: string, to: string): string => `${name} from ${from} to ${to}`,
   count: (count: number): string => `${count} messages`,
   link: (one: string, other: string): string => `Link between ${one} and ${other}`,

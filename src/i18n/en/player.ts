@@ -24,6 +24,7 @@ export const englishPlayer = defineNamespace('player', {
   skip: 'Skip',
   nextLesson: 'Next lesson',
   finish: 'Finish',
+  puzzle: 'Puzzle:',
   upNext: 'Up next:',
   continueInPlayground: 'Continue in the playground',
   openInPlayground: 'Open in the playground',

@@ -8,6 +8,11 @@ export const messages: typeof englishCourse = {
   start: (title) => `开始：${title}`,
   resume: (title) => `继续：${title}`,
   review: (title) => `复习：${title}`,
+  activities: {
+    puzzles: { title: '攻破 Raft', about: '谜题：Raft 少了一条规则，由你来进攻。' },
+    rules: { title: '规则卡', about: '一页看完整个算法，还可以打印。' },
+    practice: { title: '考题练习', about: '题目源源不断，难度随你的水平调整。' },
+  },
   paths: '你的学习路线',
   lessons: (count) => `${count} 课`,
   duration: (minutes) =>

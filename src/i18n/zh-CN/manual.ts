@@ -20,6 +20,7 @@ export const messages: typeof englishManual = {
   },
   append: (entries) => `追加：${entries}`,
   to: (member) => `给 ${member}`,
+  route: (from, to) => `${from} 给 ${to}`,
   message: (name, from, to) => `${from} 发给 ${to} 的“${name}”`,
   count: (count) => `${count} 条消息`,
   link: (one, other) => `${one} 与 ${other} 之间的链路`,

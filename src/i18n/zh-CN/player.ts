@@ -24,6 +24,7 @@ export const messages: typeof englishPlayer = {
   skip: '跳过',
   nextLesson: '下一课',
   finish: '完成',
+  puzzle: '谜题：',
   upNext: '接下来：',
   continueInPlayground: '在演练场中继续',
   openInPlayground: '在演练场中打开',

@@ -67,7 +67,8 @@ export function findBadParameter({
   // The other parts of a fragment only describe its run or its code.
   const fragment = new URLSearchParams(hash.slice(1));
   const hasCode = parameters.get('page') === 'build-raft' && fragment.has('code');
-  if (hasCode || fragment.has('run')) return undefined;
+  const hasMoves = parameters.get('page')?.startsWith('course/puzzles/') && fragment.has('moves');
+  if (hasCode || hasMoves || fragment.has('run')) return undefined;
   const stray = [...fragment].find(([, value]) => value !== '');
   return stray && { name: `#${stray[0]}`, value: stray[1], problem: 'unknown' };
 }

@@ -16,6 +16,7 @@ export const englishNavigation = {
   notices: 'Notices',
   menu: 'Menu',
   introduction: richText`${'etcd'} is a replicated key-value store. Break this simulated cluster, and watch ${'Raft'} keep its data consistent.`,
+  puzzles: 'Raft puzzles',
   startCourse: 'New to Raft? Learn it in 20 minutes',
   dismissIntroduction: 'Dismiss the introduction',
   suggestions: {

@@ -17,6 +17,7 @@ export const chineseNavigation: typeof englishNavigation = {
   notices: '通知',
   menu: '菜单',
   introduction: richText`${'etcd'} 是多副本的键值存储。试着破坏这个模拟集群，看 ${'Raft'} 如何保持数据一致。`,
+  puzzles: 'Raft 谜题',
   startCourse: '初学 Raft？20 分钟入门',
   dismissIntroduction: '关闭简介',
   suggestions: {

@@ -57,9 +57,11 @@ export function ChipFace({
           <path d="M-6 0H6M1.5 -4.5L6 0L1.5 4.5" />
         </svg>
       )}
-      <span>
-        <b>{lines[0]}</b> {lines[1]}
-      </span>
+      {lines.length > 0 && (
+        <span>
+          <b>{lines[0]}</b> {lines[1]}
+        </span>
+      )}
     </span>
   );
 }

@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect, useRef, type JSX, type ReactNode } from 're
 import type { ManualView, Move, WaitingMessage } from '#protocol/manual-run.ts';
 import { clamp } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { tallyText } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 import { describeMember } from '#web/features/course/picture/drawing/member-text.ts';
 import {
   isSameAddress,
@@ -115,6 +116,9 @@ function Sections({ subject, view, possible, onMove }: SectionsProps): ReactNode
               facts.last(name, lastIndex, lastTerm),
               facts.commit(commit),
             ]),
+            ...(view.tallies ?? [])
+              .filter(({ member }) => member === name)
+              .map((tally) => tallyText(tally, words.page)),
           ]}
           possible={movesOf(name, possible)}
           onMove={onMove}

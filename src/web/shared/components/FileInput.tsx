@@ -9,20 +9,25 @@ import { useActions } from '#web/shared/hooks/playground-context.ts';
 export function FileInput({
   input,
   label,
+  onFile,
 }: {
   readonly input: RefObject<HTMLInputElement | null>;
   readonly label: string;
+  /** Receives a single file instead of `openFile`. */
+  readonly onFile?: (file: File) => void;
 }): JSX.Element {
   const { openFile } = useActions();
   return (
     <input
       ref={input}
       type="file"
-      multiple
+      multiple={onFile === undefined}
       hidden
       aria-label={label}
       onChange={(event) => {
-        openFile(...(event.target.files ?? []));
+        const files = [...(event.target.files ?? [])];
+        if (onFile === undefined) openFile(...files);
+        else if (files[0]) onFile(files[0]);
         event.target.value = '';
       }}
     />

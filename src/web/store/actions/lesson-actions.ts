@@ -8,6 +8,7 @@ import { navigationActions } from '#web/store/actions/navigation-actions.ts';
 import type { Route } from '#web/store/navigation/route.ts';
 import { pollAt, withPoll } from '#web/store/polls.ts';
 import { withAnswers } from '#web/store/saved/course-progress.ts';
+import { joinPuzzles, type PuzzleProgress } from '#web/store/saved/puzzle-progress.ts';
 import { SHOW_RUN, type PlaygroundState } from '#web/store/state.ts';
 import { beatOf } from '#protocol/course/beats.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
@@ -243,6 +244,9 @@ export function lessonActions(tools: ActionContext) {
     /** Sets the path that Next follows. */
     choosePath: (path: PathId) => {
       store.setState(({ course }) => ({ course: { ...course, path } }));
+    },
+    savePuzzle: (id: string, progress: PuzzleProgress) => {
+      store.setState(({ course }) => ({ course: { ...course, puzzles: joinPuzzles({ [id]: progress }, course.puzzles) } }));
     },
     /** Permanently dismisses the introduction. */
     declineCourse: () => {

@@ -25,8 +25,12 @@ export const PLAYGROUND_ROUTE: Route = { page: 'playground' };
 /** Starts a fragment that holds code for the Build Raft page. */
 export const CODE_FRAGMENT = '#code=';
 
-/** Returns a fragment, unless it holds code instead of a run. */
-export const runFragment = (hash: string): string => (hash.startsWith(CODE_FRAGMENT) ? '' : hash);
+/** Starts a fragment that holds the solution of a puzzle. */
+export const MOVES_FRAGMENT = '#moves=';
+
+/** Returns a fragment, unless it holds code or moves instead of a run. */
+export const runFragment = (hash: string): string =>
+  hash.startsWith(CODE_FRAGMENT) || hash.startsWith(MOVES_FRAGMENT) ? '' : hash;
 
 /** Returns the route in a query string, or undefined if it names an unknown page. */
 export function parseRoute(parameters: URLSearchParams): Route | undefined {

@@ -14,6 +14,7 @@ import {
 } from '#protocol/course/outline.ts';
 import { mergeChanges } from '#web/store/saved/merge-changes.ts';
 import type { PreferenceStorage } from '#web/store/saved/preferences.ts';
+import { joinPuzzles, puzzlesFrom, type PuzzleRecords } from '#web/store/saved/puzzle-progress.ts';
 
 /** Progress in one lesson. */
 export interface LessonProgress {
@@ -41,6 +42,7 @@ export interface CourseProgress extends LessonRecords {
   readonly declined: boolean;
   /** The records of format version 1, whose lessons have been replaced. */
   readonly version1?: LessonRecords;
+  readonly puzzles?: PuzzleRecords | undefined;
 }
 
 export const NO_PROGRESS: CourseProgress = {
@@ -56,6 +58,8 @@ export const NO_PROGRESS: CourseProgress = {
  */
 const NAMES = { 1: 'etcd-playground.course', 2: 'etcd-playground.course.2' } as const;
 const VERSION = 2;
+/** For the same reason, the puzzles have their own name. */
+const PUZZLES_NAME = 'etcd-playground.puzzles.1';
 /** Upper bound that exceeds the size of any real course. */
 export const LESSONS_MAX = 500;
 const ANSWERS_MAX = 50;
@@ -183,20 +187,25 @@ export function progressFrom(version: keyof typeof NAMES, fields: Fields): Cours
 /** Merges imported progress into the existing progress without losing any. */
 export function joinProgress(own: CourseProgress, other: CourseProgress): CourseProgress {
   const { path } = Object.keys(own.lessons).length === 0 ? other : own;
-  return withVersion1({ ...own, ...joinRecords(own, other), path }, other.version1);
+  const puzzles = joinPuzzles(own.puzzles, other.puzzles);
+  return withVersion1({ ...own, ...joinRecords(own, other), path, puzzles }, other.version1);
+}
+
+function readFields(storage: PreferenceStorage | undefined, name: string): Fields {
+  try {
+    return fieldsOf(JSON.parse(storage?.getItem(name) ?? '{}'));
+  } catch {
+    // Storage is blocked or the JSON is invalid.
+    return {};
+  }
 }
 
 function readVersion(
   storage: PreferenceStorage | undefined,
   version: keyof typeof NAMES,
 ): CourseProgress | undefined {
-  try {
-    const stored = fieldsOf(JSON.parse(storage?.getItem(NAMES[version]) ?? '{}'));
+const stored = readFields(storage, NAMES[version]);
     return stored['version'] === version ? progressFrom(version, stored) : undefined;
-  } catch {
-    // Storage is blocked or the JSON is invalid.
-    return undefined;
-  }
 }
 
 /**
@@ -206,8 +215,9 @@ function readVersion(
 export function readProgress(storage: PreferenceStorage | undefined): CourseProgress {
   const old = readVersion(storage, 1);
   const current = readVersion(storage, VERSION);
-  if (current === undefined) return old ?? NO_PROGRESS;
-  return withVersion1(current, old?.version1);
+  const progress = current ? withVersion1(current, old?.version1) : (old ?? NO_PROGRESS);
+  const puzzles = puzzlesFrom(readFields(storage, PUZZLES_NAME));
+  return puzzles ? { ...progress, puzzles } : progress;
 }
 
 /** Saves the progress, ignoring storage errors. */
@@ -216,8 +226,9 @@ export function writeProgress(
   progress: CourseProgress,
 ): void {
   try {
+    if (progress.puzzles) storage?.setItem(PUZZLES_NAME, JSON.stringify(progress.puzzles));
     if (progress === NO_PROGRESS)
-      for (const name of Object.values(NAMES)) storage?.removeItem(name);
+      for (const name of [...Object.values(NAMES), PUZZLES_NAME]) storage?.removeItem(name);
     else
       storage?.setItem(
         NAMES[VERSION],
@@ -253,7 +264,8 @@ export function mergeProgress(
         },
       ] as const,
   );
-  return { ...mergeChanges(stored, before, after), lessons: Object.fromEntries(lessons) };
+  const puzzles = mergeChanges(stored.puzzles ?? {}, before.puzzles ?? {}, after.puzzles ?? {});
+  return { ...mergeChanges(stored, before, after), lessons: Object.fromEntries(lessons), puzzles: joinPuzzles(puzzles, stored.puzzles) };
 }
 
 /** Records a lesson's first answers, which count until the lesson is restarted. */

@@ -10,6 +10,7 @@ import {
   storedProgress,
   type CourseProgress,
 } from '#web/store/saved/course-progress.ts';
+import { isPuzzleProgress, puzzlesFrom } from '#web/store/saved/puzzle-progress.ts';
 
 /** The name of the field that holds the format version. */
 const MARK = 'etcd-playground course';
@@ -20,7 +21,7 @@ export const isProgressFile = (text: string): boolean =>
   text.trimStart().startsWith('{') && text.slice(0, 200).includes(`"${MARK}"`);
 
 export const progressToFile = (progress: CourseProgress): string =>
-  `${JSON.stringify({ [MARK]: FORMAT_VERSION, ...storedProgress(progress) }, undefined, 2)}\n`;
+  `${JSON.stringify({ [MARK]: FORMAT_VERSION, ...storedProgress(progress), puzzles: progress.puzzles }, undefined, 2)}\n`;
 
 export type ProgressFileResult =
   | { readonly type: 'ok'; readonly progress: CourseProgress }
@@ -49,6 +50,13 @@ function checkLessons(where: string, lessons: unknown): ProgressFileResult | und
   return undefined;
 }
 
+function checkPuzzles(puzzles: unknown): ProgressFileResult | undefined {
+  if (typeof puzzles !== 'object' || puzzles === null || Array.isArray(puzzles))
+    return wrong('puzzles', 'it must hold the puzzles by their IDs');
+  const bad = Object.entries(puzzles).find(([, value]) => !isPuzzleProgress(value));
+  return bad && wrong(`puzzles.${bad[0]}`, '"moves" must list texts, and "best" must be a whole number from 1');
+}
+
 export function readProgressFile(text: string): ProgressFileResult {
   let file: Readonly<Record<string, unknown>>;
   try {
@@ -56,12 +64,12 @@ export function readProgressFile(text: string): ProgressFileResult {
   } catch {
     return wrong('', 'it is progress in the course, but its JSON is damaged or cut short');
   }
-  const { [MARK]: version, lessons, version1 = { lessons: {} } } = file;
+  const { [MARK]: version, lessons, puzzles = {}, version1 = { lessons: {} } } = file;
   if (typeof version === 'object') return wrong(MARK, 'it must be a number');
   if (version !== 1 && version !== FORMAT_VERSION)
     return wrong(MARK, `this page reads versions 1 and 2, not ${JSON.stringify(version)}`);
   const error =
     checkLessons('lessons', lessons) ??
-    checkLessons('version1.lessons', fieldsOf(version1)['lessons']);
-  return error ?? { type: 'ok', progress: progressFrom(version, file) };
+    checkLessons('version1.lessons', fieldsOf(version1)['lessons']) ?? checkPuzzles(puzzles);
+  return error ?? { type: 'ok', progress: { ...progressFrom(version, file), puzzles: puzzlesFrom(puzzles) } };
 }

@@ -5,6 +5,7 @@ import { SHORT_PATH_LESSONS } from '#protocol/course/outline.ts';
 import { SuggestedAction } from '#web/app/layout/parts/SuggestedAction.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
 import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
@@ -46,7 +47,8 @@ function Introduction(): JSX.Element | undefined {
         </span>{' '}
         <OpenLessonLink name="what-is-etcd" path="short">
           {messages.startCourse}
-        </OpenLessonLink>
+        </OpenLessonLink>{' '}
+        <PageLink to={{ page: 'course', path: 'puzzles' }}>{messages.puzzles}</PageLink>
       </p>
       <Button variant="icon" aria-label={messages.dismissIntroduction} onClick={declineCourse}>
         ×

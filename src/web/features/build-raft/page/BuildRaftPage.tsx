@@ -1,11 +1,12 @@
 /** The Build Raft page. Shows the student's own code, or a separate copy of the code in a link. */
 
-import { useEffect, useState, useSyncExternalStore, type JSX } from 'react';
+import { useEffect, useState, type JSX } from 'react';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { WORK_KEY } from '#web/features/build-raft/saved/saved-work.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { CODE_FRAGMENT } from '#web/store/navigation/route.ts';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useFragment } from '#web/shared/hooks/use-fragment.ts';
 import { usePageTitle } from '#web/shared/hooks/use-page-title.ts';
 import { ReplaceDialog } from '#web/features/build-raft/page/ReplaceDialog.tsx';
 import { createSession, type Session } from '#web/features/build-raft/saved/session.ts';
@@ -14,11 +15,6 @@ import { decodeCodeLink, type LinkedCode } from '#web/features/build-raft/saved/
 import { createCopyStore, createWorkStore } from '#web/features/build-raft/saved/work-store.ts';
 import { skeletonFor } from '#web/features/build-raft/steps/step-code.ts';
 import '#web/features/build-raft/page/workbench.css';
-
-function subscribeToAddress(onChange: () => void): () => void {
-  window.addEventListener('popstate', onChange);
-  return () => window.removeEventListener('popstate', onChange);
-}
 
 const work = createWorkStore(() => window.localStorage);
 
@@ -96,9 +92,7 @@ function LinkedWorkbench({ fragment }: { readonly fragment: string }): JSX.Eleme
 export function BuildRaftPage(): JSX.Element {
   const title = useMessages().navigation.pages['build-raft'];
   usePageTitle(title);
-  // Navigating changes the fragment without an event, so render again when the route is set.
-  useAppState((state) => state.route);
-  const fragment = useSyncExternalStore(subscribeToAddress, () => location.hash);
+  const fragment = useFragment();
   return (
     <>
       <h1 className="visually-hidden">{title}</h1>

@@ -13,6 +13,7 @@ import { Card } from '#web/shared/components/Card.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { puzzleRoute, PUZZLES } from '#web/shared/course/puzzle-catalog.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 import {
   useAppState,
@@ -147,8 +148,19 @@ function LessonEnd({ name }: { readonly name: string }): JSX.Element {
   const { continueInPlayground } = useActions();
   const next = useNextLesson(name, true);
   const list = listRouteOf(name);
+  const { hasAudience } = useLayout();
+  const puzzle = PUZZLES.find(({ lessons }) => lessons.includes(name));
   return (
     <Stack className="lesson-end">
+      {/* A projector has no room for another line. */}
+      {puzzle !== undefined && !hasAudience && (
+        <p>
+          {messages.puzzle}{' '}
+          <PageLink to={puzzleRoute(puzzle.id)}>
+            <Sentence text={puzzle.title} />
+          </PageLink>
+        </p>
+      )}
       {next !== undefined && (
         <p>
           {messages.upNext}{' '}

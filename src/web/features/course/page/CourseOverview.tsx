@@ -7,6 +7,7 @@ import { Button, buttonClass } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
+import { Activities } from '#web/features/course/page/Activities.tsx';
 import { Chapter } from '#web/features/course/page/Chapter.tsx';
 import {
   CHAPTERS,
@@ -98,6 +99,7 @@ export function CourseOverview(): JSX.Element {
           </OpenLessonLink>
         )}
       </div>
+      <Activities />
       <PathPicker />
       {next?.action === 'review' && lastOnPath !== undefined && <PathEnd name={lastOnPath} />}
       <div className="course-chapters" data-shows-all={showsAll}>

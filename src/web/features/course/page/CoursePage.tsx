@@ -13,6 +13,10 @@ const TeachersPage = lazy(async () => ({
   default: (await import('#web/features/course/page/TeachersPage.tsx')).TeachersPage,
 }));
 
+const PuzzlesPage = lazy(async () => ({
+  default: (await import('#web/features/puzzles/PuzzlesPage.tsx')).PuzzlesPage,
+}));
+
 const PARTS = new Map<string | undefined, JSX.Element>([
   ['glossary', <GlossaryPage key="glossary" />],
   [
@@ -26,6 +30,7 @@ const PARTS = new Map<string | undefined, JSX.Element>([
 export function CoursePage(): JSX.Element {
   const messages = useMessages(englishCourse);
   const path = useAppState((state) => state.route.path);
+  if (path?.split('/')[0] === 'puzzles') return <PuzzlesPage />;
   const part = PARTS.get(path);
   if (part === undefined)
     return (

@@ -35,17 +35,18 @@ export interface Chip {
 
 interface Style {
   readonly per: 'message' | 'direction' | 'link';
-  readonly isShort: boolean;
+  readonly text: 'full' | 'no-term' | 'short';
   /** The furthest that a chip's center may be from its link. */
   readonly reach: number;
 }
 
 const STYLES: readonly Style[] = [
-  { per: 'message', isShort: false, reach: 42 },
-  { per: 'direction', isShort: false, reach: 42 },
-  { per: 'message', isShort: true, reach: 30 },
-  { per: 'direction', isShort: true, reach: 42 },
-  { per: 'link', isShort: true, reach: Infinity },
+  { per: 'message', text: 'full', reach: 24 },
+  { per: 'message', text: 'no-term', reach: 42 },
+  { per: 'direction', text: 'no-term', reach: 42 },
+  { per: 'message', text: 'short', reach: 30 },
+  { per: 'direction', text: 'short', reach: 54 },
+  { per: 'link', text: 'short', reach: Infinity },
 ];
 const HEIGHT = 36;
 const COUNT_SIZE = 30;
@@ -67,17 +68,21 @@ export const placeOf = ({ members }: ClusterViewScene, name: string): Point =>
 
 function linesOf(
   messages: readonly WaitingMessage[],
-  { per, isShort }: Style,
+  { per, text }: Style,
   words: ManualWords,
 ): readonly string[] {
-  if (per === 'link') return [`${messages.length}`];
+  if (per === 'link') return messages.length === 1 ? [] : [`×${messages.length}`];
   const first = elementAt(messages, 0);
-  const to = words.manual.to(first.to);
+  const isShort = text === 'short';
+  const to = isShort ? words.manual.to(first.to) : words.manual.route(first.from, first.to);
   if (messages.length > 1)
     return [isShort ? `×${messages.length}` : words.manual.count(messages.length), to];
   return isShort
     ? [shortName(first, words), to]
-    : [messageName(first, words), `${to} · ${words.picture.term(first.term)}`];
+    : [
+        messageName(first, words),
+        text === 'full' ? `${to} · ${words.picture.term(first.term)}` : to,
+      ];
 }
 
 function placeInStyle(
@@ -115,7 +120,7 @@ function placeInStyle(
       first,
       lines,
       box,
-      angle: isCount ? undefined : Math.atan2(to.y - from.y, to.x - from.x),
+      angle: isCount && messages.length > 1 ? undefined : Math.atan2(to.y - from.y, to.x - from.x),
     });
   }
   return chips;

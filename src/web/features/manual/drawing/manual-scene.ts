@@ -3,7 +3,7 @@
 import type { MemberView } from '#protocol/frame.ts';
 import type { ManualView } from '#protocol/manual-run.ts';
 import type { MemberNote, SceneOptions } from '#web/features/cluster/drawing/cluster-data.ts';
-import { occupy } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { discBox, occupy } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import {
   clusterViewScene,
   type ClusterViewScene,
@@ -12,6 +12,9 @@ import { placeLosses, type LossMark } from '#web/features/cluster/drawing/flight
 import { placeMeters, type MeterShape } from '#web/features/cluster/drawing/flight/tally-layout.ts';
 import { placeChips, type Chip } from '#web/features/manual/drawing/chip-layout.ts';
 import type { ManualWords } from '#web/features/manual/drawing/message-text.ts';
+import { between } from '#web/shared/drawing/point.ts';
+
+const LANE_SHARES = [0.2, 0.35, 0.5, 0.65, 0.8];
 
 export interface ManualScene {
   readonly cluster: ClusterViewScene;
@@ -42,7 +45,15 @@ export function manualScene(
   );
   // Every link can be cut or hold a message, so none is faint.
   const cluster = { ...drawn, links: drawn.links.map((link) => ({ ...link, idle: false })) };
-  const { meters, space } = placeMeters(cluster, tallies);
+  // The meters leave the links to the messages.
+  const lanes = cluster.links.flatMap(({ a, b }) =>
+    LANE_SHARES.map((share) => discBox(between(a, b, share), 6)),
+  );
+  const { meters } = placeMeters({ ...cluster, space: occupy(cluster.space, lanes) }, tallies);
+  const space = occupy(
+    cluster.space,
+    meters.map(({ box }) => box),
+  );
   const chips = placeChips(cluster, view.messages, space, words);
   const lost = view.handled.flatMap(({ from, to, lost: loss }) =>
     loss ? { from, to, reason: loss.reason } : [],

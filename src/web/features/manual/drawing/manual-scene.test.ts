@@ -1,0 +1,84 @@
+import { cross, range } from 'd3';
+import { describe, expect, it } from 'vitest';
+import { elementAt } from '#base/assert.ts';
+import { englishManual } from '#i18n/en/manual.ts';
+import { english } from '#i18n/en/page.ts';
+import { englishPicture } from '#i18n/en/picture.ts';
+import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
+import type { MemberView } from '#protocol/frame.ts';
+import type { ManualView } from '#protocol/manual-run.ts';
+import { emptyTally } from '#protocol/tally.ts';
+import { isFree, occupy } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { manualScene } from '#web/features/manual/drawing/manual-scene.ts';
+
+const words = { page: english, picture: englishPicture, manual: englishManual };
+
+/** Returns a view in which the members campaign in turn, until `count` requests are waiting. */
+function viewWith(size: number, count: number): ManualView {
+  const members = range(size).map((at): MemberView => ({
+    ...DEFAULT_MEMBER_VIEW,
+    name: `S${at + 1}`,
+    id: `${at + 1}`,
+    number: at + 1,
+    role: at * (size - 1) < count ? 'candidate' : 'follower',
+    vote: count > 0 ? 'S1' : undefined,
+  }));
+  const pairs = cross(members, members, (a, b) => ({ from: a.name, to: b.name })).filter(
+    ({ from, to }) => from !== to,
+  );
+  return {
+    members,
+    messages: range(count).map((id) => {
+      const { from, to } = elementAt(pairs, id % pairs.length);
+      const address = { from, to, family: 'vote', position: 1 } as const;
+      return {
+        id,
+        from,
+        to,
+        address,
+        kind: 'vote',
+        term: 1,
+        sentAt: 0,
+        arrivesAt: 0,
+        lost: undefined,
+        entries: 0,
+        fields: [],
+      };
+    }),
+    tallies: members
+      .filter(({ role }) => role === 'candidate')
+      .map((each) => emptyTally(each, 'vote', size)),
+    links: [],
+    requests: [],
+    values: {},
+    handled: [],
+    rules: [],
+  };
+}
+
+describe.each([
+  { members: 3, width: 294, height: 270 },
+  { members: 5, width: 294, height: 340 },
+  { members: 5, width: 364, height: 340 },
+  { members: 5, width: 700, height: 394 },
+])('$members members in $width × $height px', ({ members, ...size }) => {
+  const sceneWith = (count: number) => manualScene(viewWith(members, count), size, words);
+
+  it.each([4, 8, 60])('gives each of %i messages a chip that covers nothing', (count) => {
+    const { cluster, chips, meters } = sceneWith(count);
+    expect(chips.flatMap(({ messages }) => messages)).toHaveLength(count);
+    for (const chip of chips) {
+      const others = [...chips, ...meters].filter((each) => each !== chip).map(({ box }) => box);
+      expect(isFree(chip.box, occupy(cluster.space, others))).toBe(true);
+    }
+    expect(cluster.members.map(({ place }) => place)).toEqual(
+      sceneWith(0).cluster.members.map(({ place }) => place),
+    );
+  });
+
+  it('labels every request of one election', () => {
+    expect(sceneWith(members - 1).chips.map(({ lines }) => lines.length)).toEqual(
+      range(members - 1).map(() => 2),
+    );
+  });
+});

@@ -1,0 +1,71 @@
+import { useEffect, useRef, type JSX } from 'react';
+import { englishPuzzles } from '#i18n/en/puzzles.ts';
+import type { ManualReplay } from '#protocol/manual-run.ts';
+import { stepText, viewAt } from '#web/features/manual/drawing/step-text.ts';
+import { useManualWords } from '#web/features/manual/use-manual-words.ts';
+import type { OpenPuzzle } from '#web/features/puzzles/open-puzzle.ts';
+import { AppliedRules } from '#web/features/rules/AppliedRules.tsx';
+import { Card } from '#web/shared/components/Card.tsx';
+import { Row } from '#web/shared/components/Flex.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+
+interface MovesProps {
+  readonly replay: ManualReplay;
+  readonly count: number;
+}
+
+export function MoveItems({ replay, count }: MovesProps): readonly JSX.Element[] {
+  const words = useManualWords();
+  return Array.from({ length: count }, (_, at) => (
+    <li key={at}>{stepText(replay, at + 1, words)}</li>
+  ));
+}
+
+interface MoveListProps extends MovesProps {
+  readonly open: OpenPuzzle;
+  readonly isReplay: boolean;
+}
+
+/** The moves so far, and the rules that members applied in the last one. */
+export function MoveList({
+  open: { id, solution },
+  replay,
+  count,
+  isReplay,
+}: MoveListProps): JSX.Element {
+  const words = useMessages(englishPuzzles);
+  const own = useAppState(({ course }) =>
+    id === undefined ? undefined : course.puzzles?.[id]?.best,
+  );
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    if (count > 0) list.current?.scrollTo(0, list.current.scrollHeight);
+  }, [count]);
+  const title = isReplay ? words.replayed : words.yourMoves(count);
+  const { rules } = viewAt(replay, count);
+  return (
+    <Card className="puzzle-moves" gap={6}>
+      <Row justify="between" align="baseline">
+        <h2>{title}</h2>
+        <small>
+          {[own && words.ownBest(own), solution && words.bestKnown(solution.steps.length)]
+            .filter(Boolean)
+            .join(' · ')}
+        </small>
+      </Row>
+      {count > 0 ? (
+        <ol ref={list} tabIndex={0} aria-label={title}>
+          <MoveItems replay={replay} count={count} />
+        </ol>
+      ) : (
+        !isReplay && <p className="quiet">{words.noMoves}</p>
+      )}
+      {rules.length > 0 && (
+        <div className="puzzle-applied">
+          <small>{words.applied}</small>
+          <AppliedRules applied={rules} limit={2} />
+        </div>
+      )}
+    </Card>
+  );
+}
