@@ -63,6 +63,8 @@ const watched = (name: string): TrackedMember => ({
 /** A committed entry and the first member to commit it. */
 interface Committed extends LogPosition {
   readonly by: string;
+  /** That member's term. It can exceed the entry's, and only later leaders must have the entry. */
+  readonly inTerm: number;
 }
 
 /** The digest of a log prefix and the first member to report it. */
@@ -267,7 +269,12 @@ export class SafetyChecker {
           `committed past the end of its log (last index ${status.lastIndex})`,
         );
       } else if (known === undefined) {
-        this.#committed.set(index, { term: place.term, chain: place.chain, by: member.name });
+        this.#committed.set(index, {
+          term: place.term,
+          chain: place.chain,
+          by: member.name,
+          inTerm: status.term,
+        });
         this.#commitMax = Math.max(this.#commitMax, index);
       } else if (
         known.term !== place.term ||
@@ -332,7 +339,7 @@ export class SafetyChecker {
   #checkComplete(at: SimTime, member: TrackedMember, status: CheckedStatus): void {
     for (let index = this.#commitMax; index >= status.firstIndex; index--) {
       const committed = this.#committed.get(index);
-      if (committed === undefined || committed.term >= status.term) continue;
+      if (committed === undefined || committed.inTerm >= status.term) continue;
       const place = member.log.get(index);
       if (
         place === undefined ||

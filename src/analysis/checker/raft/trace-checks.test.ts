@@ -306,6 +306,14 @@ describe('leaders', () => {
       'leader-completeness',
     ]);
   });
+
+  it('may lack an old entry that a later term committed while their votes were delayed', () => {
+    const stage = new FakeCluster()
+      .step(2, { term: 3, lastIndex: 8 }, (say) => say.started(8))
+      .step(1, { term: 4, lastIndex: 10 }, (say) => elected(say, 4))
+      .step(3, { term: 4 }, (say) => say.applied(9, 2, 'put'));
+    expect(stage.step(2, { term: 3, lastIndex: 9 }, (say) => elected(say, 3)).found).toEqual([]);
+  });
 });
 
 it('members apply the same entry at each index (state-machine safety, §5.4.3)', () => {

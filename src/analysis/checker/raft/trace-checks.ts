@@ -377,7 +377,8 @@ export class TraceChecks {
     // Since its last step, its log can only have grown by entries it received, so at worst this
     // underestimates it.
     const has = Math.max(last, member.durable.to);
-    if (has < newest.index)
+    // Delayed votes can elect a leader after a later one, which may be what committed the entry.
+    if (has < newest.index && [...leaders.keys()].every((led) => led <= term))
       this.#report('leader-completeness', [who.name, newest.by], newest.index, {
         kind: 'leaderLacksEntry',
         values: { term, entryTerm: newest.term, last: has },
