@@ -10,6 +10,7 @@ import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
 import { diagnose } from '#analysis/diagnose/diagnose.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { readPuzzle } from '#runtime/puzzles/read-puzzle.ts';
 import { EXAMPLES } from '#analysis/reachability/examples.ts';
 import { checkReachability } from '#analysis/reachability/check.ts';
 import { parseSketch } from '#analysis/reachability/read-sketch.ts';
@@ -120,6 +121,11 @@ export const FILE_READERS: readonly FileReader[] = [
     name: 'lessons',
     samples: [LESSON],
     accepts: (file) => readLesson(file.toString()).type === 'ok',
+  },
+  {
+    name: 'puzzles',
+    samples: [fixture('content/puzzles/two-leaders.puzzle')],
+    accepts: (file) => readPuzzle(file.toString()).type === 'ok',
   },
   { name: 'run files', samples: [RUN], accepts: acceptsRun },
   { name: 'links', samples: [LINK], accepts: acceptsRun },

@@ -31,7 +31,7 @@ interface Syntax<Word> {
   /** What error messages call the file. */
   readonly noun: string;
   readonly keywords: readonly Word[];
-  /** Takes a line that is not a directive. Returns the index of the last line that belongs to it. */
+  /** Takes a line that is not a directive, and returns the index of the last one to skip. */
   readonly skipOther: (lines: readonly string[], at: number) => number | LessonError;
 }
 

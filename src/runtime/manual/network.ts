@@ -51,7 +51,7 @@ export class ManualNetwork {
     this.#cut.delete(linkKey(a, b));
   }
 
-  /** A message that has no way to arrive is lost at once, so that it doesn't clutter the picture. */
+  /** A message that cannot arrive is lost at once, so that it doesn't clutter the picture. */
   send(message: Message, isReceiverUp: boolean): void {
     const envelope: Envelope = {
       id: ++this.#sent,
