@@ -311,6 +311,7 @@ export const englishTakeover = defineNamespace('takeover', {
   goOn: 'Next decision',
   reason: ({ asked, reason }: VerdictView): string => REASONS[reason](asked),
   consequence,
+  brokenRule: (rule: string): string => `The rule: ${rule}`,
   broken: 'Violated:',
 });
 

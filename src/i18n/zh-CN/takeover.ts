@@ -255,5 +255,6 @@ export const messages: TakeoverMessages = {
   goOn: '下一个决定',
   reason: ({ asked, reason }) => REASONS[reason](asked),
   consequence,
+  brokenRule: (rule) => `规则：${rule}`,
   broken: '被破坏：',
 };

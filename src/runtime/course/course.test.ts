@@ -79,6 +79,17 @@ it('reports a double vote in be-a-member as a violation of one vote per term', a
   expect(violated.map(({ property }) => property)).toEqual(['monotone-vote']);
 });
 
+it('lets a member append after a mismatch, and so apply the wrong entry', async () => {
+  const page = await new Page(new FakeStorage()).boot();
+  await page.controller.openLesson('be-a-member', courseText('be-a-member'), 3);
+  await waitForTurn(page);
+  expect(page.takeover?.asked?.choices).toContainEqual({ does: 'append' });
+  await page.controller.decide(page.takeover?.asked?.event ?? -1, { does: 'append' });
+  await waitForTurn(page);
+  const violated = page.frame.safety.filter(({ state }) => state === 'violated');
+  expect(violated.map(({ property }) => property)).toContain('state-machine-safety');
+});
+
 it('does not ask a member about entries from before its commit index', async () => {
   const page = await new Page(new FakeStorage()).boot();
   await page.controller.openLesson('be-a-member', courseText('be-a-member'), 6);

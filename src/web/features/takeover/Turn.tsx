@@ -100,17 +100,20 @@ function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
 
 /** Lists all guarantees violated so far, regardless of the cause. */
 function ViolatedGuarantees(): JSX.Element | undefined {
-  const { broken } = useMessages(englishTakeover);
+  const { broken, brokenRule } = useMessages(englishTakeover);
   const listed = useMessages().names;
   const { property } = useMessages(englishInspect).safety;
   const safety = useAppState((state) => state.frame?.safety);
-  const names = (safety ?? []).flatMap((each) =>
-    each.state === 'violated' ? [property(each.property).name] : [],
+  const violated = (safety ?? []).flatMap((each) =>
+    each.state === 'violated' ? [property(each.property)] : [],
   );
-  if (names.length === 0) return undefined;
+  const [first] = violated;
+  if (first === undefined) return undefined;
   return (
     <p className="takeover-broken">
-      <strong>{broken}</strong> {listed(names)}
+      <strong>{broken}</strong> {listed(violated.map(({ name }) => name))}
+      <br />
+      {brokenRule(first.meaning)}
     </p>
   );
 }

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState, type JSX } from 'react';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import { viewerOf } from '#protocol/lesson.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
 import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { longEventText } from '#web/shared/text/event-text.ts';
@@ -69,7 +70,9 @@ export function LiveAnnouncer(): JSX.Element {
   const [text, setText] = useState('');
   useEffect(() => {
     const timer = window.setInterval(() => {
-      const { feed, frame } = playground.store.getState();
+      const { feed, frame, lesson } = playground.store.getState();
+      // Events stay hidden for as long as the picture shows only one member's view.
+      if (lesson !== undefined && viewerOf(lesson) !== undefined) return;
       const now = { generation: frame?.run.generation ?? -1, seq: feed.at(-1)?.seq ?? -1 };
       const next = narration(unannouncedEvents(feed, now, heard.current), messages);
       heard.current = now;

@@ -283,7 +283,10 @@ export function clusterViewScene(data: ClusterData, options: SceneOptions): Clus
   const { layout, seats } = arrange(
     needs,
     sides,
-    clientsBySide(data.clients, sides),
+    clientsBySide(
+      data.clients.filter(({ member }) => (data.seenBy ?? member) === member),
+      sides,
+    ),
     matters,
     size === 'thumbnail' ? 0 : 1,
   );

@@ -125,7 +125,21 @@ describe('ring', () => {
     ];
     const [calm, troubled] = [
       {},
-      { members: [member(1), ...others], partition: sides('1/23'), links: [cut(2, 3)] },
+      {
+        members: [member(1), ...others],
+        clients: [
+          {
+            name: 'a',
+            title: 'a',
+            request: 'get x',
+            member: 'etcd-2',
+            state: 'idle',
+            result: 'fig',
+          } as const,
+        ],
+        partition: sides('1/23'),
+        links: [cut(2, 3)],
+      },
     ].map((data) =>
       renderToStaticMarkup(<ClusterDrawing scene={sceneOf(3, { ...data, seenBy: 'etcd-1' })} />),
     );

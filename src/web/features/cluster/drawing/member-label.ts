@@ -65,9 +65,11 @@ export function memberText(
   const isBlank = isNew || (isDown(member) && member.badge === 'wiped');
   const shows = (detail: ClusterDetail): boolean => isKnown && !isBlank && details.includes(detail);
   const lacksQuorum = member.leadsWithoutQuorum && shows('quorum') && data.seenBy === undefined;
-  const warnings = isKnown
-    ? memberWarnings({ ...member, leadsWithoutQuorum: lacksQuorum }, messages)
-    : '';
+  // A member cannot tell that its own clock or disk is off.
+  const warnings =
+    data.seenBy === undefined
+      ? memberWarnings({ ...member, leadsWithoutQuorum: lacksQuorum }, messages)
+      : '';
   const status = removed
     ? stage.removed
     : shows('roles') || life !== 'up' || learner

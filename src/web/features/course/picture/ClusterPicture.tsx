@@ -9,6 +9,7 @@ import { useSize, type Size } from '#web/shared/hooks/use-size.ts';
 import { highlightProps, isPartOf } from '#web/shared/drawing/highlight.ts';
 import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
 import {
+  arrivingNext,
   messageParts,
   shownMessages,
   shownTallies,
@@ -161,9 +162,7 @@ function Stage(props: StageProps): JSX.Element {
   );
   const frame = useMemo(() => {
     if (seenBy === undefined) return props.frame;
-    const messages = props.frame.messages.filter(
-      ({ to, lost }) => to === seenBy && lost === undefined,
-    );
+    const messages = arrivingNext(props.frame.messages, seenBy);
     return { ...props.frame, messages, links: [], partition: [] };
   }, [props.frame, seenBy]);
   const { width, height, scale } = scene;

@@ -25,6 +25,16 @@ export const shownMessages = (
         : message,
     );
 
+/** Returns the messages that a member receives next. It cannot know of those behind them. */
+export function arrivingNext(
+  messages: readonly MessageView[],
+  member: string,
+): readonly MessageView[] {
+  const incoming = messages.filter(({ to, lost }) => to === member && lost === undefined);
+  const next = Math.min(...incoming.map(({ arrivesAt }) => arrivesAt));
+  return incoming.filter(({ arrivesAt }) => arrivesAt === next);
+}
+
 /** Returns a message's name, followed by details in order of importance. */
 export function messageParts(
   { kind, term, entries, fields }: MessageView,

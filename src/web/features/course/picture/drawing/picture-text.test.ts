@@ -14,6 +14,7 @@ import {
   storedValues,
 } from '#web/features/course/picture/drawing/member-text.ts';
 import {
+  arrivingNext,
   shownMessages,
   messageParts,
 } from '#web/features/course/picture/drawing/lesson-flights.ts';
@@ -394,4 +395,13 @@ describe('a client', () => {
     ];
     expect(shown(30, transcript)).toEqual(['anna | etcd-2']);
   });
+});
+
+it('shows a member only the message that reaches it next', () => {
+  const messages = [
+    sampleMessage({ to: 'etcd-3', arrivesAt: 3 }),
+    sampleMessage({ to: 'etcd-3', arrivesAt: 2 }),
+    sampleMessage({ to: 'etcd-2', arrivesAt: 1 }),
+  ];
+  expect(arrivingNext(messages, 'etcd-3')).toEqual([messages[1]]);
 });
