@@ -2,7 +2,7 @@
  * Readability checks for valid lessons. The bundled lessons must pass them (see lessons.test.ts).
  */
 
-import type { LessonStep, Lesson, LessonError } from '#runtime/lessons/lesson.ts';
+import type { LessonStep, Lesson, LessonError, TaskStep } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import type { LessonText } from '#protocol/lesson-text.ts';
 
@@ -62,6 +62,7 @@ function guidedAdvice(step: LessonStep, played: PlayedStep | undefined): string 
     step.actions.every(({ idea }) => idea === undefined)
   )
     return 'offer a wrong action too, with an idea: that explains what happens';
+  if (step.type === 'do') return namedButtonAdvice(step);
   if (step.type !== 'predict') return undefined;
   if (step.click !== undefined)
     return step.click.idea === undefined ? 'a wrong click needs an idea: line' : undefined;
@@ -73,6 +74,21 @@ function guidedAdvice(step: LessonStep, played: PlayedStep | undefined): string 
       return `the correct answer stands out by its length: ${text}`;
   }
   return undefined;
+}
+
+/** Reports an English prompt that gives an order with a right button's verb, as in "Kill it". */
+function namedButtonAdvice({ text, actions }: TaskStep): string | undefined {
+  const verbOf = (clause = ''): string | undefined =>
+    /^[a-z]+(?= |$)/.exec(clause.toLowerCase())?.[0];
+  const orders = new Set(
+    text['en']
+      ?.split(/(?:^|[.!?:;,] )(?:(?:now|then|and|let’s) )?/i)
+      .flatMap((clause) => verbOf(clause) ?? []),
+  );
+  const named = actions.find(
+    ({ label, idea }) => idea === undefined && orders.has(verbOf(label['en']) ?? ''),
+  );
+  return named && `state the task's goal instead of naming its button: ${named.label['en'] ?? ''}`;
 }
 
 function textsOf(

@@ -200,3 +200,14 @@ it('shows picture-before only until the question is answered', () => {
   });
   expect(panels).toEqual(['keys', 'log', 'log', 'log']);
 });
+
+it.each([
+  ['It follows. Kill it.', 1],
+  ['Now kill a follower.', 1],
+  ['Leave two members running. A kill is instant.', 0],
+])('checks whether the prompt "%s" names its button', (prompt, count) => {
+  const lesson = parse(
+    `do: ${prompt}\npicture: roles\ngoal: dead etcd-3\n${KILL}${WRONG}play kill 3`,
+  );
+  expect(lintLesson(lesson, { steps: [], problem: undefined })).toHaveLength(count);
+});
