@@ -15,6 +15,7 @@ import { createFrameTicker, reducedMotion } from '#web/shared/hooks/frame-ticker
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
 import {
   startDecisionPointSearch,
+  practiceJobs,
   startHistoryCheck,
   startDiagnosis,
   startSketchCheck,
@@ -176,6 +177,7 @@ export function showPlayground(place: HTMLElement): void {
   const context = {
     playground,
     ticker: createFrameTicker(playground.clock, signal),
+    practiceJobs,
     loadSolutionRunner: async () =>
       (await import('#runtime/browser/build-raft/solution-runner.ts')).solutionRunner,
     loadPuzzleRunner: async () => (await import('#web/app/puzzle-runner.ts')).puzzleRunner,

@@ -8,6 +8,7 @@ import { errorMessage } from '#base/error-message.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { HistoryCheckResult, HistoryOptions } from '#protocol/explain/client-history.ts';
 import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/decision-point.ts';
+import type { PracticeJobs } from '#protocol/practice.ts';
 import type { Jobs } from '#runtime/browser/jobs/job-worker.ts';
 import { runJob, type WorkerJob } from '#runtime/browser/jobs/run-job.ts';
 import type { Replayer } from '#runtime/browser/simulation-thread.ts';
@@ -58,6 +59,11 @@ export const startSnapshotImport = (file: File, prefix: string): WorkerJob<Snaps
     // The worker most likely ran out of memory.
     (detail) => ({ type: 'error', problem: 'unreadable', detail }),
   );
+
+export const practiceJobs: PracticeJobs = {
+  problem: (id) => start((jobs) => jobs.generateProblem(id)),
+  worksheet: (ids) => start((jobs) => jobs.generateWorksheet(ids)),
+};
 
 /** Replays the run many times, so it needs a worker with the whole engine. */
 export const startDecisionPointSearch = (

@@ -11,6 +11,7 @@ import type { SolutionRunner } from '#protocol/build-raft/job.ts';
 import { english, type LocaleMessages } from '#i18n/en/page.ts';
 import { shownTranslation } from '#web/store/shown-language.ts';
 import type { Actions } from '#web/store/actions/actions.ts';
+import type { PracticeJobs } from '#protocol/practice.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { FrameTicker } from '#web/shared/hooks/frame-ticker.ts';
@@ -20,6 +21,8 @@ import { layoutOptionsOf, type LayoutOptions } from '#web/store/navigation/layou
 export interface PageContext {
   readonly playground: Playground;
   readonly ticker: FrameTicker;
+  /** Absent where there is no Course page. */
+  readonly practiceJobs?: PracticeJobs;
   /** Absent where there is no Build Raft page, such as for a real cluster. */
   readonly loadSolutionRunner?: () => Promise<SolutionRunner>;
   readonly loadPuzzleRunner?: () => Promise<PuzzleRunner>;
