@@ -62,6 +62,12 @@ export const englishCourse = defineNamespace('course', {
         'Enter the logs, terms and leader from your slides, or use Figure 7 of the Raft paper. Then present that cluster or share it.',
       open: 'Set up a position',
     },
+    worksheet: {
+      title: 'Set homework or an exam',
+      about:
+        'Generate problems on elections, safe entries, replies and log repair, with a separate answer key.',
+      open: 'Print a worksheet',
+    },
     write: {
       title: 'Write your own lesson',
       about: 'A lesson is a text file of commands and questions. Drop it on this page to run it.',

@@ -12,7 +12,8 @@ const stale = ({ member, term, messageTerm }: ReplyProblem): string =>
 
 export const englishPractice = defineNamespace('practice', {
   title: 'Practice',
-  about: 'Solve as many exam-style problems as you like. A real Raft run produces each one and its answer.',
+  about:
+    'Solve as many exam-style problems as you like. A real Raft run produces each one and its answer.',
   topic: 'Topic',
   topics: {
     mixed: 'All topics',
@@ -23,14 +24,16 @@ export const englishPractice = defineNamespace('practice', {
   },
   difficulty: 'Difficulty',
   levels: {
- rising: 'Levels 1 to 4',
+    rising: 'Levels 1 to 4',
     1: 'Level 1: warm-up',
     2: 'Level 2: homework',
     3: 'Level 3: exam',
     4: 'Level 4: Figure 7',
   },
-  score: (topic: string, right: number, all: number): string => `${topic}: ${right} of ${all} correct`,
-  levelUp: (level: number): string => `That is two in a row. This topic moves up to level ${level}.`,
+  score: (topic: string, right: number, all: number): string =>
+    `${topic}: ${right} of ${all} correct`,
+  levelUp: (level: number): string =>
+    `That is two in a row. This topic moves up to level ${level}.`,
   levelDown: (level: number): string => `This topic goes back to level ${level} for now.`,
   loading: 'Running Raft…',
   failed: (reason: string): string => `The problems could not be generated: ${reason}`,
@@ -45,7 +48,7 @@ export const englishPractice = defineNamespace('practice', {
   right: 'Correct',
   wrong: 'Not quite',
   rule: (name: string): string => `Rule: ${name}`,
- paragraph: (sentences: readonly string[]): string => sentences.join(' '),
+  paragraph: (sentences: readonly string[]): string => sentences.join(' '),
   legend: 'Each square is a log entry, and its number is the entry’s term.',
   keys: 'Use the arrow keys to move, and Space to select.',
   marked: 'The picture now shows the answer. Dashed red outlines mark your mistakes.',
@@ -85,7 +88,7 @@ export const englishPractice = defineNamespace('practice', {
     minority: (id: EntryId, copies: number, all: number, rival: string): string =>
       `The entry at ${entry(id)} is on only ${copies} of ${all} members. ${rival} can win without it, and then overwrite it.`,
     figure8: (id: EntryId, copies: number, all: number, rival: string): string =>
-      `The entry at ${entry(id)} is on ${copies} of ${all} members, but a majority is not enough. The log of ${rival} ends in a higher term, so it can win and overwrite the entry, as in the paper’s Figure 8.`,
+      `The entry at ${entry(id)} is on ${copies} of ${all} members, but a majority is not enough. ${rival} can win without it, because its log ends in a higher term than at least one of theirs. It then overwrites the entry, as in the paper’s Figure 8.`,
     proof: (name: string): string => `${name} wins and replicates its log`,
   },
   reply: {
@@ -157,7 +160,8 @@ export const englishPractice = defineNamespace('practice', {
       `${member} keeps its entries through index ${index}, because they match the leader’s.`,
     deletes: (member: string, id: EntryId, leaderTerm: number): string =>
       `At index ${id.index}, ${member} has term ${id.term} and the leader has term ${leaderTerm}. ${member} deletes that entry and all later ones.`,
-    proof: (leader: string, first: string): string => `${leader} repairs the logs${first === leader ? '' : `, starting with ${first}`}`,
+    proof: (leader: string, first: string): string =>
+      `${leader} repairs the logs${first === leader ? '' : `, starting with ${first}`}`,
   },
   builder: {
     title: (member: string): string => `Log of ${member} afterward`,

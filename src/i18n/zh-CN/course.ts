@@ -60,6 +60,11 @@ export const messages: typeof englishCourse = {
       about: '输入幻灯片中的日志、任期和领导者，或使用 Raft 论文的图 7，然后演示或分享这个集群。',
       open: '设置局面',
     },
+    worksheet: {
+      title: '布置作业或考试',
+      about: '生成关于选举、安全的条目、响应和日志修复的习题，并附单独的参考答案。',
+      open: '打印练习卷',
+    },
     write: {
       title: '编写自己的课程',
       about: '一课就是一个由命令和问题组成的文本文件。把它拖到这个页面上即可运行。',

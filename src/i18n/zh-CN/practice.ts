@@ -12,9 +12,21 @@ export const messages: typeof englishPractice = {
   title: '练习',
   about: '考试风格的习题，想练多少就有多少。每道题及其答案都来自一次真实的 Raft 运行。',
   topic: '题型',
-  topics: { mixed: '全部题型', election: '选举', safe: '安全的条目', reply: '响应', repair: '日志修复' },
+  topics: {
+    mixed: '全部题型',
+    election: '选举',
+    safe: '安全的条目',
+    reply: '响应',
+    repair: '日志修复',
+  },
   difficulty: '难度',
-  levels: { rising: '1 级到 4 级', 1: '1 级：热身', 2: '2 级：作业', 3: '3 级：考试', 4: '4 级：图 7' },
+  levels: {
+    rising: '1 级到 4 级',
+    1: '1 级：热身',
+    2: '2 级：作业',
+    3: '3 级：考试',
+    4: '4 级：图 7',
+  },
   score: (topic, right, all) => `${topic}：已做 ${all} 题，答对 ${right} 题`,
   levelUp: (level) => `连续答对两题，该题型升到 ${level} 级。`,
   levelDown: (level) => `该题型暂时回到 ${level} 级。`,
@@ -30,7 +42,7 @@ export const messages: typeof englishPractice = {
   right: '答对了',
   wrong: '不太对',
   rule: (name) => `规则：${name}`,
- paragraph: (sentences) => sentences.join(''),
+  paragraph: (sentences) => sentences.join(''),
   legend: '每个方块是一个日志条目，其中的数字是条目的任期。',
   keys: '用方向键移动，按空格键选择。',
   marked: '图中现在显示的是正确答案，红色虚线框标出了你答错的地方。',
@@ -67,7 +79,7 @@ export const messages: typeof englishPractice = {
     minority: (id, copies, all, rival) =>
       `${all} 个成员中只有 ${copies} 个持有${entry(id)}。${rival} 没有它也能当选，随后将它覆盖。`,
     figure8: (id, copies, all, rival) =>
-      `${all} 个成员中有 ${copies} 个持有${entry(id)}，但仅有多数派还不够。${rival} 的日志末尾任期更高，所以能够当选并覆盖它，正如论文的图 8。`,
+      `${all} 个成员中有 ${copies} 个持有${entry(id)}，但仅有多数派还不够。${rival} 的日志末尾任期比其中至少一个成员的高，没有它也能当选并将它覆盖，正如论文的图 8。`,
     proof: (name) => `${name} 当选并复制自己的日志`,
   },
   reply: {
@@ -127,7 +139,8 @@ export const messages: typeof englishPractice = {
     question: '修复之后，日志是什么样的？',
     given: (leader, term) =>
       `${leader} 在任期 ${term} 当选，并已追加了图中该任期的那个条目。它不再追加条目，一直担任领导者，且能联系到所有跟随者。`,
-    how: (member) => `在每份会丢失条目的日志中，选中被删除的第一个条目，然后补全 ${member} 的日志。`,
+    how: (member) =>
+      `在每份会丢失条目的日志中，选中被删除的第一个条目，然后补全 ${member} 的日志。`,
     onPaper: (member) => `划掉所有会被删除的条目，并填写 ${member} 最终的日志。`,
     answer: (leader) => `所有日志最终都与 ${leader} 的相同。`,
     leaderKeeps: (leader) => `${leader} 是领导者，而领导者从不删除自己的条目。`,

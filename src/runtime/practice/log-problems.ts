@@ -67,7 +67,7 @@ export function electionProblem(
   };
 }
 
-/** @param hasTrap whether an entry on a majority must be unsafe, as in the paper's Figure 8 */
+/** @param hasTrap whether an entry on a majority is unsafe, as in the paper's Figure 8 */
 export function safeProblem(
   random: Prng,
   shape: Shape,
@@ -79,13 +79,13 @@ export function safeProblem(
   const isContested = (entry: EntryId): boolean =>
     logs.some((each) => !holds(each, entry) && lastEntry(each.log).term > entry.term);
   const widespread = entriesIn(logs).findLast(({ copies }) => copies >= majorityOf(logs.length));
-  if (hasTrap && !(widespread && isContested(widespread))) return undefined;
+  if (widespread === undefined || isContested(widespread) !== hasTrap) return undefined;
 
   const winners = state.names.map((name) => campaign(state, name)).filter(({ wins }) => wins);
   for (const { run } of winners) run.play({ type: 'deliver-all' });
   const eraserOf = (entry: EntryId): string | undefined =>
     winners.find(({ run }) => !run.logs.some((each) => holds(each, entry)))?.candidate;
-  if (hasTrap && widespread && !eraserOf(widespread)) return undefined;
+  if (hasTrap && !eraserOf(widespread)) return undefined;
   const entries = entriesIn(logs).map((entry) => ({ ...entry, erasedBy: eraserOf(entry) }));
   // Surviving the next leader is not always enough: a partial repair can lower a voter's last term,
   // and so let a rival win later. That takes a rival from a higher term, so skip those states.

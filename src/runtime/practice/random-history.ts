@@ -76,7 +76,7 @@ export function randomHistory(random: Prng, shape: Shape, options: HistoryOption
   };
 
   let untried = names;
-  for (let leaders = 0; leaders < shape.leaders && untried.length > 0; ) {
+  for (let leaders = 0; leaders < shape.leaders && untried.length > 0;) {
     const member = pick(random, untried);
     run.play({ type: 'timeout', member });
     if (isNoisy && chance(0.3)) run.play({ type: 'timeout', member: pick(random, names) });

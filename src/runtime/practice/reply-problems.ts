@@ -58,7 +58,7 @@ function observe(run: RecordedRun, envelope: Envelope): ReplyProblem | undefined
     accepts: sent.some((reply) => 'reject' in reply && !reply.reject),
     termAfter: receiver.term,
   };
-  if (message.type === 'MsgVote') {
+  if (message.type !== 'MsgApp') {
     const outcome = voteOutcome(events);
     return outcome && { ...delivery, type: 'vote', outcome };
   }

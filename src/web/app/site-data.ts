@@ -22,13 +22,19 @@ async function unregisterWorker(): Promise<void> {
   if (registration?.scope === new URL('./', location.href).href) await registration.unregister();
 }
 
-async function deleteRaftCode(): Promise<void> {
+async function deleteLearnerWork(): Promise<void> {
   localStorage.removeItem('etcd-playground.build-raft.1');
-  // The browser notifies only the other tabs, and this one may show the code too.
+  localStorage.removeItem('etcd-playground.practice.1');
+  // The browser notifies only the other tabs, and this one may show the work too.
   dispatchEvent(new StorageEvent('storage'));
 }
 
 /** Never rejects: a browser that refuses one of these APIs has stored nothing in it. */
 export async function deleteSiteData(): Promise<void> {
-  await Promise.allSettled([deleteCaches(), unregisterWorker(), deleteSamples(), deleteRaftCode()]);
+  await Promise.allSettled([
+    deleteCaches(),
+    unregisterWorker(),
+    deleteSamples(),
+    deleteLearnerWork(),
+  ]);
 }

@@ -39,7 +39,8 @@ export function Exercise(props: ExerciseProps): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // The button that asked for this problem has gone with the previous one.
-    if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
+    if (document.activeElement?.contains(heading.current))
+      heading.current?.focus({ preventScroll: true });
   }, []);
   const { question, given, how } = statementOf(problem, words);
   const feedback = feedbackOn(problem, answer, words);
@@ -61,11 +62,15 @@ export function Exercise(props: ExerciseProps): JSX.Element {
         {width > 0 && (
           <ProblemPicture
             {...{ problem, width }}
-            {...(isChecked ? { answer: solutionOf(problem), attempt: answer } : { answer, onChange })}
+            {...(isChecked
+              ? { answer: solutionOf(problem), attempt: answer }
+              : { answer, onChange })}
             pitch={Math.min(PITCH_MAX, ROWS_HEIGHT / lines)}
           />
         )}
-        {!isChecked && 'logAfter' in problem && <AppendButtons {...{ problem, answer, onChange }} />}
+        {!isChecked && 'logAfter' in problem && (
+          <AppendButtons {...{ problem, answer, onChange }} />
+        )}
         <p className="practice-label">
           {isChecked && !feedback.isRight && !('anchor' in problem) ? words.marked : words.legend}
         </p>
@@ -86,7 +91,9 @@ export function Exercise(props: ExerciseProps): JSX.Element {
           <CopyButton label={words.copyLink} text={link} />
         </Row>
       </Stack>
-      {proof && <Proof {...{ problem, proofs }} first={proof} onClose={() => setProof(undefined)} />}
+      {proof && (
+        <Proof {...{ problem, proofs }} first={proof} onClose={() => setProof(undefined)} />
+      )}
     </Card>
   );
 }

@@ -3,7 +3,12 @@
 import { useState, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishPractice } from '#i18n/en/practice.ts';
-import { PRACTICE_LEVELS, PRACTICE_TOPICS, type ProblemId } from '#protocol/practice.ts';
+import {
+  PRACTICE_LEVELS,
+  PRACTICE_TOPICS,
+  type PracticeTopic,
+  type ProblemId,
+} from '#protocol/practice.ts';
 import {
   linkTo,
   parseProblemName,
@@ -32,7 +37,9 @@ import '#web/features/practice/practice.css';
 /** Mixed practice takes the topics in turn. */
 function nextProblem(progress: Progress, previous?: ProblemId): ProblemId {
   const choice = chosenTopic(progress);
-  const turn = previous ? (PRACTICE_TOPICS.indexOf(previous.topic) + 1) % PRACTICE_TOPICS.length : 0;
+  const turn = previous
+    ? (PRACTICE_TOPICS.indexOf(previous.topic) + 1) % PRACTICE_TOPICS.length
+    : 0;
   const topic = choice === 'mixed' ? elementAt(PRACTICE_TOPICS, turn) : choice;
   return { topic, level: skillIn(progress, topic).level, seed: randomSeed() };
 }
@@ -59,7 +66,7 @@ export function PracticePage({ name }: { readonly name: string }): JSX.Element {
     <Stack gap={12} className="practice">
       <PageHeading title={words.title} summary={words.about} />
       {name !== '' && !linked && <p role="alert">{words.badLink(name)}</p>}
-      <Row wrap gap={12} lineGap={4}>
+      <Row wrap gap={12} lineGap={4} data-keeps-focus>
         <Select
           isCompact
           aria-label={words.topic}
@@ -73,7 +80,8 @@ export function PracticePage({ name }: { readonly name: string }): JSX.Element {
           value={id.level}
           options={PRACTICE_LEVELS.map((each) => [each, words.levels[each]])}
           onChange={(chosen) => {
-            const topics = chosenTopic(progress) === 'mixed' ? PRACTICE_TOPICS : [id.topic];
+            const topics: readonly PracticeTopic[] =
+              chosenTopic(progress) === 'mixed' ? PRACTICE_TOPICS : [id.topic];
             const change = { level: chosen, streak: 0 };
             const next = topics.reduce((all, topic) => withSkill(all, topic, change), progress);
             open(next, { ...id, level: chosen, seed: randomSeed() });

@@ -14,8 +14,8 @@ interface VerdictProps {
   readonly onShow: (proof: string) => void;
 }
 
-/** The picture marks every mistake, so a few explanations are enough. */
-const REMARKS_MAX = 3;
+/** The picture marks every mistake, so two explanations are enough. */
+const REMARKS_MAX = 2;
 
 export function Verdict({ feedback, onShow }: VerdictProps): JSX.Element {
   const words = useMessages(englishPractice);
@@ -30,18 +30,16 @@ export function Verdict({ feedback, onShow }: VerdictProps): JSX.Element {
       </h3>
       <b>{summary}</b>
       {remarks.slice(0, REMARKS_MAX).map(({ sentences, rule, proof }, at) => (
-        <div key={at}>
+        <Stack key={at} gap={4}>
           <p>{words.paragraph(sentences)}</p>
-          <Row wrap gap={16} lineGap={0}>
-            <Button variant="link" onClick={() => onShow(proof)}>
-              {words.showMe}
-            </Button>
+          <Row wrap gap={12} lineGap={0}>
+            <Button onClick={() => onShow(proof)}>{words.showMe}</Button>
             {/* A new tab keeps the answer and its feedback on screen. */}
             <a href={hrefOf({ page: 'course', path: 'rules', section: rule })} target="_blank">
               {words.rule(rules[rule].name)}
             </a>
           </Row>
-        </div>
+        </Stack>
       ))}
     </Stack>
   );

@@ -36,7 +36,7 @@ function Settings({ id }: { readonly id: SheetId }): JSX.Element {
     openPage(sheetRoute({ ...id, ...part }));
   };
   return (
-    <Row wrap align="end" className="worksheet-settings">
+    <Row wrap align="end" className="worksheet-settings" data-keeps-focus>
       <label className="field">
         <span>{words.topic}</span>
         <Select

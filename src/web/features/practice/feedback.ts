@@ -175,12 +175,18 @@ function explain(problem: Problem, answer: Answer, words: Words): [string, Remar
       ];
     case 'safe': {
       const last = problem.entries.findLast(({ erasedBy }) => !erasedBy);
-      return [words.safe.answer(assertDefined(last, 'a safe entry')), safeRemarks(problem, answer, words)];
+      return [
+        words.safe.answer(assertDefined(last, 'a safe entry')),
+        safeRemarks(problem, answer, words),
+      ];
     }
     case 'vote':
     case 'append': {
       const decision = problem.accepts ? words[problem.type].accept : words.reply.reject;
-      return [words.reply.answer(decision, problem.termAfter), replyRemarks(problem, answer, words)];
+      return [
+        words.reply.answer(decision, problem.termAfter),
+        replyRemarks(problem, answer, words),
+      ];
     }
     case 'repair':
       return [words.repair.answer(problem.leader), repairRemarks(problem, answer, words)];

@@ -41,7 +41,11 @@ export function toggle(problem: Problem, answer: Answer, target: Target): Answer
 }
 
 /** Returns the position that an arrow key moves to, or undefined for any other key. */
-export function neighbor(targets: readonly Target[], from: Target, key: string): number | undefined {
+export function neighbor(
+  targets: readonly Target[],
+  from: Target,
+  key: string,
+): number | undefined {
   const inRow = (row: number): number =>
     targets.findLastIndex(
       (each) => each.row === row && (each.entry?.index ?? 0) <= (from.entry?.index ?? 0),

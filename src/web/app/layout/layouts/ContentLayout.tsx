@@ -32,6 +32,8 @@ export function ContentLayout({ page }: { readonly page: ContentPage }): JSX.Ele
   const { loadingPage } = useMessages().navigation;
   const main = useRef<HTMLElement>(null);
   useEffect(() => {
+    // A setting that is part of the address does not lead to a new page.
+    if (document.activeElement?.closest('[data-keeps-focus]')) return;
     // As after a page load, the keyboard and screen readers start at the top of the new page.
     main.current?.focus({ preventScroll: true });
   }, [page, path]);

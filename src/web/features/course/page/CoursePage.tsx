@@ -17,6 +17,14 @@ const PuzzlesPage = lazy(async () => ({
   default: (await import('#web/features/puzzles/PuzzlesPage.tsx')).PuzzlesPage,
 }));
 
+const PracticePage = lazy(async () => ({
+  default: (await import('#web/features/practice/PracticePage.tsx')).PracticePage,
+}));
+
+const WorksheetPage = lazy(async () => ({
+  default: (await import('#web/features/practice/WorksheetPage.tsx')).WorksheetPage,
+}));
+
 const PARTS = new Map<string | undefined, JSX.Element>([
   ['glossary', <GlossaryPage key="glossary" />],
   [
@@ -27,11 +35,23 @@ const PARTS = new Map<string | undefined, JSX.Element>([
   ],
 ]);
 
+/** Returns a part whose address may go on to name a problem or a worksheet. */
+function generatedPart(path = ''): JSX.Element | undefined {
+  const [part, ...rest] = path.split('/');
+  if (part !== 'practice' && part !== 'worksheet') return undefined;
+  const Page = part === 'practice' ? PracticePage : WorksheetPage;
+  return (
+    <LazyPart key={part}>
+      <Page name={rest.join('/')} />
+    </LazyPart>
+  );
+}
+
 export function CoursePage(): JSX.Element {
   const messages = useMessages(englishCourse);
   const path = useAppState((state) => state.route.path);
   if (path?.split('/')[0] === 'puzzles') return <PuzzlesPage />;
-  const part = PARTS.get(path);
+  const part = PARTS.get(path) ?? generatedPart(path);
   if (part === undefined)
     return (
       <div className="course">

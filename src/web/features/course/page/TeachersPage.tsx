@@ -13,7 +13,8 @@ import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/page/course.css';
 
 export function TeachersPage(): JSX.Element {
-  const { title, about, present, position, write, progress } = useMessages(englishCourse).teachers;
+  const { title, about, present, position, worksheet, write, progress } =
+    useMessages(englishCourse).teachers;
   return (
     <>
       <PageHeading title={title} summary={about} />
@@ -33,6 +34,11 @@ export function TeachersPage(): JSX.Element {
           <PageLink to={{ ...toolRoute('reachability'), section: 'figure-7' }}>
             {position.open}
           </PageLink>
+        </Card>
+        <Card as="section" padding="normal">
+          <h2>{worksheet.title}</h2>
+          <p>{worksheet.about}</p>
+          <PageLink to={{ page: 'course', path: 'worksheet' }}>{worksheet.open}</PageLink>
         </Card>
         <Card as="section" padding="normal">
           <h2>{write.title}</h2>
