@@ -39,7 +39,7 @@ export const englishPractice = defineNamespace('practice', {
   failed: (reason: string): string => `The problems could not be generated: ${reason}`,
   retry: 'Try again',
   badLink: (text: string): string =>
-    `“${text}” was not recognized, so here is a new one. Check that the link is complete.`,
+    `This link ends in “${text}”, which is not valid, so you get new problems instead. Check that the link is complete.`,
   check: 'Check',
   skip: 'Skip',
   next: 'Next problem',
@@ -103,7 +103,7 @@ export const englishPractice = defineNamespace('practice', {
     adoptsTerm: ({ member, messageTerm }: ReplyProblem): string =>
       `${member} moves to term ${messageTerm}. A member adopts a higher term first, whether or not it accepts the request.`,
     keepsTerm: ({ member, term }: ReplyProblem): string =>
-      `${member} stays in term ${term}. A request changes a member’s term only if its own term is higher.`,
+      `${member} stays in term ${term}. Only a request from a higher term would change that.`,
     proof: (name: string): string => `${name} receives the request`,
   },
   vote: {

@@ -82,7 +82,7 @@ export function safeProblem(
   if (widespread === undefined || isContested(widespread) !== hasTrap) return undefined;
 
   const winners = state.names.map((name) => campaign(state, name)).filter(({ wins }) => wins);
-  for (const { run } of winners) run.play({ type: 'deliver-all' });
+  for (const { run } of winners) run.settle();
   const eraserOf = (entry: EntryId): string | undefined =>
     winners.find(({ run }) => !run.logs.some((each) => holds(each, entry)))?.candidate;
   if (hasTrap && !eraserOf(widespread)) return undefined;
@@ -108,7 +108,7 @@ export function repairProblem(random: Prng, shape: Shape): SolvedProblem | undef
   const repairFirst = (name: string): RecordedRun => {
     const run = state.fork();
     if (name !== leader) run.handleAll('deliver', ({ from, to }) => from === name || to === name);
-    run.play({ type: 'deliver-all' });
+    run.settle();
     return run;
   };
   const { logs, highestTerm: term } = state;

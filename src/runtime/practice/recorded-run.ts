@@ -58,6 +58,11 @@ export class RecordedRun {
     for (let envelope = next(); envelope; envelope = next()) this.handle(type, envelope);
   }
 
+  /** Delivers messages until the cluster is quiet. One move delivers only a limited number. */
+  settle(): void {
+    while (this.cluster.network.waiting.length > 0) this.play({ type: 'deliver-all' });
+  }
+
   reboot(member: string): void {
     this.play({ type: 'crash', member });
     this.play({ type: 'restart', member });

@@ -26,7 +26,7 @@ export interface AnswerProps {
   readonly onChange?: ((answer: Answer) => void) | undefined;
 }
 
-/** Returns a target's box, and the center of its check mark. */
+/** Returns a target's box, and a transform that keeps its check mark clear of the term. */
 function placeOf(scene: LogScene, { row, entry }: Target) {
   const column = elementAt(scene.columns, (entry?.index ?? scene.columns.length) - 1);
   const x = entry ? column.x : -namesWidth(scene.rows.map(({ member }) => member)) - 4;
@@ -34,7 +34,9 @@ function placeOf(scene: LogScene, { row, entry }: Target) {
   const right = column.x + column.width;
   return {
     box: { x, y, width: right - x, height: scene.row },
-    badge: entry ? `${right - 4} ${y + 4}` : `-13 ${y + scene.row / 2}`,
+    badge: entry
+      ? `translate(${right - 3} ${y + 3}) scale(${scene.row < 32 ? 0.75 : 1})`
+      : `translate(-13 ${y + scene.row / 2})`,
   };
 }
 
@@ -81,7 +83,7 @@ export function AnswerLayer(props: AnswerProps & { readonly scene: LogScene }): 
             <rect {...box} rx={6} />
             {isPicking(problem)
               ? (isOn || (!entry && onChange)) && (
-                  <g className="practice-badge" transform={`translate(${badge})`}>
+                  <g className="practice-badge" transform={badge}>
                     <rect x={-6} y={-6} width={12} height={12} rx={3} />
                     {isOn && <path d="M-3.5 0l2.5 2.5l4.5 -5" />}
                   </g>
