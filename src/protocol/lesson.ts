@@ -169,3 +169,10 @@ export type OpenLessonResult =
 /** Returns the member to whose knowledge the picture is limited. The outcome reveals the rest. */
 export const viewerOf = ({ phase, guided }: LessonView): string | undefined =>
   phase === 'standing' || phase === 'mistake' ? undefined : guided?.picture.seenBy;
+
+/** Returns whether a step can show its rules, which would give away an open question or task. */
+export function showsRules({ type, phase, guided }: LessonView): boolean {
+  if (guided?.rules === undefined || guided.sampleAnswer !== undefined) return false;
+  if (phase !== 'playing') return phase === 'standing';
+  return guided.picture.seenBy === undefined && (type !== 'do' || guided.actions.length > 0);
+}

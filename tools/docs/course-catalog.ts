@@ -79,6 +79,9 @@ function summarizeLesson(name: string): readonly CourseLesson[] {
   const lesson = readCourseLesson(name);
   if (lesson === undefined) return [];
   const { title, steps } = lesson;
+  const taught = steps.flatMap(
+    ({ guide }, i) => guide?.teaches?.map((rule) => [rule, i] as const) ?? [],
+  );
   return [
     {
       name,
@@ -87,6 +90,7 @@ function summarizeLesson(name: string): readonly CourseLesson[] {
       minutes: estimateMinutes(lesson),
       classMinutes: Math.round(steps.reduce((sum, step) => sum + classSecondsOf(step), 0) / 60),
       isQuiz: isQuiz(lesson),
+      ...(taught.length > 0 && { teaches: Object.fromEntries(taught.toReversed()) }),
     },
   ];
 }

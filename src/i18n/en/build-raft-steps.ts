@@ -1,12 +1,10 @@
-/** English messages for the briefs and the Figure 2 tab of Build Raft. */
+/** English messages for the briefs of Build Raft. */
 
 import { englishBriefs } from '#i18n/en/build-raft/briefs.ts';
-import { englishFigure2 } from '#i18n/en/build-raft/figure-2.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishSteps = defineNamespace('build-raft-steps', {
   briefs: englishBriefs,
-  figure2: englishFigure2,
   model: {
     title: 'How your code runs',
     items: [

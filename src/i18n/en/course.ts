@@ -31,6 +31,7 @@ export const englishCourse = defineNamespace('course', {
   back: 'Back to the course',
   unknownPart: (path: string): string => `The course has no page named “${path}”.`,
   whatNext: 'What to do next',
+  recap: { title: 'Recap: your rule card', about: 'The rules that you have learned, on one page.' },
   endOfPath: (title: string): string => `This is the end of “${title}”.`,
   examples: {
     title: 'Explore the examples',

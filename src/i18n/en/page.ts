@@ -377,6 +377,7 @@ export const english = defineNamespace('page', {
     why: 'Events',
     data: 'Data',
     safety: 'Safety',
+    rules: 'Rules',
   },
   events: {
     empty: 'No events yet. Elections, requests and faults will appear here.',

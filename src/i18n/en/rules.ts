@@ -5,7 +5,8 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishRules = defineNamespace('rules', {
   title: 'Rule card',
-  about: 'The whole Raft algorithm, as the rules that each member follows.',
+  about: 'The Raft algorithm, as the rules that each member follows.',
+  heading: 'Roles and rules',
   rules: englishRuleText,
   sections: {
     everyone: 'Every member',
@@ -29,10 +30,10 @@ export const englishRules = defineNamespace('rules', {
   expand: 'Show details',
   print: 'Print',
   openPage: 'Open the printable card',
-  added: 'New on your rule card',
+  added: 'Just learned',
   inUse: 'Rules in use',
   idle: 'A rule lights up when a member applies it.',
-  recap: 'Recap: your rule card',
+  open: (count: number): string => `Rule card (${count})`,
   members: (count: number): string => `${count} members`,
   roles: {
     title: 'Roles',

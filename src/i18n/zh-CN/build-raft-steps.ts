@@ -1,12 +1,10 @@
-/** Chinese messages for the briefs and the Figure 2 tab of Build Raft. */
+/** Chinese messages for the briefs of Build Raft. */
 
 import type { StepMessages } from '#i18n/en/build-raft-steps.ts';
 import { chineseBriefs } from '#i18n/zh-CN/build-raft/briefs.ts';
-import { chineseFigure2 } from '#i18n/zh-CN/build-raft/figure-2.ts';
 
 export const messages: StepMessages = {
   briefs: chineseBriefs,
-  figure2: chineseFigure2,
   model: {
     title: '你的代码如何运行',
     items: [

@@ -31,6 +31,7 @@ export const messages: typeof englishCourse = {
   back: '返回课程',
   unknownPart: (path) => `课程中没有名为“${path}”的页面。`,
   whatNext: '接下来学什么',
+  recap: { title: '回顾：你的规则卡', about: '一页看完你学过的规则。' },
   endOfPath: (title) => `“${title}”到此结束。`,
   examples: {
     title: '浏览示例',

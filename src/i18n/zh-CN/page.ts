@@ -317,6 +317,7 @@ export const messages: LocaleMessages = {
     why: '事件',
     data: '数据',
     safety: '安全',
+    rules: '规则',
   },
   events: {
     empty: '还没有事件。选举、请求和故障会显示在这里。',

@@ -3,7 +3,8 @@ import { chineseRuleText } from '#i18n/zh-CN/rules/rule-text.ts';
 
 export const messages: typeof englishRules = {
   title: '规则卡',
-  about: '完整的 Raft 算法，即每个成员遵守的全部规则。',
+  about: 'Raft 算法，就是每个成员遵守的这些规则。',
+  heading: '角色与规则',
   rules: chineseRuleText,
   sections: {
     everyone: '所有成员',
@@ -27,10 +28,10 @@ export const messages: typeof englishRules = {
   expand: '显示细节',
   print: '打印',
   openPage: '打开可打印的规则卡',
-  added: '规则卡新增',
+  added: '刚学到的规则',
   inUse: '正在使用的规则',
   idle: '成员执行某条规则时，它就会亮起。',
-  recap: '回顾：你的规则卡',
+  open: (count) => `规则卡（${count} 条）`,
   members: (count) => `${count} 个成员`,
   roles: {
     title: '角色',

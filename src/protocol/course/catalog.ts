@@ -39,6 +39,8 @@ export interface CourseLesson {
   readonly stepCount: number;
   /** Estimated time to finish the lesson. */
   readonly minutes: number;
+  /** The index of the first step that teaches each of its rules. */
+  readonly teaches?: Readonly<Record<string, number | undefined>>;
   /** Estimated time to present it, with voting and discussion. */
   readonly classMinutes: number;
   readonly isQuiz: boolean;

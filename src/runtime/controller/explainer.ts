@@ -42,6 +42,10 @@ export function explainer(session: Session): Explainer {
       const { requestProgressOf } = await import('#runtime/client-panel/request-progress.ts');
       return inquire(undefined, (_, q) => requestProgressOf(q, query));
     },
+    ruleActivity: async (query) => {
+      const { ruleActivity } = await import('#runtime/rules/rule-activity.ts');
+      return inquire({ applied: [], recent: [] }, (_, q) => ruleActivity(q, query));
+    },
     inspectMember: (member) => inquire(undefined, (answers, q) => answers.member(q, member)),
     memberLog: (query) => inquire([], (answers, q) => answers.log(q, query)),
     memberMetrics: (member) => inquire('', (answers, q) => answers.metrics(q, member)),

@@ -37,6 +37,11 @@ const SIDE_PANELS = [
     labels: ({ panels, controls }) => ({ tab: panels.why, command: controls.commands.why }),
   }),
   defineSidePanel({
+    id: 'rules',
+    namespace: english,
+    labels: ({ panels, controls }) => ({ tab: panels.rules, command: controls.commands.rules }),
+  }),
+  defineSidePanel({
     id: 'member',
     namespace: english,
     labels: ({ panels, controls }) => ({ tab: panels.member, command: controls.commands.member }),

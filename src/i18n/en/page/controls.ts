@@ -124,6 +124,7 @@ export const englishControls = {
     member: 'Member panel',
     data: 'Data panel',
     safety: 'Safety panel',
+    rules: 'Rules panel',
     members: 'Add or remove members',
     preset: 'Switch between etcd and the Raft paper',
     newCluster: 'New cluster',

@@ -263,7 +263,7 @@ export const englishRuleText: Readonly<Record<RaftRule, RuleText>> = {
   learner: {
     name: 'Learners do not count',
     text: 'Let a new member catch up before it counts toward a majority.',
-    without: 'Writes can stall while an empty member catches up.',
+    without: 'An empty voter can stall writes, and counting a learner’s copy can lose them.',
     etcd: 'This is optional: add the member with `--learner`, and promote it later.',
   },
 };

@@ -119,6 +119,7 @@ export const chineseControls: ControlMessages = {
     member: '成员面板',
     data: '数据面板',
     safety: '安全性面板',
+    rules: '规则面板',
     members: '添加或移除成员',
     preset: '在 etcd 与 Raft 论文之间切换',
     newCluster: '新集群',

@@ -241,7 +241,7 @@ export const chineseRuleText: typeof englishRuleText = {
   learner: {
     name: '学习者不计入',
     text: '新成员先追上日志，再计入多数派。',
-    without: '空成员追赶日志期间，写入可能停顿。',
+    without: '日志为空的投票成员可能让写入停顿；计入学习者的副本则可能丢失写入。',
     etcd: '这一步是可选的：用 `--learner` 添加成员，之后再提升。',
   },
 };

@@ -14,6 +14,8 @@ interface DialogProps {
   readonly isTall?: boolean;
   /** Whether to use extra width, such as for a drawing. */
   readonly isWide?: boolean;
+  /** Closes a dialog that the store did not open. */
+  readonly onClose?: () => void;
   readonly children: ReactNode;
 }
 
@@ -21,10 +23,12 @@ export function Dialog({
   title,
   isTall = false,
   isWide = false,
+  onClose,
   children,
 }: DialogProps): JSX.Element {
   const messages = useMessages();
   const { show } = useActions();
+  const close = onClose ?? (() => show(undefined));
   // The page's own notice is out of reach behind a modal dialog.
   const loadFailed = useAppState((state) => state.loadFailed);
   const ref = useRef<HTMLDialogElement>(null);
@@ -39,21 +43,15 @@ export function Dialog({
       ref={ref}
       className={`dialog${isTall ? ' dialog-tall' : ''}${isWide ? ' dialog-wide' : ''}`}
       label={title}
-      onClose={() => show(undefined)}
+      onClose={close}
       onClick={(event) => {
-        if (event.target === event.currentTarget) show(undefined);
+        if (event.target === event.currentTarget) close();
       }}
     >
       <div className="dialog-body">
         <header>
           <h2>{title}</h2>
-          <Button
-            variant="icon"
-            aria-label={messages.help.close}
-            onClick={() => {
-              show(undefined);
-            }}
-          >
+          <Button variant="icon" aria-label={messages.help.close} onClick={close}>
             ×
           </Button>
         </header>

@@ -1,26 +1,34 @@
-/** A one-page summary of Raft's state, messages and rules. */
+/** The part of the rule card that a solution implements, with the names of the API. */
 
 import { Suspense, type JSX } from 'react';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
-import { MarkedList } from '#web/shared/glossary/MarkedText.tsx';
+import { englishRules } from '#i18n/en/rules.ts';
+import { RULE_SECTIONS } from '#protocol/raft-rules.ts';
+import { RuleLinks } from '#web/features/course/rules/RuleLinks.tsx';
+import { RuleCard } from '#web/features/rules/RuleCard.tsx';
+import { Stack } from '#web/shared/components/Flex.tsx';
 import { PAPER_URL } from '#web/features/build-raft/steps/step-resources.ts';
 import '#web/features/build-raft/steps/steps.css';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
+const { everyone, elections, voting, leading, following } = RULE_SECTIONS;
+const FIGURE_2 = [...everyone, ...elections, ...voting, ...leading, ...following];
+
 function Summary(): JSX.Element {
-  const { figure2, openPaper } = useMessages(englishSteps);
+  const { openPaper } = useMessages(englishSteps);
+  const { api } = useMessages(englishRules);
   return (
-    <div className="raft-text">
-      <p>{figure2.about}</p>
-      {figure2.sections.map((section) => (
-        <MarkedList key={section.title} {...section} />
-      ))}
-      <p>
-        <a href={PAPER_URL} target="_blank" rel="noreferrer">
-          {openPaper}
-        </a>
-      </p>
-    </div>
+    <Stack gap={16}>
+      <div className="raft-text">
+        <p>
+          {api.about}{' '}
+          <a href={PAPER_URL} target="_blank" rel="noreferrer">
+            {openPaper}
+          </a>
+        </p>
+      </div>
+      <RuleCard shown={FIGURE_2} hasApi Links={RuleLinks} />
+    </Stack>
   );
 }
 

@@ -54,7 +54,17 @@ function useScrubber(tempo: Tempo) {
   return { percent: wanted ?? shown, isBusy: wanted !== undefined, seek };
 }
 
-export function AnimationControls({ tempo, isSlow, readingMicros }: AnimationView): JSX.Element {
+interface AnimationControlsProps extends AnimationView {
+  /** Receives the place for a line of text above the scrubber. */
+  readonly captionRef: (element: HTMLElement | null) => void;
+}
+
+export function AnimationControls({
+  tempo,
+  isSlow,
+  readingMicros,
+  captionRef,
+}: AnimationControlsProps): JSX.Element {
   const { animation: words } = useMessages(englishPlayer);
   const { controlAnimation } = useActions();
   const { percent, isBusy, seek } = useScrubber(tempo);
@@ -79,15 +89,18 @@ export function AnimationControls({ tempo, isSlow, readingMicros }: AnimationVie
           </>
         )}
       </Button>
-      <input
-        type="range"
-        aria-label={words.position}
-        aria-valuetext={`${percent}%`}
-        value={percent}
-        onChange={({ target }) => void seek(target.valueAsNumber)}
-        // After a drag, the arrow keys of a clicker must move between steps again.
-        onPointerUp={({ currentTarget }) => currentTarget.blur()}
-      />
+      <div className="lesson-scrubber">
+        <div ref={captionRef} />
+        <input
+          type="range"
+          aria-label={words.position}
+          aria-valuetext={`${percent}%`}
+          value={percent}
+          onChange={({ target }) => void seek(target.valueAsNumber)}
+          // After a drag, the arrow keys of a clicker must move between steps again.
+          onPointerUp={({ currentTarget }) => currentTarget.blur()}
+        />
+      </div>
       <Button
         aria-pressed={isSlow}
         onClick={() => void controlAnimation({ type: 'speed', isSlow: !isSlow })}

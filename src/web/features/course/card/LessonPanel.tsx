@@ -1,9 +1,9 @@
 /** The step card: a lesson step's text, its question or task, and the result once it has played. */
 
-import { lazy, useRef, type JSX } from 'react';
+import { lazy, useRef, useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { isGenericClient } from '#i18n/user.ts';
-import type { LessonView } from '#protocol/lesson.ts';
+import { showsRules, type LessonView } from '#protocol/lesson.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { listRouteOf } from '#web/features/course/lesson-list.ts';
@@ -46,6 +46,10 @@ import { hasDrawing } from '#protocol/lesson-picture.ts';
 
 const Turn = lazy(async () => ({
   default: (await import('#web/features/takeover/Turn.tsx')).Turn,
+}));
+
+const LessonRules = lazy(async () => ({
+  default: (await import('#web/features/course/rules/LessonRules.tsx')).LessonRules,
 }));
 
 /** Returns whether to suggest where to go next, which a lecture has already decided. */
@@ -215,6 +219,7 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
   const isNarrow = useMedia(NARROW);
   const card = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
+  const [caption, setCaption] = useState<HTMLElement | null>(null);
   const { name, stepIndex, phase, guided } = lesson;
   const isFinished = useIsFinished(lesson);
   useStepFocus(lesson, card, body);
@@ -239,11 +244,22 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
           // The compact header has no room for this button, and only a guided lesson has a menu.
           isNarrow && !guided && <OpenInPlayground />
         )}
+        {showsRules(lesson) && (
+          <LazyPart key={`rules ${name} ${stepIndex}`}>
+            <LessonRules lesson={lesson} caption={caption} />
+          </LazyPart>
+        )}
       </div>
       <SceneLoading />
       <MoreBelow below={below} />
       <PhoneTranscript lesson={lesson} isPinned />
-      {lesson.animation && <AnimationControls key={`${name} ${stepIndex}`} {...lesson.animation} />}
+      {lesson.animation && (
+        <AnimationControls
+          key={`${name} ${stepIndex}`}
+          {...lesson.animation}
+          captionRef={setCaption}
+        />
+      )}
       <CardFooter lesson={lesson} below={below} />
     </Card>
   );

@@ -25,7 +25,17 @@ const WorksheetPage = lazy(async () => ({
   default: (await import('#web/features/practice/WorksheetPage.tsx')).WorksheetPage,
 }));
 
+const RulesPage = lazy(async () => ({
+  default: (await import('#web/features/course/rules/RulesPage.tsx')).RulesPage,
+}));
+
 const PARTS = new Map<string | undefined, JSX.Element>([
+  [
+    'rules',
+    <LazyPart key="rules">
+      <RulesPage />
+    </LazyPart>,
+  ],
   ['glossary', <GlossaryPage key="glossary" />],
   [
     'teachers',

@@ -24,10 +24,10 @@ function render(name: string): string {
 
 const linksIn = (html: string) => [...html.matchAll(/href="([^"]*)"/g)].map(([, href]) => href);
 
-it('offers the extra lesson and the full course at the end of the short path', () => {
+it('offers the recap, the extra lesson and the full course at the end of the short path', () => {
   const html = render('election-restriction');
   expect(html).toContain('This is the end of “Raft in 20 minutes”.');
-  expect(linksIn(html)).toEqual(['?lesson=figure-8', '?lesson=what-is-etcd']);
+  expect(linksIn(html)).toEqual(['?page=course/rules', '?lesson=figure-8', '?lesson=what-is-etcd']);
 });
 
 it('offers only the full course after the extra lesson', () => {

@@ -39,7 +39,7 @@ function Suggestion({ group, path }: SuggestionProps): JSX.Element | undefined {
 export function PathEnd({ name }: { readonly name: string }): JSX.Element | undefined {
   const messages = useMessages(englishCourse);
   const localize = useLocalizeLessonText();
-  const { title, lessons, end } = pathOf(useAppState(({ course }) => course.path));
+  const { id: chosen, title, lessons, end } = pathOf(useAppState(({ course }) => course.path));
   const { summary, extra, page } = end;
   if (name !== lessons.at(-1) && name !== extra?.lessons.at(-1)) return undefined;
   const next = PATHS.find(({ id }) => id === end.path);
@@ -49,6 +49,11 @@ export function PathEnd({ name }: { readonly name: string }): JSX.Element | unde
         <p>
           <strong>{messages.endOfPath(localize(title)[1])}</strong> <Sentence text={summary} />
         </p>
+      )}
+      {chosen === 'short' && name === lessons.at(-1) && (
+        <PageLink to={{ page: 'course', path: 'rules' }}>
+          <strong>{messages.recap.title}</strong> <span>{messages.recap.about}</span>
+        </PageLink>
       )}
       {extra !== undefined && name === lessons.at(-1) && <Suggestion group={extra} />}
       {next !== undefined && <Suggestion group={next} path={next.id} />}

@@ -1,0 +1,98 @@
+/**
+ * The rules of a lesson step. They take only the room that its text leaves in the step card. Without
+ * such room, the name of one rule labels the scrubber.
+ */
+
+import { useState, type JSX } from 'react';
+import { createPortal } from 'react-dom';
+import { englishRules } from '#i18n/en/rules.ts';
+import type { LessonView } from '#protocol/lesson.ts';
+import { RAFT_RULES } from '#protocol/raft-rules.ts';
+import { GrowingCard } from '#web/features/course/rules/GrowingCard.tsx';
+import { learnedRules, rulesBefore } from '#web/features/course/rules/taught-rules.ts';
+import { AppliedRules, RuleLine } from '#web/features/rules/AppliedRules.tsx';
+import { rankRules } from '#web/features/rules/rank-rules.ts';
+import { Button } from '#web/shared/components/Button.tsx';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { PageLink } from '#web/shared/components/PageLink.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+
+/** The height of the heading and of a rule of three lines, in px. */
+const ROOM_MIN = 104;
+
+interface LessonRulesProps {
+  readonly lesson: LessonView;
+  /** The place above the scrubber, if the step has one. */
+  readonly caption: HTMLElement | null;
+}
+
+export function LessonRules({ lesson, caption }: LessonRulesProps): JSX.Element {
+  const messages = useMessages(englishRules);
+  const { explainer } = useActions();
+  const course = useAppState((state) => state.course);
+  const [room, { height }] = useSize<HTMLDivElement>();
+  const [isOpen, setOpen] = useState(false);
+  const { added = [], earlier = [] } = lesson.guided?.rules ?? {};
+  const known = new Set([
+    ...learnedRules(course.lessons),
+    ...rulesBefore(lesson.name, course.path),
+    ...earlier,
+    ...added,
+  ]);
+  const among = RAFT_RULES.filter((rule) => known.has(rule));
+  const tempo = lesson.animation?.tempo;
+  const [since, end = 0] = [tempo?.[0]?.from, tempo?.at(-1)?.to];
+  const activity = useLiveQuery(since?.toString(), () =>
+    explainer.ruleActivity({ since: since ?? 0, among }),
+  );
+  const isOver = useAppState(({ frame }) => (frame?.now ?? 0) >= end);
+  // A step ends on the rules that it teaches, whichever one happened to be applied last.
+  const isRecap = isOver && lesson.phase === 'standing' && added.length > 0;
+  const applied =
+    (isRecap ? activity?.recent.filter(({ rule }) => added.includes(rule)) : activity?.applied) ??
+    [];
+  const lit = rankRules(applied);
+  const rules = isRecap ? added : lit;
+  const hasRoom = height >= ROOM_MIN;
+  return (
+    <div ref={room} className="lesson-rules">
+      {hasRoom && among.length > 0 && (
+        <div>
+          <p>
+            <span>{rules.length > 0 && (isRecap ? messages.added : messages.inUse)}</span>
+            <Button variant="link" onClick={() => setOpen(true)}>
+              {messages.open(among.length)}
+            </Button>
+          </p>
+          <ul>
+            {rules.map((rule) => (
+              <li
+                key={rule}
+                className="rule-line"
+                data-lit={lit.includes(rule) ? 'now' : 'recently'}
+              >
+                <RuleLine rule={rule} applied={applied} />
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      {!hasRoom &&
+        caption &&
+        createPortal(<AppliedRules applied={applied} limit={1} isBrief />, caption)}
+      {isOpen &&
+        createPortal(
+          <Dialog title={messages.title} isWide onClose={() => setOpen(false)}>
+            <GrowingCard learned={among} activity={activity && { ...activity, applied }}>
+              <span className="rule-links">
+                <PageLink to={{ page: 'course', path: 'rules' }}>{messages.openPage}</PageLink>
+              </span>
+            </GrowingCard>
+          </Dialog>,
+          document.body,
+        )}
+    </div>
+  );
+}
