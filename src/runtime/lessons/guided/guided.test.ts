@@ -47,6 +47,7 @@ describe('a guided lesson', () => {
     ['see: A\npicture: log, keys', 'picture: has two panels, log and keys'],
     ['see: A\npicture: log\npicture-before: roles', 'needs a predict: or do: step'],
     ['see: A\npicture: crowns', 'picture: cannot show "crowns"'],
+    ['see: A\npicture: log\nteaches: win, lose', 'teaches: "lose" is not a rule: use higher-term'],
     ['see: A\npicture: roles\nhighlight: entry 9', '"entry 9" needs log in the picture'],
     ['see: A\npicture: roles\nhighlight: crown', 'unknown item "crown"'],
     ['see: A\npicture: messages\nhighlight: messages', 'nothing to highlight for messages'],
