@@ -10,8 +10,8 @@ export const englishRules = defineNamespace('rules', {
   rules: englishRuleText,
   sections: {
     everyone: 'Every member',
-    elections: 'Candidate',
-    voting: 'Voter',
+    elections: 'Elections',
+    voting: 'Voting',
     leading: 'Leader',
     following: 'Follower',
     snapshots: 'Snapshots',

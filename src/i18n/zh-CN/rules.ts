@@ -8,8 +8,8 @@ export const messages: typeof englishRules = {
   rules: chineseRuleText,
   sections: {
     everyone: '所有成员',
-    elections: '候选者',
-    voting: '投票者',
+    elections: '选举',
+    voting: '投票',
     leading: '领导者',
     following: '跟随者',
     snapshots: '快照',

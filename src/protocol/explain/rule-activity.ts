@@ -2,7 +2,7 @@ import type { AppliedRule, RaftRule } from '#protocol/raft-rules.ts';
 
 export interface RuleQuery {
   /** The earliest time of interest, in virtual µs. By default, a few heartbeats ago. */
-  readonly since?: number;
+  readonly since?: number | undefined;
   /** The rules of interest. By default, all of them. */
   readonly among?: readonly RaftRule[];
 }

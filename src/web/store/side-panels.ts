@@ -40,6 +40,7 @@ const SIDE_PANELS = [
     id: 'rules',
     namespace: english,
     labels: ({ panels, controls }) => ({ tab: panels.rules, command: controls.commands.rules }),
+    isTall: true,
   }),
   defineSidePanel({
     id: 'member',

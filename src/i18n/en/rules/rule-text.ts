@@ -34,6 +34,7 @@ export const englishRuleText: Readonly<Record<RaftRule, RuleText>> = {
   persist: {
     name: 'Save before replying',
     text: 'Save your term, vote and log to disk before you reply.',
+    api: 'Update `state.persistent` in the handler that replies. The harness saves it for you.',
     without: 'A power failure erases a vote or a copy that was already counted.',
     etcd: 'A leader sends entries while it saves them. Its own copy counts once it is saved.',
   },

@@ -18,6 +18,7 @@ export const chineseRuleText: typeof englishRuleText = {
   persist: {
     name: '先落盘再响应',
     text: '先把任期、投票和日志落盘，再响应。',
+    api: '在发出响应的处理函数中修改 `state.persistent` 即可，它会自动保存。',
     without: '断电会抹掉已被计入的选票或副本。',
     etcd: '领导者一边落盘一边发送条目，自己的副本落盘后才计入。',
   },

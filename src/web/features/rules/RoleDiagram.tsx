@@ -2,6 +2,7 @@
 
 import { useId, type JSX } from 'react';
 import { englishRules } from '#i18n/en/rules.ts';
+import type { RaftRule } from '#protocol/raft-rules.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const ROLES = [
@@ -20,7 +21,7 @@ const ARROWS = [
   ['higher-term', 'M278 128V144Q278 160 262 160H58Q42 160 42 144V132', 160, 177],
 ] as const;
 
-export function RoleDiagram(): JSX.Element {
+export function RoleDiagram({ shown }: { readonly shown: readonly RaftRule[] }): JSX.Element {
   const { roles } = useMessages(englishRules);
   const head = useId();
   return (
@@ -28,14 +29,16 @@ export function RoleDiagram(): JSX.Element {
       <marker id={head} orient="auto" refX={4} refY={2.5} markerWidth={5} markerHeight={5}>
         <polygon points="0,0 5,2.5 0,5" />
       </marker>
-      {ARROWS.map(([rule, path, x, y]) => (
-        <g key={rule}>
-          <path d={path} markerEnd={`url(#${head})`} />
-          <text x={x} y={y}>
-            {roles.arrows[rule]}
-          </text>
-        </g>
-      ))}
+      {ARROWS.filter(([rule]) => rule === 'restart' || shown.includes(rule)).map(
+        ([rule, path, x, y]) => (
+          <g key={rule}>
+            <path d={path} markerEnd={`url(#${head})`} />
+            <text x={x} y={y}>
+              {roles.arrows[rule]}
+            </text>
+          </g>
+        ),
+      )}
       {ROLES.map(([role, x]) => (
         <g key={role} data-shape={role} transform={`translate(${x} 92)`}>
           <circle r={36} />

@@ -53,9 +53,10 @@ function Rule({
   const isIn = (list: readonly AppliedRule[]): boolean => list.some((each) => each.rule === rule);
   const lit = isIn(applied) ? 'now' : isIn(recent) ? 'recently' : undefined;
   const isMissing = [missing].flat().includes(rule);
-  const details = exact !== undefined && (
+  const precise = [exact, hasApi ? api : undefined].join(' ').trim();
+  const details = precise !== '' && (
     <span className="rule-exact">
-      <MarkedText text={hasApi && api !== undefined ? `${exact} ${api}` : exact} />
+      <MarkedText text={precise} />
     </span>
   );
   return (
@@ -100,7 +101,7 @@ export function RuleCard(props: RuleCardProps): JSX.Element {
     <div className="rule-card">
       <section>
         <h3>{messages.roles.title}</h3>
-        <RoleDiagram />
+        <RoleDiagram shown={shown} />
       </section>
       {hasApi && <Fields hasApi />}
       {PAPER_SECTIONS.map(([section, source]) => {

@@ -7,7 +7,7 @@ import { reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
 const SLACK = 8;
 /** The part of the visible height that one press scrolls. The rest keeps the reader's place. */
 const PAGE = 0.8;
-const ANYTHING = ':scope > :not(.lesson-leave, .lesson-rules, :empty)';
+const ANYTHING = ':scope > :not(.lesson-leave, .lesson-rules, :empty), .lesson-rules > div';
 const CHOICES = ':scope > .lesson-answers button[aria-disabled="false"]';
 /** Leaves out notes, sources and links, which are optional. */
 const ESSENTIALS = `.lesson-text, .lesson-poll, .lesson-snippet, .lesson-cue, .takeover, .lesson-help,

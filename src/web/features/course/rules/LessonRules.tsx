@@ -15,12 +15,17 @@ import { rankRules } from '#web/features/rules/rank-rules.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import {
+  useActions,
+  useAppState,
+  useLayout,
+  useMessages,
+} from '#web/shared/hooks/playground-context.ts';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
 /** The height of the heading and of a rule of three lines, in px. */
-const ROOM_MIN = 104;
+const ROOM_MIN = 100;
 
 interface LessonRulesProps {
   readonly lesson: LessonView;
@@ -44,22 +49,22 @@ export function LessonRules({ lesson, caption }: LessonRulesProps): JSX.Element 
   const among = RAFT_RULES.filter((rule) => known.has(rule));
   const tempo = lesson.animation?.tempo;
   const [since, end = 0] = [tempo?.[0]?.from, tempo?.at(-1)?.to];
-  const activity = useLiveQuery(since?.toString(), () =>
-    explainer.ruleActivity({ since: since ?? 0, among }),
-  );
+  const activity = useLiveQuery(`rules ${since}`, () => explainer.ruleActivity({ since, among }));
   const isOver = useAppState(({ frame }) => (frame?.now ?? 0) >= end);
   // A step ends on the rules that it teaches, whichever one happened to be applied last.
   const isRecap = isOver && lesson.phase === 'standing' && added.length > 0;
+  const current = tempo && activity?.applied;
   const applied =
-    (isRecap ? activity?.recent.filter(({ rule }) => added.includes(rule)) : activity?.applied) ??
-    [];
+    (isRecap ? activity?.recent.filter(({ rule }) => added.includes(rule)) : current) ?? [];
   const lit = rankRules(applied);
   const rules = isRecap ? added : lit;
   const hasRoom = height >= ROOM_MIN;
+  // New rules are worth scrolling to, but a projector cannot scroll.
+  const overflows = !useLayout().largeText && isRecap;
   return (
     <div ref={room} className="lesson-rules">
-      {hasRoom && among.length > 0 && (
-        <div>
+      {(hasRoom || overflows) && among.length > 0 && (
+        <div data-overflows={overflows}>
           <p>
             <span>{rules.length > 0 && (isRecap ? messages.added : messages.inUse)}</span>
             <Button variant="link" onClick={() => setOpen(true)}>

@@ -10,7 +10,7 @@ import '#web/features/course/rules/course-rules.css';
 import { stepsTeaching } from '#web/features/course/rules/taught-rules.ts';
 import { useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { PageLink } from '#web/shared/components/PageLink.tsx';
-import puzzles from '#web/shared/course/puzzles.json' with { type: 'json' };
+import { puzzleRoute, PUZZLES } from '#web/shared/course/puzzle-catalog.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Experiments are named after their switch, except for the first one. */
@@ -23,7 +23,7 @@ export function RuleLinks({ rule }: { readonly rule: RaftRule }): JSX.Element {
   const messages = useMessages(englishRules);
   const localize = useLocalizeLessonText();
   const [step] = stepsTeaching(rule);
-  const puzzle = puzzles.find(({ missingRule }) => missingRule === rule);
+  const puzzle = PUZZLES.find(({ missingRule }) => missingRule === rule);
   const example = exampleWithout(rule);
   return (
     <p className="rule-links">
@@ -32,9 +32,7 @@ export function RuleLinks({ rule }: { readonly rule: RaftRule }): JSX.Element {
           {messages.lesson(localize(step.title)[1], step.stepIndex + 1)}
         </OpenLessonLink>
       )}
-      {puzzle && (
-        <PageLink to={{ page: 'course', path: `puzzles/${puzzle.id}` }}>{messages.puzzle}</PageLink>
-      )}
+      {puzzle && <PageLink to={puzzleRoute(puzzle.id)}>{messages.puzzle}</PageLink>}
       {example !== undefined && <OpenLessonLink name={example}>{messages.example}</OpenLessonLink>}
     </p>
   );
