@@ -109,7 +109,7 @@ test('all controls in the side panel tabs are large enough to tap', async ({
 }) => {
   await playground.open();
   await playground.openPanel('Details');
-  for (const tab of ['Events', 'Member', 'Data', 'Safety']) {
+  for (const tab of ['Events', 'Rules', 'Member', 'Data', 'Safety']) {
     await page.getByRole('tab', { name: tab, exact: true }).click();
     await expect(page.getByRole('tab', { name: tab, exact: true })).toHaveAttribute(
       'aria-selected',

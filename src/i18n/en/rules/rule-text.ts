@@ -122,7 +122,7 @@ export const englishRuleText: Readonly<Record<RaftRule, RuleText>> = {
     name: 'Append the write',
     text: 'Append each client’s write to your log. Reply once you have applied it.',
     exact: 'The entry gets `currentTerm`. A leader never changes or removes its own entries.',
-    api: 'Append every client request, including reads.',
+    api: 'Reads can go through the log in the same way.',
     without: 'A client can get “OK” for a write that is later lost.',
   },
   replicate: {

@@ -103,7 +103,7 @@ export const chineseRuleText: typeof englishRuleText = {
     name: '追加写入',
     text: '把客户端的写入追加到自己的日志，应用之后再响应。',
     exact: '条目的任期是 `currentTerm`。领导者从不修改或删除自己的条目。',
-    api: '每个客户端请求都要追加，包括读取。',
+    api: '读取也可以同样经过日志。',
     without: '客户端可能收到“OK”，写入却随后丢失。',
   },
   replicate: {

@@ -1,6 +1,6 @@
 /**
- * The rules of a lesson step. They take only the room that its text leaves in the step card. Without
- * such room, the name of one rule labels the scrubber.
+ * The rules of a lesson step. They take only the room that its text leaves in the step card.
+ * Without such room, the name of one rule labels the scrubber.
  */
 
 import { useState, type JSX } from 'react';
