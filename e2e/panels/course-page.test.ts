@@ -94,7 +94,7 @@ test('the end of the short path offers the full course', async ({ page, playgrou
   await lesson.open('election-restriction', stepsOf('election-restriction'));
   await lesson.isSeen();
   const end = page.getByRole('region', { name: 'What to do next' });
-  await expect(end.getByRole('link')).toHaveText([/^One more twist/, /^The full course/]);
+  await expect(end.getByRole('link')).toHaveText([/^Recap/, /^One more twist/, /^The full course/]);
   await end.getByRole('link', { name: 'The full course' }).click();
   await expect(page).toHaveURL(/\?lesson=what-is-etcd&beat=1$/, LESSON_PATIENCE);
   await playground.goTo('Course');

@@ -26,7 +26,7 @@ export function RuleLine({ rule, applied, isBrief = false }: RuleLineProps): JSX
       <span>{messages.rules[rule][isBrief ? 'name' : 'text']}</span>{' '}
       {members.length > 0 && (
         <b className="rule-members" title={members.join(', ')}>
-          {members.length > NAMES_MAX ? messages.members(members.length) : members.join(' ')}
+          {members.length > NAMES_MAX ? messages.members(members.length) : members.join(', ')}
         </b>
       )}
     </>

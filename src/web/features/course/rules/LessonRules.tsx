@@ -25,7 +25,7 @@ import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
 /** The height of the heading and of a rule of three lines, in px. */
-const ROOM_MIN = 100;
+const ROOM_MIN = 108;
 
 interface LessonRulesProps {
   readonly lesson: LessonView;
@@ -55,7 +55,9 @@ export function LessonRules({ lesson, caption }: LessonRulesProps): JSX.Element 
   const isRecap = isOver && lesson.phase === 'standing' && added.length > 0;
   const current = tempo && activity?.applied;
   const applied =
-    (isRecap ? activity?.recent.filter(({ rule }) => added.includes(rule)) : current) ?? [];
+    (isRecap
+      ? activity?.recent.filter(({ rule }) => added.includes(rule)).toReversed()
+      : current) ?? [];
   const lit = rankRules(applied);
   const rules = isRecap ? added : lit;
   const hasRoom = height >= ROOM_MIN;
@@ -96,7 +98,8 @@ export function LessonRules({ lesson, caption }: LessonRulesProps): JSX.Element 
               </span>
             </GrowingCard>
           </Dialog>,
-          document.body,
+          // Outside the step card's type, but inside the page's zoom and touch sizes.
+          document.querySelector('.page') ?? document.body,
         )}
     </div>
   );
