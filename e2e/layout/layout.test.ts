@@ -96,7 +96,7 @@ for (const [width, height] of SIZES) {
           await expectNoFaults(page, `${language}, open: ${keys}`);
           await press(page, back);
         }
-        for (const tab of ['member', 'data', 'safety', 'why']) {
+        for (const tab of ['rules', 'member', 'data', 'safety', 'why']) {
           await page.locator(`[data-tab="${tab}"]`).click();
           await expect(page.locator(`[data-selected="${tab}"] [role="tabpanel"]`)).not.toBeEmpty();
           await expectNoFaults(page, `${language}, tab: ${tab}`);
