@@ -16,8 +16,8 @@ export interface PuzzleView {
   readonly goals: readonly LessonText[];
   /** From vague to specific. */
   readonly hints: readonly LessonText[];
-  /** Shown once the puzzle is solved, or on request if it has no solution. */
-  readonly explanation: LessonText;
+  /** Paragraphs shown once the puzzle is solved, or on request if it has no solution. */
+  readonly explanation: readonly LessonText[];
   /** The IDs of the lessons that link to it. The first one teaches its idea. */
   readonly lessons: readonly string[];
   /** The best known solution. Undefined for the sandbox. */

@@ -4,7 +4,7 @@ import { elementAt } from '#base/assert.ts';
 import type { NodeId } from '#base/brand.ts';
 
 const CLIENTS = ['Anna', 'Ben', 'Cara', 'Dan', 'Eva', 'Finn', 'Gina', 'Hugo'];
-const VALUES = ['pear', 'fig', 'kiwi', 'plum', 'lime', 'apple', 'mango', 'peach'];
+const VALUES = ['pear', 'fig', 'kiwi', 'melon', 'grape', 'apple', 'mango', 'papaya'];
 
 /** Numbers the words once they run out, so that none repeats. */
 function uniqueWord(words: readonly string[], at: number): string {

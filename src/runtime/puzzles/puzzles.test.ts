@@ -39,7 +39,7 @@ describe.each(IDS)('%s', (id) => {
       intro,
       ...goals,
       ...hints,
-      explanation,
+      ...explanation,
       puzzle.missing?.defense ?? title,
     ])
       expect(Object.keys(text)).toEqual(expect.arrayContaining(['en', 'zh-CN']));

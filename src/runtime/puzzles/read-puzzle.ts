@@ -64,6 +64,12 @@ function required(lines: Lines, word: Keyword): Line {
   return line;
 }
 
+function atLeastOne(lines: Lines, word: Keyword): Lines {
+  const found = all(lines, word);
+  if (found.length === 0) throw new Mistake(lines[0], `${word}: is missing`);
+  return found;
+}
+
 /** Splits the lines of a keyword at their commas. */
 const items = (lines: Lines, word: Keyword): Lines =>
   all(lines, word).flatMap((line) =>
@@ -123,7 +129,6 @@ function readConditions(lines: Lines): readonly Condition[] {
     if (line.word === 'when' && lines[at - 1]?.word !== 'goal')
       throw new Mistake(line, 'when: needs a goal: line before it');
   }
-  if (all(lines, 'goal').length === 0) throw new Mistake(lines[0], 'goal: is missing');
   return all(lines, 'when').map((line) => lookUp(line, CONDITIONS));
 }
 
@@ -175,9 +180,9 @@ function buildPuzzle(lines: Lines): Puzzle {
       title: required(lines, 'puzzle').text,
       intro: required(lines, 'intro').text,
       missingRule: missing && RULE_BROKEN_BY[missing.rule.name],
-      goals: all(lines, 'goal').map(({ text }) => text),
+      goals: atLeastOne(lines, 'goal').map(({ text }) => text),
       hints: all(lines, 'hint').map(({ text }) => text),
-      explanation: required(lines, 'explanation').text,
+      explanation: atLeastOne(lines, 'explanation').map(({ text }) => text),
       lessons: items(lines, 'lessons').map(({ value }) => value),
       solution: undefined,
     },

@@ -25,24 +25,37 @@ export function Heading({ id, puzzle }: OpenPuzzle): JSX.Element {
   return (
     <header>
       <p>
-        <PageLink to={puzzleRoute()}>{words.title}</PageLink> · {id === undefined ? words.fromFile : words.position(number, PUZZLES.length)}
+        <PageLink to={puzzleRoute()}>{words.title}</PageLink> ·{' '}
+        {id === undefined ? words.fromFile : words.position(number, PUZZLES.length)}
       </p>
-      <h1><Sentence text={puzzle.title} /></h1>
+      <h1>
+        <Sentence text={puzzle.title} />
+      </h1>
     </header>
   );
 }
 
-export function MissingRule({ rule, isRestored }: { readonly rule: RaftRule; readonly isRestored: boolean }): JSX.Element {
+export function MissingRule({
+  rule,
+  isRestored,
+}: {
+  readonly rule: RaftRule;
+  readonly isRestored: boolean;
+}): JSX.Element {
   const words = useMessages(englishPuzzles);
   const { text } = useMessages(englishRules).rules[rule];
   return (
     <p className="puzzle-rule" data-restored={isRestored}>
-      <strong>{isRestored ? words.restored : words.lacks}</strong> {isRestored ? text : <s>{text}</s>}
+      <strong>{isRestored ? words.restored : words.lacks}</strong>{' '}
+      {isRestored ? text : <s>{text}</s>}
     </p>
   );
 }
 
-export function Goals({ goals, met }: Pick<PuzzleView, 'goals'> & { readonly met: readonly boolean[] }): JSX.Element {
+export function Goals({
+  goals,
+  met,
+}: Pick<PuzzleView, 'goals'> & { readonly met: readonly boolean[] }): JSX.Element {
   const words = useMessages(englishPuzzles);
   return (
     <Stack gap={4}>
@@ -63,29 +76,59 @@ export function Goals({ goals, met }: Pick<PuzzleView, 'goals'> & { readonly met
 /** Scrolls to a new hint, and has screen readers read it. */
 const reveal = (element: HTMLElement | null): void => element?.focus();
 
-export function Hints({ puzzle: { hints, lessons, explanation }, solution }: OpenPuzzle): JSX.Element {
+export function Hints({
+  puzzle: { hints, lessons, explanation },
+  solution,
+}: OpenPuzzle): JSX.Element {
   const words = useMessages(englishPuzzles);
   const [count, setCount] = useState(0);
   const [lesson] = lessonsNamed(lessons.slice(0, 1));
   const last = solution ? (
-    <>{words.solution}<ol><MoveItems replay={solution} count={solution.steps.length} /></ol></>
+    <>
+      {words.solution}
+      <ol>
+        <MoveItems replay={solution} count={solution.steps.length} />
+      </ol>
+    </>
   ) : (
-    <Sentence text={explanation} />
+    <Stack gap={8}>
+      {explanation.map((text, at) => (
+        <p key={at}>
+          <Sentence text={text} />
+        </p>
+      ))}
+    </Stack>
   );
   return (
     <>
       {[...hints, undefined].slice(0, count).map((hint, at) => (
-        <Card key={at} ref={reveal} className="puzzle-hint" padding="compact" tone="muted" tabIndex={-1}>
+        <Card
+          key={at}
+          ref={reveal}
+          className="puzzle-hint"
+          padding="compact"
+          tone="muted"
+          tabIndex={-1}
+        >
           {hint ? <Sentence text={hint} /> : last}
         </Card>
       ))}
       <Row wrap lineGap={4}>
         {count <= hints.length && (
           <Button onClick={() => setCount(count + 1)}>
-            {count < hints.length ? words.hint(count + 1, hints.length) : solution ? words.showSolution : words.showExplanation}
+            {count < hints.length
+              ? words.hint(count + 1, hints.length)
+              : solution
+                ? words.showSolution
+                : words.showExplanation}
           </Button>
         )}
-        {lesson && <OpenLessonLink name={lesson.name}>{words.lesson}<Sentence text={lesson.title} /></OpenLessonLink>}
+        {lesson && (
+          <OpenLessonLink name={lesson.name}>
+            {words.lesson}
+            <Sentence text={lesson.title} />
+          </OpenLessonLink>
+        )}
       </Row>
     </>
   );

@@ -59,9 +59,11 @@ export function Outcome({
       )}
       {phase === 'explained' ? (
         <>
-          <p>
-            <Sentence text={puzzle.explanation} />
-          </p>
+          {puzzle.explanation.map((text, at) => (
+            <p key={at}>
+              <Sentence text={text} />
+            </p>
+          ))}
           <PageLink
             data-forward
             className={buttonClass('primary', 'large')}
