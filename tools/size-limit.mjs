@@ -52,13 +52,15 @@ const ofSolutionWorker = [
   ...named('solution-worker').flatMap((path) => [...withImports(path)]),
   ...assets(/^emscripten-module-.*\.wasm$/),
 ];
+const ofPuzzles = named('puzzle-worker').flatMap((path) => [...withImports(path)]);
+const practiceJob = assets(/^generate-.*\.js$/);
+const largeJobs = [...diagnosisJob, ...practiceJob];
 const others = workers
-  .filter((path) => !ofCluster.includes(path) && !ofSolutionWorker.includes(path))
-  .flatMap((path) => [...withImports(path, new Set(diagnosisJob))])
-  .filter((path) => !diagnosisJob.includes(path));
-const ofDiagnosis = diagnosisJob
-  .flatMap((path) => [...withImports(path)])
-  .filter((path) => !others.includes(path));
+  .filter((path) => ![...ofCluster, ...ofSolutionWorker, ...ofPuzzles].includes(path))
+  .flatMap((path) => [...withImports(path, new Set(largeJobs))])
+  .filter((path) => !largeJobs.includes(path));
+const ofJob = (job) =>
+  job.flatMap((path) => [...withImports(path)]).filter((path) => !others.includes(path));
 
 /**
  * size-limit takes glob patterns relative to this file, and those cannot contain Windows
@@ -90,10 +92,12 @@ export default [
     ? [{ name: 'other workers', path: patterns(others), gzip: true, limit: '30 KiB' }]
     : []),
   ...(others.length > 0
-    ? [{ name: 'diagnosis job', path: patterns(ofDiagnosis), gzip: true, limit: '174 KiB' }]
+    ? [{ name: 'diagnosis job', path: patterns(ofJob(diagnosisJob)), gzip: true, limit: '174 KiB' }]
     : []),
   ...(scripts.length > 0
     ? [
+        { name: 'puzzle worker', path: patterns(ofPuzzles), gzip: true, limit: '66 KiB' },
+        { name: 'practice job', path: patterns(ofJob(practiceJob)), gzip: true, limit: '56 KiB' },
         { name: 'Build Raft page', path: patterns(ofBuildRaftPage), gzip: true, limit: '229 KiB' },
         {
           name: 'Build Raft worker and sandbox',
