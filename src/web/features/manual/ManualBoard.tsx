@@ -1,6 +1,6 @@
 /** One position of a manual run: a sentence about the last move, the clients, cluster and logs. */
 
-import { useMemo, useState, type JSX, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type JSX, type ReactNode } from 'react';
 import type { ManualReplay, ManualView } from '#protocol/manual-run.ts';
 import { CLIENT_PATH } from '#web/features/cluster/drawing/ClusterDrawing.tsx';
 import {
@@ -19,8 +19,14 @@ import '#web/features/manual/manual.css';
 
 function Clients({ requests }: Pick<ManualView, 'requests'>): JSX.Element {
   const words = useManualWords();
+  const list = useRef<HTMLUListElement>(null);
+  const count = requests.length;
+  useEffect(() => {
+    if (count > 0) list.current?.scrollTo(list.current.scrollWidth, list.current.scrollHeight);
+  }, [count]);
   return (
     <ul
+      ref={list}
       className="manual-clients"
       aria-label={words.manual.clients}
       tabIndex={requests.length > 2 ? 0 : undefined}

@@ -45,7 +45,7 @@ export function MoveList({
   const { rules } = viewAt(replay, count);
   return (
     <Card className="puzzle-moves" gap={6}>
-      <Row justify="between" align="baseline">
+      <Row justify="between" align="baseline" lineGap={0} wrap>
         <h2>{title}</h2>
         <small>
           {[own && words.ownBest(own), solution && words.bestKnown(solution.steps.length)]

@@ -138,7 +138,11 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
         headline={headline()}
         tone={isWon && puzzle.missingRule ? 'broken' : isWon || defeat ? 'safe' : undefined}
         spotlit={defeat ? [defeat.member] : damage?.members}
-        marks={damage?.index === undefined ? undefined : [{ index: damage.index }]}
+        marks={
+          damage?.index === undefined
+            ? undefined
+            : [{ index: damage.index, ...(puzzle.missingRule && { failure: words.broken }) }]
+        }
         controls={
           attempt.isSolved ? undefined : { possible: attempt.possible, onMove: controls.move }
         }

@@ -46,6 +46,7 @@ const STYLES: readonly Style[] = [
   { per: 'direction', text: 'no-term', reach: 42 },
   { per: 'message', text: 'short', reach: 30 },
   { per: 'direction', text: 'short', reach: 54 },
+  { per: 'direction', text: 'short', reach: 78 },
   { per: 'link', text: 'short', reach: Infinity },
 ];
 const HEIGHT = 36;
@@ -97,10 +98,20 @@ function placeInStyle(
   const isCount = style.per === 'link';
   const chips: Chip[] = [];
   let space = free;
-  for (const [, messages] of groups(all, keyOf)) {
+  const lengthOf = ({ from, to }: WaitingMessage): number => {
+    const [a, b] = [placeOf(scene, from), placeOf(scene, to)];
+    return Math.hypot(b.x - a.x, b.y - a.y);
+  };
+  // Short links have the fewest places to choose from.
+  for (const [, messages] of groups(sort(all, lengthOf), keyOf)) {
     const first = elementAt(messages, 0);
     const [from, to] = [placeOf(scene, first.from), placeOf(scene, first.to)];
-    const lines = linesOf(messages, style, words);
+    // The places on a link do not show which message was sent first.
+    const queue = all.filter((each) => each.from === first.from && each.to === first.to);
+    const order = queue.length > messages.length ? `${queue.indexOf(first) + 1}. ` : '';
+    const lines = linesOf(messages, style, words).map((line, at) =>
+      at === 0 ? order + line : line,
+    );
     const [width, height] = isCount
       ? [COUNT_SIZE, COUNT_SIZE]
       : [Math.ceil(Math.max(...lines.map((line) => textWidth(line, 12.5)))) + MARGINS, HEIGHT];
@@ -123,7 +134,7 @@ function placeInStyle(
       angle: isCount && messages.length > 1 ? undefined : Math.atan2(to.y - from.y, to.x - from.x),
     });
   }
-  return chips;
+  return sort(chips, ({ first }) => all.indexOf(first));
 }
 
 export const placeChips = (

@@ -10,6 +10,7 @@ import type { ManualView } from '#protocol/manual-run.ts';
 import { emptyTally } from '#protocol/tally.ts';
 import { isFree, occupy } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
 import { manualScene } from '#web/features/manual/drawing/manual-scene.ts';
+import { stepText } from '#web/features/manual/drawing/step-text.ts';
 
 const words = { page: english, picture: englishPicture, manual: englishManual };
 
@@ -81,4 +82,28 @@ describe.each([
       range(members - 1).map(() => 2),
     );
   });
+});
+
+it('numbers the messages that wait on one link, oldest first', () => {
+  const view = viewWith(3, 7);
+  const messages = view.messages.filter(({ from, to }) => from === 'S1' && to === 'S2');
+  const { chips } = manualScene({ ...view, messages }, { width: 700, height: 400 }, words);
+  expect(chips.map(({ first, lines }) => [first.id, lines[0]])).toEqual([
+    [0, '1. RequestVote'],
+    [6, '2. RequestVote'],
+  ]);
+});
+
+it('does not say that a member that is down received a message', () => {
+  const start = viewWith(3, 1);
+  const message = elementAt(start.messages, 0);
+  const after: ManualView = {
+    ...start,
+    messages: [],
+    handled: [{ ...message, lost: { at: 1, reason: 'dead' } }],
+  };
+  const move = { type: 'deliver', message: message.address } as const;
+  expect(stepText({ start, steps: [{ move, after }] }, 1, words)).toBe(
+    '“RequestVote” from S1 to S2 is lost.',
+  );
 });

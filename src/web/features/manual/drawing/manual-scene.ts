@@ -39,8 +39,19 @@ export function manualScene(
       : [];
   };
   const notes = Object.fromEntries(members.map((member) => [member.name, notesOf(member)]));
+  // A removed member can still campaign and lead, and then its role matters more.
+  const removed = members
+    .filter(({ name, role }) => role === 'follower' && membership?.removed.includes(name))
+    .map(({ name }) => name);
   const drawn = clusterViewScene(
-    { members, links, membership, notes, partition: [], clients: [] },
+    {
+      members,
+      links,
+      membership: membership && { ...membership, removed },
+      notes,
+      partition: [],
+      clients: [],
+    },
     { ...size, messages: words.page, details: ['roles', 'terms'], noteLines: 1 },
   );
   // Every link can be cut or hold a message, so none is faint.

@@ -126,7 +126,10 @@ function effectsOf(
     ),
     ...changes(
       (now, old) =>
-        now.term !== old.term && now.vote === undefined && effects.term(now.name, now.term),
+        !isElected &&
+        now.term !== old.term &&
+        now.vote === undefined &&
+        effects.term(now.name, now.term),
     ),
     ...(lost.length > 0 ? [effects.lost(lost.length)] : []),
   ];
