@@ -16,7 +16,7 @@ test('a stopped member keeps its value when its step is opened directly', async 
   await expect(summaryOf(page)).toHaveText('etcd, down, x: fig');
   await expect(page.locator('.picture-stage .client')).toContainText('context deadline exceeded');
   await lesson.open('what-is-etcd', 9);
-  await expect(summaryOf(page)).toContainText('etcd-1, down, x: pear');
+  await expect(summaryOf(page)).toContainText('etcd-1, down, x: kiwi');
   await expect(summaryOf(page)).toContainText(/etcd-2, \w+, x: mango/);
 });
 
