@@ -47,6 +47,13 @@ it('follows a write through the rules, and keeps it lit through later heartbeats
   ]);
 });
 
+it('stops showing the heartbeats of a killed leader at once', async () => {
+  const { lab, leader, activity } = await idleCluster();
+  await lab.type(`play kill ${leader}`);
+  await lab.pass(1000);
+  expect(rulesOf(activity().applied, leader)).toEqual([]);
+});
+
 it('shows nothing from the future after a rewind', async () => {
   const { lab, leader, activity, put } = await idleCluster();
   const [then, before] = [lab.run.playhead, activity()];

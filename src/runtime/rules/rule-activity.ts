@@ -3,7 +3,7 @@
 import { nodeId } from '#base/brand.ts';
 import type { RuleActivity, RuleQuery } from '#protocol/explain/rule-activity.ts';
 import { isRoutine, RAFT_RULES, type AppliedRule, type RaftRule } from '#protocol/raft-rules.ts';
-import { nameOf, type ExplainContext } from '#runtime/explain/context.ts';
+import { nameOf, simMemberNamed, type ExplainContext } from '#runtime/explain/context.ts';
 import type { EventIndex, IndexedEvent, TraceOf } from '#runtime/explain/event-index.ts';
 import { RuleTracker } from '#runtime/rules/rule-tracker.ts';
 
@@ -81,6 +81,7 @@ export function ruleActivity(context: ExplainContext, query: RuleQuery): RuleAct
     latest === undefined
       ? recent
           .filter(({ at }) => at > now - 2 * heartbeatMicros)
+          .filter(({ member }) => simMemberNamed(context, member)?.life === 'up')
           .sort((a, b) => (a.rule < b.rule ? -1 : 1))
       : recent.filter(({ at }) => at === latest.at);
   return { applied: distinct(applied), recent: distinct(recent) };
