@@ -34,20 +34,21 @@ function Panels(): JSX.Element {
 function Introduction(): JSX.Element | undefined {
   const messages = useMessages().navigation;
   const { declineCourse } = useActions();
-  const isUnwanted = useAppState(
+  const isDismissed = useAppState(({ course }) => course.declined);
+  const isGraduate = useAppState(
     ({ course }) =>
-      course.declined || SHORT_PATH_LESSONS.every((name) => course.lessons[name]?.done === true),
+ SHORT_PATH_LESSONS.every((name) => course.lessons[name]?.done === true),
   );
-  if (isUnwanted) return undefined;
+  if (isDismissed) return undefined;
   return (
     <div className="introduction">
       <p>
         <span>
           <RichTextView spans={messages.introduction} />
         </span>{' '}
-        <OpenLessonLink name="what-is-etcd" path="short">
+        {!isGraduate && <OpenLessonLink name="what-is-etcd" path="short">
           {messages.startCourse}
-        </OpenLessonLink>{' '}
+        </OpenLessonLink>}{' '}
         <PageLink to={{ page: 'course', path: 'puzzles' }}>{messages.puzzles}</PageLink>
       </p>
       <Button variant="icon" aria-label={messages.dismissIntroduction} onClick={declineCourse}>
