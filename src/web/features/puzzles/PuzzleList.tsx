@@ -28,13 +28,20 @@ export function PuzzleList({ notice, fileError, onFile }: PuzzleListProps): JSX.
   const next = PUZZLES.find(({ id }) => progress?.[id]?.best === undefined);
   return (
     <Stack gap={12} className="puzzle-index">
-      <PageLink to={{ page: 'course' }}><span aria-hidden>←</span> {course.back}</PageLink>
-      {notice && <Card padding="compact" tone="warning" role="alert">{notice}</Card>}
+      <PageLink to={{ page: 'course' }}>
+        <span aria-hidden>←</span> {course.back}
+      </PageLink>
+      {notice && (
+        <Card padding="compact" tone="warning" role="alert">
+          {notice}
+        </Card>
+      )}
       <Row justify="between" wrap>
         <PageHeading title={words.title} summary={words.about} />
         {next && (
           <PageLink className={buttonClass('primary', 'large')} to={puzzleRoute(next.id)}>
-            {course[progress ? 'resume' : 'start'](localize(next.title)[1])} <span aria-hidden>→</span>
+            {course[progress ? 'resume' : 'start'](localize(next.title)[1])}{' '}
+            <span aria-hidden>→</span>
           </PageLink>
         )}
       </Row>
@@ -44,7 +51,9 @@ export function PuzzleList({ notice, fileError, onFile }: PuzzleListProps): JSX.
           return (
             <Card key={id} as="li" data-solved={own !== undefined}>
               <i aria-hidden>{own === undefined ? at + 1 : '✓'}</i>
-              <PageLink to={puzzleRoute(id)}><Sentence text={title} /></PageLink>
+              <PageLink to={puzzleRoute(id)}>
+                <Sentence text={title} />
+              </PageLink>
               <p>{missingRule ? words.without(rules[missingRule].name) : words.complete}</p>
               <Row as="p" justify="between">
                 <span>{best === undefined ? words.sandbox : words.length(best)}</span>
@@ -54,7 +63,11 @@ export function PuzzleList({ notice, fileError, onFile }: PuzzleListProps): JSX.
           );
         })}
       </ol>
-      {fileError && <Card padding="compact" tone="danger" role="alert">{fileError}</Card>}
+      {fileError && (
+        <Card padding="compact" tone="danger" role="alert">
+          {fileError}
+        </Card>
+      )}
       <Row gap={16} wrap>
         <Button onClick={() => input.current?.click()}>{words.openFile}</Button>
         <FileInput input={input} label={words.openFile} onFile={onFile} />

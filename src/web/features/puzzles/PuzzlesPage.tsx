@@ -19,7 +19,13 @@ const FILE_BYTES_MAX = 1_000_000;
 const useLoadRunner = (): (() => Promise<PuzzleRunner>) =>
   assertDefined(usePage().loadPuzzleRunner, 'a page that can run puzzles');
 
-function BuiltIn({ id, fragment }: { readonly id: string; readonly fragment: string }): JSX.Element {
+function BuiltIn({
+  id,
+  fragment,
+}: {
+  readonly id: string;
+  readonly fragment: string;
+}): JSX.Element {
   const { loadingPage } = useMessages().navigation;
   const { store } = usePage().playground;
   const loadRunner = useLoadRunner();
@@ -27,25 +33,39 @@ function BuiltIn({ id, fragment }: { readonly id: string; readonly fragment: str
   const [failure, setFailure] = useState<Error>();
   useEffect(() => {
     const saved = store.getState().course.puzzles?.[id]?.moves ?? [];
-    loadRunner().then((runner) => openBuiltIn(runner, id, saved, fragment)).then(setOpen, setFailure);
+    loadRunner()
+      .then((runner) => openBuiltIn(runner, id, saved, fragment))
+      .then(setOpen, setFailure);
   }, [id, fragment, store, loadRunner]);
   if (failure !== undefined) throw failure;
-  return open ? <PuzzlePlayer open={open} /> : <p className="quiet" role="status">{loadingPage}</p>;
+  return open ? (
+    <PuzzlePlayer open={open} />
+  ) : (
+    <p className="quiet" role="status">
+      {loadingPage}
+    </p>
+  );
 }
 
 function ListOrFile({ unknownId }: { readonly unknownId: string | undefined }): JSX.Element {
   const { errors } = useMessages(englishPuzzles);
   const loadRunner = useLoadRunner();
   const route = useAppState((state) => state.route);
-  const [opened, setOpened] = useState<{ readonly route: Route; readonly result: OpenPuzzle | string }>();
+  const [opened, setOpened] = useState<{
+    readonly route: Route;
+    readonly result: OpenPuzzle | string;
+  }>();
   const [failure, setFailure] = useState<Error>();
   if (failure !== undefined) throw failure;
   const openFile = async (file: File): Promise<OpenPuzzle | string> => {
-    const source = file.size > FILE_BYTES_MAX ? undefined : await file.text().catch(() => undefined);
+    const source =
+      file.size > FILE_BYTES_MAX ? undefined : await file.text().catch(() => undefined);
     if (source === undefined) return errors.unreadable(file.name);
     const runner = await loadRunner();
     const read = await runner.read(source);
-    return read.type === 'ok' ? openPuzzle(runner, source, read.puzzle) : errors.file(file.name, read.line, read.message);
+    return read.type === 'ok'
+      ? openPuzzle(runner, source, read.puzzle)
+      : errors.file(file.name, read.line, read.message);
   };
   // Following a link closes the file, even if it leads to the same address.
   const shown = opened?.route === route ? opened.result : undefined;
@@ -54,7 +74,9 @@ function ListOrFile({ unknownId }: { readonly unknownId: string | undefined }): 
     <PuzzleList
       notice={unknownId && errors.unknown(unknownId)}
       fileError={shown}
-      onFile={(file) => void openFile(file).then((result) => setOpened({ route, result }), setFailure)}
+      onFile={(file) =>
+        void openFile(file).then((result) => setOpened({ route, result }), setFailure)
+      }
     />
   );
 }

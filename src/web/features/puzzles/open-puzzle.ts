@@ -21,19 +21,34 @@ export interface OpenPuzzle {
 
 export const movesOf = ({ steps }: ManualReplay): readonly Move[] => steps.map(({ move }) => move);
 
-export async function openPuzzle(runner: PuzzleRunner, source: string, puzzle: PuzzleView, moves: readonly Move[] = []): Promise<OpenPuzzle> {
+export async function openPuzzle(
+  runner: PuzzleRunner,
+  source: string,
+  puzzle: PuzzleView,
+  moves: readonly Move[] = [],
+): Promise<OpenPuzzle> {
   const play = (all: readonly Move[]): Promise<Attempt> => runner.attempt(source, all);
-  const [first, solution] = await Promise.all([play(moves), puzzle.solution && play(puzzle.solution)]);
+  const [first, solution] = await Promise.all([
+    play(moves),
+    puzzle.solution && play(puzzle.solution),
+  ]);
   return { id: undefined, puzzle, play, first, solution };
 }
 
-export async function openBuiltIn(runner: PuzzleRunner, id: string, saved: readonly string[], fragment: string): Promise<OpenPuzzle> {
+export async function openBuiltIn(
+  runner: PuzzleRunner,
+  id: string,
+  saved: readonly string[],
+  fragment: string,
+): Promise<OpenPuzzle> {
   const source = await runner.source(id);
   assert(source !== undefined, () => `no source for the puzzle ${id}`);
   const read = await runner.read(source);
   assert(read.type === 'ok', () => `the puzzle ${id} is invalid`);
   const parsed = saved.map(parseMove);
-  const moves = parsed.slice(0, [...parsed, undefined].indexOf(undefined)).filter((move) => move !== undefined);
+  const moves = parsed
+    .slice(0, [...parsed, undefined].indexOf(undefined))
+    .filter((move) => move !== undefined);
   const own = { ...(await openPuzzle(runner, source, read.puzzle, moves)), id };
   if (!fragment.startsWith(MOVES_FRAGMENT))
     return { ...own, problem: own.first.steps.length < saved.length ? 'saved-move' : undefined };

@@ -9,4 +9,6 @@ export const solutionFragment = (moves: readonly Move[]): string =>
 
 /** Returns undefined if the fragment is damaged. Some mail programs escape the commas. */
 export const movesInFragment = (fragment: string): readonly Move[] | undefined =>
-  parseMoves(fragment.slice(MOVES_FRAGMENT.length).replaceAll(/_|%20/g, ' ').replaceAll(/%2C/gi, ','));
+  parseMoves(
+    fragment.slice(MOVES_FRAGMENT.length).replaceAll(/_|%20/g, ' ').replaceAll(/%2C/gi, ','),
+  );

@@ -32,7 +32,10 @@ export function useAttempt({ id, first, play }: OpenPuzzle): AttemptControls {
     const moves = movesOf(attempt);
     setState({ attempt, canUndo: moves.length > 0 || abandoned !== undefined });
     if (id !== undefined)
-      savePuzzle(id, { moves: moves.map(formatMove), best: attempt.isSolved ? moves.length : undefined });
+      savePuzzle(id, {
+        moves: moves.map(formatMove),
+        best: attempt.isSolved ? moves.length : undefined,
+      });
     return { moves, abandoned };
   };
   const change = (edit: (line: Line) => Line): void => {
@@ -42,7 +45,13 @@ export function useAttempt({ id, first, play }: OpenPuzzle): AttemptControls {
   return {
     ...state,
     move: (move) => change((line) => ({ ...line, moves: [...line.moves, move] })),
-    undo: () => change((line) => (line.moves.length === 0 ? (line.abandoned ?? line) : { ...line, moves: line.moves.slice(0, -1) })),
-    startOver: () => change((line) => (line.moves.length === 0 ? line : { moves: [], abandoned: line })),
+    undo: () =>
+      change((line) =>
+        line.moves.length === 0
+          ? (line.abandoned ?? line)
+          : { ...line, moves: line.moves.slice(0, -1) },
+      ),
+    startOver: () =>
+      change((line) => (line.moves.length === 0 ? line : { moves: [], abandoned: line })),
   };
 }

@@ -246,7 +246,9 @@ export function lessonActions(tools: ActionContext) {
       store.setState(({ course }) => ({ course: { ...course, path } }));
     },
     savePuzzle: (id: string, progress: PuzzleProgress) => {
-      store.setState(({ course }) => ({ course: { ...course, puzzles: joinPuzzles({ [id]: progress }, course.puzzles) } }));
+      store.setState(({ course }) => ({
+        course: { ...course, puzzles: joinPuzzles({ [id]: progress }, course.puzzles) },
+      }));
     },
     /** Permanently dismisses the introduction. */
     declineCourse: () => {

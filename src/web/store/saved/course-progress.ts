@@ -204,8 +204,8 @@ function readVersion(
   storage: PreferenceStorage | undefined,
   version: keyof typeof NAMES,
 ): CourseProgress | undefined {
-const stored = readFields(storage, NAMES[version]);
-    return stored['version'] === version ? progressFrom(version, stored) : undefined;
+  const stored = readFields(storage, NAMES[version]);
+  return stored['version'] === version ? progressFrom(version, stored) : undefined;
 }
 
 /**
@@ -265,7 +265,11 @@ export function mergeProgress(
       ] as const,
   );
   const puzzles = mergeChanges(stored.puzzles ?? {}, before.puzzles ?? {}, after.puzzles ?? {});
-  return { ...mergeChanges(stored, before, after), lessons: Object.fromEntries(lessons), puzzles: joinPuzzles(puzzles, stored.puzzles) };
+  return {
+    ...mergeChanges(stored, before, after),
+    lessons: Object.fromEntries(lessons),
+    puzzles: joinPuzzles(puzzles, stored.puzzles),
+  };
 }
 
 /** Records a lesson's first answers, which count until the lesson is restarted. */

@@ -54,7 +54,10 @@ function checkPuzzles(puzzles: unknown): ProgressFileResult | undefined {
   if (typeof puzzles !== 'object' || puzzles === null || Array.isArray(puzzles))
     return wrong('puzzles', 'it must hold the puzzles by their IDs');
   const bad = Object.entries(puzzles).find(([, value]) => !isPuzzleProgress(value));
-  return bad && wrong(`puzzles.${bad[0]}`, '"moves" must list texts, and "best" must be a whole number from 1');
+  return (
+    bad &&
+    wrong(`puzzles.${bad[0]}`, '"moves" must list texts, and "best" must be a whole number from 1')
+  );
 }
 
 export function readProgressFile(text: string): ProgressFileResult {
@@ -70,6 +73,12 @@ export function readProgressFile(text: string): ProgressFileResult {
     return wrong(MARK, `this page reads versions 1 and 2, not ${JSON.stringify(version)}`);
   const error =
     checkLessons('lessons', lessons) ??
-    checkLessons('version1.lessons', fieldsOf(version1)['lessons']) ?? checkPuzzles(puzzles);
-  return error ?? { type: 'ok', progress: { ...progressFrom(version, file), puzzles: puzzlesFrom(puzzles) } };
+    checkLessons('version1.lessons', fieldsOf(version1)['lessons']) ??
+    checkPuzzles(puzzles);
+  return (
+    error ?? {
+      type: 'ok',
+      progress: { ...progressFrom(version, file), puzzles: puzzlesFrom(puzzles) },
+    }
+  );
 }

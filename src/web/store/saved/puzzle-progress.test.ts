@@ -1,5 +1,11 @@
 import { expect, it } from 'vitest';
-import { joinProgress, mergeProgress, NO_PROGRESS, readProgress, writeProgress } from '#web/store/saved/course-progress.ts';
+import {
+  joinProgress,
+  mergeProgress,
+  NO_PROGRESS,
+  readProgress,
+  writeProgress,
+} from '#web/store/saved/course-progress.ts';
 import { progressToFile, readProgressFile } from '#web/store/saved/progress-file.ts';
 
 const solved = { ...NO_PROGRESS, puzzles: { one: { moves: ['crash S1'], best: 4 } } };
@@ -33,5 +39,8 @@ it("keeps another tab's solution and its moves in other puzzles", () => {
   const before = { ...NO_PROGRESS, puzzles: { two: { moves: [] } } };
   const stored = { ...solved, puzzles: { ...solved.puzzles, two: { moves: ['crash S3'] } } };
   const after = { ...before, puzzles: { ...before.puzzles, one: { moves: [] } } };
-  expect(mergeProgress(stored, before, after).puzzles).toEqual({ one: { moves: [], best: 4 }, two: { moves: ['crash S3'] } });
+  expect(mergeProgress(stored, before, after).puzzles).toEqual({
+    one: { moves: [], best: 4 },
+    two: { moves: ['crash S3'] },
+  });
 });

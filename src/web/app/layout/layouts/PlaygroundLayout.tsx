@@ -35,9 +35,8 @@ function Introduction(): JSX.Element | undefined {
   const messages = useMessages().navigation;
   const { declineCourse } = useActions();
   const isDismissed = useAppState(({ course }) => course.declined);
-  const isGraduate = useAppState(
-    ({ course }) =>
- SHORT_PATH_LESSONS.every((name) => course.lessons[name]?.done === true),
+  const isGraduate = useAppState(({ course }) =>
+    SHORT_PATH_LESSONS.every((name) => course.lessons[name]?.done === true),
   );
   if (isDismissed) return undefined;
   return (
@@ -46,9 +45,11 @@ function Introduction(): JSX.Element | undefined {
         <span>
           <RichTextView spans={messages.introduction} />
         </span>{' '}
-        {!isGraduate && <OpenLessonLink name="what-is-etcd" path="short">
-          {messages.startCourse}
-        </OpenLessonLink>}{' '}
+        {!isGraduate && (
+          <OpenLessonLink name="what-is-etcd" path="short">
+            {messages.startCourse}
+          </OpenLessonLink>
+        )}{' '}
         <PageLink to={{ page: 'course', path: 'puzzles' }}>{messages.puzzles}</PageLink>
       </p>
       <Button variant="icon" aria-label={messages.dismissIntroduction} onClick={declineCourse}>

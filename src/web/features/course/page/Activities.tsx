@@ -10,7 +10,9 @@ const SOLVABLE = PUZZLES.filter(({ best }) => best !== undefined);
 /** Links to the parts of the course that are not lessons. */
 export function Activities(): JSX.Element {
   const { activities, finished } = useMessages(englishCourse);
-  const solved = useAppState(({ course }) => SOLVABLE.filter(({ id }) => course.puzzles?.[id]?.best !== undefined).length);
+  const solved = useAppState(
+    ({ course }) => SOLVABLE.filter(({ id }) => course.puzzles?.[id]?.best !== undefined).length,
+  );
   return (
     <div className="course-activities">
       {(['puzzles', 'rules', 'practice'] as const).map((path) => (
