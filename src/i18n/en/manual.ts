@@ -35,6 +35,7 @@ export const englishManual = defineNamespace('manual', {
       index === 0 ? 'No previous entry.' : `Previous entry: index ${index}, term ${term}.`,
     entry: (label: string, index: number, term: number): string =>
       `${label} (index ${index}, term ${term})`,
+    removal: (member: string): string => `the removal of ${member}`,
     carries: (entries: string): string => `Carries ${entries || 'no entries'}.`,
     commit: (index: number): string => `Commit index: ${index}.`,
     vote: (member: string, term: number, vote: string | undefined): string =>
@@ -79,7 +80,7 @@ export const englishManual = defineNamespace('manual', {
     all: (arrived: number): string =>
       arrived === 1
         ? 'Deliver all: 1 message arrives.'
-        : `Deliver all: ${arrived} messages arrive.`,
+        : `Deliver all: ${arrived} messages arrive, oldest first.`,
     timeout: (member: string): string => `${member}’s election timer fires.`,
     heartbeat: (member: string): string => `${member} sends heartbeats.`,
     crash: (member: string): string => `${member} crashes.`,
@@ -99,6 +100,16 @@ export const englishManual = defineNamespace('manual', {
     campaigns: (member: string, term: number): string =>
       `${member} is a candidate in term ${term}.`,
     follows: (member: string): string => `${member} steps down.`,
+    givesUp: (member: string): string => `${member} gives up its campaign.`,
+    keepsLeading: (member: string, term: number): string =>
+      `${member} keeps leading in term ${term}, unelected.`,
+    refusals: {
+      'up-to-date': (voters: string): string =>
+        `No vote from ${voters}: the candidate’s log is behind.`,
+      'one-vote': (voters: string): string => `No vote from ${voters}: already voted in this term.`,
+    },
+    ignores: (member: string): string => `${member} ignores a message from an earlier term.`,
+    inFlight: 'The messages that it has sent can still arrive.',
     answer: (client: string, result: string): string => `${client} gets “${result}”.`,
     loses: (member: string, index: number): string => `${member} discards its entry ${index}.`,
     commits: (member: string, index: number): string => `${member}’s commit index is now ${index}.`,

@@ -33,6 +33,7 @@ export const messages: typeof englishManual = {
     previous: (index, term) =>
       index === 0 ? '没有前一条目。' : `前一条目：索引 ${index}，任期 ${term}。`,
     entry: (label, index, term) => `${label}（索引 ${index}，任期 ${term}）`,
+    removal: (member) => `移除 ${member} 的条目`,
     carries: (entries) => (entries ? `携带：${entries}。` : '不携带条目。'),
     commit: (index) => `提交索引：${index}。`,
     vote: (member, term, vote) =>
@@ -69,7 +70,7 @@ export const messages: typeof englishManual = {
     deliver: (name, from, to) => `${to} 收到 ${from} 的“${name}”。`,
     drop: (name, from, to) => `${from} 发给 ${to} 的“${name}”丢失。`,
     duplicate: (name, from, to) => `${from} 发给 ${to} 的“${name}”多了一份。`,
-    all: (arrived) => `全部投递：${arrived} 条消息送达。`,
+    all: (arrived) => `全部投递：${arrived} 条消息按发送顺序送达。`,
     timeout: (member) => `${member} 选举超时。`,
     heartbeat: (member) => `${member} 发送心跳。`,
     crash: (member) => `${member} 崩溃。`,
@@ -86,6 +87,14 @@ export const messages: typeof englishManual = {
     leads: (member, term) => `${member} 成为任期 ${term} 的领导者。`,
     campaigns: (member, term) => `${member} 成为任期 ${term} 的候选者。`,
     follows: (member) => `${member} 退为跟随者。`,
+    givesUp: (member) => `${member} 放弃竞选。`,
+    keepsLeading: (member, term) => `${member} 没有当选，却在任期 ${term} 继续当领导者。`,
+    refusals: {
+      'up-to-date': (voters) => `${voters} 拒绝投票：候选者的日志落后。`,
+      'one-vote': (voters) => `${voters} 拒绝投票：本任期已经投过票。`,
+    },
+    ignores: (member) => `${member} 忽略了旧任期的消息。`,
+    inFlight: '它已发出的消息仍然可以送达。',
     answer: (client, result) => `${client} 收到“${result}”。`,
     loses: (member, index) => `${member} 丢弃了自己的条目 ${index}。`,
     commits: (member, index) => `${member} 的提交索引变为 ${index}。`,

@@ -49,13 +49,14 @@ const writesOnMajority = (cluster: ManualCluster): readonly Entry[] =>
     .filter((entry) => holders(cluster, entry).length >= majorityOf(cluster.members.length));
 
 const majorityOverwritten: Condition = (cluster) => {
-  let before: readonly (readonly [Entry, readonly string[]])[] = [];
+  const stored = new Map<Entry, readonly string[]>();
   return () => {
-    for (const [entry, names] of before) {
+    for (const [entry, names] of stored) {
       const members = names.filter((name) => !hasEntry(cluster.member(name).log, entry));
-      if (members.length > 0) return { members, index: entry.index };
+      const isGone = holders(cluster, entry).every((name) => cluster.member(name).life !== 'up');
+      if (members.length > 0 && isGone) return { members, index: entry.index };
     }
-    before = writesOnMajority(cluster).map((entry) => [entry, holders(cluster, entry)]);
+    for (const entry of writesOnMajority(cluster)) stored.set(entry, holders(cluster, entry));
     return undefined;
   };
 };

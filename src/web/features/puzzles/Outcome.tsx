@@ -59,6 +59,7 @@ export function Outcome({
       )}
       {phase === 'explained' ? (
         <>
+          {!isFreshWin && <p className="quiet">{words.defeated}</p>}
           {puzzle.explanation.map((text, at) => (
             <p key={at}>
               <Sentence text={text} />

@@ -8,6 +8,8 @@ import { ReplayControls } from '#web/features/manual/ReplayPlayer.tsx';
 import { useManualWords } from '#web/features/manual/use-manual-words.ts';
 import { useReplay } from '#web/features/manual/use-replay.ts';
 import { Goals, Heading, Hints, MissingRule } from '#web/features/puzzles/Brief.tsx';
+import { stepText, viewAt } from '#web/features/manual/drawing/step-text.ts';
+import { idleLeader } from '#web/features/puzzles/idle-leader.ts';
 import { MoveList } from '#web/features/puzzles/MoveList.tsx';
 import type { OpenPuzzle } from '#web/features/puzzles/open-puzzle.ts';
 import { Outcome } from '#web/features/puzzles/Outcome.tsx';
@@ -59,6 +61,7 @@ function OpeningNotice({ id, isShared, problem, first }: OpenPuzzle): JSX.Elemen
 
 export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Element {
   const words = useMessages(englishPuzzles);
+  const manualWords = useManualWords();
   const { puzzle, isShared = false } = open;
   const controls = useAttempt(open);
   const { attempt } = controls;
@@ -75,12 +78,20 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
   const damage = isWon ? attempt.damage : undefined;
   const hasOutcome = isWon || isDefending;
 
+  const withHeartbeatTip = (): string | undefined => {
+    const canBeat = attempt.possible.some(({ type }) => type === 'heartbeat');
+    const leader = canBeat ? idleLeader(viewAt(attempt, at)) : undefined;
+    return (
+      leader &&
+      manualWords.manual.sentences([stepText(attempt, at, manualWords, 1), words.idle(leader)])
+    );
+  };
   const headline = (): ReactNode => {
     if (defeat) return <Sentence text={defeat.text} />;
     if (isDefending) return at === 0 ? words.defending : undefined;
     if (isShared) return undefined;
     if (at === 0) return words.prompt;
-    if (!isWon) return attempt.possible.length === 0 ? words.errors.limit : undefined;
+    if (!isWon) return attempt.possible.length === 0 ? words.errors.limit : withHeartbeatTip();
     return (
       <>
         {puzzle.missingRule ? words.broken : words.solved}

@@ -51,7 +51,11 @@ function contentFacts(
   if (kind === 'append-ack') return [facts.matches(from, field('index'))];
   if (kind !== 'append') return [];
   const listed = carried.map((each) =>
-    facts.entry(entryLabel(each, page.log), each.index, each.term),
+    facts.entry(
+      each.kind === 'conf-change' ? facts.removal(each.label.slice(1)) : entryLabel(each, page.log),
+      each.index,
+      each.term,
+    ),
   );
   return [
     facts.carries(

@@ -3,6 +3,7 @@
 import { assertDefined, elementAt } from '#base/assert.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import type { ManualReplay, ManualRequest, ManualStep, ManualView } from '#protocol/manual-run.ts';
+import type { RaftRule } from '#protocol/raft-rules.ts';
 import {
   isSameAddress,
   messageName,
@@ -74,6 +75,14 @@ function effectsOf(
     (each) => each.lost !== undefined && (!('message' in move) || sent.includes(each)),
   );
   const isElected = becomes('leader', effects.leads).length > 0;
+  const applying = (wanted: RaftRule): readonly string[] => [
+    ...new Set(after.rules.filter(({ rule }) => rule === wanted).map(({ member }) => member)),
+  ];
+  // They explain a failed attack, so they come before the other effects of an election.
+  const refusals = (['up-to-date', 'one-vote'] as const)
+    .filter((rule) => !isElected && applying(rule).length > 0)
+    .map((rule) => effects.refusals[rule](words.manual.list(applying(rule))));
+  const hasSent = move.type === 'crash' && after.messages.some(({ from }) => from === move.member);
   return [
     ...after.members
       .filter(
@@ -81,7 +90,10 @@ function effectsOf(
           life === 'crashed' && move.type !== 'crash' && before.members[at]?.life === 'up',
       )
       .map(({ name }) => effects.panics(name)),
-    ...becomes('leader', effects.leads),
+    ...becomes('leader', (name, term) =>
+      (applying('win').includes(name) ? effects.leads : effects.keepsLeading)(name, term),
+    ),
+    ...refusals,
     ...after.requests
       .filter(({ outcome }, at) => outcome !== (before.requests[at]?.outcome ?? 'pending'))
       .map((request) => effects.answer(request.client, resultText(request, words))),
@@ -99,11 +111,12 @@ function effectsOf(
         old.life === 'up' &&
         old.role !== 'follower' &&
         now.role === 'follower' &&
-        effects.follows(now.name),
+        (old.role === 'leader' ? effects.follows : effects.givesUp)(now.name),
     ),
     ...(isElected ? [] : sent).flatMap(({ kind, from, to }) => {
       if (kind === 'vote-grant') return effects.votes(from, to);
-      return kind === 'vote-refusal' || (kind === 'append-nack' && !isAll)
+      return (kind === 'vote-refusal' && refusals.length === 0) ||
+        (kind === 'append-nack' && !isAll)
         ? effects.refuses(from)
         : [];
     }),
@@ -131,13 +144,20 @@ function effectsOf(
         now.vote === undefined &&
         effects.term(now.name, now.term),
     ),
+    ...applying('lower-term').map(effects.ignores),
+    ...(hasSent ? [effects.inFlight] : []),
     ...(lost.length > 0 ? [effects.lost(lost.length)] : []),
   ];
 }
 
 /** @param number the move's number, from 1 */
-export function stepText(replay: ManualReplay, number: number, words: ManualWords): string {
+export function stepText(
+  replay: ManualReplay,
+  number: number,
+  words: ManualWords,
+  effectsMax = EFFECTS_MAX,
+): string {
   const [before, step] = [viewAt(replay, number - 1), elementAt(replay.steps, number - 1)];
-  const effects = [...new Set(effectsOf(before, step, words))].slice(0, EFFECTS_MAX);
+  const effects = [...new Set(effectsOf(before, step, words))].slice(0, effectsMax);
   return words.manual.sentences([moveText(before, step, words), ...effects]);
 }
