@@ -48,6 +48,18 @@ test("the focus follows the moves, and links leave the learner's attempt alone",
     await page.keyboard.press('Enter');
     await expect(button(page, name)).toBeFocused();
   }
+  for (const [key, name] of [
+    ['2', 'S2, follower'],
+    ['m', 'RequestVote from S3 to S2'],
+    ['m', 'Vote granted from S1'],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(page.getByRole('dialog', { name }).getByRole('button').first()).toBeFocused();
+  }
+  await page.keyboard.press('a');
+  await expect(button(page, 'S3, leader')).toBeVisible();
+  await page.keyboard.press('Control+z');
+  await expect(button(page, 'S3, candidate')).toBeVisible();
   await page.goto(`${PUZZLE}#moves=timeout_S1,timeout_S2,deliver-all`);
   for (let move = 0; move < 3; move++) await button(page, 'Next move').press('Enter');
   await expect(page.getByText('Solved in 3 moves')).toBeVisible();
@@ -74,5 +86,6 @@ test.describe('on a phone', () => {
       await button(page, name).tap();
     await expect(headline(page)).toHaveText('“RequestVote” from S1 to S3 is lost.');
     await expect(page.locator('.msg-mark')).toHaveCount(1);
+    await expect(page.getByRole('group', { name: 'Raft log' })).toBeInViewport({ ratio: 1 });
   });
 });

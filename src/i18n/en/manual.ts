@@ -20,11 +20,12 @@ export const englishManual = defineNamespace('manual', {
     'heartbeat-reply': ['Heartbeat reply', 'Reply'],
   },
   append: (entries: string): string => `Append ${entries}`,
+  from: (member: string): string => `from ${member}`,
   to: (member: string): string => `to ${member}`,
   route: (from: string, to: string): string => `${from} to ${to}`,
   message: (name: string, from: string, to: string): string => `${name} from ${from} to ${to}`,
-  count: (count: number): string => `${count} messages`,
   link: (one: string, other: string): string => `Link between ${one} and ${other}`,
+  keys: { member: 'member', message: 'next message' },
   outcomes: { pending: 'waiting…', ok: 'OK', error: 'error', empty: 'not found' },
   facts: {
     last: (member: string, index: number, term: number): string =>

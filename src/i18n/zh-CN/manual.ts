@@ -11,7 +11,7 @@ export const messages: typeof englishManual = {
   names: {
     vote: ['RequestVote', '拉票'],
     granted: ['同意投票', '同意'],
-    refused: ['拒绝投票', '拒绝'],
+    refused: ['拒绝投票', '反对'],
     append: ['AppendEntries', '追加'],
     accepted: ['追加成功', '成功'],
     rejected: ['拒绝追加', '拒绝'],
@@ -19,11 +19,12 @@ export const messages: typeof englishManual = {
     'heartbeat-reply': ['心跳响应', '响应'],
   },
   append: (entries) => `追加：${entries}`,
+  from: (member) => `来自 ${member}`,
   to: (member) => `给 ${member}`,
   route: (from, to) => `${from} 给 ${to}`,
   message: (name, from, to) => `${from} 发给 ${to} 的“${name}”`,
-  count: (count) => `${count} 条消息`,
   link: (one, other) => `${one} 与 ${other} 之间的链路`,
+  keys: { member: '成员', message: '下一条消息' },
   outcomes: { pending: '等待中…', ok: 'OK', error: '错误', empty: '不存在' },
   facts: {
     last: (member, index, term) =>

@@ -6,13 +6,14 @@ import { heightOf, widthOf } from '#web/features/cluster/drawing/cluster-view-bo
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import type { Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { placeOf, type Chip } from '#web/features/manual/drawing/chip-layout.ts';
+import { deliveryWaves } from '#web/features/manual/drawing/delivery-waves.ts';
 import { messageName } from '#web/features/manual/drawing/message-text.ts';
 import { useManualWords } from '#web/features/manual/use-manual-words.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
-/** The time between two departures, and between the first and the last, in ms. */
-const STAGGER = { each: 140, total: 900 } as const;
+/** The time between the departures of two waves. */
+const WAVE_MS = 380;
 
 const centerOf = ({ left, top, right, bottom }: Box): Point => ({
   x: (left + right) / 2,
@@ -40,7 +41,7 @@ interface ChipFaceProps {
 
 /** Only the face moves out of its sender, so the button around it can be pressed at once. */
 export function ChipFace({
-  chip: { first, messages, lines, box, angle },
+  chip: { first, messages, names, route, box, angle },
   isNew,
   cluster,
 }: ChipFaceProps): JSX.Element {
@@ -57,11 +58,12 @@ export function ChipFace({
           <path d="M-6 0H6M1.5 -4.5L6 0L1.5 4.5" />
         </svg>
       )}
-      {lines.length > 0 && (
-        <span>
-          <b>{lines[0]}</b> {lines[1]}
-        </span>
-      )}
+      <span>
+        {names.map((name) => (
+          <b key={name}>{name}</b>
+        ))}
+        {route}
+      </span>
     </span>
   );
 }
@@ -73,12 +75,14 @@ interface TravelersProps {
   readonly cluster: ClusterViewScene;
 }
 
-/** Moves the delivered messages to their receivers, in order. */
+/** Moves the first delivered messages to their receivers, in order. */
 export function Travelers({ handled, chips, cluster }: TravelersProps): readonly JSX.Element[] {
   const words = useManualWords();
-  const arrived = handled.filter(({ lost }) => lost === undefined);
-  const delay = Math.min(STAGGER.each, STAGGER.total / arrived.length);
-  return arrived.map((message, at) => {
+  const waiting = chips.flatMap(({ messages }) => messages);
+  const departures = deliveryWaves(handled, waiting).flatMap((wave, at) =>
+    wave.map((message) => ({ message, delay: at * WAVE_MS })),
+  );
+  return departures.map(({ message, delay }) => {
     const chip = chips.find(({ messages }) => messages.some(({ id }) => id === message.id));
     const from = chip ? centerOf(chip.box) : placeOf(cluster, message.from);
     const to = placeOf(cluster, message.to);
@@ -89,7 +93,7 @@ export function Travelers({ handled, chips, cluster }: TravelersProps): readonly
         style={{
           left: to.x,
           top: to.y,
-          animationDelay: `${at * delay}ms`,
+          animationDelay: `${delay}ms`,
           ...startingAt(from, to),
         }}
         aria-hidden

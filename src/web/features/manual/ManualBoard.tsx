@@ -11,6 +11,7 @@ import {
 } from '#web/features/manual/drawing/step-text.ts';
 import { ManualLog, type ManualLogProps } from '#web/features/manual/ManualLog.tsx';
 import { ManualStage, type StageOptions } from '#web/features/manual/ManualStage.tsx';
+import { useBoardKeys } from '#web/features/manual/use-board-keys.ts';
 import { useManualWords } from '#web/features/manual/use-manual-words.ts';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
@@ -68,6 +69,7 @@ export function ManualBoard({
   ...options
 }: ManualBoardProps): JSX.Element {
   const words = useManualWords();
+  useBoardKeys();
   const [area, size] = useSize<HTMLDivElement>();
   const [shown, setShown] = useState({ at, isForward: false });
   if (shown.at !== at) setShown({ at, isForward: at === shown.at + 1 });
@@ -91,6 +93,16 @@ export function ManualBoard({
           {children}
         </Row>
         <Clients requests={view.requests} />
+        {options.controls && (
+          <p className="manual-keys">
+            <span>
+              <kbd>1–{view.members.length}</kbd> {words.manual.keys.member}
+            </span>
+            <span>
+              <kbd>M</kbd> {words.manual.keys.message}
+            </span>
+          </p>
+        )}
         <div ref={area} className="manual-area">
           {size.width > 0 && size.height > 0 && (
             <ManualStage {...{ view, before, size, ...options }} />

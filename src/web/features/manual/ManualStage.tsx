@@ -19,7 +19,7 @@ import { describeMember } from '#web/features/course/picture/drawing/member-text
 import { boxStyle, ChipFace, Travelers } from '#web/features/manual/Chips.tsx';
 import { manualScene } from '#web/features/manual/drawing/manual-scene.ts';
 import { messageTitle } from '#web/features/manual/drawing/message-text.ts';
-import { MoveMenu, type Controls, type Subject } from '#web/features/manual/MoveMenu.tsx';
+import { linksOf, MoveMenu, type Controls, type Subject } from '#web/features/manual/MoveMenu.tsx';
 import { useManualWords } from '#web/features/manual/use-manual-words.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import type { Size } from '#web/shared/hooks/use-size.ts';
@@ -112,6 +112,7 @@ export function ManualStage({
       <Button
         key={id}
         variant="plain"
+        aria-keyshortcuts={subject.type === 'member' ? `${subject.shape.member.number}` : 'M'}
         aria-haspopup="dialog"
         aria-expanded={menu?.id === id}
         onClick={toggle(id, label, subject)}
@@ -125,8 +126,7 @@ export function ManualStage({
       </span>
     );
   };
-  const active = menu?.subject.type === 'messages' ? menu.subject.messages[0] : menu?.subject;
-  const ends = active && 'from' in active ? [active.from, active.to] : [];
+  const active = menu ? linksOf(menu.subject).map(({ from, to }) => [from, to]) : [];
   const canCut = controls?.possible.some(({ type }) => type === 'cut' || type === 'heal');
   const { width, height, scale } = cluster;
   return (
@@ -143,7 +143,7 @@ export function ManualStage({
             <path
               key={from + to}
               className="manual-link"
-              data-active={ends.includes(from) && ends.includes(to)}
+              data-active={active.some((ends) => ends.includes(from) && ends.includes(to))}
               data-enabled={canCut}
               d={`M${a.x} ${a.y}L${b.x} ${b.y}`}
               aria-hidden
@@ -187,6 +187,7 @@ export function ManualStage({
         <MoveMenu
           key={menu.id}
           {...menu}
+          cluster={cluster}
           possible={controls.possible}
           onMove={onMove}
           onClose={() => setOpened(undefined)}

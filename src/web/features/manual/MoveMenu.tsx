@@ -2,10 +2,20 @@
 
 import { useEffect, useLayoutEffect, useRef, type JSX, type ReactNode } from 'react';
 import type { ManualView, Move, WaitingMessage } from '#protocol/manual-run.ts';
-import { clamp } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
-import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import {
+  boxAt,
+  discBox,
+  heightOf,
+  widthOf,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { RING_GAP, type Box } from '#web/features/cluster/drawing/cluster-view-shape.ts';
+import type {
+  ClusterViewScene,
+  MemberShape,
+} from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { tallyText } from '#web/features/cluster/drawing/flight/TallyMeter.tsx';
 import { describeMember } from '#web/features/course/picture/drawing/member-text.ts';
+import { placeMenu } from '#web/features/manual/drawing/menu-place.ts';
 import {
   isSameAddress,
   messageFacts,
@@ -143,31 +153,61 @@ function Sections({ subject, view, possible, onMove }: SectionsProps): ReactNode
 interface MoveMenuProps extends SectionsProps {
   readonly label: string;
   readonly opener: HTMLElement | SVGElement;
+  readonly cluster: ClusterViewScene;
   readonly onClose: () => void;
 }
 
-/** The distance from the opener and from the window's edges, in px. */
-const GAP = 8;
+/** Returns the links that a menu is about. */
+export function linksOf(subject: Subject): readonly Pick<WaitingMessage, 'from' | 'to'>[] {
+  if (subject.type === 'member') return [];
+  return subject.type === 'link' ? [subject] : subject.messages;
+}
 
-export function MoveMenu({ label, opener, onClose, ...sections }: MoveMenuProps): JSX.Element {
+export function MoveMenu({
+  label,
+  opener,
+  cluster,
+  onClose,
+  ...sections
+}: MoveMenuProps): JSX.Element {
   const { manual } = useManualWords();
   const ref = useRef<HTMLDivElement>(null);
-  const isLink = sections.subject.type === 'link';
+  const { subject } = sections;
   useLayoutEffect(() => {
     const menu = ref.current;
     const origin = menu?.offsetParent?.getBoundingClientRect();
     if (!menu || !origin) return;
     const at = opener.getBoundingClientRect();
-    const inset = isLink ? at.height / 2 : 0;
-    const [above, below] = [at.top + inset - GAP, at.bottom - inset + GAP];
+    const { scale, members } = cluster;
+    const inViewport = (box: Box): Box =>
+      boxAt(
+        origin.left + scale * box.left,
+        origin.top + scale * box.top,
+        scale * widthOf(box),
+        scale * heightOf(box),
+      );
+    const boxesOf = (shape: MemberShape): readonly Box[] =>
+      [discBox(shape.place, shape.radius + RING_GAP), shape.label.box].map(inViewport);
+    const names =
+      subject.type === 'member'
+        ? [subject.shape.member.name]
+        : linksOf(subject).flatMap(({ from, to }) => [from, to]);
+    const others = menu
+      .closest('.manual-board')
+      ?.querySelectorAll('.manual-target, .manual-log, .manual-tools > *, .manual-headline');
     const { clientWidth, clientHeight } = document.documentElement;
-    menu.style.maxHeight = `${Math.max(above, clientHeight - below) - GAP}px`;
-    const { width, height } = menu.getBoundingClientRect();
-    const left = clamp(at.left + (at.width - width) / 2, GAP, clientWidth - width - GAP);
-    menu.style.left = `${left - origin.left}px`;
-    menu.style.top = `${(below + height <= clientHeight ? below : above - height) - origin.top}px`;
-    menu.querySelector('button')?.focus({ preventScroll: true });
-  }, [opener, isLink]);
+    menu.style.maxHeight = '';
+    const box = placeMenu(menu.getBoundingClientRect(), {
+      viewport: { width: clientWidth, height: clientHeight },
+      opener: subject.type === 'link' ? boxAt(at.x + at.width / 2, at.y + at.height / 2, 0, 0) : at,
+      concerned: members.filter(({ member }) => names.includes(member.name)).flatMap(boxesOf),
+      others: [...(others ?? [])].map((each) => each.getBoundingClientRect()),
+    });
+    menu.style.maxHeight = `${Math.ceil(heightOf(box))}px`;
+    menu.style.left = `${box.left - origin.left}px`;
+    menu.style.top = `${box.top - origin.top}px`;
+  }, [opener, subject, cluster]);
+  useLayoutEffect(() => ref.current?.querySelector('button')?.focus({ preventScroll: true }), []);
   useEffect(() => {
     const listening = new AbortController();
     const { signal } = listening;

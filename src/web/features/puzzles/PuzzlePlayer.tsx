@@ -1,6 +1,6 @@
 /** One puzzle: the attack, and after a win, the same moves against the restored rule. */
 
-import { Fragment, useRef, useState, type JSX, type ReactNode } from 'react';
+import { Fragment, useEffect, useRef, useState, type JSX, type ReactNode } from 'react';
 import { englishPuzzles } from '#i18n/en/puzzles.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { ManualBoard } from '#web/features/manual/ManualBoard.tsx';
@@ -28,14 +28,16 @@ function Tools({ attempt, canUndo, undo, startOver, move }: AttemptControls): JS
   const all = attempt.possible.find(({ type }) => type === 'deliver-all');
   return (
     <>
-      <Button aria-disabled={!canUndo} onClick={undo}>
+      <Button aria-disabled={!canUndo} aria-keyshortcuts="Control+Z" onClick={undo}>
         {words.undo}
+        <kbd aria-hidden>Ctrl+Z</kbd>
       </Button>
       <Button aria-disabled={attempt.steps.length === 0} onClick={startOver}>
         {words.startOver}
       </Button>
-      <Button aria-disabled={!all} onClick={() => all && move(all)}>
+      <Button aria-disabled={!all} aria-keyshortcuts="A" onClick={() => all && move(all)}>
         {actions['deliver-all']}
+        <kbd aria-hidden>A</kbd>
       </Button>
     </>
   );
@@ -104,10 +106,17 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
       </>
     );
   };
+  // On a phone, the task pushes the logs off the screen. It gives way once the moves begin.
+  const hasMoved = isShared ? at > 0 : attempt !== open.first;
+  useEffect(() => {
+    const board = page.current?.querySelector('.manual-board');
+    if (!board || isWon || defeat) return;
+    const isCutOff = board.getBoundingClientRect().bottom > window.innerHeight;
+    if (isDefending ? at === 0 : hasMoved && isCutOff) board.scrollIntoView({ block: 'nearest' });
+  }, [at, hasMoved, isDefending, isWon, defeat]);
   const defend = (): void => {
     setIsDefending(true);
     playback.play(0);
-    page.current?.querySelector('.manual-cluster')?.scrollIntoView({ block: 'nearest' });
   };
   const returnToAttack = (): void => {
     setIsDefending(false);
@@ -120,7 +129,7 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
           <Stack className="puzzle-brief">
             <Heading {...open} />
             {attempt === open.first && <OpeningNotice {...open} />}
-            <p className="puzzle-intro">
+            <p className="puzzle-intro" hidden={isDefending}>
               <Sentence text={puzzle.intro} />
             </p>
             {puzzle.missingRule && (

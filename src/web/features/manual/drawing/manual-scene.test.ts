@@ -6,10 +6,19 @@ import { english } from '#i18n/en/page.ts';
 import { englishPicture } from '#i18n/en/picture.ts';
 import { DEFAULT_MEMBER_VIEW } from '#protocol/default-member-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import type { ManualView } from '#protocol/manual-run.ts';
+import type { ManualView, WaitingMessage } from '#protocol/manual-run.ts';
 import { emptyTally } from '#protocol/tally.ts';
-import { isFree, occupy } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import {
+  boxAt,
+  contains,
+  discBox,
+  isFree,
+  occupy,
+  overlap,
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { deliveryWaves } from '#web/features/manual/drawing/delivery-waves.ts';
 import { manualScene } from '#web/features/manual/drawing/manual-scene.ts';
+import { placeMenu } from '#web/features/manual/drawing/menu-place.ts';
 import { stepText } from '#web/features/manual/drawing/step-text.ts';
 
 const words = { page: english, picture: englishPicture, manual: englishManual };
@@ -77,10 +86,38 @@ describe.each([
     );
   });
 
-  it('labels every request of one election', () => {
-    expect(sceneWith(members - 1).chips.map(({ lines }) => lines.length)).toEqual(
-      range(members - 1).map(() => 2),
+  it.each([6, 12, 60])('names the kinds of %i mixed messages', (count) => {
+    const view = viewWith(members, count);
+    const messages = view.messages.map((each): WaitingMessage =>
+      each.id % 3 === 0
+        ? { ...each, kind: 'append', address: { ...each.address, family: 'append' } }
+        : each,
     );
+    for (const chip of manualScene({ ...view, messages }, size, words).chips)
+      for (const { kind } of chip.messages)
+        expect(chip.names.join()).toContain(kind === 'vote' ? 'Vote' : 'Append');
+  });
+
+  it.each([150, 900])('keeps a %i px menu off its chip, sender and receiver', (height) => {
+    const { cluster, chips } = sceneWith(members - 1);
+    const viewport = { width: size.width + 26, height: 640 };
+    for (const { first, box: opener } of chips) {
+      const concerned = cluster.members
+        .filter(({ member }) => [first.from, first.to].includes(member.name))
+        .map(({ place, radius }) => discBox(place, radius));
+      const menu = placeMenu({ width: 304, height }, { viewport, opener, concerned, others: [] });
+      expect([opener, ...concerned].filter((box) => overlap(box, menu))).toEqual([]);
+      expect(contains(boxAt(0, 0, viewport.width, viewport.height), menu)).toBe(true);
+    }
+  });
+
+  it('labels every request of one election', () => {
+    const { chips } = sceneWith(members - 1);
+    expect(chips).toHaveLength(members - 1);
+    for (const { names, route, first } of chips) {
+      expect(names.join()).toContain('Vote');
+      expect(route).toContain(first.to);
+    }
   });
 });
 
@@ -88,10 +125,22 @@ it('numbers the messages that wait on one link, oldest first', () => {
   const view = viewWith(3, 7);
   const messages = view.messages.filter(({ from, to }) => from === 'S1' && to === 'S2');
   const { chips } = manualScene({ ...view, messages }, { width: 700, height: 400 }, words);
-  expect(chips.map(({ first, lines }) => [first.id, lines[0]])).toEqual([
+  expect(chips.map(({ first, names }) => [first.id, names[0]])).toEqual([
     [0, '1. RequestVote'],
     [6, '2. RequestVote'],
   ]);
+});
+
+it('animates replies after their requests, and only the start of a long delivery', () => {
+  const { messages } = viewWith(3, 400);
+  const waves = deliveryWaves(messages, messages.slice(0, 2));
+  expect(waves.map((wave) => wave.map(({ from }) => from).join())).toEqual([
+    'S1,S1',
+    'S2,S2',
+    'S3,S3',
+    'S1,S1',
+  ]);
+  expect(deliveryWaves(messages, messages).flat()).toHaveLength(12);
 });
 
 it('does not say that a member that is down received a message', () => {
