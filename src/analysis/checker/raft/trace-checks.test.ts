@@ -307,6 +307,16 @@ describe('leaders', () => {
     ]);
   });
 
+  it('must have an entry that an earlier term committed, even if they win late', () => {
+    const stage = new FakeCluster()
+      .step(2, { term: 3, lastIndex: 8 }, (say) => say.started(8))
+      .step(3, { term: 2 }, (say) => say.applied(9, 2, 'put'))
+      .step(1, { term: 4, lastIndex: 10 }, (say) => elected(say, 4));
+    expect(stage.step(2, { term: 3, lastIndex: 9 }, (say) => elected(say, 3)).found).toEqual([
+      'leader-completeness',
+    ]);
+  });
+
   it('may lack an old entry that a later term committed while their votes were delayed', () => {
     const stage = new FakeCluster()
       .step(2, { term: 3, lastIndex: 8 }, (say) => say.started(8))

@@ -63,7 +63,15 @@ interface Cluster {
   readonly leaders: BoundedMap<number, string>;
   readonly applied: BoundedMap<number, readonly [digest: number, term: number, by: string]>;
   /** The latest entry known to be applied on any member. */
-  newest: { readonly index: number; readonly term: number; readonly by: string };
+  newest: {
+    readonly index: number;
+    readonly term: number;
+    readonly by: string;
+    /** The latest term that can have committed it. Older checkpoints lack it. */
+    readonly inTerm?: number;
+  };
+  /** The highest term in `leaders`. */
+  lastLed: number;
 }
 
 export interface SavedTraceChecks {
@@ -126,6 +134,7 @@ export class TraceChecks {
       cluster.leaders.load(leaders, blocks);
       cluster.applied.load(applied, blocks);
       cluster.newest = newest;
+      cluster.lastLed = Math.max(0, ...cluster.leaders.keys());
     }
   }
 
@@ -252,6 +261,7 @@ export class TraceChecks {
       leaders: new BoundedMap(REMEMBERED_MAX),
       applied: new BoundedMap(REMEMBERED_MAX),
       newest: { index: 0, term: 0, by: '' },
+      lastLed: 0,
     };
     this.#clusters.set(cluster, fresh);
     return fresh;
@@ -359,7 +369,9 @@ export class TraceChecks {
 
   #onLeader(member: Member, who: TracedMember, term: number): void {
     member.leads = term;
-    const { leaders, newest } = this.#cluster(who);
+    const cluster = this.#cluster(who);
+    const { leaders, newest } = cluster;
+    cluster.lastLed = Math.max(cluster.lastLed, term);
     this.#tracker.checked('election-safety', this.#at);
     const other = leaders.get(term);
     if (other === undefined) leaders.set(term, who.name);
@@ -377,8 +389,8 @@ export class TraceChecks {
     // Since its last step, its log can only have grown by entries it received, so at worst this
     // underestimates it.
     const has = Math.max(last, member.durable.to);
-    // Delayed votes can elect a leader after a later one, which may be what committed the entry.
-    if (has < newest.index && [...leaders.keys()].every((led) => led <= term))
+    // Delayed votes can elect a leader after a later one has committed the entry.
+    if (has < newest.index && (newest.inTerm ?? 0) <= term)
       this.#report('leader-completeness', [who.name, newest.by], newest.index, {
         kind: 'leaderLacksEntry',
         values: { term, entryTerm: newest.term, last: has },
@@ -471,7 +483,8 @@ export class TraceChecks {
     const known = cluster.applied.get(index);
     if (known === undefined) {
       cluster.applied.set(index, [digest, term, who.name]);
-      if (index > cluster.newest.index) cluster.newest = { index, term, by: who.name };
+      if (index > cluster.newest.index)
+        cluster.newest = { index, term, by: who.name, inTerm: cluster.lastLed };
       return;
     }
     const [firstDigest, firstTerm, by] = known;
