@@ -26,8 +26,12 @@ it.each(Object.entries(RELEASED))(
       expect(opened).toBeDefined();
       // A question or task may become a demonstration, which ignores saved answers.
       if (beats.includes(i + 1)) expect([type, 'see'], `beat ${i + 1}`).toContain(opened?.type);
-      else expect(opened).toBe(steps[stepIndexOf(name, i + 2)]);
+      else expect(opened).toBe(steps[stepIndexOf(name, i) + Number(beats.includes(i))]);
     }
     expect(stepIndexOf(name, Math.max(...beats) + 1)).toBe(steps.length);
   },
 );
+
+it('opens the step that replaced cut ones', () => {
+  expect([8, 9, 10].map((beat) => stepIndexOf('election-restriction', beat))).toEqual([7, 7, 8]);
+});

@@ -13,12 +13,14 @@ export function beatOf(name: string, stepIndex: number): number {
 }
 
 /**
- * Returns the index of a beat's step, or of the next one if it was cut. A beat that the lesson
+ * Returns the index of a beat's step, or of the one in its place if it was cut. A beat that the lesson
  * never had yields an index that it does not have.
  */
 export function stepIndexOf(name: string, beat: number): number {
   if (!Number.isInteger(beat) || beat < 1) return -1;
   const beats = BEATS.get(name) ?? [];
-  const index = beats.indexOf(Math.min(...beats.filter((each) => each >= beat)));
-  return index >= 0 ? index : beats.length + beat - Math.max(0, ...beats) - 1;
+  const highest = Math.max(0, ...beats);
+  if (beat > highest) return beats.length + beat - highest - 1;
+  const index = beats.indexOf(Math.max(...beats.filter((each) => each <= beat)));
+  return beats[index] === beat ? index : Math.min(index + 1, beats.length - 1);
 }
