@@ -84,7 +84,7 @@ export const englishPractice = defineNamespace('practice', {
         ? `Only the entry at ${entry(last)} is safe.`
         : `The entry at ${entry(last)} is safe, along with everything before it in the same log.`,
     survives: (id: EntryId, winners: Names): string =>
-      `The entry at ${entry(id)} is safe. Only ${list(winners)} can win an election, and each of them has it.`,
+      `The entry at ${entry(id)} is safe. Only ${list(winners)} can win the next election. The winner has it, and so will every later leader.`,
     minority: (id: EntryId, copies: number, all: number, rival: string): string =>
       `The entry at ${entry(id)} is on only ${copies} of ${all} members. ${rival} can win without it, and then overwrite it.`,
     figure8: (id: EntryId, copies: number, all: number, rival: string): string =>

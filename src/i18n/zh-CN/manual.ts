@@ -53,7 +53,7 @@ export const messages: typeof englishManual = {
     drop: '丢弃',
     duplicate: '复制一份',
     'deliver-all': '全部投递',
-    timeout: '触发选举超时',
+    timeout: '触发选举计时器',
     heartbeat: '发送心跳',
     write: '发送写请求',
     read: '发送读请求',

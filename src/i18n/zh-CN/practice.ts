@@ -75,7 +75,7 @@ export const messages: typeof englishPractice = {
         ? `只有${entry(last)}是安全的。`
         : `${entry(last)}，以及同一日志中它之前的条目，都是安全的。`,
     survives: (id, winners) =>
-      `${entry(id)}是安全的。只有 ${list(winners)} 能够当选，而它们都有这个条目。`,
+      `${entry(id)}是安全的。只有 ${list(winners)} 能赢得下一次选举。当选者持有这个条目，此后的每一任领导者也是如此。`,
     minority: (id, copies, all, rival) =>
       `${all} 个成员中只有 ${copies} 个持有${entry(id)}。${rival} 没有它也能当选，随后将它覆盖。`,
     figure8: (id, copies, all, rival) =>

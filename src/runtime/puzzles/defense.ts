@@ -46,13 +46,35 @@ function visibleAction(
   return shown ?? decisive;
 }
 
+/** Returns the first action that has the same facts as a decisive one. */
+function firstAction(
+  puzzle: Puzzle,
+  moves: readonly Move[],
+  { facts }: MissingRule,
+  decisive: number,
+): number {
+  const run = new PuzzleRun(puzzle, Infinity);
+  const seen: (string | undefined)[] = [];
+  for (const move of moves)
+    run.play(move, (reaction) => {
+      seen.push(
+        reaction &&
+          Object.values(facts)
+            .map((fact) => fact(reaction))
+            .join(),
+      );
+      return false;
+    });
+  return seen.indexOf(seen[decisive - 1]) + 1;
+}
+
 /** @param moves must solve the puzzle */
 export function defenseOf(puzzle: Puzzle, moves: readonly Move[]): Defense | undefined {
   if (puzzle.missing === undefined) return undefined;
   const { rule, defense } = puzzle.missing;
   const decisive = decisiveAction(puzzle, moves);
   if (decisive === undefined) return undefined;
-  const last = visibleAction(puzzle, moves, rule, decisive);
+  const last = (rule.isRepeated ? firstAction : visibleAction)(puzzle, moves, rule, decisive);
 
   const run = new PuzzleRun(puzzle, Infinity);
   const start = viewOf(run.cluster);

@@ -16,6 +16,8 @@ export interface MissingRule {
   readonly facts: Readonly<Record<string, Fact>>;
   /** For a rule that acts unseen, recognizes the later reaction in which its effect shows. */
   readonly showsIn?: (reaction: Reaction) => boolean;
+  /** Whether a member makes the same decision again and again. The replay stops at the first. */
+  readonly isRepeated?: true;
 }
 
 type EventOf<T> = Extract<RaftEvent, { type: T }>;
@@ -55,7 +57,7 @@ export const MISSING_RULES: readonly MissingRule[] = [
   rule('vote-for-outdated-log', { peer: peerIn('vote-rejected') }),
   rule('lead-into-higher-term', { peer: peerIn('higher-term-received') }),
   rule('commit-without-majority', { index: ({ member }) => member.log.length }),
-  rule('commit-older-term', { index: indexOnMajority }),
+  { ...rule('commit-older-term', { index: indexOnMajority }), isRepeated: true },
   rule('keep-conflicting', { index: (reaction) => eventIn(reaction, 'conflict-found')?.index }),
   rule('skip-log-matching', {
     peer: peerIn('append-rejected'),

@@ -131,7 +131,7 @@ function claimOf(rule: BrokenRule, self: MemberView, { move, after }: ManualStep
   const claims: Partial<Record<BrokenRule, readonly [boolean, string]>> = {
     'vote-twice': [
       refuses,
-      `chosen ${vote ?? lead} for term ${term}, so it refuses to vote for ${peer}`,
+      `chosen its candidate for term ${term} \\(${vote ?? lead}\\), so it refuses to vote for ${peer}`,
     ],
     'forget-vote-on-restart': [
       self.incarnation > 1 && (refuses || move.type === 'restart'),
@@ -192,6 +192,12 @@ describe('the defense', () => {
       const claim = claimOf(assertDefined(puzzle.missing, 'rule').rule.name, self, last);
       expect(text['en'], formatMoves(moves)).toMatch(new RegExp(claim || 'the rule at work'));
     }
+  });
+
+  it('stops where the leader first holds the old entry back', () => {
+    const moves = movesOf(`restart S1, timeout S5, duplicate vote S5 S2, deliver-all, timeout S2,
+      write S5, deliver vote S2 S5, cut S2 S5, deliver-all, timeout S5, write S2, deliver-all`);
+    expect(defenseOf(load('figure-8'), moves)?.steps).toHaveLength(9);
   });
 
   it('passes over a harmless use of the rule', () => {

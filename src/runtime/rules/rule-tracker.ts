@@ -163,6 +163,10 @@ export class RuleTracker {
         this.#isCandidate = false;
         this.#leaderTerm = event.term;
         break;
+      case 'vote-requested':
+        // A leader may skip its no-op.
+        this.#termStart = event.index + 1;
+        break;
       case 'entries-appended':
         if (this.#isCandidate) this.#termStart = event.first;
         break;

@@ -43,3 +43,11 @@ it('suggests heartbeats only if they would update a follower', () => {
     idleLeader(after(`${missed}, reconnect S3, heartbeat S1, deliver-all`).view),
   ).toBeUndefined();
 });
+
+it('lights the rule that holds back an old entry, even without a no-op', () => {
+  const { view } = after(
+    'write S1, crash S1, deliver-all, timeout S2, deliver-all',
+    'no-empty-entry',
+  );
+  expect(view.rules).toContainEqual({ rule: 'commit-own-term', member: 'S2' });
+});

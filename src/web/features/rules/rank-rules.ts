@@ -11,7 +11,22 @@ const SUPPORTING: ReadonlySet<RaftRule> = new Set([
   'record-match',
 ]);
 
-const rankOf = (rule: RaftRule): number => (isRoutine(rule) ? 2 : Number(SUPPORTING.has(rule)));
+/** Rules that settle an election or the fate of an entry. */
+const DECISIVE: ReadonlySet<RaftRule> = new Set([
+  'one-vote',
+  'up-to-date',
+  'win',
+  'truncate',
+  'commit-majority',
+  'commit-own-term',
+  'one-change',
+]);
+
+function rankOf(rule: RaftRule): number {
+  if (DECISIVE.has(rule)) return 0;
+  if (isRoutine(rule)) return 3;
+  return SUPPORTING.has(rule) ? 2 : 1;
+}
 
 /** Returns each applied rule once, with decisions first and heartbeats last. */
 export const rankRules = (applied: readonly AppliedRule[]): readonly RaftRule[] =>
