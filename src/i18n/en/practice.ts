@@ -65,7 +65,7 @@ export const englishPractice = defineNamespace('practice', {
     loses: (name: string, voters: Names, all: number): string =>
       `${name} loses with ${voters.length} of ${all} votes, from ${list(voters)}.`,
     lengthLoses: (voter: string): string =>
-      `Length does not help it: the log of ${voter} is no longer, but it ends in a higher term.`,
+      `Length does not help it: the log of ${voter} ends in a higher term, and terms are compared first.`,
     behind: 'Every other log ends in a higher term, or ends in the same term and is longer.',
     termWins: (voter: string): string =>
       `${voter} has a longer log, but voters compare the last entry’s term first.`,

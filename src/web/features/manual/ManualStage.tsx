@@ -68,6 +68,8 @@ export function ManualStage({
   const menu = opened?.view === view ? opened : undefined;
   const stage = useRef<HTMLDivElement>(null);
   const made = useRef<{ readonly move: Move; readonly view: ManualView }>(undefined);
+  /** A member that was pressed before the last move's result arrived. */
+  const pressed = useRef<HTMLElement>(undefined);
 
   // The focus follows the action: to a message that the move caused, or else to its member.
   useLayoutEffect(() => {
@@ -83,6 +85,8 @@ export function ManualStage({
         ? (chips[0]?.first.id ?? move.message.to)
         : 'member' in move && move.member);
     stage.current?.querySelector<HTMLElement>(`[data-id="${id}"]`)?.focus({ preventScroll: true });
+    pressed.current?.click();
+    pressed.current = undefined;
   }, [view, chips]);
 
   const onMove = (move: Move): void => {
@@ -92,8 +96,11 @@ export function ManualStage({
   };
   const toggle =
     (id: string, label: string, subject: Subject) =>
-    ({ currentTarget: opener }: MouseEvent<HTMLElement | SVGElement>): void =>
-      setOpened(menu?.id === id ? undefined : { id, label, subject, opener, view });
+    ({ currentTarget: opener }: MouseEvent<HTMLElement | SVGElement>): void => {
+      if (made.current !== undefined && subject.type === 'member' && opener instanceof HTMLElement)
+        pressed.current = opener;
+      else setOpened(menu?.id === id ? undefined : { id, label, subject, opener, view });
+    };
   const target = (
     id: string,
     label: string,

@@ -22,11 +22,13 @@ export function Heading({ id, puzzle }: OpenPuzzle): JSX.Element {
   const words = useMessages(englishPuzzles);
   usePageTitle(useLocalizeLessonText()(puzzle.title)[1]);
   const number = PUZZLES.findIndex((each) => each.id === id) + 1;
+  const count = PUZZLES.filter(({ best }) => best !== undefined).length;
+  const position = number > count ? words.sandbox : words.position(number, count);
   return (
     <header>
       <p>
         <PageLink to={puzzleRoute()}>{words.title}</PageLink> ·{' '}
-        {id === undefined ? words.fromFile : words.position(number, PUZZLES.length)}
+        {id === undefined ? words.fromFile : position}
       </p>
       <h1>
         <Sentence text={puzzle.title} />

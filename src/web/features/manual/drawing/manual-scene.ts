@@ -39,9 +39,11 @@ export function manualScene(
       : [];
   };
   const notes = Object.fromEntries(members.map((member) => [member.name, notesOf(member)]));
-  // A removed member can still campaign and lead, and then its role matters more.
+  // A member votes, campaigns and leads until it has applied its own removal.
   const removed = members
-    .filter(({ name, role }) => role === 'follower' && membership?.removed.includes(name))
+    .filter(({ name, log }) =>
+      log.cells.some(({ label, applied }) => applied && label === `-${name}`),
+    )
     .map(({ name }) => name);
   const drawn = clusterViewScene(
     {
