@@ -13,8 +13,8 @@ export function beatOf(name: string, stepIndex: number): number {
 }
 
 /**
- * Returns the index of a beat's step, or of the one in its place if it was cut. A beat that the lesson
- * never had yields an index that it does not have.
+ * Returns the index of a beat's step, or of the one in its place if it was cut. A beat that the
+ * lesson never had yields an index that it does not have.
  */
 export function stepIndexOf(name: string, beat: number): number {
   if (!Number.isInteger(beat) || beat < 1) return -1;
