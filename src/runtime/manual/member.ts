@@ -15,7 +15,7 @@ import { createRaftState, type RaftSettings } from '#etcd/raft/raft-state.ts';
 import { RawNode } from '#etcd/raft/raw-node.ts';
 import { coreBroken } from '#etcd/server/contract/broken-rules.ts';
 import type { ManualSetup } from '#protocol/manual-run.ts';
-import { RULE_BROKEN_BY, type RaftRule } from '#protocol/raft-rules.ts';
+import type { RaftRule } from '#protocol/raft-rules.ts';
 import { hasEntry, writtenValue } from '#runtime/manual/entries.ts';
 import { memberName } from '#runtime/manual/names.ts';
 import { RuleTracker } from '#runtime/rules/rule-tracker.ts';
@@ -56,7 +56,7 @@ export class ManualMember {
   /** The last entry that it lost at each index, unless that entry has come back. */
   readonly overwritten = new Map<number, Entry>();
   readonly #storage: MemoryStorage;
-  readonly #tracker = new RuleTracker();
+  readonly #tracker: RuleTracker;
   #setup: ManualSetup;
   #events: RaftEvent[] = [];
 
@@ -64,6 +64,7 @@ export class ManualMember {
     this.id = id;
     this.name = memberName(id);
     this.#setup = setup;
+    this.#tracker = new RuleTracker(setup.broken);
     const empty = new MemoryStorage().state();
     const confState = { ...empty.snapshot.confState, voters };
     this.#storage = MemoryStorage.from({ ...empty, snapshot: { ...empty.snapshot, confState } });
@@ -82,6 +83,7 @@ export class ManualMember {
 
   setBroken(broken: readonly BrokenRule[]): void {
     this.#setup = { ...this.#setup, broken };
+    this.#tracker.broken = broken;
     const state = this.node.state();
     const settings = { ...state.core.settings, ...ruleSettings(broken) };
     this.node = RawNode.resume({ ...state, core: createRaftState({ ...state.core, settings }) });
@@ -121,12 +123,11 @@ export class ManualMember {
   }
 
   #rulesOf(input: Input, { events, sent }: Reaction): readonly RaftRule[] {
-    const { broken = [] } = this.#setup;
     return [
       ...(typeof input === 'function' ? [] : this.#tracker.received(input)),
       ...events.flatMap((event) => this.#tracker.event(event)),
       ...sent.flatMap((message) => this.#tracker.sent(message)),
-    ].filter((rule) => !broken.some((each) => RULE_BROKEN_BY[each] === rule));
+    ];
   }
 
   #start(): RawNode {

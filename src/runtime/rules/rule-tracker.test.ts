@@ -53,3 +53,9 @@ it('never reports a rule that is switched off', () => {
     'append-command apply persist replicate',
   );
 });
+
+it('reports a higher term for followers when only leaders ignore it', () => {
+  const setup = { broken: ['lead-into-higher-term'] } as const;
+  expect(rulesAfter(RIVALS, setup)).toBe('grant-vote higher-term persist');
+  expect(rulesAfter(`${LEADS}, timeout S2, deliver vote S2 S1`, setup)).toBe('');
+});

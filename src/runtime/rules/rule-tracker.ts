@@ -18,7 +18,6 @@ export interface MessageHeader {
 
 /** Events that mean the same in any context. */
 const RULES_OF_EVENT: Partial<Record<RaftEventType, readonly RaftRule[]>> = {
-  'higher-term-received': ['higher-term'],
   'lower-term-ignored': ['lower-term'],
   'entries-durable': ['persist'],
   applied: ['apply'],
@@ -47,7 +46,6 @@ const when = (holds: boolean, rule: RaftRule): readonly RaftRule[] => (holds ? [
 
 /** Mutable. An event alone does not tell a no-op from a write, or a first election from a retry. */
 export class RuleTracker {
-  readonly #missing: ReadonlySet<RaftRule | undefined>;
   #isCandidate = false;
   #config: Configuration | undefined;
   #commit = 0;
@@ -58,15 +56,15 @@ export class RuleTracker {
   readonly #peerTerms = new Map<NodeId, number>();
 
   /** @param broken the rules that the member lacks, which are never reported */
-  constructor(broken: readonly BrokenRule[] = []) {
-    this.#missing = new Set(broken.map((rule) => RULE_BROKEN_BY[rule]));
-  }
+  constructor(public broken: readonly BrokenRule[] = []) {}
 
   /** Takes each event of the member's core, in order. */
   event(event: RaftEvent): readonly RaftRule[] {
     const rules = this.#rulesOf(event);
     this.#record(event);
-    return this.#intact(rules);
+    // The switch for this rule affects only leaders.
+    const steppedDown = event.type === 'became-follower' && event.reason === 'higher-term';
+    return steppedDown ? ['higher-term'] : this.#intact(rules);
   }
 
   sent(message: MessageHeader & { readonly to: NodeId }): readonly RaftRule[] {
@@ -101,7 +99,7 @@ export class RuleTracker {
   }
 
   #intact(rules: readonly RaftRule[]): readonly RaftRule[] {
-    return rules.filter((rule) => !this.#missing.has(rule));
+    return rules.filter((rule) => this.broken.every((each) => RULE_BROKEN_BY[each] !== rule));
   }
 
   /** The core emits no event when it declines to commit an earlier term's entry (Figure 8). */
