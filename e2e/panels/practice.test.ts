@@ -25,9 +25,11 @@ test('a problem is answered by keyboard, explained, proved and scored', async ({
 test('a worksheet prints alone, with its key on a new page', async ({ page }) => {
   await page.goto('./?page=course/worksheet/mixed-1-4-7');
   await page.getByLabel('Seed').press('End');
+  const entries = await page.evaluate(() => history.length);
   await page.keyboard.type('12');
   const key = page.locator('.worksheet section', { hasText: 'Answer key for seed 712' });
   await expect(key.getByRole('article')).toHaveCount(4);
+  expect(await page.evaluate(() => history.length)).toBe(entries);
   await page.emulateMedia({ media: 'print' });
   await expect(key).toHaveCSS('break-before', 'page');
   await expect(page.getByRole('button')).toHaveCount(0);

@@ -69,6 +69,18 @@ test("the focus follows the moves, and links leave the learner's attempt alone",
   await expect(page.getByText('Your best')).toBeHidden();
 });
 
+test('a member pressed before the last move is drawn still opens its menu', async ({ page }) => {
+  await page.goto(PUZZLE);
+  await button(page, 'S1, follower').click();
+  // Both clicks share a task, so the worker cannot answer in between.
+  await button(page, 'Fire election timer').evaluate((move: HTMLElement) => {
+    move.click();
+    document.querySelector<HTMLElement>('.manual-target[data-id="S2"]')?.click();
+  });
+  await expect(headline(page)).toContainText('S1 is a candidate');
+  await expect(page.getByRole('dialog', { name: 'S2, follower' })).toBeVisible();
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 

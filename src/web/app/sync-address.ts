@@ -12,6 +12,7 @@ import {
   parseRoute,
   PLAYGROUND_ROUTE,
   runFragment,
+  type Route,
 } from '#web/store/navigation/route.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
@@ -82,6 +83,10 @@ function followAddress(playground: Playground): void {
   else openLinkedLesson(playground, linked);
 }
 
+/** Editing a lecture's plan or a worksheet's settings adds no history entries. */
+const isEdit = (from: Route, to: Route): boolean =>
+  to.lecture !== undefined || [from, to].every(({ path }) => path?.startsWith('worksheet'));
+
 /**
  * Synchronizes the address and the store in both directions.
  * @param onOtherRun called when the address selects a run that this playground does not have
@@ -120,8 +125,7 @@ export function syncAddress(
   followAddress(playground);
   playground.store.subscribe((state, before) => {
     if (isFollowing || signal.aborted) return;
-    // Editing a lecture's plan adds no history entries.
-    if (state.route !== before.route) write(state, state.route.lecture === undefined);
+    if (state.route !== before.route) write(state, !isEdit(before.route, state.route));
     else if (lessonOf(state) !== lessonOf(before)) write(state, false);
   });
   const onPopState = (): void => {
