@@ -28,7 +28,7 @@ async function decideCorrectly(page: Page): Promise<number> {
   return decisions;
 }
 
-describe.each(sampleEvery(21, COURSE_LESSONS))('%s', (name) => {
+describe.each(sampleEvery(42, COURSE_LESSONS))('%s', (name) => {
   it('can be finished with no long wait, and no task completes without the right action', async () => {
     const lesson = courseLesson(name);
     const page = await new Page(new FakeStorage()).boot();

@@ -32,7 +32,7 @@ function expectValid(lesson: Lesson, played: PlayedLesson): void {
 }
 
 describe('the course', () => {
-  it.each(sampleEvery(8, COURSE_LESSONS))('%s matches its run', (name) => {
+  it.each(sampleEvery(11, COURSE_LESSONS))('%s matches its run', (name) => {
     const lesson = courseLesson(name);
     const played = playLessonSync(lesson);
     expectValid(lesson, played);

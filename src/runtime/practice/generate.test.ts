@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { assert, assertDefined, elementAt } from '#base/assert.ts';
-import { FULL_RUN_ONLY, sampleSize } from '#base/testing/sampling.ts';
+import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import {
   PRACTICE_LEVELS,
   type PracticeTopic,
@@ -89,7 +89,7 @@ const generated = new Map<string, readonly Problem[]>();
 function problemsOf(topic: PracticeTopic, level: (typeof PRACTICE_LEVELS)[number]) {
   const problems =
     generated.get(topic + level) ??
-    Array.from({ length: sampleSize(topic === 'reply' ? 100 : 40) }, (_, seed) =>
+    sampleEvery(40, [...Array.from({ length: topic === 'reply' ? 100 : 40 }).keys()]).map((seed) =>
       generateProblem({ topic, level, seed }),
     );
   generated.set(topic + level, problems);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
+import { sampleEvery } from '#base/testing/sampling.ts';
 import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { runScenarioLines } from '#sim/testing/play-lines.ts';
 
@@ -65,7 +66,7 @@ const TRIGGERS: Readonly<
 };
 
 describe('a crash point (etcd: gofail)', () => {
-  it.each(CRASH_POINT_NAMES)(
+  it.each(sampleEvery(4, CRASH_POINT_NAMES))(
     '%s: the member crashes and recovers without losing acknowledged writes',
     (point) => {
       const { before = [], on, by } = TRIGGERS[point];

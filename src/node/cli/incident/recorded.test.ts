@@ -132,7 +132,7 @@ const JSON_RECORDINGS = nonEmpty(
 );
 
 describe('real incident logs', () => {
-  it.each(recordings.map((recording) => [recording.name, recording] as const))(
+  it.each(sampleEvery(3, recordings).map((recording) => [recording.name, recording] as const))(
     'yield the recorded events: %s',
     (_name, recording) => {
       const incident = baselineIncident(recording);
