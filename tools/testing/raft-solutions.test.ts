@@ -21,7 +21,7 @@ const shortTest = (step: Step): RaftTest => ({
     const clients = new Clients(simulation);
     simulation.run(5000, () => simulation.cluster.members.some(isLeader));
     if (step > 1) clients.submit('c1', { type: 'put', key: 'x', value: '1' });
-    if (step === 5) clients.submit('c2', { type: 'get', key: 'x' });
+    if (step >= 5) clients.submit('c2', { type: 'get', key: 'x' });
     clients.run(5000, () => !clients.isBusy('c1') && !clients.isBusy('c2'));
     return undefined;
   },

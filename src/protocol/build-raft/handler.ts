@@ -22,12 +22,22 @@ export type ClientReply =
 
 export type LogEntry = { readonly term: number; readonly command: ClientRequest | null };
 
+export type Snapshot = {
+  /** The index and term of the last entry that the snapshot replaces. */
+  readonly index: number;
+  readonly term: number;
+  readonly store: Readonly<Record<string, string>>;
+  readonly extra: JsonObject;
+};
+
 export interface RaftState {
   readonly persistent: {
     readonly currentTerm: number;
     readonly votedFor: string | null;
     /** `log[0]` is a placeholder, so indexes start at 1. */
     readonly log: readonly LogEntry[];
+    /** A program's log starts at this snapshot, but a recorded log is full; see `compacted`. */
+    readonly snapshot?: Snapshot;
     readonly extra: JsonObject;
   };
   readonly volatile: {
@@ -58,6 +68,8 @@ export interface HandlerCall {
   /** The member's state machine. */
   readonly store: Readonly<Record<string, string>>;
   readonly event: HandlerEvent;
+  /** The most applied entries that the log may keep. Absent if there is no limit. */
+  readonly maxLog?: number;
 }
 
 export type Effect = (

@@ -8,7 +8,7 @@ import type {
   RaftState,
 } from '#protocol/build-raft/handler.ts';
 
-export type Step = 1 | 2 | 3 | 4 | 5;
+export type Step = 1 | 2 | 3 | 4 | 5 | 6 | 7;
 
 interface EventBase {
   /** Unique in its run. Shrinking keeps IDs, so they need not be consecutive. */
@@ -22,6 +22,7 @@ export interface HandlerRan extends EventBase {
   readonly event: HandlerEvent;
   /** The event that sent the message, set the timer or began the request. */
   readonly cause: number | undefined;
+  /** Both states have the full log, including the entries that a snapshot has replaced. */
   readonly before: RaftState;
   /** Equal to `before` if the handler failed. */
   readonly after: RaftState;

@@ -26,7 +26,7 @@ export class LiveRun {
 
   constructor(program: Program, { step, size, seed }: LiveOptions) {
     // The user may crash members in any step, so a rule of a later step is reported too.
-    const cluster = new Cluster(program, { step: step === 5 ? 5 : 4, size, isTraced: true });
+    const cluster = new Cluster(program, { step: step < 4 ? 4 : step, size, isTraced: true });
     this.#simulation = new Simulation(cluster, seed);
     this.#clients = new Clients(this.#simulation);
     for (const member of cluster.ids) this.#simulation.perform({ type: 'start', member });

@@ -92,11 +92,11 @@ export class Monitor {
   observe(event: RunEvent): Violation | undefined {
     const { run } = this;
     if (event.type === 'handler') return this.#observeCall(event);
-    if (event.type === 'invoke' && run.step === 5) this.#linearizability.invoke(event.request);
+    if (event.type === 'invoke' && run.step >= 5) this.#linearizability.invoke(event.request);
     if (event.type !== 'response' || run.step === 1) return undefined;
     return (
       acknowledgedWrite(run, this.#past, event) ??
-      (run.step === 5 ? this.#linearizability.respond(event) : undefined)
+      (run.step >= 5 ? this.#linearizability.respond(event) : undefined)
     );
   }
 

@@ -159,7 +159,7 @@ export class Cluster {
   }: Extract<Action, { type: 'invoke' }>): RunEvent | undefined {
     const latest = this.#clients.get(client);
     // From step 5 on, a client repeats its request until it succeeds.
-    if (this.step === 5 && latest?.isWaiting === true) return undefined;
+    if (this.step >= 5 && latest?.isWaiting === true) return undefined;
     const request = { clientId: client, seq: (latest?.request.seq ?? 0) + 1, operation };
     this.#clients.set(client, { request, isWaiting: true });
     return { type: 'invoke', id, at, request };
@@ -173,7 +173,7 @@ export class Cluster {
     const latest = this.#clients.get(answer.clientId);
     if (latest?.isWaiting !== true || latest.request.seq !== answer.seq) return undefined;
     const { reply } = answer;
-    latest.isWaiting = !reply.ok && this.step === 5;
+    latest.isWaiting = !reply.ok && this.step >= 5;
     const { request } = latest;
     return { type: 'response', id, at, request, reply, member: sender.member, cause: sentBy };
   }

@@ -14,7 +14,7 @@ function attempts(step: Step, handler: string, ms: number) {
   const clients = new Clients(simulation);
   clients.submit(
     'c1',
-    step === 5 ? { type: 'get', key: 'x' } : { type: 'put', key: 'x', value: '' },
+    step >= 5 ? { type: 'get', key: 'x' } : { type: 'put', key: 'x', value: '' },
   );
   clients.run(ms);
   expect(simulation.now).toBeCloseTo(ms);

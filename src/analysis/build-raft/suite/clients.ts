@@ -50,7 +50,7 @@ export class Clients {
   submit(client: string, operation: Operation, first?: string): void {
     this.#receive();
     const { step, events } = this.simulation.cluster;
-    const pending = step === 5 ? this.simulation.cluster.pendingRequest(client) : undefined;
+    const pending = step >= 5 ? this.simulation.cluster.pendingRequest(client) : undefined;
     const invoked =
       pending && events.findLast((event) => event.type === 'invoke' && event.request === pending);
     const start = first ?? this.#lastToSucceed ?? elementAt(this.members, 0);

@@ -119,7 +119,7 @@ export function stalledRequest(group: HealthyGroup, client: string, seconds: num
     .filter((event) => event.type === 'invoke')
     .filter(({ request }) => request.clientId === client)
     // Before step 5, the client is a new one, and each of its requests is an attempt.
-    .slice(step === 5 ? -1 : 0);
+    .slice(step >= 5 ? -1 : 0);
   const { id: event, request } = assertDefined(invoked[0], `request of ${client}`);
   const { type: operation, key } = request.operation;
   const values = { client, operation, key, seconds, group: group.ids.toSorted().join(', ') };

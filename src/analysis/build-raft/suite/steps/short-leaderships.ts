@@ -31,7 +31,7 @@ function anyLeader({ dice, members }: Director): Member {
 function request(director: Director, member: Member, isRead: boolean): void {
   const { clients, dice, simulation } = director;
   const pending = clients.pending();
-  if (simulation.cluster.step === 5 && pending.length >= PENDING_MAX)
+  if (simulation.cluster.step >= 5 && pending.length >= PENDING_MAX)
     clients.deliver(dice.pick(pending), member);
   else if (isRead) director.read(member);
   else director.write(member, clients.nextWrite(dice.chance(0.2) ? 'put' : 'append'));
@@ -125,7 +125,7 @@ export function changeLeaders(director: Director, leaderships: number): void {
     const few = dice.shuffle(others).slice(0, director.votesNeeded);
     if (!director.tryToElect(leader, director.isEligible(leader, few) ? few : others)) continue;
     if (step >= 2 && dice.chance(0.6)) request(director, leader, false);
-    for (let left = dice.between(1, step === 5 ? 9 : 6); left > 0; left--) {
+    for (let left = dice.between(1, step >= 5 ? 9 : 6); left > 0; left--) {
       const peers = dice.shuffle(others).slice(0, dice.between(1, director.votesNeeded));
       dice.pick(moves).play(director, leader, peers);
     }

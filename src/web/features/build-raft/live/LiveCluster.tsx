@@ -187,7 +187,7 @@ function Running({
   };
   const toolbar = (
     <>
-      <LiveToolbar latest={latest} hasReads={step === 5} hasEnded={hasEnded} onCommand={act}>
+      <LiveToolbar latest={latest} hasReads={step >= 5} hasEnded={hasEnded} onCommand={act}>
         <StartOver size={size} onStartOver={onStartOver} />
       </LiveToolbar>
       <p className="live-result" role="status">
