@@ -6,6 +6,9 @@
  * exact version and the package name gives the platform, so the entry can be reconstructed. npm
  * checks the platform before fetching anything.
  *
+ * It also removes the commands of `typescript-service`, the older TypeScript release that the Build
+ * Raft editor runs. npm would otherwise link its `tsc` over the project's compiler.
+ *
  * `npm run lock` updates the file. `npm run lock -- --check` exits with 1 if anything is missing.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -80,6 +83,8 @@ const foreign = Object.values(lock.packages).filter(
   (entry) =>
     entry.resolved !== undefined && !entry.resolved.startsWith('https://registry.npmjs.org/'),
 );
+const service = lock.packages['node_modules/typescript-service'];
+const hasSecondTsc = service.bin !== undefined;
 
 if (process.argv.includes('--check')) {
   if (missing.size > 0)
@@ -90,8 +95,10 @@ if (process.argv.includes('--check')) {
     console.error(
       `package-lock.json resolves ${foreign.length} packages from a registry other than the public one`,
     );
-  process.exitCode = missing.size + foreign.length === 0 ? 0 : 1;
-} else if (missing.size > 0) {
+  if (hasSecondTsc) console.error('package-lock.json links a second tsc: run npm run lock');
+  process.exitCode = missing.size + foreign.length === 0 && !hasSecondTsc ? 0 : 1;
+} else if (missing.size > 0 || hasSecondTsc) {
+  delete service.bin;
   for (const [name, entry] of missing) lock.packages[name] = entry;
   const [root, ...rest] = Object.entries(lock.packages);
   lock.packages = Object.fromEntries([root, ...rest.sort(([a], [b]) => a.localeCompare(b, 'en'))]);
