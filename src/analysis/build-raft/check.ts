@@ -1,5 +1,6 @@
 /** Runs the suite on a solution, and shrinks the first failure. */
 
+import { Gradebook } from '#analysis/build-raft/credit/gradebook.ts';
 import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { shrinkFailure } from '#analysis/build-raft/shrink/shrink.ts';
 import { runTest, type RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
@@ -10,6 +11,7 @@ import type {
   CheckOptions,
   CheckProgress,
   CheckResult,
+  Failure,
   TestTally,
 } from '#protocol/build-raft/verdict.ts';
 
@@ -62,22 +64,29 @@ export function* checkSolution(
   let tests = selected.map(({ id, step, seeds }): TestTally => {
     return { test: id, step, passed: 0, planned: options.seeds ?? seeds };
   });
+  const gradebook = options.keepGoing === true ? new Gradebook() : undefined;
+  let failure: Failure | undefined;
   yield { phase: 'testing', tests };
   for (const { test, seed, isCounted, isRepeated } of planRuns(selected, options)) {
+    if (gradebook?.hasFailed(test) === true) continue;
     const run = runTest(program, test, seed);
     const hasFailed = run.cluster.violation !== undefined;
     // Data outside the state is the likely cause of any other failure, so it is reported instead.
     const impure = isRepeated || hasFailed ? checkPurity(run.cluster) : undefined;
-    if (hasFailed || impure !== undefined) {
+    const rule = (impure?.report ?? run.cluster).violation?.rule;
+    if (rule !== undefined && failure === undefined) {
       const shrunk =
         impure?.report ?? (yield* shrinkFailure(run, seed, { phase: 'shrinking', tests } as const));
       const eventsBeforeShrinking = impure?.length ?? run.cluster.events.length;
-      const failure = { step: test.step, test: test.id, seed, eventsBeforeShrinking, ...shrunk };
-      return { tests, failure };
+      failure = { step: test.step, test: test.id, seed, eventsBeforeShrinking, ...shrunk };
+      if (gradebook === undefined) break;
     }
-    if (isCounted)
+    // Shrinking can end with a different rule.
+    const reported = failure?.test === test.id ? failure.violation.rule : rule;
+    gradebook?.record(test, seed, run.cluster, reported);
+    if (isCounted && rule === undefined)
       tests = tests.map((one) => (one.test === test.id ? { ...one, passed: one.passed + 1 } : one));
-    yield { phase: 'testing', tests };
+    yield { phase: 'testing', tests: gradebook?.marked(tests) ?? tests };
   }
-  return { tests, failure: undefined };
+  return { tests: gradebook?.marked(tests) ?? tests, failure };
 }

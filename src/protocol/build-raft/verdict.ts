@@ -52,15 +52,26 @@ export interface CheckOptions {
   readonly seeds?: number | undefined;
   /** The seed from which all runs' seeds are derived. */
   readonly baseSeed: number;
+  /** Whether to run the other tests after a failure. Only the first failure is shrunk. */
+  readonly keepGoing?: boolean | undefined;
   /** A run to try before the others, typically the last one that failed. */
   readonly first?: { readonly test: string; readonly seed: number } | undefined;
 }
+
+/** Basic work that a solution did not do in any run. */
+export type MissingWork = 'no-elections' | 'no-writes' | 'no-reads' | 'no-snapshots';
 
 export interface TestTally {
   readonly test: string;
   readonly step: Step;
   readonly passed: number;
   readonly planned: number;
+  /** With `keepGoing`, the result of a test that has ended, and the run in which it failed. */
+  readonly status?: 'passed' | 'failed';
+  readonly rule?: Rule;
+  readonly seed?: number;
+  /** The reason why a test that passed earns no credit. */
+  readonly withheld?: MissingWork | 'impure';
 }
 
 export interface CheckProgress {
