@@ -43,8 +43,8 @@ export const englishWorkbench = defineNamespace('workbench', {
   replace: {
     title: 'Replace your code?',
     withFile: (name: string): string => `The editor will show the contents of ${name} instead.`,
-    withReference: (step: number): string =>
-      `The editor will show the reference solution for the earlier steps, with comments that mark the work of step ${step}.`,
+    withReference: (step: number | 'disk'): string =>
+      `The editor will show the reference solution for the earlier steps, with comments that mark the work of ${step === 'disk' ? 'the manual disk' : `step ${step}`}.`,
     withSkeleton: 'The editor will show the skeleton of step 1 instead.',
     withCopy: 'This shared copy will take the place of your own saved code.',
     undoable: 'You can undo this with “Restore the previous code” in the File menu.',

@@ -3,7 +3,6 @@
 import { useEffect, useEffectEvent, useRef, useState, type JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
-import type { Step } from '#protocol/build-raft/run.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
@@ -11,6 +10,7 @@ import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { downloadCode, type FileNotice } from '#web/features/build-raft/page/Notices.tsx';
 import { ReplaceDialog } from '#web/features/build-raft/page/ReplaceDialog.tsx';
 import { backupsOf } from '#web/features/build-raft/saved/backups.ts';
+import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { CODE_EXTENSIONS, readCodeFile } from '#web/features/build-raft/saved/code-file.ts';
 import { encodeCodeLink } from '#web/features/build-raft/saved/code-link.ts';
@@ -19,10 +19,10 @@ import { skeletonFor } from '#web/features/build-raft/steps/step-code.ts';
 interface Replacement {
   readonly text: string;
   readonly code: string;
-  readonly step?: Step;
+  readonly step?: Stage;
 }
 
-async function shareCode(code: string, step: Step): Promise<FileNotice> {
+async function shareCode(code: string, step: Stage): Promise<FileNotice> {
   const fragment = await encodeCodeLink(code, step);
   if (fragment === undefined) return { type: 'tooLongForLink', code };
   // The current query may contain the secret for the client ports.
@@ -113,7 +113,7 @@ export function FileMenu({ session, onNotice }: FileMenuProps): JSX.Element {
           {item(file.download, () => downloadCode(session))}
           {item(file.upload, () => input?.click())}
           {item(file.share, () => void shareCode(session.codeOf(work), step).then(onNotice))}
-          {step > 1 &&
+          {step !== 1 &&
             item(file.useReference, () =>
               setAsked({ text: replace.withReference(step), code: skeletonFor(step) }),
             )}

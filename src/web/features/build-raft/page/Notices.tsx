@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
-import type { Step } from '#protocol/build-raft/run.ts';
+import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
@@ -15,7 +15,7 @@ export type FileNotice =
   | {
       readonly type: 'replaced';
       readonly code: string;
-      readonly before: { readonly code: string; readonly step: Step };
+      readonly before: { readonly code: string; readonly step: Stage };
     }
   | { readonly type: 'tooLongForLink'; readonly code: string }
   | { readonly type: 'linkCopied' | 'linkReady'; readonly code: string; readonly address: string }

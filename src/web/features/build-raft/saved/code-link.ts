@@ -3,9 +3,8 @@
  * UTF-8, compressed in the zlib format and encoded as unpadded base64url.
  */
 
-import type { Step } from '#protocol/build-raft/run.ts';
 import { CODE_FRAGMENT } from '#web/store/navigation/route.ts';
-import { stepOf } from '#web/features/build-raft/saved/saved-work.ts';
+import { stageOf, type Stage } from '#web/features/build-raft/saved/saved-work.ts';
 
 /** The limit for a file or the code in a link. A complete solution has about 10 KiB. */
 export const CODE_KIB_MAX = 256;
@@ -14,11 +13,11 @@ const CODE_BYTES_MAX = CODE_KIB_MAX * 1024;
 const FRAGMENT_LENGTH_MAX = 32_000;
 
 export type LinkedCode =
-  | { readonly type: 'ok'; readonly code: string; readonly step: Step }
+  | { readonly type: 'ok'; readonly code: string; readonly step: Stage }
   | { readonly type: 'error'; readonly problem: 'damaged' | 'tooLarge' };
 
 /** Returns the fragment with its `#`, or undefined if the code is too long for a link. */
-export async function encodeCodeLink(code: string, step: Step): Promise<string | undefined> {
+export async function encodeCodeLink(code: string, step: Stage): Promise<string | undefined> {
   const text = new Blob([code]);
   if (text.size > CODE_BYTES_MAX) return undefined;
   const packed = new Response(text.stream().pipeThrough(new CompressionStream('deflate')));
@@ -54,7 +53,8 @@ export async function decodeCodeLink(fragment: string): Promise<LinkedCode> {
   try {
     const code = await unpack(parameters.get('code') ?? '');
     if (code === undefined) return { type: 'error', problem: 'tooLarge' };
-    return { type: 'ok', code, step: stepOf(Number(parameters.get('step'))) ?? 1 };
+    const step = parameters.get('step');
+    return { type: 'ok', code, step: stageOf(step) ?? stageOf(Number(step)) ?? 1 };
   } catch {
     return { type: 'error', problem: 'damaged' };
   }

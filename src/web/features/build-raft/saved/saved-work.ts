@@ -6,7 +6,18 @@ import type { CheckOptions } from '#protocol/build-raft/verdict.ts';
 
 export const WORK_KEY = 'etcd-playground.build-raft.1';
 
-export const STEPS: readonly Step[] = [1, 2, 3, 4, 5];
+/** Format 1 has no `format` field. Both share the key, so that older tabs see the same code. */
+const WORK_FORMAT = 2;
+
+/** A part of the lab that the page offers: a step, or the manual disk. */
+export type Stage = Step | 'disk';
+
+export const STEPS: readonly Step[] = [1, 2, 3, 4, 5, 6, 7];
+export const STAGES: readonly Stage[] = [...STEPS, 'disk'];
+
+/** Returns the options that test or run a stage. The manual disk repeats steps 1 to 4. */
+export const optionsOf = (stage: Stage): { readonly step: Step; readonly manualDisk?: true } =>
+  stage === 'disk' ? { step: 4, manualDisk: true } : { step: stage };
 
 export interface Work {
   /** Undefined until the student changes the skeleton. */
@@ -15,13 +26,17 @@ export interface Work {
   readonly previousCode: string | undefined;
   /** The other backups, newest first. */
   readonly olderCode: readonly string[] | undefined;
-  readonly step: Step;
+  readonly step: Stage;
   /** The highest step whose tests passed, or 0. */
   readonly passed: number;
+  /** Whether the tests of the manual disk passed. */
+  readonly passedDisk: boolean | undefined;
   readonly lastFailure: CheckOptions['first'];
 }
 
 export const stepOf = (value: unknown): Step | undefined => STEPS.find((step) => step === value);
+export const stageOf = (value: unknown): Stage | undefined =>
+  STAGES.find((stage) => stage === value);
 
 const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' ? value : undefined;
@@ -43,12 +58,13 @@ export function parseWork(text: string | null): Work {
     code: textOf(fields['code']),
     previousCode: textOf(fields['previousCode']),
     olderCode: Array.isArray(older) ? older.flatMap((each) => textOf(each) ?? []) : undefined,
-    step: stepOf(fields['step']) ?? 1,
+    step: stageOf(fields['step']) ?? 1,
     passed: stepOf(fields['passed']) ?? 0,
+    passedDisk: fields['passedDisk'] === true || undefined,
     lastFailure: typeof test === 'string' && typeof seed === 'number' ? { test, seed } : undefined,
   };
 }
 
 /** Returns the stored text with some fields changed. It keeps the fields of later releases. */
 export const withChanges = (text: string | null, changes: Partial<Work>): string =>
-  JSON.stringify({ ...parseFields(text), ...changes });
+  JSON.stringify({ format: WORK_FORMAT, ...parseFields(text), ...changes });

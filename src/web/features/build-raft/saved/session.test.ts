@@ -3,10 +3,11 @@ import type { CheckOutcome } from '#protocol/build-raft/job.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { CheckOptions, Failure } from '#protocol/build-raft/verdict.ts';
 import { BACKUPS_MAX, backupsOf } from '#web/features/build-raft/saved/backups.ts';
+import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import { createSession } from '#web/features/build-raft/saved/session.ts';
 import { createCopyStore } from '#web/features/build-raft/saved/work-store.ts';
 
-const skeletonFor = (step: Step): string => `skeleton ${step}`;
+const skeletonFor = (step: Stage): string => `skeleton ${step}`;
 
 const failureIn = (step: Step): Failure => ({
   step,
@@ -61,6 +62,17 @@ describe('a check', () => {
       { test: 'test-3', seed: 7 },
       undefined,
     ]);
+  });
+
+  it('records the manual disk apart from the steps', async () => {
+    const { session, requested, check, work } = start();
+    await check(outcomeOf([2, 2, 2]));
+    session.selectStep('disk');
+    await check(outcomeOf([2, 2, 2]));
+    expect(requested[1]).toMatchObject({ step: 4, manualDisk: true });
+    expect(work()).toMatchObject({ passed: 3, passedDisk: true });
+    await check(outcomeOf([0, 0, 0], failureIn(2)));
+    expect(work()).toMatchObject({ passed: 3, passedDisk: false });
   });
 
   it('marks only the steps whose tests have run and still pass', async () => {

@@ -5,13 +5,18 @@ import type { CheckOutcome, SolutionRunner } from '#protocol/build-raft/job.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { CheckProgress, CheckResult, Failure } from '#protocol/build-raft/verdict.ts';
 import { planReplacement, type Replacement } from '#web/features/build-raft/saved/backups.ts';
-import { STEPS, type Work } from '#web/features/build-raft/saved/saved-work.ts';
+import {
+  optionsOf,
+  STAGES,
+  type Stage,
+  type Work,
+} from '#web/features/build-raft/saved/saved-work.ts';
 import type { WorkStore } from '#web/features/build-raft/saved/work-store.ts';
 
 export interface FinishedCheck {
   readonly type: 'finished';
   readonly code: string;
-  readonly step: Step;
+  readonly step: Stage;
   readonly outcome: CheckOutcome;
   readonly millis: number;
 }
@@ -28,7 +33,7 @@ export type SideView =
   | {
       readonly type: 'live';
       readonly code: string;
-      readonly step: Step;
+      readonly step: Stage;
       readonly startedAt: number;
     }
   | {
@@ -53,10 +58,10 @@ export interface Session {
   readonly runTests: (runner: Pick<SolutionRunner, 'startCheck'>) => void;
   readonly cancel: () => void;
   readonly show: (side: SideView) => void;
-  readonly selectStep: (step: Step) => void;
+  readonly selectStep: (step: Stage) => void;
   readonly effectOfReplacing: (code: string) => Replacement['effect'];
   /** Replaces the code as a whole, and keeps the present version as a backup if it was edited. */
-  readonly replaceCode: (code: string, step?: Step) => void;
+  readonly replaceCode: (code: string, step?: Stage) => void;
 }
 
 /** The default of `check-raft`, so that the page and the command give the same verdict. */
@@ -73,9 +78,9 @@ function passedAfter(before: number, step: Step, { tests, failure }: CheckResult
 }
 
 /** @param skeletonFor returns a step's starter code. A new student gets that of step 1. */
-export function createSession(work: WorkStore, skeletonFor: (step: Step) => string): Session {
+export function createSession(work: WorkStore, skeletonFor: (step: Stage) => string): Session {
   const skeleton = skeletonFor(1);
-  const starters = STEPS.map((step) => skeletonFor(step));
+  const starters = STAGES.map((step) => skeletonFor(step));
   const codeOf = ({ code }: Work): string => code ?? skeleton;
   const plan = (next: string): Replacement =>
     planReplacement(work.store.getState(), codeOf(work.store.getState()), next, starters);
@@ -86,7 +91,9 @@ export function createSession(work: WorkStore, skeletonFor: (step: Step) => stri
     if (outcome.type !== 'checked') return store.setState({ check });
     const { failure } = outcome.result;
     work.change({
-      passed: passedAfter(work.store.getState().passed, step, outcome.result),
+      ...(step === 'disk'
+        ? { passedDisk: failure === undefined }
+        : { passed: passedAfter(work.store.getState().passed, step, outcome.result) }),
       lastFailure: failure && { test: failure.test, seed: failure.seed },
     });
     const { side } = store.getState();
@@ -106,7 +113,7 @@ export function createSession(work: WorkStore, skeletonFor: (step: Step) => stri
       const onProgress = (progress?: CheckProgress): void =>
         store.setState({ check: { type: 'running', progress } });
       onProgress();
-      const options = { step, baseSeed: BASE_SEED, first: lastFailure };
+      const options = { ...optionsOf(step), baseSeed: BASE_SEED, first: lastFailure };
       const { answer, end } = runner.startCheck(code, options, onProgress);
       endCheck = end;
       void answer.then((outcome) =>

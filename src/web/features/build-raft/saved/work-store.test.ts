@@ -32,6 +32,11 @@ describe('stored work', () => {
     });
   });
 
+  it('opens in format version 2', () => {
+    const work = parseWork(readFileSync('testdata/build-raft/saved/work-2.json', 'utf8'));
+    expect(work).toEqual({ code: '// mine\n', step: 'disk', passed: 7, passedDisk: true });
+  });
+
   it('keeps the code if the other fields are damaged', () => {
     expect(parseWork('{"code":"a","step":9,"passed":"x","lastFailure":{"seed":1}}')).toEqual({
       code: 'a',
@@ -47,7 +52,7 @@ describe('stored work', () => {
   it('keeps the fields of a later release', () => {
     const { storage, openTab } = createStorage('{"later":true}');
     openTab().change({ code: 'a' });
-    expect(storage.getItem(WORK_KEY)).toBe('{"later":true,"code":"a"}');
+    expect(storage.getItem(WORK_KEY)).toBe('{"format":2,"later":true,"code":"a"}');
   });
 });
 
