@@ -27,6 +27,23 @@ export const englishCheckRaft = defineNamespace('check-raft', {
   stderr: 'Standard error',
   rerun: 'To repeat this failure, run',
   summary: (passed: number, all: number) => `${passed} of ${all} solutions passed.`,
+  notGraded: 'These entries could not be graded in full:',
+  stopped: 'The check was stopped',
+  timedOut: (seconds: number) =>
+    `it took more than ${seconds} s. Use --timeout to allow more time.`,
+  score: (score: number, max: number) => `Score: ${score} of ${max}`,
+  failedTests: 'Failed tests',
+  unfinished: 'This test did not finish.',
+  withheld: {
+    'no-elections': 'No test earns a point until the members can elect a leader and replace it.',
+    'no-writes': 'Tests from step 2 on earn no points until a client’s write succeeds.',
+    'no-reads': 'The tests of step 5 earn no points until a client can read a value.',
+    'no-snapshots': 'The tests of step 6 earn no points until a member takes a snapshot.',
+    impure:
+      'The handlers depend on data outside the state. Tests earn no points from the first step that shows this.',
+  },
+  saved: (file: string) =>
+    `Saved the failure in ${file}. To replay it, drop the file on the Build Raft page.`,
   starts: (member: string) => `${member} starts`,
   crashes: (member: string) => `${member} crashes`,
   timer: (member: string, name: string) => `${member}'s timer ${name} expires`,

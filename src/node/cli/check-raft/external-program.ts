@@ -2,6 +2,7 @@
 
 import type { PipeResponse, PipeRequest, PipeSetup } from '#node/cli/check-raft/pipe-worker.ts';
 import { startWorker } from '#node/cli/check-raft/start-worker.ts';
+import { TimeLimitError, type TimeLimit } from '#node/cli/check-raft/time-limit.ts';
 import type {
   HandlerCall,
   HandlerProblem,
@@ -38,20 +39,32 @@ const isHandshake = (value: unknown): boolean =>
 /** The worker reports timeouts itself. This margin only guards against its own failure. */
 const WORKER_MARGIN_MILLIS = 60_000;
 
+interface Place {
+  /** The working directory. */
+  readonly folder?: string | undefined;
+  /** Once it is exceeded, every call throws a `TimeLimitError`. */
+  readonly limit?: TimeLimit;
+}
+
 interface Pipe {
   request(request: PipeRequest): PipeResponse;
   close(): void;
 }
 
 /** A blocking connection to the worker thread that owns an external program. */
-async function openPipe(command: readonly string[], timeoutMillis: number): Promise<Pipe> {
+async function openPipe(
+  command: readonly string[],
+  timeoutMillis: number,
+  { folder, limit }: Place,
+): Promise<Pipe> {
   const { port1: port, port2: remote } = new MessageChannel();
   const signal = new Int32Array(new SharedArrayBuffer(4));
-  const workerData: PipeSetup = { command, timeoutMillis, port: remote, signal };
+  const workerData: PipeSetup = { command, folder, timeoutMillis, port: remote, signal };
   const worker = startWorker('pipe-worker', { workerData, transferList: [remote] });
   await once(worker, 'message');
   return {
     request(request) {
+      if (request.type === 'call' && limit?.isExceeded === true) throw new TimeLimitError();
       Atomics.store(signal, 0, 0);
       port.postMessage(request);
       // A notification may be left over from the previous response, so check the value again.
@@ -88,8 +101,12 @@ export class ExternalProgram implements Program {
   static async load(
     command: readonly string[],
     timeoutMillis = TIMEOUT_MILLIS,
+    place: Place = {},
   ): Promise<{ readonly program: ExternalProgram; readonly error: LoadError | undefined }> {
-    const program = new ExternalProgram(await openPipe(command, timeoutMillis), timeoutMillis);
+    const program = new ExternalProgram(
+      await openPipe(command, timeoutMillis, place),
+      timeoutMillis,
+    );
     const detail = program.#start();
     return { program, error: detail === undefined ? undefined : { kind: 'command', detail } };
   }

@@ -11,6 +11,7 @@ import { endTree, newTreeMarker } from '#node/cli/playground/process-tree.ts';
 
 export interface PipeSetup {
   readonly command: readonly string[];
+  readonly folder: string | undefined;
   readonly timeoutMillis: number;
   readonly port: MessagePort;
   /** Set to 1 once a response is on the port. */
@@ -33,7 +34,7 @@ const STDERR_CHARACTERS_MAX = 4000;
 const GRACE_MILLIS = 300;
 
 // `openPipe` is the only caller.
-const { command, timeoutMillis, port, signal } = workerData as PipeSetup;
+const { command, folder, timeoutMillis, port, signal } = workerData as PipeSetup;
 
 let timer: NodeJS.Timeout | undefined;
 
@@ -58,7 +59,7 @@ class Child {
   constructor([program = '', ...args]: readonly string[]) {
     // Otherwise, each Python process orders a set of strings differently, and would seem impure.
     const env = { PYTHONHASHSEED: '0', ...process.env, [this.#marker]: '1' };
-    const child = spawn(program, args, { env });
+    const child = spawn(program, args, { env, cwd: folder });
     this.#process = child;
     this.#closed = new Promise((resolve) => {
       child.on('close', () => resolve());

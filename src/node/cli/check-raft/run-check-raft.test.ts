@@ -6,6 +6,7 @@ import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { runCheckRaft } from '#node/cli/check-raft/run-check-raft.ts';
 import type { Failed } from '#node/cli/check-raft/verdict.ts';
+import { parseFailureFile } from '#protocol/build-raft/failure-file.ts';
 
 // The real handlers would end the test runner on Ctrl-C.
 vi.mock('#node/cli/exit-on-signals.ts');
@@ -111,8 +112,9 @@ it('grades a folder into one object, whatever its files contain', FULL_RUN_ONLY,
       { status: 'error', error: expect.stringMatching(/^line 2/) as unknown },
     ],
     [file('class/d.ts', ''), { status: 'error' }],
+    [file('class/e.txt', 'x'), { status: 'error' }],
   ] as const;
-  for (const name of ['api.d.ts', 'notes.txt', 'node_modules/x.js']) file(`class/${name}`, 'x');
+  for (const name of ['api.d.ts', 'a/notes.txt', 'node_modules/x.js']) file(`class/${name}`, 'x');
   expect(await runJson(join(folder, 'class'), '--step', '1', '--seeds', '1')).toMatchObject({
     status: 2,
     json: {
@@ -171,14 +173,92 @@ it(
   },
 );
 
+it(
+  'gives up on a slow command, ends its children, and grades the next folder',
+  FULL_RUN_ONLY,
+  async () => {
+    file(
+      'each/a/raft.cjs',
+      `const child = require('node:child_process').spawn(process.execPath, ['-e', 'setTimeout(() => {}, 60000)']);
+    require('node:fs').writeFileSync('pid', String(child.pid));
+    console.log('{"protocol":1}');
+    require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      setTimeout(() => console.log(JSON.stringify({ state: JSON.parse(line).state, effects: [] })), 500);
+    });`,
+    );
+    file('each/b/raft.cjs', `console.error('gave up')`);
+    const args = ['--each', join(folder, 'each'), '--timeout', '1', '--keep-going'];
+    expect((await runJson(...args, '--', process.execPath, 'raft.cjs')).json).toMatchObject({
+      results: [
+        { file: join(folder, 'each/a'), status: 'error', stopped: true, score: 0 },
+        { submission: 'b', status: 'error', stderr: ['gave up'] },
+      ],
+    });
+    const pid = Number(readFileSync(join(folder, 'each/a/pid'), 'utf8'));
+    await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow('ESRCH'), 10_000);
+  },
+);
+
+it('stops the sandbox at the time limit', FULL_RUN_ONLY, async () => {
+  const args = [file('correct.ts', CORRECT), '--seeds', '1000000', '--timeout', '1'];
+  expect(await runJson(...args)).toMatchObject({ status: 2, json: { stopped: true } });
+});
+
+it(
+  'writes the same partial credit in every format, and saves the failure',
+  FULL_RUN_ONLY,
+  async () => {
+    const source = readFileSync('testdata/build-raft/partial/step1-elections-only.js', 'utf8');
+    file('upload/lab/raft.js', source);
+    file('upload/old.js', '');
+    const [csv, results, saved, output] = [
+      file('out.csv', ''),
+      file('results.json', ''),
+      file('failure.json', ''),
+      file('output', 'earlier=1\n'),
+    ];
+    vi.stubEnv('GITHUB_OUTPUT', output);
+    const outputs = ['--csv', csv, '--gradescope', results, '--classroom', '--save-failure', saved];
+    const runs = ['--step', '2', '--seeds', '1', '--seed', '739204658'];
+    const { stdout } = await run(join(folder, 'upload'), ...runs, ...outputs);
+    vi.unstubAllEnvs();
+    expect(stdout).toContain('Score: 6 of 15');
+    expect(readFileSync(csv, 'utf8')).toContain(',failed,6,15,1,6,0,request-liveness,');
+    const tests = (pass: string, fail: string) =>
+      Array.from({ length: 15 }, (_, index) =>
+        index < 6 ? { score: 1, status: pass } : { score: 0, status: fail },
+      );
+    const gradescope = readFileSync(results, 'utf8');
+    expect(JSON.parse(gradescope)).toMatchObject({ score: 6, tests: tests('passed', 'failed') });
+    expect(gradescope).not.toContain('739204658');
+    const [, encoded = ''] = /^earlier=1\nresult=(.*)\n$/.exec(readFileSync(output, 'utf8')) ?? [];
+    expect(JSON.parse(atob(encoded))).toMatchObject({
+      status: 'fail',
+      max_score: 15,
+      tests: tests('pass', 'fail'),
+    });
+    expect(parseFailureFile(readFileSync(saved, 'utf8'))).toMatchObject({
+      source,
+      failure: { test: 'first-writes' },
+    });
+  },
+);
+
 it.each([
   [[], 'name a file'],
-  [['a.ts', '--step', '6'], '--step must be'],
+  [['a.ts', '--step', '8'], '--step must be'],
   [['a.ts', '--seeds', '0'], '--seeds must be'],
   [['a.ts', '--seed', '1.5'], '--seed must be'],
   [['a.ts', '--test', 'nope'], 'no test "nope"'],
   [['a.ts', '--fast'], '--fast'],
   [['a.ts', '--', 'python3'], 'not both'],
+  [['--each', 'class'], '--each needs a command'],
+  [['a.ts', '--csv', 'b.ts'], 'a .csv file'],
+  [['a.ts', '--csv', 'missing/b.csv'], 'cannot write'],
+  [['a.ts', '--save-failure', 'b.ts'], 'a .json file'],
+  [['a.ts', 'b.ts', '--save-failure', 'c.json'], 'needs a folder'],
+  [['a.ts', 'b.ts', '--classroom'], 'only one submission'],
+  [['examples/build-raft/python/raft.py'], '-- python3 examples/build-raft/python/raft.py'],
   [['missing.ts'], 'no such file'],
 ])('exits with 2 for %j, and still prints one object with --json', async (args, message) => {
   const error: unknown = expect.stringContaining(message);

@@ -1,147 +1,87 @@
 /** `etcd-playground check-raft`: tests a student's implementation of Raft. */
 
-import { setImmediate as nextTurn } from 'node:timers/promises';
-
-import { checkSolution } from '#analysis/build-raft/check.ts';
 import { printable } from '#analysis/findings/report/lines.ts';
+import { elementAt } from '#base/assert.ts';
 import {
   HELP,
   OPTIONS,
   readArguments,
   type CheckArguments,
 } from '#node/cli/check-raft/arguments.ts';
-import { ExternalProgram } from '#node/cli/check-raft/external-program.ts';
+import { checkOne } from '#node/cli/check-raft/check-one.ts';
+import { classroomOutput, gradescopeResults } from '#node/cli/check-raft/grades/autograders.ts';
+import { gradesCsv } from '#node/cli/check-raft/grades/csv.ts';
+import { OutputFiles } from '#node/cli/check-raft/grades/output-files.ts';
 import { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
-import { isFolder, readSolutions, type SolutionFile } from '#node/cli/check-raft/solution-files.ts';
-import { fullReport, progressLine, shortReport } from '#node/cli/check-raft/text-output.ts';
 import {
-  checkedVerdict,
-  errorVerdict,
-  type Setting,
-  type Subject,
-  type Verdict,
-} from '#node/cli/check-raft/verdict.ts';
+  commandInEach,
+  readOnlySolution,
+  readSolutions,
+  type Solution,
+} from '#node/cli/check-raft/solution-files.ts';
+import { classSummary, fullReport, shortReport } from '#node/cli/check-raft/text-output.ts';
+import type { Verdict } from '#node/cli/check-raft/verdict.ts';
 import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
-import { defineSubcommand, invocationOf } from '#node/cli/subcommand.ts';
-import type { Program } from '#protocol/build-raft/handler.ts';
-import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
-import type { CheckResult } from '#protocol/build-raft/verdict.ts';
+import { defineSubcommand } from '#node/cli/subcommand.ts';
+import { formatFailureFile } from '#protocol/build-raft/failure-file.ts';
 
 const EXIT_CODES = { passed: 0, failed: 1, error: 2 } as const;
-const CLEAR_LINE = '\r\u001b[K';
 
 const printJson = (value: object): void => console.log(JSON.stringify(value, undefined, 2));
 
-function showProgress(text: string): void {
-  if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE + text);
+function solutionsOf({ paths, command, each, isBatch }: CheckArguments): Solution[] {
+  if (each !== undefined) return commandInEach(each, command);
+  if (command.length > 0) return [{ command }];
+  return isBatch ? readSolutions(paths) : paths.map(readOnlySolution);
 }
 
-function settingOf(subject: Subject, { labels, options }: CheckArguments): Setting {
-  const invocation = invocationOf('check-raft');
-  return { subject, labels, baseSeed: options.baseSeed, invocation };
-}
-
-async function check(program: Program, args: CheckArguments): Promise<CheckResult> {
-  const steps = checkSolution(program, args.options);
-  try {
-    for (let step = steps.next(); ; step = steps.next()) {
-      if (step.done === true) return step.value;
-      showProgress(progressLine(step.value, args.labels));
-      // Signals are handled only between turns of the event loop.
-      await nextTurn();
-    }
-  } finally {
-    showProgress('');
-  }
-}
-
-async function checkFile(
-  sandbox: SandboxThread,
-  solution: SolutionFile,
-  args: CheckArguments,
-): Promise<Verdict> {
-  const setting = settingOf({ file: solution.file }, args);
-  if ('error' in solution) return errorVerdict({ detail: solution.error }, setting);
-  // One submission must not end the grading of the others, or be failed for a bug of ours.
-  const internalError = (error: unknown): Verdict => {
-    console.error(error);
-    const [summary] = String(error).split('\n');
-    return errorVerdict({ detail: `internal error in the checker: ${summary}` }, setting);
-  };
-  try {
-    const outcome = await sandbox.check(solution.source, args.options, (progress) =>
-      showProgress(progressLine(progress, setting.labels)),
-    );
-    if (outcome.type === 'checked')
-      return checkedVerdict(outcome.result, outcome.changedVariables, setting);
-    if (outcome.type === 'load-error') return errorVerdict(outcome.error, setting);
-    if (outcome.reason === 'died') return internalError(outcome.detail);
-    return errorVerdict({ detail: LIMIT_DETAILS.deadline }, setting);
-  } catch (error) {
-    return internalError(error);
-  } finally {
-    showProgress('');
-  }
-}
-
-async function checkCommand(args: CheckArguments): Promise<Verdict> {
-  const setting = settingOf({ command: args.command }, args);
-  exitOnSignals();
-  const { program, error } = await ExternalProgram.load(args.command);
-  let verdict: Verdict;
-  try {
-    verdict =
-      error === undefined
-        ? checkedVerdict(await check(program, args), [], setting)
-        : errorVerdict(error, setting);
-  } finally {
-    program.dispose();
-  }
-  return verdict.status === 'passed' ? verdict : { ...verdict, stderr: program.stderr };
-}
-
-function reportOne(verdict: Verdict, { isJson, labels }: CheckArguments): number {
-  if (isJson) printJson(verdict);
-  else if (verdict.status !== 'error') console.log(fullReport(verdict, labels));
-  else {
-    const name = 'file' in verdict ? printable(verdict.file) : 'etcd-playground';
-    console.error(`${name}: ${fullReport(verdict, labels)}`);
-  }
-  return EXIT_CODES[verdict.status];
-}
-
-async function grade(
-  sandbox: SandboxThread,
-  solutions: readonly SolutionFile[],
-  args: CheckArguments,
-): Promise<number> {
-  const { labels } = args;
+async function checkAll(args: CheckArguments, files: OutputFiles): Promise<Verdict[]> {
+  const { isBatch, isJson, saveFailure, labels } = args;
   const results: Verdict[] = [];
-  for (const solution of solutions) {
-    const verdict = await checkFile(sandbox, solution, args);
-    results.push(verdict);
-    if (!args.isJson) console.log(`${shortReport(solution.file, verdict, labels)}\n`);
-  }
-  const count = (status: Verdict['status']): number =>
-    results.filter((verdict) => verdict.status === status).length;
-  const status = (['error', 'failed'] as const).find((one) => count(one) > 0) ?? 'passed';
-  if (args.isJson) printJson({ status, results });
-  else console.log(labels.summary(count('passed'), results.length));
-  return EXIT_CODES[status];
-}
-
-async function run(args: CheckArguments): Promise<number> {
-  const solutions = readSolutions(args.paths);
-  const [first] = solutions;
-  if (first === undefined) return reportOne(await checkCommand(args), args);
   const sandbox = new SandboxThread();
   try {
-    if (args.paths.length > 1 || args.paths.some(isFolder))
-      return await grade(sandbox, solutions, args);
-    return reportOne(await checkFile(sandbox, first, args), args);
+    for (const solution of solutionsOf(args)) {
+      const { file = '', submission = file } = solution;
+      const checked = await checkOne(solution, sandbox, args);
+      let { verdict } = checked;
+      if (checked.saved !== undefined && saveFailure !== undefined) {
+        const failureFile = isBatch ? files.failurePath(saveFailure, submission) : saveFailure;
+        if (files.write(failureFile, formatFailureFile(checked.saved)))
+          verdict = { ...verdict, failureFile };
+      }
+      results.push(verdict);
+      if (isBatch && !isJson) console.log(`${shortReport(file, verdict, labels)}\n`);
+    }
   } finally {
     sandbox.close();
   }
+  return results;
+}
+
+function reportOne(verdict: Verdict, args: CheckArguments, files: OutputFiles): void {
+  const { isJson, gradescope, githubOutput, labels } = args;
+  if (gradescope !== undefined) files.write(gradescope, gradescopeResults(verdict, labels));
+  if (githubOutput !== undefined) files.write(githubOutput, classroomOutput(verdict, labels), 'a');
+  if (isJson) printJson(verdict);
+  else if (verdict.status !== 'error') console.log(fullReport(verdict, labels));
+  else {
+    const name = printable(verdict.file ?? 'etcd-playground');
+    console.error(`${name}: ${fullReport(verdict, labels)}`);
+  }
+}
+
+async function run(args: CheckArguments): Promise<number> {
+  const { csv, options, labels } = args;
+  if (args.command.length > 0) exitOnSignals();
+  const files = new OutputFiles();
+  const results = await checkAll(args, files);
+  const statuses = new Set(results.map((verdict) => verdict.status));
+  const status = (['error', 'failed'] as const).find((one) => statuses.has(one)) ?? 'passed';
+  if (csv !== undefined) files.write(csv, gradesCsv(results, options, labels));
+  if (!args.isBatch) reportOne(elementAt(results, 0), args, files);
+  else if (args.isJson) printJson({ status, results });
+  else console.log(classSummary(results, labels));
+  return EXIT_CODES[files.hasFailed ? 'error' : status];
 }
 
 export const runCheckRaft = defineSubcommand({

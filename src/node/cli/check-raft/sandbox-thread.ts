@@ -4,6 +4,7 @@ import type { Worker } from 'node:worker_threads';
 
 import type { SandboxReport } from '#node/cli/check-raft/sandbox-worker.ts';
 import { startWorker } from '#node/cli/check-raft/start-worker.ts';
+import { TimeLimitError, type TimeLimit } from '#node/cli/check-raft/time-limit.ts';
 import type { CheckOutcome, WorkerFailure } from '#protocol/build-raft/job.ts';
 import type { CheckOptions, CheckProgress } from '#protocol/build-raft/verdict.ts';
 import type { CheckRequest } from '#runtime/build-raft/check-source.ts';
@@ -11,17 +12,23 @@ import { superviseCheck } from '#runtime/build-raft/deadline/supervise-check.ts'
 import { startWatchdog } from '#runtime/build-raft/deadline/watchdog.ts';
 import type { Heartbeat } from '#runtime/build-raft/deadline/watched-program.ts';
 
+const POLL_MILLIS = 250;
+
 export class SandboxThread {
   #worker: Worker | undefined;
 
-  /** Wait for the outcome before checking the next solution. */
+  /**
+   * Wait for the outcome before checking the next solution.
+   * @throws TimeLimitError
+   */
   check(
     source: string,
     options: CheckOptions,
+    limit: TimeLimit,
     onProgress: (progress: CheckProgress) => void,
   ): Promise<CheckOutcome> {
     return superviseCheck((hang, onHeartbeat) =>
-      this.#attempt({ source, options, hang }, onProgress, onHeartbeat),
+      this.#attempt({ source, options, hang }, limit, onProgress, onHeartbeat),
     );
   }
 
@@ -32,15 +39,18 @@ export class SandboxThread {
 
   #attempt(
     request: CheckRequest,
+    limit: TimeLimit,
     onProgress: (progress: CheckProgress) => void,
     onHeartbeat: (heartbeat: Heartbeat) => void,
   ): Promise<CheckOutcome> {
     const worker = (this.#worker ??= startWorker('sandbox-worker'));
-    return new Promise((resolve) => {
-      const finish = (outcome: CheckOutcome): void => {
+    return new Promise((resolve, reject) => {
+      const finish = (outcome: CheckOutcome | TimeLimitError): void => {
+        clearInterval(poll);
         watchdog.stop();
         worker.off('message', onReport).off('error', onError);
-        resolve(outcome);
+        if (outcome instanceof TimeLimitError) reject(outcome);
+        else resolve(outcome);
       };
       const fail = (reason: WorkerFailure['reason'], detail: string): void => {
         this.close();
@@ -53,6 +63,11 @@ export class SandboxThread {
         else if (report.type === 'heartbeat') onHeartbeat(report.heartbeat);
         else finish(report.outcome);
       };
+      const poll = setInterval(() => {
+        if (!limit.isExceeded) return;
+        this.close();
+        finish(new TimeLimitError());
+      }, POLL_MILLIS);
       const watchdog = startWatchdog(() => fail('hung', ''));
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- This is not a window.
       worker.on('message', onReport).on('error', onError).postMessage(request);

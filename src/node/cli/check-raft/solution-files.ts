@@ -1,23 +1,36 @@
-/** Finds and reads the solutions that the command line names. */
+/** Finds the solutions that the command line names. Anything unusable becomes an error entry. */
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, statSync, type Dirent } from 'node:fs';
+import { basename, join } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
 
 import { formatFileReadError } from '#base/files/read-error.ts';
 import { readText } from '#base/files/text.ts';
+import { shellWords } from '#node/cli/check-raft/shell-words.ts';
+import { invocationOf } from '#node/cli/subcommand.ts';
 
 const BYTES_MAX = 2 ** 20;
+const LISTED_NAMES_MAX = 5;
 const SOLUTION_NAME = /(?<!\.d)\.m?[jt]s$/i;
-/** Hidden files, and the folders that npm and macOS archives add. */
-const IGNORED_NAME = /^(?:\.|node_modules$|__MACOSX$)/;
+const MISNAMED = /\.m?[jt]s[. ].{0,20}$|\.(?:c[jt]s|[jt]sx)$/i;
+const ARCHIVE = /\.(?:zip|tar|t?gz|bz2|xz|rar|7z)$/i;
+const COMPILED = /\.(?:go|rs|java|kt|c|cc|cpp|cs)$/i;
+/** Hidden files, and the files that tools and operating systems add. */
+const IGNORED_NAME =
+  /^\.|\.d\.m?ts$|^(?:node_modules|__MACOSX|__pycache__|Thumbs\.db|desktop\.ini|README\.md|LICENSE|(?:package|package-lock|tsconfig)\.json)$/;
 
-export type SolutionFile = { readonly file: string } & (
+export type Solution = {
+  readonly file?: string;
+  /** The entry of the graded folder that it belongs to, which usually names the student. */
+  readonly submission?: string;
+} & (
   | { readonly source: string }
+  /** The command runs in the folder `file`, if there is one. */
+  | { readonly command: readonly string[] }
   | { readonly error: string }
 );
 
-function reasonOf(error: unknown): string {
+export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const number = 'errno' in error ? Number(error.errno) : 0;
   return getSystemErrorMap().get(number)?.[1] ?? error.message;
@@ -31,11 +44,28 @@ export function isFolder(path: string): boolean {
   }
 }
 
-function readFile(file: string): SolutionFile {
+/** Returns advice for a file whose name shows that the sandbox cannot run it. */
+function foreignAdvice(file: string): string | undefined {
+  const check = invocationOf('check-raft');
+  if (ARCHIVE.test(file)) return 'unpack the archive first';
+  if (/\.py$/i.test(file))
+    return `Python runs as a command, outside the sandbox: ${check} -- python3 ${shellWords(file)}`;
+  return COMPILED.test(file)
+    ? `build the program, and run it as a command, outside the sandbox: ${check} -- ./raft`
+    : undefined;
+}
+
+const adviceFor = (file: string): string | undefined =>
+  foreignAdvice(file) ??
+  (MISNAMED.test(basename(file)) ? `rename ${basename(file)} to end in .ts or .js` : undefined);
+
+function readFile(file: string): Solution {
   try {
-    const bytes = statSync(file).size > BYTES_MAX ? undefined : readFileSync(file);
-    if (bytes === undefined) return { file, error: 'a solution may be at most 1 MiB' };
-    const read = readText(new Uint8Array(bytes));
+    const { size } = statSync(file);
+    const advice = foreignAdvice(file);
+    if (advice !== undefined) return { file, error: advice };
+    if (size > BYTES_MAX) return { file, error: 'a solution may be at most 1 MiB' };
+    const read = readText(new Uint8Array(readFileSync(file)));
     return read.type === 'ok'
       ? { file, source: read.text }
       : { file, error: formatFileReadError(read.problem) };
@@ -44,26 +74,87 @@ function readFile(file: string): SolutionFile {
   }
 }
 
-/** Links are not followed, so a submission cannot name a file outside the folder. */
-function readFolder(folder: string): SolutionFile[] {
+/** Passes a folder's entries to `read`, unless there are none or they cannot be listed. */
+function inFolder(folder: string, read: (entries: Dirent[]) => Solution[]): Solution[] {
+  let all: Dirent[];
   try {
-    return readdirSync(folder, { withFileTypes: true })
-      .filter(({ name }) => !IGNORED_NAME.test(name))
-      .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-      .flatMap((entry) => {
-        const file = join(folder, entry.name);
-        if (entry.isDirectory()) return readFolder(file);
-        if (!SOLUTION_NAME.test(entry.name)) return [];
-        return entry.isFile() ? readFile(file) : { file, error: 'not a regular file' };
-      });
+    all = readdirSync(folder, { withFileTypes: true });
   } catch (error) {
-    return [{ file: folder, error: reasonOf(error) }];
+    const reason = folder.includes('\ufffd') ? 'rename it: the name is not UTF-8' : reasonOf(error);
+    return [{ file: folder, error: reason }];
   }
+  const entries = all.filter(({ name }) => !IGNORED_NAME.test(name));
+  if (entries.length > 0) return read(entries.toSorted((a, b) => (a.name < b.name ? -1 : 1)));
+  return [all.length > 0 ? unusable(folder, all) : { file: folder, error: 'the folder is empty' }];
 }
 
-export const readSolutions = (paths: readonly string[]): SolutionFile[] =>
-  [...new Set(paths)].flatMap((path) => {
-    if (!isFolder(path)) return readFile(path);
-    const found = readFolder(path);
-    return found.length > 0 ? found : { file: path, error: 'no .ts or .js files in this folder' };
+function unusable(folder: string, entries: readonly Dirent[]): Solution {
+  const names = entries.map(({ name }) => name);
+  const listed =
+    names.length > LISTED_NAMES_MAX ? [...names.slice(0, LISTED_NAMES_MAX), '…'] : names;
+  const [advice] = [...names.filter((name) => /^raft\./i.test(name)), ...names].flatMap(
+    (name) => adviceFor(join(folder, name)) ?? [],
+  );
+  const error = `no .ts or .js solution in this folder, only ${listed.join(', ')}`;
+  return { file: folder, error: advice === undefined ? error : `${error}; ${advice}` };
+}
+
+/** Links are not followed, so a submission cannot name a file outside the folder. */
+function irregular(file: string, entry: Dirent): Solution {
+  if (!entry.isSymbolicLink()) return { file, error: 'not a regular file' };
+  const error = existsSync(file) ? 'links are not followed; replace it with a copy' : 'broken link';
+  return { file, error };
+}
+
+function readEntry(file: string, entry: Dirent): Solution[] {
+  if (entry.isDirectory()) return readSubfolder(file);
+  if (!entry.isFile()) return [irregular(file, entry)];
+  if (SOLUTION_NAME.test(entry.name)) return [readFile(file)];
+  return [{ file, error: adviceFor(file) ?? 'not a .ts or .js file' }];
+}
+
+/**
+ * A subfolder may belong to one student or to a whole section. Only ordinary files, such as a
+ * report, are therefore skipped: an extra row does less harm than a missing student.
+ */
+const readSubfolder = (folder: string): Solution[] =>
+  inFolder(folder, (entries) => {
+    const isCandidate = (entry: Dirent): boolean =>
+      !entry.isFile() || SOLUTION_NAME.test(entry.name);
+    if (!entries.some(isCandidate)) return [unusable(folder, entries)];
+    return entries
+      .filter((entry) => isCandidate(entry) || adviceFor(entry.name) !== undefined)
+      .flatMap((entry) => readEntry(join(folder, entry.name), entry));
   });
+
+/** Returns at least one result for every entry of the folder. */
+const readClass = (folder: string, read: typeof readEntry): Solution[] =>
+  inFolder(folder, (entries) =>
+    entries.flatMap((entry) =>
+      read(join(folder, entry.name), entry).map((one) => ({ ...one, submission: entry.name })),
+    ),
+  );
+
+export const readSolutions = (paths: readonly string[]): Solution[] =>
+  [...new Set(paths)].flatMap((path) =>
+    isFolder(path) ? readClass(path, readEntry) : readFile(path),
+  );
+
+export const commandInEach = (folder: string, command: readonly string[]): Solution[] =>
+  readClass(folder, (file, entry) => {
+    if (entry.isDirectory()) return inFolder(file, () => [{ file, command }]);
+    if (!entry.isFile()) return [irregular(file, entry)];
+    const verb = ARCHIVE.test(file) ? 'unpack' : 'move';
+    return [{ file, error: `not a folder; ${verb} it into its own folder` }];
+  });
+
+/** Finds the solution among one student's files: the only one, or the only one named `raft`. */
+export function readOnlySolution(path: string): Solution {
+  if (!isFolder(path)) return readFile(path);
+  const found = readSubfolder(path);
+  const scripts = found.filter(({ file = '' }) => SOLUTION_NAME.test(file));
+  const named = scripts.filter(({ file = '' }) => /^raft\.\w+$/i.test(basename(file)));
+  const only = [named, scripts, found].find(({ length }) => length === 1)?.[0];
+  const error = `found ${scripts.length} .ts or .js files; submit exactly one named raft.ts or raft.js`;
+  return only ?? { file: path, error };
+}

@@ -3,6 +3,7 @@
 import { testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
 import { printable } from '#analysis/findings/report/lines.ts';
 import type { DescribedEvent } from '#node/cli/check-raft/describe-event.ts';
+import { testName, withheldNotes } from '#node/cli/check-raft/grades/feedback.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
 import type { Failed, Verdict } from '#node/cli/check-raft/verdict.ts';
 import type { CheckProgress, TestTally } from '#protocol/build-raft/verdict.ts';
@@ -48,8 +49,24 @@ function headline(verdict: Verdict, labels: Labels): string {
         verdict.seed,
       );
     case 'error':
-      return labels.cannotLoad + labels.colon + verdict.error;
+      return (verdict.stopped ? labels.stopped : labels.cannotLoad) + labels.colon + verdict.error;
   }
+}
+
+function scoreLines(verdict: Verdict, labels: Labels): string[] {
+  const { score, maxScore, failureFile } = verdict;
+  return [
+    ...(failureFile === undefined ? [] : [labels.saved(failureFile)]),
+    ...withheldNotes(verdict, labels),
+    ...(score === undefined || maxScore === undefined ? [] : [labels.score(score, maxScore)]),
+  ];
+}
+
+function failedTestLines({ tests = [] }: Verdict, labels: Labels): string[] {
+  const lines = tests
+    .filter(({ status }) => status === 'failed')
+    .map((one) => `${testName(one, labels)} [${one.rule}] --test ${one.test} --seed ${one.seed}`);
+  return lines.length === 0 ? [] : ['', labels.failedTests, ...indent(lines)];
 }
 
 /** Escapes control characters, since the text quotes the solution's output. */
@@ -63,7 +80,8 @@ const join = (lines: readonly string[]): string =>
 export function fullReport(verdict: Verdict, labels: Labels): string {
   const { stderr = [] } = verdict;
   const output = stderr.length === 0 ? [] : ['', labels.stderr, ...indent(stderr)];
-  if (verdict.status !== 'failed') return join([headline(verdict, labels), ...output]);
+  const score = [...failedTestLines(verdict, labels), ...scoreLines(verdict, labels)];
+  if (verdict.status !== 'failed') return join([headline(verdict, labels), ...output, ...score]);
   return join([
     ...runLines(verdict, labels),
     ...output,
@@ -73,20 +91,33 @@ export function fullReport(verdict: Verdict, labels: Labels): string {
     '',
     labels.rerun + labels.colon.trimEnd(),
     ...indent([verdict.rerun]),
+    ...score,
   ]);
 }
 
 /** For one of several files. */
 export function shortReport(file: string, verdict: Verdict, labels: Labels): string {
-  const title = file + labels.colon + headline(verdict, labels);
-  if (verdict.status !== 'failed') return join([title]);
+  const title = printable(file) + labels.colon + headline(verdict, labels);
+  const score = indent(scoreLines(verdict, labels));
+  if (verdict.status !== 'failed') return join([title, ...indent(verdict.stderr ?? []), ...score]);
   const details = [...verdict.explanation.split('\n'), labels.rerun + labels.colon + verdict.rerun];
-  return join([`${title} [${verdict.rule}]`, ...indent(details)]);
+  return join([`${title} [${verdict.rule}]`, ...indent(details), ...score]);
+}
+
+/** Repeats the entries that need the teacher's attention, since they have scrolled away. */
+export function classSummary(results: readonly Verdict[], labels: Labels): string {
+  const passed = results.filter(({ status }) => status === 'passed').length;
+  const errors = results.flatMap(({ status, file }) => (status === 'error' ? (file ?? []) : []));
+  const list = errors.length === 0 ? [] : [labels.notGraded, ...indent(errors.map(printable))];
+  return join([...list, labels.summary(passed, results.length)]);
 }
 
 export function progressLine({ phase, tests }: CheckProgress, labels: Labels): string {
   if (phase === 'shrinking') return labels.shrinking;
-  const step = (tests.find(({ passed, planned }) => passed < planned) ?? tests.at(-1))?.step ?? 1;
+  const running = tests.find(
+    ({ passed, planned, status }) => passed < planned && status === undefined,
+  );
+  const step = (running ?? tests.at(-1))?.step ?? 1;
   const runs = `${sum(tests, 'passed')}/${sum(tests, 'planned')}`;
   return labels.step(step) + labels.colon + labels.runs(runs);
 }

@@ -2,17 +2,29 @@
 
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { timerDrift } from '#analysis/build-raft/explain/timer-drift.ts';
-import { inSingleQuotes } from '#base/text/shell-quote.ts';
 import { describeEvent, type DescribedEvent } from '#node/cli/check-raft/describe-event.ts';
+import { scoreOf, type ScoredTest } from '#node/cli/check-raft/grades/score.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
+import { shellWords } from '#node/cli/check-raft/shell-words.ts';
 import type { LoadError } from '#protocol/build-raft/handler.ts';
-import type { CheckResult, Failure, Rule, TestTally } from '#protocol/build-raft/verdict.ts';
+import type {
+  CheckOptions,
+  CheckResult,
+  Failure,
+  Rule,
+  TestTally,
+} from '#protocol/build-raft/verdict.ts';
 
-export type Subject = { readonly file: string } | { readonly command: readonly string[] };
+interface Subject {
+  readonly submission?: string | undefined;
+  /** With `command`, the folder in which it ran. */
+  readonly file?: string | undefined;
+  readonly command?: readonly string[] | undefined;
+}
 
 interface Checked {
   readonly baseSeed: number;
-  readonly tests: readonly TestTally[];
+  readonly tests: readonly ScoredTest[];
 }
 
 export interface Failed extends Checked {
@@ -32,30 +44,36 @@ export interface Failed extends Checked {
 
 export type Verdict = Subject & {
   readonly stepsPassed: number;
+  readonly score?: number;
+  readonly maxScore?: number;
+  readonly tests?: readonly ScoredTest[];
+  readonly metrics?: CheckResult['metrics'];
+  readonly failureFile?: string;
   readonly stderr?: readonly string[];
 } & (
     | (Checked & { readonly status: 'passed' })
     | Failed
-    | { readonly status: 'error'; readonly error: string }
+    | { readonly status: 'error'; readonly error: string; readonly stopped?: true }
   );
 
 export interface Setting {
   readonly subject: Subject;
   readonly labels: Labels;
-  readonly baseSeed: number;
+  readonly options: CheckOptions;
   /** How the user started this command. */
   readonly invocation: string;
 }
 
-function shellWord(word: string): string {
-  if (process.platform === 'win32') return /^[\w.:/\\=-]+$/.test(word) ? word : `"${word}"`;
-  return /^[\w.:/=@+-]+$/.test(word) ? word : inSingleQuotes(word);
-}
-
-function rerunCommand({ step, test, seed }: Failure, { subject, invocation }: Setting): string {
-  const solution = 'file' in subject ? [subject.file] : ['--', ...subject.command];
-  const flags = `--step ${step} --test ${test} --seed ${seed}`;
-  return `${invocation} ${flags} ${solution.map(shellWord).join(' ')}`;
+function rerunCommand(
+  { step, test, seed }: Pick<Failure, 'step' | 'test' | 'seed'>,
+  { subject: { file, command }, options, invocation }: Setting,
+): string {
+  const disk = options.manualDisk === true ? ' --manual-disk' : '';
+  const check = `${invocation}${disk} --step ${step} --test ${test} --seed ${seed}`;
+  const path = file === undefined ? [] : [file.startsWith('-') ? `./${file}` : file];
+  if (command === undefined) return `${check} ${shellWords(...path)}`;
+  const enter = file === undefined ? '' : `cd ${shellWords(...path)} && `;
+  return `${enter}${check} -- ${shellWords(...command)}`;
 }
 
 /** Events are numbered by their position, because the IDs of a shrunk run have gaps. */
@@ -107,14 +125,15 @@ function eventsOf({ run, violation }: Failure, labels: Labels): DescribedEvent[]
 
 /** @param variables the top-level variables that the solution's handlers changed */
 export function checkedVerdict(
-  { tests, failure }: CheckResult,
+  { tests, failure, metrics }: CheckResult,
   variables: readonly string[],
   setting: Setting,
 ): Verdict {
-  const { subject, labels, baseSeed } = setting;
+  const { subject, labels } = setting;
+  const { baseSeed } = setting.options;
   if (failure === undefined) {
     const stepsPassed = Math.max(...tests.map(({ step }) => step));
-    return { status: 'passed', ...subject, stepsPassed, baseSeed, tests };
+    return { status: 'passed', ...subject, stepsPassed, baseSeed, tests, metrics };
   }
   const unfinished = tests.filter(({ passed, planned }) => passed < planned);
   return {
@@ -134,7 +153,22 @@ export function checkedVerdict(
     events: eventsOf(failure, labels),
     baseSeed,
     tests,
+    metrics,
   };
+}
+
+/** @param tallies undefined if no test has run */
+export function withScore(
+  verdict: Verdict,
+  tallies: readonly TestTally[] | undefined,
+  setting: Setting,
+): Verdict {
+  const { score, maxScore, tests: scored } = scoreOf(tallies, setting.options);
+  const tests = scored.map((test) => {
+    const { seed } = test;
+    return seed === undefined ? test : { ...test, rerun: rerunCommand({ ...test, seed }, setting) };
+  });
+  return { ...verdict, score, maxScore, tests };
 }
 
 export function errorVerdict(
