@@ -1,5 +1,6 @@
 /** The results of checking a student's solution, as plain data without prose. */
 
+import type { Metrics } from '#protocol/build-raft/efficiency.ts';
 import type { HandlerProblem } from '#protocol/build-raft/handler.ts';
 import type { RecordedRun, Step } from '#protocol/build-raft/run.ts';
 
@@ -99,4 +100,6 @@ export interface Failure {
 export interface CheckResult {
   readonly tests: readonly TestTally[];
   readonly failure: Failure | undefined;
+  /** Absent if no test of step 7 took a measurement. */
+  readonly metrics?: Metrics;
 }
