@@ -9,6 +9,7 @@ import { linkPreview } from './tools/vite/social.ts';
 import { thirdPartyNotices } from './tools/vite/notices.mjs';
 import { offline } from './tools/vite/offline.ts';
 import { REAL_PAGE, realPage } from './tools/vite/real-page.ts';
+import { prebuiltTypeScript } from './tools/vite/typescript.ts';
 import { unitTestConfig } from './tools/testing/vitest-config.ts';
 
 /** Bundle each worker's startup code into one file to avoid a request waterfall. */
@@ -51,9 +52,11 @@ export default defineConfig({
     notices.emit(),
     offline(),
   ],
+  // The development server would find it only when the worker starts, and then reload the page.
+  optimizeDeps: { include: ['typescript-service'] },
   worker: {
     format: 'es',
-    plugins: () => [asciiScripts(), notices.collect()],
+    plugins: () => [prebuiltTypeScript(), asciiScripts(), notices.collect()],
     rolldownOptions: {
       output: {
         codeSplitting: { groups: [WORKER_START, WORKER_COMMANDS] },

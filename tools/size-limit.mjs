@@ -52,11 +52,15 @@ const ofSolutionWorker = [
   ...named('solution-worker').flatMap((path) => [...withImports(path)]),
   ...assets(/^emscripten-module-.*\.wasm$/),
 ];
+const ofLanguageService = assets(/^typescript-.*\.js$/);
 const ofPuzzles = named('puzzle-worker').flatMap((path) => [...withImports(path)]);
 const practiceJob = assets(/^generate-.*\.js$/);
 const largeJobs = [...diagnosisJob, ...practiceJob];
 const others = workers
-  .filter((path) => ![...ofCluster, ...ofSolutionWorker, ...ofPuzzles].includes(path))
+  .filter(
+    (path) =>
+      ![...ofCluster, ...ofSolutionWorker, ...ofLanguageService, ...ofPuzzles].includes(path),
+  )
   .flatMap((path) => [...withImports(path, new Set(largeJobs))])
   .filter((path) => !largeJobs.includes(path));
 const ofJob = (job) =>
@@ -99,6 +103,12 @@ export default [
         { name: 'puzzle worker', path: patterns(ofPuzzles), gzip: true, limit: '66 KiB' },
         { name: 'practice job', path: patterns(ofJob(practiceJob)), gzip: true, limit: '56 KiB' },
         { name: 'Build Raft page', path: patterns(ofBuildRaftPage), gzip: true, limit: '229 KiB' },
+        {
+          name: 'Build Raft language service',
+          path: patterns(ofLanguageService),
+          gzip: true,
+          limit: '1230 KiB',
+        },
         {
           name: 'Build Raft worker and sandbox',
           path: patterns(ofSolutionWorker),

@@ -15,7 +15,7 @@ const PROJECT = fileURLToPath(new URL('../../', import.meta.url));
 /** License texts of packages that are published without one. */
 const SUPPLIED = 'tools/vite/licenses';
 const LICENSE_FILE = /^(?:third-party-)?(?:licen[cs]e|copying)(?:[-_.]|$)/i;
-const NOTICE_FILE = /^notice(?:[-_.]|$)/i;
+const NOTICE_FILE = /^(?:notice|ThirdPartyNoticeText)(?:[-_.]|$)/i;
 const RULE = '='.repeat(80);
 /** Tells browsers that the file is UTF-8, whichever headers the host sends. */
 const BYTE_ORDER_MARK = '\uFEFF';

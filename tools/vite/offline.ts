@@ -3,8 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import type { Plugin, ResolvedConfig } from 'vite';
 
+/** The Build Raft editor's language service is large, so it is cached only once it is used. */
+const isOnDemand = (name: string): boolean => name.startsWith('./assets/typescript-');
+
 /**
- * Makes the built site work without a network: a service worker keeps every built file, and a small
+ * Makes the built site work without a network: a service worker keeps the built files, and a small
  * script registers it.
  *
  * The worker's text names all files and a hash over their content, so any change to the site is a
@@ -113,7 +116,8 @@ if ('serviceWorker' in navigator) {
 function serviceWorker(names: readonly string[], version: string): string {
   return `const PREFIX = 'etcd-playground-';
 const CACHE = PREFIX + '${version}';
-const FILES = ${JSON.stringify(names)};
+const FILES = ${JSON.stringify(names.filter((name) => !isOnDemand(name)))};
+const ON_DEMAND = ${JSON.stringify(names.filter(isOnDemand))}.map((name) => new URL(name, location).href);
 
 addEventListener('install', (event) => {
   event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll(FILES.map((name) => new Request(name, { cache: 'reload' })))));
@@ -140,6 +144,13 @@ addEventListener('fetch', (event) => {
     const page = () => stored().then((found) => found ?? caches.match('./', { cacheName: CACHE }));
     // The HTTP cache may hold an older page, whose files are gone.
     event.respondWith(fetch(request, { cache: 'no-cache' }).catch(() => page().then((found) => found ?? Response.error())));
+  } else if (ON_DEMAND.includes(request.url)) {
+    const keep = (response) => {
+      const copy = response.clone();
+      if (response.ok) event.waitUntil(caches.open(CACHE).then((cache) => cache.put(request, copy)).catch(() => undefined));
+      return response;
+    };
+    event.respondWith(stored().then((found) => found ?? fetch(request).then(keep)));
   } else {
     event.respondWith(stored().then((found) => found ?? fetch(request)));
   }

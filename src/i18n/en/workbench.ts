@@ -2,7 +2,6 @@
 
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
-import { englishApiDocs } from '#i18n/en/build-raft/api-docs.ts';
 
 export const englishWorkbench = defineNamespace('workbench', {
   steps: {
@@ -25,10 +24,17 @@ export const englishWorkbench = defineNamespace('workbench', {
     saved: 'Saved in this browser',
     notSaved: 'Not saved',
     problem: (line: number, detail: string): string => `Line ${line}: ${detail}`,
+    warning: (line: number, detail: string, count: number): string =>
+      `${count === 1 ? 'Warning' : `${count} warnings, the first`} on line ${line}: ${detail}`,
+    format: 'Format',
+    noTypes: 'No type checks',
+    noTypesReason:
+      'The type checker could not be loaded. The tests still work. Reload the page to try again.',
     /** Translations of CodeMirror's own English phrases. */
     phrases: {},
   },
-  apiDocs: englishApiDocs,
+  /** Translations of the API's comments, by names such as `Context.send`. */
+  apiDocs: {},
   file: {
     menu: 'File',
     download: 'Download raft.ts',

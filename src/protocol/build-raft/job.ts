@@ -1,6 +1,7 @@
 /** The answers of the worker that runs a student's code. */
 
 import type { LoadError } from '#protocol/build-raft/handler.ts';
+import type { LanguageConnection } from '#protocol/build-raft/language.ts';
 import type { LiveOptions, LiveCommand, LiveUpdate } from '#protocol/build-raft/live.ts';
 import type { CheckOptions, CheckProgress, CheckResult } from '#protocol/build-raft/verdict.ts';
 
@@ -44,6 +45,8 @@ export interface LiveConnection {
 
 /** Runs a student's code in workers. The page gets it from `useSolutionRunner`. */
 export interface SolutionRunner {
+  /** Starts downloading the service. Its messages are in the language with this tag. */
+  readonly connectLanguageService: (locale: string) => LanguageConnection;
   readonly createSyntaxChecker: () => SyntaxChecker;
   /** The answer never rejects. After `end`, it never settles and no more progress is reported. */
   readonly startCheck: (

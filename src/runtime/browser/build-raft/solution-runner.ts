@@ -9,6 +9,7 @@ import type {
 } from '#protocol/build-raft/job.ts';
 import type { LiveOptions } from '#protocol/build-raft/live.ts';
 import type { CheckOptions, CheckProgress } from '#protocol/build-raft/verdict.ts';
+import { connectLanguageService } from '#runtime/browser/build-raft/language-connection.ts';
 import { SolutionHost } from '#runtime/browser/build-raft/solution-host.ts';
 import { proxy } from 'comlink';
 import type { WorkerJob } from '#runtime/browser/jobs/run-job.ts';
@@ -73,4 +74,9 @@ function createSyntaxChecker(): SyntaxChecker {
   };
 }
 
-export const solutionRunner: SolutionRunner = { createSyntaxChecker, startCheck, startLive };
+export const solutionRunner: SolutionRunner = {
+  connectLanguageService,
+  createSyntaxChecker,
+  startCheck,
+  startLive,
+};

@@ -19,10 +19,14 @@ const ASCII = new Map([
   ['’', "'"],
 ]);
 
+/** Replaces comments and strings with spaces, so that everything else keeps its position. */
+export const withoutCommentsAndStrings = (source: string): string =>
+  source.replaceAll(COMMENT_OR_STRING, (text) => text.replaceAll(/[^\n]/g, ' '));
+
 /** Blames full-width punctuation for a syntax error, if the code has any up to the error's line. */
 export function blameFullWidth(source: string, error: LoadError): LoadError {
   if (error.kind !== 'syntax') return error;
-  const code = source.replaceAll(COMMENT_OR_STRING, (text) => text.replaceAll(/[^\n]/g, ' '));
+  const code = withoutCommentsAndStrings(source);
   for (const [at, text] of code.split('\n').slice(0, error.line).entries()) {
     const found = PUNCTUATION.exec(text);
     if (found === null) continue;

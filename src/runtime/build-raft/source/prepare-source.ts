@@ -2,6 +2,7 @@
 
 import { transform } from 'sucrase/dist/index.js';
 import type { LoadError } from '#protocol/build-raft/handler.ts';
+import { findMissingBrace } from '#runtime/build-raft/source/missing-brace.ts';
 import { blameFullWidth } from '#runtime/build-raft/source/full-width.ts';
 import { parse } from 'sucrase/dist/parser/index.js';
 
@@ -158,6 +159,15 @@ function prepare(original: string): PreparedSource | LoadError {
   return { type: 'ok', original, code: markLoops(code, remaining), names };
 }
 
+function parses(source: string): boolean {
+  try {
+    tokenize(source);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 export function prepareSource(
   source: string,
 ): PreparedSource | { readonly type: 'error'; readonly error: LoadError } {
@@ -174,7 +184,10 @@ export function prepareSource(
       error:
         offset === undefined
           ? { kind: 'syntax', detail }
-          : blameFullWidth(original, errorAt(original, offset, 'syntax', detail)),
+          : blameFullWidth(
+              original,
+              findMissingBrace(original, parses) ?? errorAt(original, offset, 'syntax', detail),
+            ),
     };
   }
 }

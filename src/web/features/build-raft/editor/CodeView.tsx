@@ -4,10 +4,18 @@
  */
 
 import { isolateHistory } from '@codemirror/commands';
-import { setDiagnostics, type Diagnostic } from '@codemirror/lint';
-import { Annotation, Compartment, type Extension, type Text } from '@codemirror/state';
+import { forEachDiagnostic, setDiagnostics, type Diagnostic } from '@codemirror/lint';
+import {
+  Annotation,
+  Compartment,
+  type EditorState,
+  type Extension,
+  type Text,
+} from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { useEffect, useEffectEvent, useImperativeHandle, useRef, type JSX, type Ref } from 'react';
+import type { LanguageConnection, TypeWarning } from '#protocol/build-raft/language.ts';
+import { formatCode } from '#web/features/build-raft/editor/language-features.ts';
 import { markLine } from '#web/features/build-raft/editor/marked-line.ts';
 
 export interface CodeProblem {
@@ -21,6 +29,10 @@ export interface CodeViewHandle {
   readonly goToLine: (line: number) => void;
 }
 
+export interface EditableHandle extends CodeViewHandle {
+  readonly format: (service: LanguageConnection) => void;
+}
+
 interface CodeViewProps {
   readonly code: string;
   /** May change, such as with the language. The text and its undo history are kept. */
@@ -28,7 +40,9 @@ interface CodeViewProps {
   readonly onChange?: (code: string) => void;
   readonly line?: number | undefined;
   readonly problem?: CodeProblem | undefined;
-  readonly ref?: Ref<CodeViewHandle>;
+  /** While they are undefined, the previous warnings stay and move with the text. */
+  readonly warnings?: readonly TypeWarning[] | undefined;
+  readonly ref?: Ref<EditableHandle>;
 }
 
 const configuration = new Compartment();
@@ -45,12 +59,24 @@ function diagnosticsFor(doc: Text, problem: CodeProblem | undefined): readonly D
   return [{ from: start, to, severity: 'error', message: problem.message }];
 }
 
+function warningsFor(
+  state: EditorState,
+  warnings: CodeViewProps['warnings'],
+): readonly Diagnostic[] {
+  if (warnings !== undefined)
+    return warnings.map((warning) => ({ ...warning, severity: 'warning' }));
+  const previous: Diagnostic[] = [];
+  forEachDiagnostic(state, (diagnostic, from, to) => previous.push({ ...diagnostic, from, to }));
+  return previous.filter(({ severity }) => severity === 'warning');
+}
+
 export function CodeView({
   code,
   extensions,
   onChange,
   line,
   problem,
+  warnings,
   ref,
 }: CodeViewProps): JSX.Element {
   const host = useRef<HTMLDivElement>(null);
@@ -97,9 +123,13 @@ export function CodeView({
   useEffect(() => {
     if (view.current === undefined) return;
     const { state } = view.current;
-    view.current.dispatch(setDiagnostics(state, diagnosticsFor(state.doc, problem)));
-  }, [problem]);
+    const diagnostics = [...diagnosticsFor(state.doc, problem), ...warningsFor(state, warnings)];
+    view.current.dispatch(setDiagnostics(state, diagnostics));
+  }, [problem, warnings]);
   useImperativeHandle(ref, () => ({
+    format: (service) => {
+      if (view.current !== undefined) void formatCode(view.current, service);
+    },
     goToLine: (target) => {
       if (view.current === undefined) return;
       const { from, text } = lineAt(view.current.state.doc, target);

@@ -19,6 +19,7 @@ import { elementAt } from '#base/assert.ts';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { LoadError } from '#protocol/build-raft/handler.ts';
 import type { SyntaxChecker } from '#protocol/build-raft/job.ts';
+import type { LanguageConnection } from '#protocol/build-raft/language.ts';
 import { useSolutionRunner } from '#web/features/build-raft/use-solution-runner.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
@@ -26,13 +27,17 @@ import {
   CodeView,
   type CodeProblem,
   type CodeViewHandle,
+  type EditableHandle,
 } from '#web/features/build-raft/editor/CodeView.tsx';
+import { COMMON, EDITING, READ_ONLY } from '#web/features/build-raft/editor/extensions.ts';
+import { FirstProblem } from '#web/features/build-raft/editor/FirstProblem.tsx';
+import { languageFeatures } from '#web/features/build-raft/editor/language-features.ts';
 import {
-  COMMON,
-  completion,
-  EDITING,
-  READ_ONLY,
-} from '#web/features/build-raft/editor/extensions.ts';
+  PAUSE_MILLIS,
+  useLanguageService,
+  useTypeWarnings,
+} from '#web/features/build-raft/editor/use-language-service.ts';
+import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
 import { Figure2 } from '#web/features/build-raft/steps/Figure2.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
@@ -59,21 +64,18 @@ interface EditorCardProps {
   readonly ref: Ref<CodeViewHandle>;
 }
 
-function useExtensions() {
+function useExtensions(service: LanguageConnection | undefined) {
   const { editor, apiDocs } = useMessages(englishWorkbench);
   return useMemo(() => {
     const base = [COMMON, EditorState.phrases.of(editor.phrases)];
     const named = (name: string) =>
       EditorView.contentAttributes.of({ 'aria-label': name, tabindex: '0' });
     return {
-      code: [EDITING, base, completion(apiDocs), named(editor.label)],
+      code: [EDITING, base, languageFeatures(service, apiDocs), named(editor.label)],
       api: [READ_ONLY, base, named(editor.apiLabel)],
     };
-  }, [editor, apiDocs]);
+  }, [editor, apiDocs, service]);
 }
-
-/** Code is incomplete while the student types, so wait for a pause. */
-const PAUSE_MILLIS = 600;
 
 /** Returns the code's first syntax error, once it is known. The code is parsed but not run. */
 function useSyntaxError(code: string): LoadError | undefined {
@@ -102,12 +104,20 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
   // A tab stays mounted once it was opened, so that it keeps its scroll position.
   const [opened, setOpened] = useState<readonly Tab[]>([tab]);
   if (!opened.includes(tab)) setOpened([...opened, tab]);
-  const view = useRef<CodeViewHandle>(null);
-  const extensions = useExtensions();
+  const view = useRef<EditableHandle>(null);
+  const { service, isUnavailable } = useLanguageService();
+  const extensions = useExtensions(service);
+  const warnings = useTypeWarnings(service, code);
+  const translate = useProblemText();
   const syntaxError = useSyntaxError(code);
   const syntaxProblem = useMemo(
-    () => syntaxError && { ...syntaxError, line: syntaxError.line, message: syntaxError.detail },
-    [syntaxError],
+    () =>
+      syntaxError && {
+        ...syntaxError,
+        line: syntaxError.line,
+        message: translate(syntaxError.detail),
+      },
+    [syntaxError, translate],
   );
   const shownProblem = syntaxProblem ?? problem;
   const goToLine = (target: number): void => {
@@ -134,7 +144,6 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
       {opened.includes(name) && children}
     </div>
   );
-  const problemLine = shownProblem?.line;
   return (
     <Card className="raft-editor">
       <div className="raft-editor-header">
@@ -154,6 +163,18 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
             </Button>
           ))}
         </div>
+        {tab === 'code' && (
+          <Button
+            variant="text"
+            className="raft-format"
+            title="Shift+Alt+F"
+            aria-keyshortcuts="Shift+Alt+F"
+            disabled={service === undefined || syntaxError !== undefined}
+            onClick={() => service && view.current?.format(service)}
+          >
+            {editor.format}
+          </Button>
+        )}
         {menu}
       </div>
       {panel(
@@ -165,6 +186,7 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
           onChange={onChange}
           line={line}
           problem={shownProblem}
+          warnings={warnings}
         />,
       )}
       {panel('api', <CodeView code={API} extensions={extensions.api} />)}
@@ -176,12 +198,9 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
       )}
       <div className="raft-editor-status quiet">
         <span role="status">
-          {shownProblem !== undefined && problemLine !== undefined && (
-            <Button variant="plain" onClick={() => goToLine(problemLine)}>
-              {editor.problem(problemLine, shownProblem.message)}
-            </Button>
-          )}
+          <FirstProblem problem={shownProblem} warnings={warnings} onGoToLine={goToLine} />
         </span>
+        {isUnavailable === true && <span title={editor.noTypesReason}>{editor.noTypes}</span>}
         <span className="raft-editor-keys">{editor.leave}</span>
         <span>{isSaved ? editor.saved : editor.notSaved}</span>
       </div>

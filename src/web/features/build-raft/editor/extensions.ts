@@ -1,15 +1,10 @@
 /** The editor's behavior. */
 
-import {
-  acceptCompletion,
-  autocompletion,
-  closeBrackets,
-  closeBracketsKeymap,
-  type CompletionSource,
-} from '@codemirror/autocomplete';
+import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
-import { localCompletionSource, typescriptLanguage } from '@codemirror/lang-javascript';
+import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
+import { nextDiagnostic } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, type Extension } from '@codemirror/state';
 import {
@@ -19,8 +14,6 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
-import type { ApiDocs } from '#i18n/en/build-raft/api-docs.ts';
-import { completeApi } from '#web/features/build-raft/editor/api-completion.ts';
 import { markedLine } from '#web/features/build-raft/editor/marked-line.ts';
 import { editorTheme } from '#web/features/build-raft/editor/theme.ts';
 
@@ -64,12 +57,7 @@ export const EDITING: Extension = [
     ...closeBracketsKeymap,
     ...historyKeymap,
     { key: 'Tab', run: acceptCompletion },
+    { key: 'F8', run: nextDiagnostic },
     indentWithTab,
   ]),
 ];
-
-export function completion(docs: ApiDocs): Extension {
-  const source: CompletionSource = (context) =>
-    completeApi(docs, context) ?? localCompletionSource(context);
-  return autocompletion({ override: [source], icons: false });
-}
