@@ -144,13 +144,17 @@ test('a failure names changed top-level variables and new fields', async ({ page
   await expect(page.locator('.run-changes')).toHaveText('volatile.extra.votes [] (new)');
 });
 
-test('the editor completes the API, and the keyboard can leave it', async ({ page }) => {
-  await enterCode(page, 'ctx');
+test('the editor completes, warns and formats, and the keyboard can leave it', async ({ page }) => {
+  await expect(button(page, 'Format')).toBeEnabled({ timeout: 60_000 });
+  await enterCode(page, 'export const onStart=(state,ctx)=>ctx');
   await page.keyboard.type('.setT');
-  await expect(page.getByRole('option', { name: 'setTimer' })).toBeVisible();
-  await expect(page.getByText('Calls onTimer once')).toBeVisible();
+  await expect(page.getByText('Sets a one-shot timer')).toBeVisible();
   await page.getByRole('option', { name: 'setTimer' }).click();
-  await expect(editorOf(page)).toHaveText('ctx.setTimer');
+  await page.keyboard.insertText('s;');
+  await expect(button(page, 'Warning on line 1')).toContainText("Did you mean 'setTimer'?");
+  await button(page, 'Format').click();
+  await expect(editorOf(page)).toHaveText('export const onStart = (state, ctx) => ctx.setTimers;');
+  await editorOf(page).focus();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await expect(editorOf(page)).not.toBeFocused();

@@ -39,6 +39,7 @@ export const englishWorkbench = defineNamespace('workbench', {
     menu: 'File',
     download: 'Download raft.ts',
     upload: 'Upload a file…',
+    openFailure: 'Open a saved failure…',
     share: 'Share as a link',
     useReference: 'Use the reference solution for the earlier steps…',
     reset: 'Start over…',
@@ -68,6 +69,17 @@ export const englishWorkbench = defineNamespace('workbench', {
       'This browser’s storage is full or blocked, so your changes exist only in this tab. Download your code before you close it.',
     linkCopied: 'The link is copied. Anyone who has it can read this version of your code.',
     linkReady: 'Copy this link. Anyone who has it can read this version of your code.',
+    linkHasFailure: 'It also includes the failure.',
+    badFailure: {
+      'not-a-failure': (name: string): string =>
+        `${name} is not a saved failure. Create one with check-raft --save-failure.`,
+      'newer-version': (name: string): string =>
+        `${name} was saved by a newer release. Reload the page to update it, and try again.`,
+      damaged: (name: string): string =>
+        `${name} is damaged, or comes from a different release. Save the failure again.`,
+      'too-large': (name: string): string =>
+        `${name} is too large to be a saved failure. Choose the file from check-raft --save-failure.`,
+    },
     link: 'Link to your code',
     tooLongForLink: 'This code is too long for a link. Download it and send the file instead.',
     wrongType: (name: string): string =>
@@ -81,6 +93,11 @@ export const englishWorkbench = defineNamespace('workbench', {
     title: 'Shared copy',
     explained:
       'This code came from a link. It runs in a sandbox, and only when you run it. Changes here are not saved, and your own code is untouched.',
+    fromFile:
+      'This failure and its code came from a file. Changes here are not saved, and your own code is untouched.',
+    withoutSource:
+      'This file contains a failure without its source code. Your own code is untouched.',
+    reproduce: 'Reproduce the shared failure',
     back: 'Back to my code',
     keep: 'Use as my code…',
     damaged:
@@ -102,6 +119,7 @@ export const englishWorkbench = defineNamespace('workbench', {
     progress: 'Test progress',
     summary: (passed: number, failed: number, seconds: string): string =>
       `${passed} passed${failed > 0 ? `, ${failed} failed` : ''} · ${seconds} s`,
+    savedFailure: 'Saved failure',
     notRun: 'The tests could not run',
     outdated: 'Outdated: the code has changed. Run the tests again.',
     runs: (count: number): string => (count === 1 ? '1 run' : `${count} runs`),

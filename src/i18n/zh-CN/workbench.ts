@@ -58,6 +58,7 @@ export const messages: WorkbenchMessages = {
     menu: '文件',
     download: '下载 raft.ts',
     upload: '上传文件…',
+    openFailure: '打开失败记录…',
     share: '通过链接分享',
     useReference: '使用之前步骤的参考实现…',
     reset: '从头开始…',
@@ -67,7 +68,8 @@ export const messages: WorkbenchMessages = {
   replace: {
     title: '替换你的代码？',
     withFile: (name) => `编辑器将改为显示 ${name} 的内容。`,
-    withReference: (step) => `编辑器将显示之前步骤的参考实现，并用注释标出第 ${step} 步要做的事。`,
+    withReference: (step) =>
+      `编辑器将显示之前步骤的参考实现，并用注释标出${step === 'disk' ? '手动落盘' : `第 ${step} 步`}要做的事。`,
     withSkeleton: '编辑器将改为显示第 1 步的代码框架。',
     withCopy: '这份分享的副本将取代你自己保存的代码。',
     undoable: '可以用“文件”菜单中的“恢复之前的代码”撤销。',
@@ -83,6 +85,14 @@ export const messages: WorkbenchMessages = {
     unsaved: '浏览器的存储空间已满或被禁用，你的修改只存在于这个标签页中。关闭前请先下载代码。',
     linkCopied: '链接已复制。拿到链接的人都能看到你这一版的代码。',
     linkReady: '请复制这个链接。拿到链接的人都能看到你这一版的代码。',
+    linkHasFailure: '链接中也包含这次失败。',
+    badFailure: {
+      'not-a-failure': (name) => `${name} 不是失败记录。请用 check-raft --save-failure 生成。`,
+      'newer-version': (name) => `${name} 由更新的版本保存。请重新加载页面以更新，然后再试。`,
+      damaged: (name) => `${name} 已损坏，或来自其他版本。请重新保存失败记录。`,
+      'too-large': (name) =>
+        `${name} 太大，不像是失败记录。请选择 check-raft --save-failure 生成的文件。`,
+    },
     link: '你的代码的链接',
     tooLongForLink: '代码太长，无法放进链接。请下载后发送文件。',
     wrongType: (name) => `${name} 不是 TypeScript 或 JavaScript 文件。请选择 .ts 或 .js 文件。`,
@@ -93,6 +103,9 @@ export const messages: WorkbenchMessages = {
     title: '分享的副本',
     explained:
       '这段代码来自链接，只会在你要求时在沙箱中运行。这里的修改不会保存，你自己的代码不受影响。',
+    fromFile: '这次失败及其代码来自文件。这里的修改不会保存，你自己的代码不受影响。',
+    withoutSource: '这个文件只包含失败记录，没有源代码。你自己的代码不受影响。',
+    reproduce: '重现分享的失败',
     back: '返回我的代码',
     keep: '用作我的代码…',
     damaged: '链接不完整或已损坏，所以显示的是你自己的代码。请向发送者索取新链接。',
@@ -121,6 +134,7 @@ export const messages: WorkbenchMessages = {
     progress: '测试进度',
     summary: (passed, failed, seconds) =>
       `${passed} 项通过${failed > 0 ? `，${failed} 项失败` : ''} · ${seconds} 秒`,
+    savedFailure: '已保存的失败记录',
     notRun: '测试无法运行',
     outdated: '结果已过时：代码有改动，请重新运行测试。',
     runs: (count) => `运行 ${count} 次`,

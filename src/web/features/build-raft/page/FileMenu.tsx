@@ -1,6 +1,6 @@
 /** The menu that downloads, uploads, shares and replaces the code. It also takes dropped files. */
 
-import { useEffect, useEffectEvent, useRef, useState, type JSX } from 'react';
+import { useRef, useState, type ChangeEvent, type JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -9,9 +9,11 @@ import { formatRoute } from '#web/store/navigation/route.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { downloadCode, type FileNotice } from '#web/features/build-raft/page/Notices.tsx';
 import { ReplaceDialog } from '#web/features/build-raft/page/ReplaceDialog.tsx';
+import { useOpenFailure } from '#web/features/build-raft/page/opened-failure.ts';
+import { useDroppedFile } from '#web/features/build-raft/page/use-dropped-file.ts';
 import { backupsOf } from '#web/features/build-raft/saved/backups.ts';
 import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
-import type { Session } from '#web/features/build-raft/saved/session.ts';
+import { failureOf, type Session } from '#web/features/build-raft/saved/session.ts';
 import { CODE_EXTENSIONS, readCodeFile } from '#web/features/build-raft/saved/code-file.ts';
 import { encodeCodeLink } from '#web/features/build-raft/saved/code-link.ts';
 import { skeletonFor } from '#web/features/build-raft/steps/step-code.ts';
@@ -22,41 +24,34 @@ interface Replacement {
   readonly step?: Stage;
 }
 
-async function shareCode(code: string, step: Stage): Promise<FileNotice> {
-  const fragment = await encodeCodeLink(code, step);
+async function shareCode({ work, store, codeOf }: Session): Promise<FileNotice> {
+  const code = codeOf(work.store.getState());
+  const { check } = store.getState();
+  // The failure of an earlier version would point to the wrong lines.
+  const hasFailure = check.type === 'finished' && failureOf(check)?.source === code;
+  const fragment = await (hasFailure
+    ? encodeCodeLink(code, check.step, failureOf(check))
+    : encodeCodeLink(code, work.store.getState().step));
   if (fragment === undefined) return { type: 'tooLongForLink', code };
   // The current query may contain the secret for the client ports.
   const query = formatRoute('', { page: 'build-raft' });
   const address = `${location.origin}${location.pathname}${query}${fragment}`;
   try {
     await navigator.clipboard.writeText(address);
-    return { type: 'linkCopied', code, address };
+    return { type: 'linkCopied', code, address, hasFailure };
   } catch {
-    return { type: 'linkReady', code, address };
+    return { type: 'linkReady', code, address, hasFailure };
   }
 }
 
-function intercept(event: DragEvent): void {
-  if (event.dataTransfer?.types.includes('Files') !== true) return;
-  event.preventDefault();
-  event.stopPropagation();
-}
-
-/** Takes a dropped file before the editor inserts it or the playground opens it. */
-function useDroppedFile(onFile: (file: File) => void): void {
-  const onDrop = useEffectEvent((event: DragEvent) => {
-    const file = event.dataTransfer?.files[0];
-    if (file === undefined) return;
-    intercept(event);
-    onFile(file);
-  });
-  useEffect(() => {
-    const listening = new AbortController();
-    const options = { capture: true, signal: listening.signal };
-    window.addEventListener('dragover', intercept, options);
-    window.addEventListener('drop', onDrop, options);
-    return () => listening.abort();
-  }, []);
+/** Clears the input, so that the same file can be chosen again. */
+function takeFile(
+  { target }: ChangeEvent<HTMLInputElement>,
+  onFile: (file: File) => unknown,
+): void {
+  const chosen = target.files?.[0];
+  if (chosen !== undefined) onFile(chosen);
+  target.value = '';
 }
 
 interface FileMenuProps {
@@ -72,7 +67,10 @@ export function FileMenu({ session, onNotice }: FileMenuProps): JSX.Element {
   const menu = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
   const [input, setInput] = useState<HTMLInputElement | null>(null);
+  const [failureInput, setFailureInput] = useState<HTMLInputElement | null>(null);
+  const openFailure = useOpenFailure(onNotice);
   const upload = async (chosen: File): Promise<void> => {
+    if (/\.json$/i.test(chosen.name)) return openFailure(chosen);
     const read = await readCodeFile(chosen);
     if (read.type === 'error') onNotice({ type: read.problem, name: chosen.name });
     else setAsked({ text: replace.withFile(chosen.name), code: read.code });
@@ -112,7 +110,8 @@ export function FileMenu({ session, onNotice }: FileMenuProps): JSX.Element {
         <MenuList label={file.menu} className="context-menu" menu={menu} onClose={close}>
           {item(file.download, () => downloadCode(session))}
           {item(file.upload, () => input?.click())}
-          {item(file.share, () => void shareCode(session.codeOf(work), step).then(onNotice))}
+          {item(file.openFailure, () => failureInput?.click())}
+          {item(file.share, () => void shareCode(session).then(onNotice))}
           {step !== 1 &&
             item(file.useReference, () =>
               setAsked({ text: replace.withReference(step), code: skeletonFor(step) }),
@@ -134,11 +133,15 @@ export function FileMenu({ session, onNotice }: FileMenuProps): JSX.Element {
         hidden
         accept={CODE_EXTENSIONS.join()}
         aria-label={file.upload}
-        onChange={({ target }) => {
-          const chosen = target.files?.[0];
-          if (chosen !== undefined) void upload(chosen);
-          target.value = '';
-        }}
+        onChange={(event) => takeFile(event, upload)}
+      />
+      <input
+        ref={setFailureInput}
+        type="file"
+        hidden
+        accept=".json"
+        aria-label={file.openFailure}
+        onChange={(event) => takeFile(event, openFailure)}
       />
       {asked !== undefined && (
         <ReplaceDialog

@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
+import type { FailureFileProblem } from '#protocol/build-raft/failure-file.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { saveFile } from '#web/shared/save-file.ts';
@@ -18,7 +19,13 @@ export type FileNotice =
       readonly before: { readonly code: string; readonly step: Stage };
     }
   | { readonly type: 'tooLongForLink'; readonly code: string }
-  | { readonly type: 'linkCopied' | 'linkReady'; readonly code: string; readonly address: string }
+  | {
+      readonly type: 'linkCopied' | 'linkReady';
+      readonly code: string;
+      readonly address: string;
+      readonly hasFailure: boolean;
+    }
+  | { readonly type: 'badFailure'; readonly name: string; readonly problem: FailureFileProblem }
   | { readonly type: 'wrongType' | 'tooLarge' | 'unreadable'; readonly name: string };
 
 /** The type keeps browsers from adding `.txt` to the name. */
@@ -61,7 +68,9 @@ function NoticeBody({ notice, session, onDismiss }: NoticeProps): JSX.Element {
     case 'linkReady':
       return (
         <>
-          <p>{notices[notice.type]}</p>
+          <p>
+            {notices[notice.type]} {notice.hasFailure && notices.linkHasFailure}
+          </p>
           <input
             type="text"
             readOnly
@@ -73,6 +82,8 @@ function NoticeBody({ notice, session, onDismiss }: NoticeProps): JSX.Element {
       );
     case 'tooLongForLink':
       return <p>{notices.tooLongForLink}</p>;
+    case 'badFailure':
+      return <p>{notices.badFailure[notice.problem](notice.name)}</p>;
     case 'tooLarge':
       return <p>{notices.tooLarge(notice.name, CODE_KIB_MAX)}</p>;
     case 'wrongType':

@@ -35,6 +35,7 @@ function Summary({ check }: { readonly check: Check }): string | undefined {
   if (check.type === 'canceled') return tests.canceled;
   if (check.type !== 'finished') return undefined;
   if (check.outcome.type !== 'checked') return tests.notRun;
+  if (check.millis === undefined) return tests.savedFailure;
   const failed = check.outcome.result.failure === undefined ? 0 : 1;
   return tests.summary(passedTests(check).length, failed, (check.millis / 1000).toFixed(1));
 }

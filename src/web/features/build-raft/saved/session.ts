@@ -1,6 +1,7 @@
 /** The state of the page for one piece of code: its test results and what is shown beside it. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { SavedFailure } from '#protocol/build-raft/failure-file.ts';
 import type { CheckOutcome, SolutionRunner } from '#protocol/build-raft/job.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { CheckProgress, CheckResult, Failure } from '#protocol/build-raft/verdict.ts';
@@ -11,6 +12,7 @@ import {
   type Stage,
   type Work,
 } from '#web/features/build-raft/saved/saved-work.ts';
+import { stageOfFailure } from '#web/features/build-raft/saved/saved-failure.ts';
 import type { WorkStore } from '#web/features/build-raft/saved/work-store.ts';
 
 export interface FinishedCheck {
@@ -18,7 +20,8 @@ export interface FinishedCheck {
   readonly code: string;
   readonly step: Stage;
   readonly outcome: CheckOutcome;
-  readonly millis: number;
+  /** Undefined for a saved failure, which comes without the results of the other tests. */
+  readonly millis: number | undefined;
 }
 
 export type Check =
@@ -77,6 +80,26 @@ function passedAfter(before: number, step: Step, { tests, failure }: CheckResult
   return Math.min(Math.max(before, proven), failure.step - 1);
 }
 
+function initialState(saved: SavedFailure | undefined): SessionState {
+  if (saved === undefined) return { check: { type: 'none' }, side: BRIEF };
+  const { failure, source: code = '', changedVariables = [] } = saved;
+  const outcome: CheckOutcome = {
+    type: 'checked',
+    result: { tests: [], failure },
+    changedVariables,
+  };
+  return {
+    check: { type: 'finished', code, step: stageOfFailure(failure), outcome, millis: undefined },
+    side: { type: 'replay', code, failure, event: undefined },
+  };
+}
+
+export function failureOf(check: Check): SavedFailure | undefined {
+  if (check.type !== 'finished' || check.outcome.type !== 'checked') return undefined;
+  const { result, changedVariables } = check.outcome;
+  return result.failure && { failure: result.failure, source: check.code, changedVariables };
+}
+
 /** @param skeletonFor returns a step's starter code. A new student gets that of step 1. */
 export function createSession(work: WorkStore, skeletonFor: (step: Stage) => string): Session {
   const skeleton = skeletonFor(1);
@@ -84,7 +107,7 @@ export function createSession(work: WorkStore, skeletonFor: (step: Stage) => str
   const codeOf = ({ code }: Work): string => code ?? skeleton;
   const plan = (next: string): Replacement =>
     planReplacement(work.store.getState(), codeOf(work.store.getState()), next, starters);
-  const store = createStore<SessionState>(() => ({ check: { type: 'none' }, side: BRIEF }));
+  const store = createStore<SessionState>(() => initialState(work.loadFailure()));
   let endCheck = (): void => undefined;
   const finish = (check: FinishedCheck): void => {
     const { code, step, outcome } = check;
@@ -96,6 +119,7 @@ export function createSession(work: WorkStore, skeletonFor: (step: Stage) => str
         : { passed: passedAfter(work.store.getState().passed, step, outcome.result) }),
       lastFailure: failure && { test: failure.test, seed: failure.seed },
     });
+    work.storeFailure(failureOf(check));
     const { side } = store.getState();
     if (failure !== undefined)
       store.setState({ check, side: { type: 'replay', code, failure, event: undefined } });

@@ -1,6 +1,12 @@
 /** Holds a student's work, and keeps it in step with the storage that all tabs share. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { SavedFailure } from '#protocol/build-raft/failure-file.ts';
+import {
+  FAILURE_KEY,
+  loadFailure,
+  storeFailure,
+} from '#web/features/build-raft/saved/failure-storage.ts';
 import type { PreferenceStorage } from '#web/store/saved/preferences.ts';
 import { backupFields, backupsOf } from '#web/features/build-raft/saved/backups.ts';
 import {
@@ -20,6 +26,18 @@ export interface WorkStore {
   readonly change: (changes: Partial<Work>) => void;
   /** Takes over the changes of other tabs. */
   readonly refresh: () => void;
+  readonly loadFailure: () => SavedFailure | undefined;
+  readonly storeFailure: (saved: SavedFailure | undefined) => void;
+}
+
+/** Gives up the stored failure if the work needs its room. */
+function writeWork(storage: PreferenceStorage, text: string): void {
+  try {
+    storage.setItem(WORK_KEY, text);
+  } catch {
+    storage.removeItem(FAILURE_KEY);
+    storage.setItem(WORK_KEY, text);
+  }
 }
 
 /** @param openStorage may throw, as reading `window.localStorage` does when it is blocked */
@@ -48,7 +66,7 @@ export function createWorkStore(openStorage: () => PreferenceStorage): WorkStore
         ...backupFields([code, ...backupsOf({ ...stored, ...pending }), ...backupsOf(stored)]),
       };
     try {
-      openStorage().setItem(WORK_KEY, withChanges(text, pending));
+      writeWork(openStorage(), withChanges(text, pending));
     } catch {
       return store.setState({ ...pending, isUnsaved: true });
     }
@@ -62,15 +80,27 @@ export function createWorkStore(openStorage: () => PreferenceStorage): WorkStore
     // Each tab stays on its own step.
     store.setState(({ step }) => ({ ...stored, ...pending, step }));
   };
-  return { store, change, refresh };
+  return {
+    store,
+    change,
+    refresh,
+    loadFailure: () => loadFailure(openStorage),
+    storeFailure: (saved) => storeFailure(openStorage, saved),
+  };
 }
 
-/** Returns a store that never touches the storage, for code that arrived in a link. */
-export function createCopyStore(initial: Pick<Work, 'code' | 'step'>): WorkStore {
+/** Returns a store that never touches the storage, for code from a link or a failure file. */
+export function createCopyStore(initial: Partial<Work>, saved?: SavedFailure): WorkStore {
   const store = createStore<WorkState>(() => ({
     ...parseWork(null),
     ...initial,
     isUnsaved: false,
   }));
-  return { store, change: (changes) => store.setState(changes), refresh: () => undefined };
+  return {
+    store,
+    change: (changes) => store.setState(changes),
+    refresh: () => undefined,
+    loadFailure: () => saved,
+    storeFailure: () => undefined,
+  };
 }
