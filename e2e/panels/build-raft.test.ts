@@ -233,6 +233,52 @@ test('a second tab shows the code, until all data is deleted', FRESH_BROWSER, as
     await expect(editorOf(tab)).toContainText('export function onStart');
 });
 
+test(
+  'a failure survives a reload, and opens from a link or a file',
+  { tag: '@full' },
+  async ({ page }) => {
+    const facts = page.locator('.raft-facts');
+    const events = page.getByRole('listbox', { name: 'Events' });
+    await enterCode(page, VOTES_TWICE);
+    await button(page, 'Run tests').click();
+    const explanation = await facts.textContent();
+    const expectFailure = async (): Promise<void> => {
+      await expect(facts).toHaveText(explanation ?? '');
+      await expect(events).toBeVisible();
+    };
+    await page.reload();
+    await expectFailure();
+
+    await chooseFromFileMenu(page, 'Share as a link');
+    const link = await page.getByLabel('Link to your code').inputValue();
+    await enterCode(page, '// mine');
+    await page.goto(link);
+    await expect(page.getByRole('note')).toContainText('Shared copy');
+    await expectFailure();
+    await page.goto(link.slice(0, -20));
+    await button(page, 'Reproduce the shared failure').click();
+    await expectFailure();
+
+    const stored = await page.evaluate(
+      () => localStorage.getItem('etcd-playground.build-raft-failure.1') ?? '',
+    );
+    const open = (text: string) =>
+      page
+        .getByLabel('Open a saved failure')
+        .setInputFiles({ name: 'a.json', mimeType: '', buffer: Buffer.from(text) });
+    await open(stored.slice(0, -20));
+    await expect(page.getByText('a.json is damaged')).toBeVisible();
+    await open(stored);
+    await expect(page.getByRole('note')).toContainText('came from a file');
+    await expectFailure();
+    await open(JSON.stringify({ ...JSON.parse(stored), source: undefined }));
+    await expect(page.getByRole('note')).toContainText('without its source');
+    await expectFailure();
+    await button(page, 'Back to my code').click();
+    await expect(editorOf(page)).toHaveText('// mine');
+  },
+);
+
 test.describe('on a phone without a network', () => {
   test.use({ serviceWorkers: 'allow', viewport: { width: 360, height: 740 } });
 

@@ -1,7 +1,6 @@
 /** English messages for the Build Raft page's toolbar, editor and Tests panel. */
 
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
-import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
 
 export const englishWorkbench = defineNamespace('workbench', {
   steps: {
@@ -105,7 +104,8 @@ export const englishWorkbench = defineNamespace('workbench', {
     tooLarge:
       'The code in the link is too large, so your own code is shown. Ask the sender for the file.',
   },
-  limits: LIMIT_DETAILS,
+  /** Translations of the sandbox's errors. See `translate-problem.ts`. */
+  problems: {},
   tests: {
     title: 'Tests',
     empty: (step: number): string =>

@@ -1,8 +1,9 @@
 /** Chinese messages for the Build Raft page's toolbar, editor and Tests panel. */
 
-import { CALL_SECONDS, MEMORY_MIB } from '#protocol/build-raft/limits.ts';
 import type { WorkbenchMessages } from '#i18n/en/workbench.ts';
 import { chineseApiDocs } from '#i18n/zh-CN/build-raft/api-docs.ts';
+import { chineseJavaScriptErrors } from '#i18n/zh-CN/build-raft/javascript-errors.ts';
+import { chineseSandboxProblems } from '#i18n/zh-CN/build-raft/sandbox-problems.ts';
 
 export const messages: WorkbenchMessages = {
   steps: {
@@ -111,16 +112,7 @@ export const messages: WorkbenchMessages = {
     damaged: '链接不完整或已损坏，所以显示的是你自己的代码。请向发送者索取新链接。',
     tooLarge: '链接中的代码太大，所以显示的是你自己的代码。请向发送者索取文件。',
   },
-  limits: {
-    time: '代码中可能有死循环。',
-    deadline: `代码运行了超过 ${CALL_SECONDS} 秒。请检查是否有很慢的操作，例如搜索一个巨大的数组。`,
-    budget: '处理函数的总耗时远远超过 Raft 所需。请检查是否有在许多次调用中重复的耗时操作。',
-    memory: `内存上限是 ${MEMORY_MIB} MiB。请检查是否有不断增长的数据。`,
-    stack: '栈溢出。请检查是否有无限递归。',
-    size: '一次调用的状态或消息太大。',
-    sends: '处理函数在一次调用中发送了超过 10,000 条消息。请检查是否有死循环。',
-    effects: '处理函数在一次调用中执行了超过 100,000 个操作。请检查是否有死循环。',
-  },
+  problems: { ...chineseSandboxProblems, ...chineseJavaScriptErrors },
   tests: {
     title: '测试',
     empty: (step) =>

@@ -33,7 +33,7 @@ function unclosed(opener: Line, previous: Line, line: Line): Suspect | undefined
 
 function unopened(before: readonly Line[], line: Line): Suspect {
   const start = before.findLast(({ indent }) => indent <= line.indent);
-  if (start === undefined || !/(?:\)|else|=>|: \w+)$/.test(start.text))
+  if (start === undefined || start === before.at(-1) || /[;{]$/.test(start.text))
     return {
       line: line.number,
       detail: 'This } has no matching {.',
