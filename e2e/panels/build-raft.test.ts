@@ -19,7 +19,7 @@ const withOnStart = (body: string): string =>
 
 const editorOf = (page: Page): Locator => page.getByRole('textbox', { name: /^Your code/ });
 const testsOf = (page: Page): Locator => page.getByRole('region', { name: 'Tests' });
-const button = (page: Page, name: string): Locator => page.getByRole('button', { name });
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
 
 async function enterCode(page: Page, code: string): Promise<void> {
   await editorOf(page).press('ControlOrMeta+a');
@@ -110,11 +110,11 @@ test(
   FRESH_BROWSER,
   async ({ page }) => {
     await enterCode(page, withOnStart('const = 1;'));
-    await expect(button(page, 'Line 4: ')).toBeVisible();
+    await expect(button(page, /^Line 4: /)).toBeVisible();
 
     await enterCode(page, withOnStart('missing();'));
     await button(page, 'Run tests').click();
-    await expect(button(page, 'Line 4: ')).toContainText('missing');
+    await expect(button(page, /^Line 4: /)).toContainText('missing');
     await expect(page.locator('.cm-marked-line')).toHaveText('missing();');
 
     await enterCode(page, withOnStart('for (;;);'));

@@ -19,3 +19,6 @@ export const LIMIT_DETAILS = {
   sends: 'The handler sent more than 10,000 messages in one call. Look for an endless loop.',
   effects: 'The handler had more than 100,000 effects in one call. Look for an endless loop.',
 };
+
+/** The last line of a call's debug output, if there is too much. */
+export const OUTPUT_OMITTED = '(The remaining output of this call is omitted.)';

@@ -1,6 +1,11 @@
 /** The sandbox's errors in Chinese, by English template. See `translate-problem.ts`. */
 
-import { CALL_SECONDS, LIMIT_DETAILS, MEMORY_MIB } from '#protocol/build-raft/limits.ts';
+import {
+  CALL_SECONDS,
+  LIMIT_DETAILS,
+  MEMORY_MIB,
+  OUTPUT_OMITTED,
+} from '#protocol/build-raft/limits.ts';
 
 export const chineseSandboxProblems: Readonly<Record<string, string>> = {
   [LIMIT_DETAILS.time]: '代码中可能有死循环。',
@@ -63,7 +68,7 @@ export const chineseSandboxProblems: Readonly<Record<string, string>> = {
     '请原样保存 onClientRequest 收到的请求。',
   'An entry has exactly two fields, term and command.': '条目只有 term 和 command 两个字段。',
   'Unknown error': '未知错误',
-  '(The remaining output of this call is omitted.)': '（已省略这次调用的其余输出。）',
+  [OUTPUT_OMITTED]: '（已省略这次调用的其余输出。）',
   // Values of the wrong kind
   '{textName} must be {textKind}, but it is {value}.':
     '{textName}：必须是{textKind}，实际却是 {value}。',

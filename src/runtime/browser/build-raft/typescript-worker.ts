@@ -26,7 +26,9 @@ function start(locale: string) {
     createLanguageService({
       api: elementAt(Object.values(API), 0),
       library: (name) => FILES[`${LIB}/${name}`],
-      messages: messages === undefined ? undefined : JSON.parse(messages),
+      // The file is part of the build, and maps keys to messages.
+      messages:
+        messages === undefined ? undefined : (JSON.parse(messages) as Record<string, string>),
     }),
   );
 }

@@ -1,7 +1,7 @@
 /** Collects the effects of one handler call, checking their arguments and their number. */
 
 import type { ClientReply, Effect, RaftMessage } from '#protocol/build-raft/handler.ts';
-import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
+import { LIMIT_DETAILS, OUTPUT_OMITTED } from '#protocol/build-raft/limits.ts';
 import {
   isInteger,
   isRecord,
@@ -90,7 +90,7 @@ export class EffectList {
     if (this.#debugLines <= MAX_DEBUG_LINES)
       this.#add({ type: 'debug', text: shorten(text, MAX_DEBUG_LENGTH) });
     else if (this.#debugLines === MAX_DEBUG_LINES + 1)
-      this.#add({ type: 'debug', text: '(The remaining output of this call is omitted.)' });
+      this.#add({ type: 'debug', text: OUTPUT_OMITTED });
   }
 
   debugOutput(): string[] {

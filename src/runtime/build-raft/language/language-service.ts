@@ -24,6 +24,13 @@ const FORMAT: ts.FormatCodeSettings = {
   insertSpaceAfterOpeningAndBeforeClosingEmptyBraces: false,
 };
 
+/** Leaves out the API's default type arguments, which the student never wrote. */
+const shortenTypes = (text: string): string =>
+  text.replaceAll(
+    /(?<=State)<Record<string, any>(?:, Record<string, any>)?>|(?<=Context)<(?:any|Message)>/g,
+    '',
+  );
+
 function qualifiedName(declaration: ts.Declaration): string {
   const owner = ts.findAncestor(
     declaration.parent,
@@ -45,7 +52,7 @@ function symbolInfo(
   const text = ts.displayPartsToString(documentation?.filter(({ kind }) => kind !== 'link'));
   return {
     // A prefix such as "(property)" is never translated.
-    signature: ts.displayPartsToString(displayParts).replace(/^\([a-z ]+\) /, ''),
+    signature: shortenTypes(ts.displayPartsToString(displayParts)).replace(/^\([a-z ]+\) /, ''),
     documentation: text,
     // A destructured variable inherits the documentation of its property.
     isOwn: file?.isDeclarationFile === false && file.text.includes(text.replace(/\n[^]*/, '')),
@@ -78,7 +85,12 @@ export function createLanguageService(files: ProjectFiles): LanguageService {
         .map(({ start = 0, length = 0, messageText }) => {
           const { from, to } = spanOf({ start, length });
           const line = source.slice(0, from).split('\n').length;
-          return { from, to, line, message: ts.flattenDiagnosticMessageText(messageText, '\n') };
+          return {
+            from,
+            to,
+            line,
+            message: shortenTypes(ts.flattenDiagnosticMessageText(messageText, '\n')),
+          };
         })
         .sort((a, b) => a.from - b.from);
     },

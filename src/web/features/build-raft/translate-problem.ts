@@ -42,7 +42,7 @@ export function translateProblem(
 ): string {
   const byTemplate = (text: string, depth: number): string | undefined => {
     for (const [template, translation] of Object.entries(translations)) {
-      const values = match(template, text)?.map(([name, value]) => [
+      const values = match(template, text)?.map(([name, value]): [string, string] => [
         name,
         name.startsWith('text') ? (find(value, depth) ?? value) : value,
       ]);

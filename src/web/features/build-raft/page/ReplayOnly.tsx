@@ -1,4 +1,4 @@
-/** A failure without its source, such as that of a Python program: there is nothing to edit or run. */
+/** A failure without its source, such as that of a Python program. */
 
 import { useState, type JSX, type ReactNode } from 'react';
 import { FileNoticeBar, type FileNotice } from '#web/features/build-raft/page/Notices.tsx';

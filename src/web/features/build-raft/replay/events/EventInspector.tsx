@@ -4,6 +4,7 @@ import { memo, type JSX } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Effect, HandlerProblem, JsonObject } from '#protocol/build-raft/handler.ts';
+import { OUTPUT_OMITTED } from '#protocol/build-raft/limits.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import type { Flight } from '#web/features/build-raft/replay/drawing/flights.ts';
@@ -149,6 +150,7 @@ function EffectList({
   onLine,
 }: EffectListProps): JSX.Element | undefined {
   const text = useMessages(englishRunViewer);
+  const omitted = useProblemText()(OUTPUT_OMITTED);
   if (effects.length === 0) return undefined;
   return (
     <>
@@ -165,7 +167,9 @@ function EffectList({
                   </details>
                 ) : (
                   <span className={effect.type === 'debug' ? 'mono' : undefined}>
-                    <LongText text={describeEffect(effect, text)} />
+                    <LongText
+                      text={describeEffect(effect, text).replace(OUTPUT_OMITTED, omitted)}
+                    />
                   </span>
                 )}
                 {flights
