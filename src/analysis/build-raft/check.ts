@@ -6,6 +6,7 @@ import { shrinkFailure } from '#analysis/build-raft/shrink/shrink.ts';
 import { runTest, type RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { createPrng } from '#base/prng.ts';
+import type { Metrics } from '#protocol/build-raft/efficiency.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import type {
   CheckOptions,
@@ -66,10 +67,17 @@ export function* checkSolution(
   });
   const gradebook = options.keepGoing === true ? new Gradebook() : undefined;
   let failure: Failure | undefined;
+  let metrics: Metrics | undefined;
   yield { phase: 'testing', tests };
   for (const { test, seed, isCounted, isRepeated } of planRuns(selected, options)) {
     if (gradebook?.hasFailed(test) === true) continue;
+    const { measure } = test;
+    const isUnmeasured = measure !== undefined && metrics?.[measure] === undefined;
+    // After a missed budget, the check continues only to complete the scoreboard.
+    if (failure !== undefined && gradebook === undefined && !isUnmeasured) continue;
     const run = runTest(program, test, seed);
+    if (measure !== undefined && run.measured !== undefined)
+      metrics = { ...metrics, [measure]: Math.max(run.measured, metrics?.[measure] ?? 0) };
     const hasFailed = run.cluster.violation !== undefined;
     // Data outside the state is the likely cause of any other failure, so it is reported instead.
     const impure = isRepeated || hasFailed ? checkPurity(run.cluster) : undefined;
@@ -79,8 +87,8 @@ export function* checkSolution(
         impure?.report ?? (yield* shrinkFailure(run, seed, { phase: 'shrinking', tests } as const));
       const eventsBeforeShrinking = impure?.length ?? run.cluster.events.length;
       failure = { step: test.step, test: test.id, seed, eventsBeforeShrinking, ...shrunk };
-      if (gradebook === undefined) break;
     }
+    if (gradebook === undefined && rule !== undefined && rule !== 'efficiency') break;
     // Shrinking can end with a different rule.
     const reported = failure?.test === test.id ? failure.violation.rule : rule;
     gradebook?.record(test, seed, run.cluster, reported);
@@ -88,5 +96,5 @@ export function* checkSolution(
       tests = tests.map((one) => (one.test === test.id ? { ...one, passed: one.passed + 1 } : one));
     yield { phase: 'testing', tests: gradebook?.marked(tests) ?? tests };
   }
-  return { tests: gradebook?.marked(tests) ?? tests, failure };
+  return { tests: gradebook?.marked(tests) ?? tests, failure, ...(metrics && { metrics }) };
 }

@@ -1,5 +1,6 @@
 import type { ExplanationCatalog } from '#analysis/build-raft/explain/catalog.ts';
 import { CAUSES } from '#i18n/zh-CN/explanations/causes.ts';
+import { EFFICIENCY } from '#i18n/zh-CN/explanations/efficiency.ts';
 import { LIVENESS } from '#i18n/zh-CN/explanations/liveness.ts';
 import { RULES } from '#i18n/zh-CN/explanations/rules.ts';
 import { TEST_TITLES } from '#i18n/zh-CN/explanations/tests.ts';
@@ -7,7 +8,7 @@ import { VIOLATIONS } from '#i18n/zh-CN/explanations/violations.ts';
 
 export const messages: ExplanationCatalog = {
   rules: RULES,
-  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS },
+  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...EFFICIENCY },
   tests: TEST_TITLES,
   goTo: {
     vote: '跳到投票',

@@ -14,14 +14,19 @@ export type Measure = (typeof MEASURES)[number];
 
 /** The highest value that passes. */
 export const BUDGETS: Readonly<Record<Measure, number>> = {
-  idleMessages: 1000,
+  idleMessages: 900,
   writeMs: 40,
-  writeBytes: 400_000,
-  burstBytes: 320_000,
-  repairMessages: 100,
+  writeBytes: 600_000,
+  burstBytes: 400_000,
+  repairMessages: 150,
   failoverMs: 5000,
   starvation: 30_000,
 };
+
+/** A test stops waiting for a leader or a put after this time. */
+export const TIME_LIMIT_MS = 60_000;
+/** The test of log repair stops after this many messages. */
+export const REPAIR_MESSAGE_LIMIT = 1000;
 
 export const UNITS: Readonly<Record<Measure, 'messages' | 'ms' | 'bytes'>> = {
   idleMessages: 'messages',

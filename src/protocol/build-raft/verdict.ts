@@ -24,6 +24,7 @@ export const RULE_STEPS = {
   'leader-completeness': 3,
   'exactly-once': 5,
   linearizability: 5,
+  efficiency: 7,
 } as const satisfies Readonly<Record<string, Step>>;
 
 export type Rule = keyof typeof RULE_STEPS;

@@ -1,13 +1,14 @@
 /** Everything that one language needs to explain violations. English defines the kinds of facts. */
 
 import type { CAUSES } from '#analysis/build-raft/explain/en/causes.ts';
+import type { EFFICIENCY } from '#analysis/build-raft/explain/en/efficiency.ts';
 import type { LIVENESS } from '#analysis/build-raft/explain/en/liveness.ts';
 import type { VIOLATIONS } from '#analysis/build-raft/explain/en/violations.ts';
 import type { FactWording, RuleWording, Target } from '#analysis/build-raft/explain/wording.ts';
 import type { TemplateValues } from '#base/text/template.ts';
 import type { Rule } from '#protocol/build-raft/verdict.ts';
 
-type English = typeof VIOLATIONS & typeof CAUSES & typeof LIVENESS;
+type English = typeof VIOLATIONS & typeof CAUSES & typeof LIVENESS & typeof EFFICIENCY;
 
 export type FactKind = keyof English;
 

@@ -19,8 +19,8 @@ function progressOf({ persistent, volatile }: HandlerRan['after']): readonly num
   ];
 }
 
-const isStart = (event: RunEvent): boolean =>
-  event.type === 'handler' && event.event.type === 'start';
+const isStartOrCrash = (event: RunEvent): boolean =>
+  event.type === 'crash' || (event.type === 'handler' && event.event.type === 'start');
 
 /** Describes what happened, regardless of the member, the term and the index. */
 export function patternOf(event: RunEvent): string {
@@ -68,7 +68,7 @@ function withoutRepetition(
   const kept = new Set<number | undefined>([events.at(-1)?.id]);
   for (const exchange of exchangesOf(events)) {
     let isKept = exchange.some(
-      (event) => cited.has(event.id) || finals.has(event.id) || isStart(event),
+      (event) => cited.has(event.id) || finals.has(event.id) || isStartOrCrash(event),
     );
     for (const pattern of new Set(exchange.map(patternOf))) {
       const count = counts.get(pattern) ?? 0;

@@ -71,6 +71,8 @@ function* search<Progress>(
   progress: Progress,
 ): Generator<Progress, FailingRun> {
   const violation = violationOf(original);
+  // A measurement holds only for the whole run, so the report just leaves out the repetition.
+  if (violation.rule === 'efficiency') return { cluster: original, stalledFrom: 0 };
   const healing = isLiveness(violation) ? recovery : undefined;
   // A storm takes thousands of events in any case.
   if (isStorm(violation) || (isLiveness(violation) && healing === undefined))
@@ -155,7 +157,8 @@ function retime(moves: readonly Move[], size: number): Action[] {
 /** Repeats a run on the real program, with line numbers. Returns undefined if it differs. */
 function trace(program: Program, { cluster: run, stalledFrom }: FailingRun): Shrunk | undefined {
   const violation = violationOf(run);
-  const dependsOnTime = isLiveness(violation) || isStorm(violation);
+  const dependsOnTime =
+    violation.rule === 'efficiency' || isLiveness(violation) || isStorm(violation);
   const events = new Set(excerpt(run.events, violation, stalledFrom));
   const actions = dependsOnTime ? run.actions : retime(movesOf(run), run.ids.length);
   const traced = perform(run, recordedProgram(run, { program, events }), actions);

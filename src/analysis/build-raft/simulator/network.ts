@@ -32,6 +32,8 @@ interface Scheduled extends Packet {
 export class Network {
   /** Packets that reached a held link, oldest first. */
   held: Packet[] = [];
+  /** If set, every packet takes exactly this long. */
+  fixedDelayMs: number | undefined;
   readonly #links = new Map<string, LinkSettings>();
   readonly #inFlight = new Heap<Scheduled>((a, b) => (a.at - b.at || a.order - b.order) < 0);
   #sent = 0;
@@ -67,7 +69,10 @@ export class Network {
       this.#inFlight.size < BUSY_PACKETS &&
       this.random.nextFloat() < duplication;
     for (let copies = isDuplicated ? 2 : 1; copies > 0; copies--) {
-      const at = now + 1 + (maxDelayMs - 1) * this.random.nextFloat();
+      const at =
+        this.fixedDelayMs === undefined
+          ? now + 1 + (maxDelayMs - 1) * this.random.nextFloat()
+          : now + this.fixedDelayMs;
       this.#inFlight.push({ ...packet, at, order: this.#sent++ });
     }
   }

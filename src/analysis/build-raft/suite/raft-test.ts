@@ -5,6 +5,7 @@ import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { checkLiveness } from '#analysis/build-raft/suite/liveness.ts';
 import { elementAt } from '#base/assert.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
+import type { Measure } from '#protocol/build-raft/efficiency.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 
@@ -15,6 +16,8 @@ export interface RaftTest {
   readonly sizes: readonly number[];
   /** The default number of runs. */
   readonly seeds: number;
+  /** The measure that a test of step 7 reports to `onMeasured`. */
+  readonly measure?: Measure;
   /**
    * Injects faults and requests into a cluster that has just started. Only the rules give verdicts.
    * @param onMissedGoal reports that a directed scenario did not unfold as planned
@@ -24,6 +27,7 @@ export interface RaftTest {
     simulation: Simulation,
     random: Prng,
     onMissedGoal: () => void,
+    onMeasured: (value: number) => void,
   ): readonly string[] | undefined;
 }
 
@@ -34,6 +38,7 @@ export interface TestRun {
   readonly recovery: { readonly group: readonly string[]; readonly after: number } | undefined;
   /** No failure: it only measures how well a scenario steers. */
   readonly hasMissedGoal: boolean;
+  readonly measured?: number | undefined;
 }
 
 export function runTest(program: Program, test: RaftTest, seed: number): TestRun {
@@ -43,9 +48,15 @@ export function runTest(program: Program, test: RaftTest, seed: number): TestRun
   const simulation = new Simulation(cluster, seed);
   for (const member of cluster.ids) simulation.perform({ type: 'start', member });
   let hasMissedGoal = false;
-  const group = test.play(simulation, random, () => void (hasMissedGoal = true));
+  let measured: number | undefined;
+  const group = test.play(
+    simulation,
+    random,
+    () => void (hasMissedGoal = true),
+    (value) => void (measured = value),
+  );
   const recovery = group === undefined ? undefined : { group, after: cluster.actions.length };
   if (group !== undefined) checkLiveness(simulation, group);
   cluster.finish();
-  return { cluster, recovery, hasMissedGoal };
+  return { cluster, recovery, hasMissedGoal, measured };
 }

@@ -94,4 +94,9 @@ export const RULES: Readonly<Record<Rule, RuleWording>> = {
     statement: '客户端看到的操作符合同一个顺序，且与实际先后一致',
     question: '这个响应里的值从何而来？它在哪个时刻是正确的？',
   },
+  efficiency: {
+    name: '效率',
+    statement: '每项指标都不超出预算',
+    question: '这些消息和等待中，哪些是 Raft 必需的，哪些可以省去？',
+  },
 };

@@ -44,4 +44,11 @@ export const TEST_TITLES = {
   'open-requests': '客户端重试每个成员都收到过的请求',
   'requests-at-any-majority': '任意一个最小多数派都能完成未完成的请求',
   'random-requests': '随机故障下的读写',
+  'idle-messages': '空闲集群的消息数',
+  'write-time': '单次写入的耗时',
+  'write-bytes': '连续写入的字节数',
+  'burst-bytes': '并发写入的字节数',
+  'repair-messages': '修复日志的消息数',
+  'failover-time': '替换崩溃领导者的耗时',
+  starvation: '有过时候选者干扰时的选举耗时',
 };

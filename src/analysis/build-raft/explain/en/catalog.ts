@@ -1,5 +1,6 @@
 import type { ExplanationCatalog } from '#analysis/build-raft/explain/catalog.ts';
 import { CAUSES } from '#analysis/build-raft/explain/en/causes.ts';
+import { EFFICIENCY } from '#analysis/build-raft/explain/en/efficiency.ts';
 import { LIVENESS } from '#analysis/build-raft/explain/en/liveness.ts';
 import { RULES } from '#analysis/build-raft/explain/en/rules.ts';
 import { TEST_TITLES } from '#analysis/build-raft/explain/en/tests.ts';
@@ -7,7 +8,7 @@ import { VIOLATIONS } from '#analysis/build-raft/explain/en/violations.ts';
 
 export const ENGLISH_EXPLANATIONS: ExplanationCatalog = {
   rules: RULES,
-  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS },
+  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...EFFICIENCY },
   tests: TEST_TITLES,
   goTo: {
     vote: 'Go to the vote',

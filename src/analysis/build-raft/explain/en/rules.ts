@@ -103,4 +103,9 @@ export const RULES: Readonly<Record<Rule, RuleWording>> = {
     statement: 'Clients see one order of operations that respects real time',
     question: 'Where did the value in this reply come from, and at what moment was it correct?',
   },
+  efficiency: {
+    name: 'Efficiency',
+    statement: 'Every measure stays within its budget',
+    question: 'Which of these messages and waits does Raft need, and which could you avoid?',
+  },
 };

@@ -44,4 +44,11 @@ export const TEST_TITLES = {
   'open-requests': 'Clients retry requests that every member has seen',
   'requests-at-any-majority': 'Any bare majority finishes open requests',
   'random-requests': 'Reads and writes under random faults',
+  'idle-messages': 'Messages in an idle cluster',
+  'write-time': 'Time for one write',
+  'write-bytes': 'Bytes for consecutive writes',
+  'burst-bytes': 'Bytes for concurrent writes',
+  'repair-messages': 'Messages to repair a log',
+  'failover-time': 'Time to replace a crashed leader',
+  starvation: 'Election time with an outdated rival',
 };

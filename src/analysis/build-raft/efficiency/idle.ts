@@ -1,0 +1,42 @@
+/** Measures the messages of a cluster without clients. */
+
+import { amount, type Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
+import { largestGroup, sentIn, type Sent } from '#analysis/build-raft/efficiency/traffic.ts';
+import { fact } from '#analysis/build-raft/rules/fact.ts';
+import { elementAt } from '#base/assert.ts';
+import type { Fact } from '#protocol/build-raft/verdict.ts';
+
+const IDLE_MS = 10_000;
+
+function triggerOf({ call: { event } }: Sent): string {
+  if (event.type === 'timer') return `timer ${event.name}`;
+  return event.type === 'message' ? `message ${event.message.type}` : event.type;
+}
+
+/** Names the handler that sent the most messages. An answer to a timer's message is expected. */
+function busiestHandler(sent: readonly Sent[]): Fact[] {
+  const timers = new Set<number | undefined>(
+    sent.filter(({ call }) => call.event.type === 'timer').map(({ call }) => call.id),
+  );
+  const group = largestGroup(
+    sent.filter(({ call }) => call.event.type !== 'message' || !timers.has(call.cause)),
+    (one) => `${one.call.member} ${triggerOf(one)}`,
+  );
+  const { call } = elementAt(group, 0);
+  const { member, event } = call;
+  const values = { member, count: amount(group.length) };
+  if (event.type === 'message')
+    return [fact('sent-on-reply', call, { ...values, type: event.message.type })];
+  if (event.type !== 'timer') return [];
+  const ms = amount(IDLE_MS / new Set(group.map((one) => one.call)).size);
+  return [fact('sent-on-timer', call, { ...values, name: event.name, ms })];
+}
+
+export const idleMessages: Benchmark = (bench) => {
+  if (bench.stableLeader() === undefined) return undefined;
+  const sent = sentIn(bench.record(() => bench.simulation.run(IDLE_MS)));
+  return {
+    value: sent.length,
+    explain: (result) => [fact('busy-when-idle', bench.lastEvent, result), ...busiestHandler(sent)],
+  };
+};

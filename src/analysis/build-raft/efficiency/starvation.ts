@@ -1,0 +1,66 @@
+/** Measures the time to elect a leader while a member that cannot win keeps timing out first. */
+
+import { amount, type Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
+import { callsIn } from '#analysis/build-raft/efficiency/traffic.ts';
+import { fact } from '#analysis/build-raft/rules/fact.ts';
+import { startsElection } from '#analysis/build-raft/suite/progress/stalled-election.ts';
+import { isLeader } from '#analysis/build-raft/suite/public-state.ts';
+import { elementAt } from '#base/assert.ts';
+import { TIME_LIMIT_MS } from '#protocol/build-raft/efficiency.ts';
+import type { HandlerRan } from '#protocol/build-raft/run.ts';
+import type { Fact } from '#protocol/build-raft/verdict.ts';
+
+const CLOCK_RATE = 3;
+
+/** @param member the only member that can win */
+function obstacles(calls: readonly HandlerRan[], member: string, outdated: string): Fact[] {
+  const campaigns = calls.filter(startsElection);
+  const own = campaigns.filter((call) => call.member === member).length;
+  const values = { member, outdated, own, count: campaigns.length - own };
+  const facts: Fact[] = campaigns.slice(0, 1).map((call) => fact('futile-campaigns', call, values));
+  // Timer names mean nothing to the harness, so the election timer is known only by its effect.
+  const timers = new Set(
+    campaigns.flatMap(({ event }) => (event.type === 'timer' ? event.name : [])),
+  );
+  const resets = calls.filter(
+    (call) =>
+      call.member === member &&
+      call.event.type === 'message' &&
+      call.before.volatile.role === 'follower' &&
+      call.after.persistent.votedFor !== outdated &&
+      call.effects.some((effect) => effect.type === 'setTimer' && timers.has(effect.name)),
+  );
+  if (resets.length > own)
+    facts.push(
+      fact('reset-without-vote', elementAt(resets, 0), {
+        member,
+        outdated,
+        count: amount(resets.length),
+      }),
+    );
+  return facts;
+}
+
+export const starvation: Benchmark = (bench) => {
+  const { simulation, cluster } = bench;
+  const leader = bench.stableLeader();
+  if (leader === undefined) return undefined;
+  const [outdated, member] = [elementAt(leader.peers, 0), elementAt(leader.peers, 1)];
+  simulation.perform({ type: 'crash', member: outdated });
+  bench.put(['1'], leader);
+  simulation.perform({ type: 'crash', member: leader.id });
+  simulation.network.keepOnly(() => false);
+  simulation.setClockRate(outdated, CLOCK_RATE);
+  simulation.perform({ type: 'start', member: outdated });
+
+  const start = simulation.now;
+  const hasLeader = (): boolean => cluster.members.some(isLeader);
+  const events = bench.record(() => simulation.run(TIME_LIMIT_MS, hasLeader));
+  return {
+    value: simulation.now - start,
+    explain: (result) => [
+      fact('starved', bench.lastEvent, { ...result, member, outdated }),
+      ...obstacles(callsIn(events), member, outdated),
+    ],
+  };
+};

@@ -1,0 +1,96 @@
+/** Measures the bytes that members exchange to replicate large values. */
+
+import {
+  amount,
+  DELAY_MS,
+  type Bench,
+  type Benchmark,
+  type Measurement,
+} from '#analysis/build-raft/efficiency/bench.ts';
+import {
+  bytesOf,
+  largestGroup,
+  sentIn,
+  type Sent,
+} from '#analysis/build-raft/efficiency/traffic.ts';
+import { WRITES } from '#analysis/build-raft/efficiency/write-time.ts';
+import { fact } from '#analysis/build-raft/rules/fact.ts';
+import { lastIndexOf } from '#analysis/build-raft/suite/public-state.ts';
+import { elementAt } from '#base/assert.ts';
+import type { Fact } from '#protocol/build-raft/verdict.ts';
+
+const BURST_CLIENTS = 40;
+/** The time for a follower that was not needed for the quorum to receive the entries. */
+const CATCH_UP_MS = 1000;
+/** Fewer copies of each value cannot exceed a budget. */
+const WASTEFUL_COPIES = 3;
+
+/** No value contains another one, so its copies can be found in messages of any format. */
+const valuesOf = (count: number, length: number): string[] =>
+  Array.from({ length: count }, (_, index) => `${index + 1}`.padEnd(length, '.'));
+
+function heaviestType(sent: readonly Sent[]): Fact {
+  const group = largestGroup(sent, ({ message }) => message.type, bytesOf);
+  const { call, message } = elementAt(group, 0);
+  const values = { type: message.type, count: amount(group.length), bytes: amount(bytesOf(group)) };
+  return fact('bytes-by-type', call, values);
+}
+
+/** Follows the value that crossed one link most often. It has no influence on the verdict. */
+function repeatedValue(sent: readonly Sent[], values: readonly string[]): Fact[] {
+  const texts = sent.map(({ message }) => JSON.stringify(message));
+  const [copies = []] = values
+    .map((value) => sent.filter((_, index) => elementAt(texts, index).includes(`"${value}"`)))
+    .filter((all) => all.length > 0)
+    .map((all) => largestGroup(all, ({ call, to }) => `${call.member} ${to}`))
+    .toSorted((a, b) => b.length - a.length);
+  if (copies.length < WASTEFUL_COPIES) return [];
+  const { call: first, to: receiver } = elementAt(copies, 0);
+  const { member } = first;
+  const repeated = fact('value-repeated', first, { member, receiver, count: copies.length });
+  if (first.after.volatile.role !== 'leader') return [repeated];
+  const late = copies.filter(({ call }) => Math.round(call.at - first.at) > 2 * DELAY_MS);
+  const early = copies.length - late.length;
+  return [
+    repeated,
+    late.length >= early
+      ? fact('resent-late', elementAt(late, 0).call, { member, receiver, count: late.length })
+      : fact('resent-in-flight', elementAt(copies, 1).call, { member, receiver, count: early }),
+  ];
+}
+
+/** @param rounds the values to put. Those of one round are put at once. */
+function measureBytes(
+  bench: Bench,
+  kind: 'heavy-puts' | 'heavy-burst',
+  rounds: readonly (readonly string[])[],
+): Measurement | undefined {
+  const leader = bench.stableLeader();
+  if (leader === undefined) return undefined;
+  const events = bench.record(() => {
+    for (const values of rounds) bench.put(values, leader);
+    const last = lastIndexOf(leader);
+    bench.simulation.run(CATCH_UP_MS, () =>
+      bench.cluster.members.every((member) => lastIndexOf(member) >= last),
+    );
+  });
+  const sent = sentIn(events);
+  return {
+    value: bytesOf(sent),
+    explain: (result) => [
+      fact(kind, bench.lastEvent, result),
+      heaviestType(sent),
+      ...repeatedValue(sent, rounds.flat()),
+    ],
+  };
+}
+
+export const writeBytes: Benchmark = (bench) =>
+  measureBytes(
+    bench,
+    'heavy-puts',
+    valuesOf(WRITES, 5000).map((value) => [value]),
+  );
+
+export const burstBytes: Benchmark = (bench) =>
+  measureBytes(bench, 'heavy-burst', [valuesOf(BURST_CLIENTS, 1000)]);
