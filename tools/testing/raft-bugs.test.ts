@@ -25,7 +25,7 @@ describe('the Build Raft tests', () => {
       name,
     );
     const tests = TESTS.filter((test) => test.step === step);
-    const check = checkSolution(program, { step: 5, baseSeed: DEFAULT_BASE_SEED }, tests);
+    const check = checkSolution(program, { step: 7, baseSeed: DEFAULT_BASE_SEED }, tests);
     let next = check.next();
     while (next.done !== true) next = check.next();
     expect(next.value.failure?.violation.facts.slice(1).map(({ kind }) => kind)).toEqual(causes);
@@ -35,7 +35,7 @@ describe('the Build Raft tests', () => {
     'pass the style $name, so that it is not the bug',
     ({ name, edits }) => {
       const program = editedExample(name, edits);
-      for (const test of TESTS.filter(({ seeds }) => seeds >= 10))
+      for (const test of TESTS.filter(({ step, seeds }) => step <= 5 && seeds >= 10))
         expect(
           runTest(program, test, DEFAULT_BASE_SEED).cluster.violation,
           test.id,
@@ -45,7 +45,9 @@ describe('the Build Raft tests', () => {
 
   it('reach the goals of every scenario with the example solution', () => {
     const program = editedExample('example', []);
-    const missed = TESTS.filter((test) => runTest(program, test, DEFAULT_BASE_SEED).hasMissedGoal);
+    const missed = TESTS.filter(
+      (test) => test.step <= 5 && runTest(program, test, DEFAULT_BASE_SEED).hasMissedGoal,
+    );
     expect(missed.map(({ id }) => id)).toEqual([]);
   });
 });

@@ -72,7 +72,7 @@ export function detect(
       return program.call(call, isTraced);
     },
   };
-  const check = checkSolution(counted, { step: 5, baseSeed }, tests);
+  const check = checkSolution(counted, { step: 7, baseSeed }, tests);
   for (let next = check.next(); ; next = check.next()) {
     if (next.done !== true && next.value.phase === 'testing') continue;
     const isCaught = next.done !== true || next.value.failure !== undefined;

@@ -18,7 +18,9 @@ export const SOLUTIONS: readonly KnownSolution[] = ['correct', 'partial'].flatMa
     .sort()
     .map((name) => {
       const source = readFileSync(new URL(name, folder), 'utf8');
-      const step = ([1, 2, 3, 4] as const).find((last) => name.startsWith(`step${last}`)) ?? 5;
+      const step =
+        ([1, 2, 3, 4] as const).find((last) => name.startsWith(`step${last}`)) ??
+        (name.startsWith('lab-') ? 7 : 5);
       return { name, step, source, program: nativeProgram(source) };
     });
 });

@@ -3,13 +3,14 @@ import { CAUSES } from '#i18n/zh-CN/explanations/causes.ts';
 import { EFFICIENCY } from '#i18n/zh-CN/explanations/efficiency.ts';
 import { LIVENESS } from '#i18n/zh-CN/explanations/liveness.ts';
 import { RULES } from '#i18n/zh-CN/explanations/rules.ts';
+import { SNAPSHOT_FACTS, SNAPSHOT_TITLES } from '#i18n/zh-CN/explanations/snapshots.ts';
 import { TEST_TITLES } from '#i18n/zh-CN/explanations/tests.ts';
 import { VIOLATIONS } from '#i18n/zh-CN/explanations/violations.ts';
 
 export const messages: ExplanationCatalog = {
   rules: RULES,
-  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...EFFICIENCY },
-  tests: TEST_TITLES,
+  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...SNAPSHOT_FACTS, ...EFFICIENCY },
+  tests: { ...TEST_TITLES, ...SNAPSHOT_TITLES },
   goTo: {
     vote: '跳到投票',
     election: '跳到选举',

@@ -14,7 +14,8 @@ const REPETITIONS = 3;
 function microsPerEvent(program: Parameters<typeof runTest>[0], seed: number): number {
   const began = process.cpuUsage();
   let events = 0;
-  for (const test of TESTS) events += runTest(program, test, seed).cluster.events.length;
+  for (const test of TESTS.filter(({ step }) => step <= 5))
+    events += runTest(program, test, seed).cluster.events.length;
   const { user, system } = process.cpuUsage(began);
   return (user + system) / events;
 }

@@ -77,6 +77,7 @@ export type Effect = (
   | { readonly type: 'setTimer'; readonly name: string; readonly ms: number }
   | { readonly type: 'cancelTimer'; readonly name: string }
   | { readonly type: 'apply'; readonly index: number }
+  | { readonly type: 'restore'; readonly snapshot: Snapshot }
   | {
       readonly type: 'reply';
       readonly clientId: string;

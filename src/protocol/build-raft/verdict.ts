@@ -24,6 +24,8 @@ export const RULE_STEPS = {
   'leader-completeness': 3,
   'exactly-once': 5,
   linearizability: 5,
+  'snapshot-integrity': 6,
+  'log-size': 6,
   efficiency: 7,
 } as const satisfies Readonly<Record<string, Step>>;
 

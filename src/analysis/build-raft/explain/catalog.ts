@@ -3,12 +3,17 @@
 import type { CAUSES } from '#analysis/build-raft/explain/en/causes.ts';
 import type { EFFICIENCY } from '#analysis/build-raft/explain/en/efficiency.ts';
 import type { LIVENESS } from '#analysis/build-raft/explain/en/liveness.ts';
+import type { SNAPSHOT_FACTS } from '#analysis/build-raft/explain/en/snapshots.ts';
 import type { VIOLATIONS } from '#analysis/build-raft/explain/en/violations.ts';
 import type { FactWording, RuleWording, Target } from '#analysis/build-raft/explain/wording.ts';
 import type { TemplateValues } from '#base/text/template.ts';
 import type { Rule } from '#protocol/build-raft/verdict.ts';
 
-type English = typeof VIOLATIONS & typeof CAUSES & typeof LIVENESS & typeof EFFICIENCY;
+type English = typeof VIOLATIONS &
+  typeof CAUSES &
+  typeof LIVENESS &
+  typeof SNAPSHOT_FACTS &
+  typeof EFFICIENCY;
 
 export type FactKind = keyof English;
 

@@ -15,6 +15,7 @@ const ELECTIONS = { section: '§5.2', lesson: 'terms-and-elections' };
 const REPLICATION = { section: '§5.3', lesson: 'replicating-a-write' };
 const LOG_MATCHING = { section: '§5.3', lesson: 'log-matching' };
 const TERMS = { section: '§5.1', lesson: 'terms-and-elections' };
+const SNAPSHOTS = { section: '§7', lesson: 'snapshots' };
 const READS = { section: '§8', lesson: 'read-index' };
 
 /** The rules about the harness have nothing to read. */
@@ -36,6 +37,8 @@ export const RULE_READINGS: Readonly<Record<Rule, Partial<Reading>>> = {
   'acknowledged-write': REPLICATION,
   'request-liveness': REPLICATION,
   'leader-completeness': { section: '§5.4', lesson: 'election-restriction' },
+  'snapshot-integrity': SNAPSHOTS,
+  'log-size': SNAPSHOTS,
   'exactly-once': { section: '§8', lesson: 'timeouts' },
   linearizability: { section: '§8', lesson: 'read-consistency' },
 };
@@ -97,6 +100,24 @@ export const FACT_LINKS: Readonly<
   'read-before-catching-up': { target: 'reply', ...READS },
   'read-before-applying': { target: 'reply', ...READS },
   'read-despite-applying': { target: 'reply', ...READS },
+  'restored-backward': SNAPSHOTS,
+  'restored-unrecorded': SNAPSHOTS,
+  'restored-unsaved': SNAPSHOTS,
+  'installed-old-snapshot': SNAPSHOTS,
+  'dropped-after-snapshot': SNAPSHOTS,
+  'kept-after-snapshot': SNAPSHOTS,
+  'log-cut-wrongly': SNAPSHOTS,
+  'entries-inside-snapshot': SNAPSHOTS,
+  'log-shifted': SNAPSHOTS,
+  'log-all-compacted': SNAPSHOTS,
+  'started-unrestored': SNAPSHOTS,
+  'installed-unrestored': SNAPSHOTS,
+  'first-in-snapshot': SNAPSHOTS,
+  'restored-sessions': SNAPSHOTS,
+  'snapshot-needed': SNAPSHOTS,
+  'snapshot-ignored': SNAPSHOTS,
+  'snapshot-not-recorded': SNAPSHOTS,
+  'snapshot-received': { target: 'message' },
   'sent-on-timer': { target: 'message', section: '§5.6' },
   'sent-on-reply': { target: 'message' },
   'slow-puts': REPLICATION,

@@ -6,6 +6,8 @@ import { Clients } from '#analysis/build-raft/suite/clients.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import type { LiveCommand, LiveOptions, LiveUpdate } from '#protocol/build-raft/live.ts';
 
+/** The lowest limit, so that a few writes are enough to see a snapshot. */
+const MAX_LOG = 4;
 const CLIENTS = ['c1', 'c2', 'c3'];
 /** How many times slower than real time the run is shown, with and without traffic. */
 const SLOWDOWN = { busy: 100, quiet: 5 } as const;
@@ -26,7 +28,12 @@ export class LiveRun {
 
   constructor(program: Program, { step, size, seed }: LiveOptions) {
     // The user may crash members in any step, so a rule of a later step is reported too.
-    const cluster = new Cluster(program, { step: step < 4 ? 4 : step, size, isTraced: true });
+    const cluster = new Cluster(program, {
+      step: step < 4 ? 4 : step,
+      size,
+      maxLog: step >= 6 ? MAX_LOG : undefined,
+      isTraced: true,
+    });
     this.#simulation = new Simulation(cluster, seed);
     this.#clients = new Clients(this.#simulation);
     for (const member of cluster.ids) this.#simulation.perform({ type: 'start', member });

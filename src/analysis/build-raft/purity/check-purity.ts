@@ -9,7 +9,12 @@ import { patternOf } from '#analysis/build-raft/shrink/excerpt.ts';
 import { movesOf } from '#analysis/build-raft/shrink/replay.ts';
 import { reportRun, type Shrunk } from '#analysis/build-raft/shrink/shrink.ts';
 import type { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
-import { crashMember, newMember, recordCall } from '#analysis/build-raft/simulator/member.ts';
+import {
+  callOf,
+  crashMember,
+  newMember,
+  recordCall,
+} from '#analysis/build-raft/simulator/member.ts';
 import { assertDefined } from '#base/assert.ts';
 import type { HandlerCall, HandlerResult } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
@@ -30,8 +35,7 @@ function answeredCalls(cluster: Cluster): AnsweredCall[] {
     const member = assertDefined(members.get(ran.member), `member ${ran.member}`);
     if (ran.type === 'crash') crashMember(member);
     else {
-      const { id, peers, state, store } = member;
-      calls.push({ call: { id, peers, seed: action.seed, state, store, event: ran.event }, ran });
+      calls.push({ call: callOf(member, action.seed, ran.event, cluster.maxLog), ran });
       recordCall(member, ran);
     }
   }

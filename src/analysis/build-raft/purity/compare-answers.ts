@@ -1,6 +1,7 @@
 /** Finds the differences between two answers to the same call. */
 
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
+import { compacted } from '#protocol/build-raft/compacted.ts';
 import type { Effect, RaftState } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 
@@ -45,6 +46,8 @@ function targetOf(effect: Effect): string {
     case 'reply':
       return `client ${effect.clientId}`;
     case 'apply':
+    case 'restore':
+      return 'state machine';
     case 'debug':
       return effect.type;
   }
@@ -76,7 +79,7 @@ export function compareAnswers(
   repeated: { readonly state: RaftState; readonly effects: readonly Effect[] },
 ): WordedFact[] {
   const effects = effectsDiffer(call, repeated.effects);
-  const found = findDifference(call.after, repeated.state, 'state');
+  const found = findDifference(compacted(call.after), repeated.state, 'state');
   if (found === undefined) return effects;
   const values = { field: found.field, first: show(found.first), second: show(found.second) };
   return [fact('state-differs', call, values), ...effects];

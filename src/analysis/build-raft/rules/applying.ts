@@ -1,6 +1,12 @@
-/** The rules about calls of `ctx.apply`. */
+/** The rules about calls of `ctx.apply` and `ctx.restore`. */
 
-import { callsUpTo, isBefore, lastCrashBefore } from '#analysis/build-raft/rules/causes/history.ts';
+import {
+  callsUpTo,
+  firstOf,
+  isBefore,
+  lastCrashBefore,
+} from '#analysis/build-raft/rules/causes/history.ts';
+import { restoredSessions, unrestored } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import {
   commandText,
   entryText,
@@ -72,7 +78,16 @@ export function applyOrder({ run, call }: Observation): Violation | undefined {
   });
   const [from, to] = [before.volatile.lastApplied, after.volatile.lastApplied];
   const applied: number[] = [];
+  let restored = from;
   for (const effect of effects) {
+    if (effect.type === 'restore') {
+      const { index } = effect.snapshot;
+      const values = { member, index, applied: applied.at(-1) ?? from, lastApplied: to };
+      if (index < values.applied) return violation(index, fact('restored-backward', call, values));
+      if (index > to) return violation(index, fact('restored-unrecorded', call, values));
+      applied.push(index);
+      restored = index;
+    }
     if (effect.type !== 'apply') continue;
     const { index } = effect;
     const previous = applied.at(-1);
@@ -86,18 +101,37 @@ export function applyOrder({ run, call }: Observation): Violation | undefined {
     applied.push(index);
   }
   const { log } = after.persistent;
-  for (let index = from + 1; index <= to; index++) {
+  for (let index = restored + 1; index <= to; index++) {
     if (applied.includes(index) || maySkip(log, index)) continue;
     const entry = entryText(elementAt(log, index));
     const skipped = fact('entry-skipped', call, { member, index, entry, lastApplied: to });
-    return violation(index, skipped, ...appliedBeforeCrash(run, call, index));
+    const causes = firstOf(
+      unrestored(run, call, index),
+      restoredSessions(run, call),
+      appliedBeforeCrash(run, call, index),
+    );
+    return violation(index, skipped, ...causes);
   }
   return undefined;
 }
 
+interface Applied {
+  readonly index: number;
+  readonly call: HandlerRan;
+  readonly isRestored?: boolean;
+}
+
+/** Counts the first copy of each request in a restored prefix as applied. */
+function recordRestore(applied: Map<string, Applied>, call: HandlerRan, last: number): void {
+  for (let index = last; index > 0; index--) {
+    const { command } = elementAt(call.after.persistent.log, index);
+    if (command !== null) applied.set(requestKey(command), { index, call, isRestored: true });
+  }
+}
+
 export class ExactlyOnce {
   /** For each member, the writes that it has applied since it started. */
-  readonly #applied = new Map<string, Map<string, { index: number; call: HandlerRan }>>();
+  readonly #applied = new Map<string, Map<string, Applied>>();
 
   check({ run, call }: Observation): Violation | undefined {
     const { member } = call;
@@ -107,6 +141,7 @@ export class ExactlyOnce {
       this.#applied.set(member, applied);
     }
     for (const effect of call.effects) {
+      if (effect.type === 'restore') recordRestore(applied, call, effect.snapshot.index);
       if (effect.type !== 'apply') continue;
       const { index } = effect;
       const request = elementAt(call.after.persistent.log, index).command;
@@ -116,14 +151,18 @@ export class ExactlyOnce {
       if (first === undefined) continue;
       const { clientId: client, seq } = request;
       const values = { member, client, seq, index, command: commandText(request) };
+      const earlier = { member, index: first.index };
+      const causes =
+        first.isRestored === true
+          ? [fact('first-in-snapshot', first.call, earlier)]
+          : [
+              fact('first-applied', first.call, earlier),
+              ...electedBetween(run, first.call, call),
+              ...newerRequestBetween(call, request, first.index, index),
+            ];
       return {
         rule: 'exactly-once',
-        facts: [
-          fact('applied-twice', call, values),
-          fact('first-applied', first.call, { member, index: first.index }),
-          ...electedBetween(run, first.call, call),
-          ...newerRequestBetween(call, request, first.index, index),
-        ],
+        facts: [fact('applied-twice', call, values), ...causes],
         members: [member],
         indexes: [first.index, index],
       };

@@ -2,6 +2,7 @@
 
 import { committedBy, faultyCommit, ownCommit } from '#analysis/build-raft/rules/causes/commits.ts';
 import { firstOf, trigger } from '#analysis/build-raft/rules/causes/history.ts';
+import { outdatedSnapshot } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { faultyChange } from '#analysis/build-raft/rules/causes/writes.ts';
 import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
@@ -79,7 +80,7 @@ export function monotoneCommit({ run, call }: Observation): Violation | undefine
   if (found === undefined) return undefined;
   return {
     rule: 'monotone-commit',
-    facts: [found, ...trigger(run, call)],
+    facts: [found, ...trigger(run, call), ...outdatedSnapshot(call)],
     members: [call.member],
     indexes: [],
   };

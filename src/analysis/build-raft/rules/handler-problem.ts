@@ -1,6 +1,7 @@
 /** The rules that a handler breaks by giving no usable answer. */
 
 import { trigger } from '#analysis/build-raft/rules/causes/history.ts';
+import { failedAfterCompaction } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
 import type { HandlerProblem } from '#protocol/build-raft/handler.ts';
@@ -18,7 +19,11 @@ export function handlerProblem(
   const run = { step: before.step, members: before.members, events: [...before.events, call] };
   return {
     rule: kind === 'too-slow' || kind === 'out-of-memory' ? 'resource-limit' : 'invalid-behavior',
-    facts: [fact(kind, call, { member, detail }), ...trigger(run, call)],
+    facts: [
+      fact(kind, call, { member, detail }),
+      ...trigger(run, call),
+      ...failedAfterCompaction(run, call),
+    ],
     members: [member],
     indexes: [],
     problem,

@@ -8,6 +8,7 @@
  *   of them, or to such an answer, counts only in part. It has to count, or a storm might not end.
  */
 
+import { droppedAcknowledged } from '#analysis/build-raft/rules/causes/commits.ts';
 import { trigger } from '#analysis/build-raft/rules/causes/history.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { Observation } from '#analysis/build-raft/rules/run-so-far.ts';
@@ -62,7 +63,11 @@ export class MessageLimit {
     if (sender.weight <= LIMIT * FULL_WEIGHT) return undefined;
     return {
       rule: 'resource-limit',
-      facts: [fact('message-storm', call, { member }), ...trigger(run, call)],
+      facts: [
+        fact('message-storm', call, { member }),
+        ...trigger(run, call),
+        ...droppedAcknowledged(run, call),
+      ],
       members: [member],
       indexes: [],
     };

@@ -31,6 +31,7 @@ import {
   type RunSoFar,
   type Response,
 } from '#analysis/build-raft/rules/run-so-far.ts';
+import { logSize, snapshotContents, snapshotLabel } from '#analysis/build-raft/rules/snapshots.ts';
 import type { HandlerRan, RunEvent, Step } from '#protocol/build-raft/run.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
 
@@ -72,6 +73,7 @@ export class Monitor {
     const exactlyOnce = new ExactlyOnce();
     // Each check with its first step. If a call breaks several rules, the first one is reported.
     const checks: readonly (readonly [Step, Check])[] = [
+      [1, snapshotLabel],
       [2, leaderCompleteness],
       [1, monotoneTerm],
       [1, monotoneVote],
@@ -84,6 +86,8 @@ export class Monitor {
       [2, durability],
       [2, applyOrder],
       [5, (observation) => exactlyOnce.check(observation)],
+      [1, snapshotContents],
+      [6, logSize],
       [1, (observation) => messageLimit.check(observation)],
     ];
     this.#checks = checks.filter(([step]) => step <= run.step).map(([, check]) => check);

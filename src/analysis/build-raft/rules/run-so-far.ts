@@ -8,6 +8,7 @@ import type { HandlerRan, RunEvent, Step } from '#protocol/build-raft/run.ts';
 /** The run so far, including the event being checked. */
 export interface RunSoFar {
   readonly step: Step;
+  readonly maxLog?: number | undefined;
   readonly members: readonly { readonly id: string; readonly state: RaftState }[];
   readonly events: readonly RunEvent[];
 }

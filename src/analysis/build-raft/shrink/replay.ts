@@ -3,6 +3,7 @@
 import type { Action } from '#analysis/build-raft/simulator/action.ts';
 import type { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { elementAt } from '#base/assert.ts';
+import { compacted } from '#protocol/build-raft/compacted.ts';
 import type { HandlerResult, Program } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
 
@@ -89,7 +90,7 @@ export function recordedProgram(
       const event = elementAt(calls, next++);
       if (live?.events.has(event) === true) return live.program.call(call, true);
       if (problem !== undefined && next === calls.length) return { type: 'error', problem };
-      return { type: 'ok', state: event.after, effects: event.effects };
+      return { type: 'ok', state: compacted(event.after), effects: event.effects };
     },
   };
 }

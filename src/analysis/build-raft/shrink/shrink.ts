@@ -39,6 +39,9 @@ const isLiveness = ({ rule }: Violation): boolean =>
 const isStorm = ({ rule, problem }: Violation): boolean =>
   rule === 'resource-limit' && problem === undefined;
 
+const isMeasurement = ({ rule, facts }: Violation): boolean =>
+  rule === 'efficiency' || facts[0]?.kind === 'state-too-large';
+
 /** A loop that allocates runs out of time or of memory, depending on the limit that it is given. */
 const failsLike = ({ violation }: Cluster, { rule, problem }: Violation): boolean =>
   violation?.rule === rule &&
@@ -72,7 +75,7 @@ function* search<Progress>(
 ): Generator<Progress, FailingRun> {
   const violation = violationOf(original);
   // A measurement holds only for the whole run, so the report just leaves out the repetition.
-  if (violation.rule === 'efficiency') return { cluster: original, stalledFrom: 0 };
+  if (isMeasurement(violation)) return { cluster: original, stalledFrom: 0 };
   const healing = isLiveness(violation) ? recovery : undefined;
   // A storm takes thousands of events in any case.
   if (isStorm(violation) || (isLiveness(violation) && healing === undefined))
@@ -157,8 +160,7 @@ function retime(moves: readonly Move[], size: number): Action[] {
 /** Repeats a run on the real program, with line numbers. Returns undefined if it differs. */
 function trace(program: Program, { cluster: run, stalledFrom }: FailingRun): Shrunk | undefined {
   const violation = violationOf(run);
-  const dependsOnTime =
-    violation.rule === 'efficiency' || isLiveness(violation) || isStorm(violation);
+  const dependsOnTime = isMeasurement(violation) || isLiveness(violation) || isStorm(violation);
   const events = new Set(excerpt(run.events, violation, stalledFrom));
   const actions = dependsOnTime ? run.actions : retime(movesOf(run), run.ids.length);
   const traced = perform(run, recordedProgram(run, { program, events }), actions);

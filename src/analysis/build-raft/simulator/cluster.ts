@@ -6,7 +6,9 @@
 import { handlerProblem } from '#analysis/build-raft/rules/handler-problem.ts';
 import { Monitor } from '#analysis/build-raft/rules/monitor.ts';
 import type { Action } from '#analysis/build-raft/simulator/action.ts';
+import { withFullLog } from '#analysis/build-raft/simulator/full-log.ts';
 import {
+  callOf,
   crashMember,
   newMember,
   recordCall,
@@ -20,12 +22,15 @@ import { RULE_STEPS, type Violation } from '#protocol/build-raft/verdict.ts';
 export interface ClusterOptions {
   readonly step: Step;
   readonly size: number;
+  /** The most applied entries that a log may keep. By default, there is no limit. */
+  readonly maxLog?: number | undefined;
   /** Whether to record the line of code behind each effect. */
   readonly isTraced?: boolean;
 }
 
 export class Cluster {
   readonly step: Step;
+  readonly maxLog: number | undefined;
   readonly ids: readonly string[];
   readonly members: readonly Member[];
   /** The actions performed. `events[i]` is the result of `actions[i]`. */
@@ -45,6 +50,7 @@ export class Cluster {
     readonly options: ClusterOptions,
   ) {
     this.step = options.step;
+    this.maxLog = options.maxLog;
     this.ids = Array.from({ length: options.size }, (_, index) => `s${index + 1}`);
     this.members = this.ids.map((id) => newMember(id, this.ids));
     this.#monitor = new Monitor(this);
@@ -75,7 +81,9 @@ export class Cluster {
   report(violation: Violation | undefined): void {
     if (violation === undefined || this.hasEnded) return;
     this.hasEnded = true;
-    if (RULE_STEPS[violation.rule] <= this.step) this.violation = violation;
+    // A solution may take snapshots in any step, and a broken one must not get it out of a test.
+    const { rule } = violation;
+    if (RULE_STEPS[rule] <= this.step || rule === 'snapshot-integrity') this.violation = violation;
   }
 
   /** Checks the rules that need the whole history, and ends the run. */
@@ -130,11 +138,11 @@ export class Cluster {
     event: HandlerEvent,
     cause: number | undefined,
   ): HandlerRan {
-    const { peers, state: before, store } = member;
-    const call = { id: member.id, peers, seed, state: before, store, event };
+    const before = member.state;
+    const call = callOf(member, seed, event, this.maxLog);
     const result = this.program.call(call, this.options.isTraced ?? false);
-    const { state: after, effects } =
-      result.type === 'ok' ? result : { state: before, effects: [] };
+    const after = result.type === 'ok' ? withFullLog(result.state, before, this.events) : before;
+    const effects = result.type === 'ok' ? result.effects : [];
     const ran: HandlerRan = {
       type: 'handler',
       id,

@@ -1,8 +1,9 @@
 /** What the harness keeps for each member, and how a handler's effects change it. */
 
 import { valueAfter } from '#analysis/build-raft/value-after.ts';
+import { compacted } from '#protocol/build-raft/compacted.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
-import type { RaftState } from '#protocol/build-raft/handler.ts';
+import type { HandlerCall, HandlerEvent, RaftState } from '#protocol/build-raft/handler.ts';
 
 export interface Member {
   readonly id: string;
@@ -43,11 +44,23 @@ export function crashMember(member: Member): void {
   member.timers.clear();
 }
 
+/** Returns the input for a member's next handler. */
+export function callOf(
+  { id, peers, state, store }: Member,
+  seed: number,
+  event: HandlerEvent,
+  maxLog: number | undefined,
+): HandlerCall {
+  const call = { id, peers, seed, state: compacted(state), store, event };
+  return maxLog === undefined ? call : { ...call, maxLog };
+}
+
 export function recordCall(member: Member, { id, after, effects }: HandlerRan): void {
   member.state = after;
   for (const effect of effects) {
     if (effect.type === 'setTimer') member.timers.set(effect.name, { ms: effect.ms, setBy: id });
     if (effect.type === 'cancelTimer') member.timers.delete(effect.name);
+    if (effect.type === 'restore') member.store = effect.snapshot.store;
     if (effect.type !== 'apply') continue;
     const operation = after.persistent.log[effect.index]?.command?.operation;
     if (operation === undefined || operation.type === 'get') continue;

@@ -5,6 +5,7 @@ import type { Member } from '#analysis/build-raft/simulator/member.ts';
 export const termOf = ({ state }: Member): number => state.persistent.currentTerm;
 export const isLeader = ({ state }: Member): boolean => state.volatile.role === 'leader';
 export const lastIndexOf = ({ state }: Member): number => state.persistent.log.length - 1;
+export const snapshotIndexOf = ({ state }: Member): number => state.persistent.snapshot?.index ?? 0;
 export const commitIndexOf = ({ state }: Member): number => state.volatile.commitIndex;
 
 export const entryTermOf = ({ state }: Member, index: number): number | undefined =>

@@ -14,6 +14,8 @@ export interface RaftTest {
   readonly step: Step;
   /** The cluster sizes to choose from. */
   readonly sizes: readonly number[];
+  /** The values of `ctx.maxLog` to choose from. By default, there is no limit. */
+  readonly maxLogs?: readonly number[];
   /** The default number of runs. */
   readonly seeds: number;
   /** The measure that a test of step 7 reports to `onMeasured`. */
@@ -44,7 +46,8 @@ export interface TestRun {
 export function runTest(program: Program, test: RaftTest, seed: number): TestRun {
   const random = createPrng(seed, test.id);
   const size = elementAt(test.sizes, random.nextBelow(test.sizes.length));
-  const cluster = new Cluster(program, { step: test.step, size });
+  const maxLog = test.maxLogs?.[random.nextBelow(test.maxLogs.length)];
+  const cluster = new Cluster(program, { step: test.step, size, maxLog });
   const simulation = new Simulation(cluster, seed);
   for (const member of cluster.ids) simulation.perform({ type: 'start', member });
   let hasMissedGoal = false;

@@ -1,8 +1,9 @@
-/** The tests of the five steps. `npm run raft-detection` measures the seeds that they need. */
+/** The tests of all steps. `npm run raft-detection` measures the seeds that they need. */
 
 import { EFFICIENCY_TESTS } from '#analysis/build-raft/efficiency/tests.ts';
 import { directed } from '#analysis/build-raft/suite/director/directed.ts';
 import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
+import { SNAPSHOT_TESTS } from '#analysis/build-raft/suite/snapshot-tests.ts';
 import {
   powerOutage,
   restartAfterAcknowledgment,
@@ -116,5 +117,6 @@ export const TESTS: readonly RaftTest[] = [
   test(5, 'requests-at-any-majority', 8, [3, 3, 3, 4, 5], directed(anyMajority)),
   test(5, 'random-requests', 4, ANY_SIZE, randomFaults),
 
+  ...SNAPSHOT_TESTS,
   ...EFFICIENCY_TESTS,
 ];

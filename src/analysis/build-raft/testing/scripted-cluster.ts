@@ -18,6 +18,7 @@ import type {
   Operation,
   RaftMessage,
   RaftState,
+  Snapshot,
 } from '#protocol/build-raft/handler.ts';
 import type { RunEvent, Step } from '#protocol/build-raft/run.ts';
 import type { Rule } from '#protocol/build-raft/verdict.ts';
@@ -28,6 +29,7 @@ export interface Script extends Partial<RaftState['volatile']> {
   readonly votedFor?: string | null;
   /** Without the placeholder. */
   readonly log?: readonly LogEntry[];
+  readonly snapshot?: Snapshot;
   readonly apply?: readonly number[];
   readonly effects?: readonly Effect[];
   readonly throws?: string;
@@ -47,7 +49,8 @@ export const send = (to: string, message: RaftMessage = { type: 'Note' }): Effec
 });
 
 function perform({ state: { persistent, volatile } }: HandlerCall, script: Script): HandlerResult {
-  const { term, votedFor, log, apply = [], effects = [], throws, ...fields } = script;
+  const { snapshot = persistent.snapshot, ...rest } = script;
+  const { term, votedFor, log, apply = [], effects = [], throws, ...fields } = rest;
   if (throws !== undefined)
     return { type: 'error', problem: { kind: 'exception', detail: throws } };
   return {
@@ -56,7 +59,8 @@ function perform({ state: { persistent, volatile } }: HandlerCall, script: Scrip
       persistent: {
         currentTerm: term ?? persistent.currentTerm,
         votedFor: votedFor === undefined ? persistent.votedFor : votedFor,
-        log: log === undefined ? persistent.log : [noOp(0), ...log],
+        log: log === undefined ? persistent.log : [noOp(snapshot?.term ?? 0), ...log],
+        ...(snapshot && { snapshot }),
         extra: {},
       },
       volatile: { ...volatile, ...fields },

@@ -1,4 +1,5 @@
 import type { RuleWording } from '#analysis/build-raft/explain/wording.ts';
+import { SNAPSHOT_RULES } from '#i18n/zh-CN/explanations/snapshots.ts';
 import type { Rule } from '#protocol/build-raft/verdict.ts';
 
 export const RULES: Readonly<Record<Rule, RuleWording>> = {
@@ -94,6 +95,7 @@ export const RULES: Readonly<Record<Rule, RuleWording>> = {
     statement: '客户端看到的操作符合同一个顺序，且与实际先后一致',
     question: '这个响应里的值从何而来？它在哪个时刻是正确的？',
   },
+  ...SNAPSHOT_RULES,
   efficiency: {
     name: '效率',
     statement: '每项指标都不超出预算',

@@ -3,13 +3,14 @@ import { CAUSES } from '#analysis/build-raft/explain/en/causes.ts';
 import { EFFICIENCY } from '#analysis/build-raft/explain/en/efficiency.ts';
 import { LIVENESS } from '#analysis/build-raft/explain/en/liveness.ts';
 import { RULES } from '#analysis/build-raft/explain/en/rules.ts';
+import { SNAPSHOT_FACTS, SNAPSHOT_TITLES } from '#analysis/build-raft/explain/en/snapshots.ts';
 import { TEST_TITLES } from '#analysis/build-raft/explain/en/tests.ts';
 import { VIOLATIONS } from '#analysis/build-raft/explain/en/violations.ts';
 
 export const ENGLISH_EXPLANATIONS: ExplanationCatalog = {
   rules: RULES,
-  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...EFFICIENCY },
-  tests: TEST_TITLES,
+  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...SNAPSHOT_FACTS, ...EFFICIENCY },
+  tests: { ...TEST_TITLES, ...SNAPSHOT_TITLES },
   goTo: {
     vote: 'Go to the vote',
     election: 'Go to the election',

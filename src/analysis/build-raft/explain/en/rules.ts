@@ -1,3 +1,4 @@
+import { SNAPSHOT_RULES } from '#analysis/build-raft/explain/en/snapshots.ts';
 import type { RuleWording } from '#analysis/build-raft/explain/wording.ts';
 import type { Rule } from '#protocol/build-raft/verdict.ts';
 
@@ -103,6 +104,7 @@ export const RULES: Readonly<Record<Rule, RuleWording>> = {
     statement: 'Clients see one order of operations that respects real time',
     question: 'Where did the value in this reply come from, and at what moment was it correct?',
   },
+  ...SNAPSHOT_RULES,
   efficiency: {
     name: 'Efficiency',
     statement: 'Every measure stays within its budget',

@@ -111,6 +111,21 @@ function miscounted(run: RunSoFar, commit: Commit, member: string): readonly Fac
   return [kept ?? fact('counted-wrongly', raised, values)];
 }
 
+/** Finds a follower that dropped entries after its leader had counted them, so repair never ends. */
+export function droppedAcknowledged(run: RunSoFar, last: HandlerRan): readonly Fact[] {
+  const leaders = run.members.filter(({ state }) => state.volatile.role === 'leader');
+  for (const { state: leader } of leaders) {
+    for (const { id, state } of run.members) {
+      const index = matchIndexOf(leader, id);
+      const { currentTerm, log } = state.persistent;
+      if (currentTerm !== leader.persistent.currentTerm || index < log.length) continue;
+      const change = lastChange(run, last, id, index);
+      if (change !== undefined) return faultyChange(run, change, index);
+    }
+  }
+  return [];
+}
+
 function faultyLeaderCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
   const { call, index, entry, term } = commit;
   const holders = holdersAt(run, call, index, entry);

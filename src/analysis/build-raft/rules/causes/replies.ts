@@ -6,6 +6,7 @@ import {
   isBefore,
   logAfter,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import { restoredSessions } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { commandText, isSameRequest, requestKey } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import {
@@ -111,7 +112,11 @@ export function wrongResult(
     const copies = logAfter(call).filter((entry) => isSameRequest(entry.command, request));
     const isRepeat = copies.length > 1 || index <= call.before.volatile.lastApplied;
     return isWrite(wrong) && isRepeat
-      ? [first, fact('replied-to-repeat', call, { member, index })]
+      ? [
+          first,
+          fact('replied-to-repeat', call, { member, index }),
+          ...restoredSessions(run, call, index),
+        ]
       : [first];
   }
 

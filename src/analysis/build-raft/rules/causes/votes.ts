@@ -8,6 +8,7 @@ import {
   messageOf,
   senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import { shiftedLog } from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import { majorityOf, termAfter, type RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
 import { elementAt } from '#base/assert.ts';
@@ -201,7 +202,11 @@ export function compareVoters(
     if (voterTerm < lastTerm || (voterTerm === lastTerm && voterIndex <= lastIndex)) continue;
     const kind = voterTerm > lastTerm ? 'voted-for-older-log' : 'voted-for-shorter-log';
     const unfair = fact(kind, vote, { ...values, voter: vote.member, voterIndex, voterTerm });
-    return { isFair: false, facts: [unfair, ...misreportedLog(vote, senderOf(run, vote))] };
+    const misreported = misreportedLog(vote, senderOf(run, vote));
+    return {
+      isFair: false,
+      facts: [unfair, ...(misreported.length > 0 ? misreported : shiftedLog(vote))],
+    };
   }
   const fair = fact('votes-were-fair', election, { ...values, voters: namesOf(others) });
   return { isFair: true, facts: others.length === 0 ? [] : [fair] };

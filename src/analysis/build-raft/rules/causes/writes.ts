@@ -3,11 +3,17 @@
 import {
   actsAsLeader,
   callsUpTo,
+  firstOf,
   lastChange,
   lastCrashBefore,
   logAfter,
   senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import {
+  faultyCut,
+  faultyInstall,
+  shiftedLog,
+} from '#analysis/build-raft/rules/causes/snapshots.ts';
 import { entryText, firstDifference, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { termAfter, type RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
@@ -65,7 +71,12 @@ export function faultyChange(run: RunSoFar, call: HandlerRan, index: number): re
   const copy = sent && faultyCopy(call, sent, index);
   const isOwn = sent === undefined || call.after.volatile.role === 'leader';
   const found = copy ?? (isOwn ? faultyOwnChange(run, call, index) : undefined);
-  return found === undefined ? [] : [found];
+  if (found?.kind === 'obeyed-old-term') return [found];
+  return firstOf(
+    faultyInstall(call, index),
+    faultyCut(run, call, index),
+    found === undefined ? [] : [found, ...(copy === undefined ? [] : shiftedLog(call))],
+  );
 }
 
 /** Follows a member's entry back through the members that passed it on, up to a faulty change. */

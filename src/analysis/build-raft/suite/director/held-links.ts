@@ -78,6 +78,12 @@ export class HeldLinks {
     return goal();
   }
 
+  /** Delivers a copy of a route's latest waiting message, ahead of the earlier ones. */
+  overtake(route: Route): void {
+    const packet = this.simulation.network.held.findLast(route);
+    if (packet !== undefined) this.#hand(packet);
+  }
+
   /** Takes the waiting messages off a route. They are lost unless they are replayed. */
   setAside(route: Route = everywhere): void {
     const { network } = this.simulation;

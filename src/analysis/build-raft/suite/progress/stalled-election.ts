@@ -73,6 +73,14 @@ function failedElection(
   return [{ kind: 'split-vote', values, event: start.id }];
 }
 
+/** Returns the latest start of the more common kind, so that a chance split vote is not blamed. */
+function typicalElection(starts: readonly HandlerRan[]): HandlerRan | undefined {
+  const counts = new Map<number, number>();
+  for (const term of starts.map(termAfter)) counts.set(term, (counts.get(term) ?? 0) + 1);
+  const unopposed = starts.filter((call) => counts.get(termAfter(call)) === 1);
+  return (2 * unopposed.length > counts.size ? unopposed : starts).at(-1);
+}
+
 /** Returns the facts that explain why the group has no leader, or keeps losing it. */
 export function electionFacts(group: HealthyGroup): WordedFact[] {
   const calls = group.calls();
@@ -95,7 +103,8 @@ export function electionFacts(group: HealthyGroup): WordedFact[] {
   const last = starts.at(-1);
   if (last !== undefined) {
     // The latest election may still be in progress.
-    const start = starts.findLast((call) => termAfter(call) < termAfter(last)) ?? last;
+    const finished = starts.filter((call) => termAfter(call) < termAfter(last));
+    const start = typicalElection(finished) ?? last;
     const count = new Set(starts.map(termAfter)).size;
     const failed = failedElection(group, calls, start);
     const tally: WordedFact[] =

@@ -11,6 +11,7 @@ import {
   missingReplicationField,
 } from '#analysis/build-raft/suite/progress/missing-field.ts';
 import { electionFacts } from '#analysis/build-raft/suite/progress/stalled-election.ts';
+import { stalledSnapshot } from '#analysis/build-raft/suite/progress/stalled-snapshot.ts';
 import { assertDefined } from '#base/assert.ts';
 import type { ClientRequest } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
@@ -23,16 +24,20 @@ function agreedIndex(member: Member, leader: Member): number {
 }
 
 /** Describes why a member has not applied the entry at `index` of the leader's log. */
-function lagOf(group: HealthyGroup, member: Member, leader: Member, index: number): WordedFact {
+function lagOf(group: HealthyGroup, member: Member, leader: Member, index: number): WordedFact[] {
   const agreed = agreedIndex(member, leader);
   const { commitIndex, lastApplied } = member.state.volatile;
   const values = { member: member.id, leader: leader.id, index };
   const event = group.calls().findLast((call) => call.member === member.id)?.id;
-  if (agreed < index) return { kind: 'follower-behind', values: { ...values, agreed }, event };
+  if (agreed < index)
+    return [
+      { kind: 'follower-behind', values: { ...values, agreed }, event },
+      ...stalledSnapshot(group, member, leader, agreed),
+    ];
   if (commitIndex >= index)
-    return { kind: 'committed-not-applied', values: { ...values, lastApplied }, event };
+    return [{ kind: 'committed-not-applied', values: { ...values, lastApplied }, event }];
   const kind = member === leader ? 'replicated-not-committed' : 'commit-not-learned';
-  return { kind, values: { ...values, commitIndex }, event };
+  return [{ kind, values: { ...values, commitIndex }, event }];
 }
 
 /** Finds a copy that the leader's matchIndex omits, if that leaves it short of a majority. */
@@ -97,8 +102,12 @@ function traceRequest(
   const behind = group.members.filter((member) => agreedIndex(member, leader) < index);
   const isReplicated = group.isMajority(group.members.length - behind.length);
   const missing = leader.state.volatile.commitIndex < index ? missingReplicationField(group) : [];
-  if (!isReplicated) return [lagOf(group, behind[0] ?? leader, leader, index), ...missing];
-  return [lagOf(group, leader, leader, index), ...unrecordedCopy(group, leader, index), ...missing];
+  if (!isReplicated) return [...lagOf(group, behind[0] ?? leader, leader, index), ...missing];
+  return [
+    ...lagOf(group, leader, leader, index),
+    ...unrecordedCopy(group, leader, index),
+    ...missing,
+  ];
 }
 
 function violationOf(facts: readonly WordedFact[]): Violation {
@@ -138,7 +147,7 @@ export function unappliedWrite(group: HealthyGroup, member: Member, index: numbe
   const event = group.calls().find(({ after }) => after.volatile.commitIndex >= index)?.id;
   return violationOf([
     { kind: 'write-not-applied', values: { member: member.id, index }, event },
-    lagOf(group, member, leader, index),
+    ...lagOf(group, member, leader, index),
     ...(member.state.volatile.commitIndex < index ? missingReplicationField(group) : []),
   ]);
 }

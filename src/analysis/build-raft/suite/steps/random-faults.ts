@@ -55,6 +55,14 @@ function randomOperation(simulation: Simulation, dice: Dice): Operation {
   return type === 'get' ? { type, key } : { type, key, value: `${events.length};` };
 }
 
+/** Brings the logs close to `maxLog`, since few writes succeed once the faults begin. */
+function fillLogs(simulation: Simulation, clients: Clients, dice: Dice): void {
+  for (let left = simulation.cluster.maxLog ?? 0; left > 0; left--) {
+    clients.submit('c1', { type: 'append', key: dice.pick(['x', 'y']), value: `${left},` });
+    clients.run(FIRST_ELECTION_MS, () => !clients.isBusy('c1'));
+  }
+}
+
 export function randomFaults(simulation: Simulation, random: Prng): readonly string[] {
   const dice = new Dice(random);
   const { cluster, network } = simulation;
@@ -63,6 +71,7 @@ export function randomFaults(simulation: Simulation, random: Prng): readonly str
   // All durations are relative to this solution's own election timeout.
   simulation.run(FIRST_ELECTION_MS, () => cluster.members.some(isLeader));
   const electionMs = Math.max(50, simulation.now);
+  fillLogs(simulation, clients, dice);
 
   for (let phase = 0; phase < PHASES && !cluster.hasEnded && !isLogFull(); phase++) {
     setLinks(simulation, dice, electionMs);
