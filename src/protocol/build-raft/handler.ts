@@ -57,6 +57,7 @@ export type HandlerEvent =
   | { readonly type: 'start' }
   | { readonly type: 'timer'; readonly name: string }
   | { readonly type: 'message'; readonly from: string; readonly message: RaftMessage }
+  | { readonly type: 'persisted'; readonly tag: number }
   | { readonly type: 'request'; readonly request: ClientRequest };
 
 export interface HandlerCall {
@@ -84,6 +85,8 @@ export type Effect = (
       readonly seq: number;
       readonly reply: ClientReply;
     }
+  | { readonly type: 'persist' }
+  | { readonly type: 'persistLater'; readonly tag: number }
   | { readonly type: 'debug'; readonly text: string }
 ) & {
   /** The line of the student's code that caused it. Known only in traced calls. */
@@ -113,6 +116,8 @@ export type HandlerResult =
 
 /** A student's solution, as a pure function. Its results are validated and never change. */
 export interface Program {
+  /** Whether the solution has opted in to saving its state itself. */
+  readonly manualDisk?: boolean | undefined;
   /** @param isTraced whether to record the line of each effect, which is slower */
   call(call: HandlerCall, isTraced: boolean): HandlerResult;
   /**

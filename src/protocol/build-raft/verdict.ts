@@ -52,6 +52,8 @@ export interface Violation {
 export interface CheckOptions {
   /** Steps 1 to this one are checked. */
   readonly step: Step;
+  /** Turns on the manual disk even if the solution has not opted in. */
+  readonly manualDisk?: boolean | undefined;
   /** Runs per test. By default, each test has its own number. */
   readonly seeds?: number | undefined;
   /** The seed from which all runs' seeds are derived. */

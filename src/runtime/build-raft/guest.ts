@@ -45,9 +45,14 @@ const SOURCE = `'use strict';
   const read = (key) => parse(host.read(key));
   const debug = (...parts) => host.debug(parts.map(show).join(' ').slice(0, 4096));
   function apply(index) {
-    const { log } = current.persistent;
-    return parse(host.apply(index, log.length, log[index]));
+    const { log, snapshot } = current.persistent;
+    const offset = snapshot?.index ?? 0;
+    return parse(host.apply(index, log.length, log[index - offset], offset));
   }
+  const dump = () => parse(host.dump());
+  const restore = (snapshot) => host.restore(snapshot);
+  const persist = () => host.persist();
+  const persistLater = (tag) => host.persistLater(tag, typeof handlers.onPersisted);
   function reply(request, answer) {
     const isObject = typeof answer === 'object' && answer !== null;
     const fields = isObject
@@ -80,17 +85,20 @@ const SOURCE = `'use strict';
       if (typeof handler !== 'function') return typeof handler;
       return handler[Symbol.toStringTag] ?? 'function';
     },
+    manualDisk: () => handlers.manualDisk === true,
     dispatch(state, input) {
       const call = parse(input);
       const ctx = {
         id: call[0], peers: call[1], send, setTimer, cancelTimer, random, apply, read, reply, debug,
+        maxLog: call[2], dump, restore, persist, persistLater,
       };
-      const type = call[2];
+      const type = call[3];
       current = state;
-      if (type === 'message') handlers.onMessage(state, ctx, call[3], call[4]);
-      else if (type === 'timer') handlers.onTimer(state, ctx, call[3]);
+      if (type === 'message') handlers.onMessage(state, ctx, call[4], call[5]);
+      else if (type === 'timer') handlers.onTimer(state, ctx, call[4]);
       else if (type === 'start') handlers.onStart(state, ctx);
-      else handlers.onClientRequest?.(state, ctx, call[3]);
+      else if (type === 'persisted') handlers.onPersisted(state, ctx, call[4]);
+      else handlers.onClientRequest?.(state, ctx, call[4]);
       current = undefined;
     },
     repair(parent, input) {
@@ -129,7 +137,20 @@ const REPLACEMENTS = new Map([
   ['exports', USE_EXPORT],
 ]);
 
-const METHODS = ['send', 'setTimer', 'cancelTimer', 'random', 'apply', 'read', 'reply', 'debug'];
+const METHODS = [
+  'send',
+  'setTimer',
+  'cancelTimer',
+  'random',
+  'apply',
+  'read',
+  'reply',
+  'debug',
+  'dump',
+  'restore',
+  'persist',
+  'persistLater',
+];
 
 /** Finds the cause of a TypeError in its line of code, because QuickJS does not name it. */
 function lineAdvice(error: string, line: string): string | undefined {
@@ -161,6 +182,7 @@ type Entry =
   | 'connect'
   | 'adopt'
   | 'kindOf'
+  | 'manualDisk'
   | 'dispatch'
   | 'repair'
   | 'changedVariables'
@@ -182,6 +204,7 @@ export class Guest {
       connect: entry('connect'),
       adopt: entry('adopt'),
       kindOf: entry('kindOf'),
+      manualDisk: entry('manualDisk'),
       dispatch: entry('dispatch'),
       repair: entry('repair'),
       changedVariables: entry('changedVariables'),
@@ -207,6 +230,10 @@ export class Guest {
     return this.#text('kindOf', this.machine.newString(name));
   }
 
+  hasManualDisk(): boolean {
+    return this.machine.run(10, () => this.#text('manualDisk')) === 'true';
+  }
+
   /** Copies plain data into QuickJS. The caller frees the result. */
   copyIn(data: unknown): Value {
     const { machine } = this;
@@ -216,7 +243,7 @@ export class Guest {
     return value;
   }
 
-  /** @param input the member's ID, its peers, the type of the event and the event's fields */
+  /** @param input the member's ID, its peers, `maxLog`, and the event's type and fields */
   dispatch(state: Value, input: readonly unknown[]): void {
     this.#callWithData('dispatch', state, input);
   }

@@ -6,6 +6,7 @@ import { Guest, SOLUTION_FILE, VARIABLES_EXPORT } from '#runtime/build-raft/gues
 import { Machine } from '#runtime/build-raft/quickjs/machine.ts';
 import {
   MAX_INTERRUPTS,
+  notExported,
   SandboxedProgram,
   SYNCHRONOUS_ONLY,
 } from '#runtime/build-raft/sandboxed-program.ts';
@@ -24,15 +25,14 @@ export type LoadResult =
   | { readonly type: 'error'; readonly error: LoadError };
 
 const REQUIRED_HANDLERS = ['onStart', 'onTimer', 'onMessage'];
-const OPTIONAL_HANDLER = 'onClientRequest';
+const OPTIONAL_HANDLERS = ['onClientRequest', 'onPersisted'];
 
 function checkExports(guest: Guest, source: string): LoadError | undefined {
-  for (const name of [...REQUIRED_HANDLERS, OPTIONAL_HANDLER]) {
+  for (const name of [...REQUIRED_HANDLERS, ...OPTIONAL_HANDLERS]) {
     const kind = guest.kindOf(name);
-    if (kind === 'function' || (kind === 'undefined' && name === OPTIONAL_HANDLER)) continue;
+    if (kind === 'function' || (kind === 'undefined' && OPTIONAL_HANDLERS.includes(name))) continue;
     let detail = `The export ${name} must be a function, but its type is ${kind}.`;
-    if (kind === 'undefined')
-      detail = `${name} is not exported. Export it by name: export function ${name}(…) {…}`;
+    if (kind === 'undefined') detail = notExported(name);
     else if (kind.endsWith('Function'))
       detail = `${name} must be an ordinary function. ${SYNCHRONOUS_ONLY}`;
     const declaration = new RegExp(`\\b(?:function|const|let|var)[ *]+${name}\\b`);
@@ -79,12 +79,13 @@ export async function loadProgram(source: string, onReady?: () => void): Promise
   const program = new SandboxedProgram(guest);
   const error = evaluate(guest, prepared);
   if (error !== undefined) return { type: 'error', error };
+  const manualDisk = guest.hasManualDisk();
   guest.machine.saveSnapshot();
-  return disposable(program);
+  return disposable(program, manualDisk);
 }
 
 /** Holds the only reference to the sandbox, which is garbage collected once that is dropped. */
-function disposable(program: SandboxedProgram | undefined): LoadResult {
+function disposable(program: SandboxedProgram | undefined, manualDisk: boolean): LoadResult {
   const current = (): SandboxedProgram => {
     if (program === undefined) throw new Error('the program has been disposed');
     return program;
@@ -92,6 +93,7 @@ function disposable(program: SandboxedProgram | undefined): LoadResult {
   return {
     type: 'ok',
     program: {
+      manualDisk,
       call: (call, isTraced) => current().call(call, isTraced),
       runawayCost: () => current().runawayCost(),
       reload: () => current().reload(),

@@ -27,16 +27,21 @@ export const SYNCHRONOUS_ONLY =
   'Handlers are synchronous, so async, await and promises cannot be used. ' +
   'Send a message or set a timer, and continue in onMessage or onTimer.';
 
-function inputOf({ id, peers, event }: HandlerCall): readonly unknown[] {
+export const notExported = (name: string): string =>
+  `${name} is not exported. Export it by name: export function ${name}(…) {…}`;
+
+function inputOf({ id, peers, maxLog, event }: HandlerCall): readonly unknown[] {
   switch (event.type) {
     case 'start':
-      return [id, peers, event.type];
+      return [id, peers, maxLog, event.type];
     case 'timer':
-      return [id, peers, event.type, event.name];
+      return [id, peers, maxLog, event.type, event.name];
     case 'message':
-      return [id, peers, event.type, event.from, event.message];
+      return [id, peers, maxLog, event.type, event.from, event.message];
+    case 'persisted':
+      return [id, peers, maxLog, event.type, event.tag];
     case 'request':
-      return [id, peers, event.type, event.request];
+      return [id, peers, maxLog, event.type, event.request];
   }
 }
 
@@ -44,15 +49,14 @@ function inputOf({ id, peers, event }: HandlerCall): readonly unknown[] {
 class CallContext {
   readonly list: EffectList;
   #randomState: number;
+  #store: HandlerCall['store'];
   /** The keys that this call has written. The caller's store never changes. */
   #written: Map<string, string> | undefined;
 
-  constructor(
-    private readonly call: HandlerCall,
-    currentLine: (() => number | undefined) | undefined,
-  ) {
+  constructor(call: HandlerCall, currentLine: (() => number | undefined) | undefined) {
     this.list = new EffectList(call.peers, currentLine);
     this.#randomState = call.seed;
+    this.#store = call.store;
   }
 
   /** Draws from mulberry32. */
@@ -66,19 +70,33 @@ class CallContext {
   read(key: unknown): string {
     if (typeof key !== 'string')
       throw new ProblemError('invalid-argument', mismatch('The key to read', 'a string', key));
-    const { store } = this.call;
+    const store = this.#store;
     return this.#written?.get(key) ?? (Object.hasOwn(store, key) ? store[key] : undefined) ?? '';
   }
 
-  /** @param readEntry returns the entry at a valid index of the log as the handler has it now */
-  apply(index: unknown, logLength: number, readEntry: (index: number) => unknown): string {
-    const validIndex = this.list.apply(index, logLength);
-    const entry = readEntry(validIndex);
-    checkEntry(entry, validIndex);
+  dump(): HandlerCall['store'] {
+    return { ...this.#store, ...Object.fromEntries(this.#written ?? []) };
+  }
+
+  restore(snapshot: unknown): void {
+    this.#store = this.list.restore(snapshot).store;
+    this.#written = undefined;
+  }
+
+  /** @param readEntry returns the entry at a valid position of the handler's current array */
+  apply(
+    index: unknown,
+    offset: number,
+    length: number,
+    readEntry: (position: number) => unknown,
+  ): string {
+    const position = this.list.apply(index, offset, offset + length - 1) - offset;
+    const entry = readEntry(position);
+    checkEntry(entry, position);
     if (entry.command === null) return '';
     const { operation } = entry.command;
     const value = valueAfter(this.read(operation.key), operation);
-    (this.#written ??= new Map()).set(operation.key, value);
+    if (operation.type !== 'get') (this.#written ??= new Map()).set(operation.key, value);
     return value;
   }
 }
@@ -213,8 +231,18 @@ export class SandboxedProgram implements Program {
       ),
       apply: this.#method((context, argument) => {
         const length = Number(read(argument(1), 'state.persistent.log.length'));
-        const entryAt = (index: number) => read(argument(2), `state.persistent.log[${index}]`);
-        return JSON.stringify(context.apply(read(argument(0), 'The index'), length, entryAt));
+        const entryAt = (at: number) => read(argument(2), `state.persistent.log[${at}]`);
+        const offset = Number(read(argument(3), 'state.persistent.snapshot.index'));
+        const index = read(argument(0), 'The index');
+        return JSON.stringify(context.apply(index, offset, length, entryAt));
+      }),
+      dump: this.#method((context) => JSON.stringify(context.dump())),
+      restore: this.#method((context, argument) => context.restore(read(argument(0), 'snapshot'))),
+      persist: this.#method(({ list }) => list.persist()),
+      persistLater: this.#method(({ list }, argument) => {
+        if (read(argument(1), 'onPersisted') !== 'function')
+          throw new ProblemError('invalid-argument', notExported('onPersisted'));
+        list.persistLater(read(argument(0), 'The tag'));
       }),
       reply: this.#method(({ list }, argument) =>
         list.reply(

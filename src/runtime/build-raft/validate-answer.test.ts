@@ -69,7 +69,7 @@ describe('validateAnswer', () => {
   it.each([
     ['The answer must be', 'invalid-answer', []],
     ['The "effects" of', 'invalid-answer', { state: CALL.state }],
-    ['The "type" of an effect', 'invalid-answer', withEffect({ type: 'persist' })],
+    ['The "type" of an effect', 'invalid-answer', withEffect({ type: 'flush' })],
     ['currentTerm must be', 'invalid-state', answer({ persistent: { currentTerm: '1' } })],
     ['votedFor must be', 'invalid-state', answer({ persistent: { votedFor: undefined } })],
     ['log[0] must be', 'invalid-state', answer({ persistent: { log: [put('a')] } })],

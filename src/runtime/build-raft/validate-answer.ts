@@ -10,16 +10,29 @@ function fail(name: string, expected: string, value: unknown): never {
   throw new ProblemError('invalid-answer', mismatch(name, expected, value));
 }
 
-function addEffect(list: EffectList, effect: unknown, logLength: number): void {
+function addEffect(
+  list: EffectList,
+  effect: unknown,
+  snapshotIndex: number,
+  lastIndex: number,
+): void {
   if (!isRecord(effect)) fail('An effect', 'an object', effect);
   const { type } = effect;
   if (type === 'send') list.send(effect['to'], effect['message']);
   else if (type === 'setTimer') list.setTimer(effect['name'], effect['ms']);
   else if (type === 'cancelTimer') list.cancelTimer(effect['name']);
-  else if (type === 'apply') list.apply(effect['index'], logLength);
+  else if (type === 'apply') list.apply(effect['index'], snapshotIndex, lastIndex);
+  else if (type === 'restore') list.restore(effect['snapshot']);
+  else if (type === 'persist') list.persist();
+  else if (type === 'persistLater') list.persistLater(effect['tag']);
   else if (type === 'reply') list.reply(effect['clientId'], effect['seq'], effect['reply']);
   else if (type === 'debug') list.debug(effect['text']);
-  else fail('The "type" of an effect', 'send, setTimer, cancelTimer, apply, reply or debug', type);
+  else
+    fail(
+      'The "type" of an effect',
+      'send, setTimer, cancelTimer, apply, restore, persist, persistLater, reply or debug',
+      type,
+    );
 }
 
 function isSameEntry({ term, command: a }: LogEntry, other: LogEntry): boolean {
@@ -54,7 +67,10 @@ export function validateAnswer(call: HandlerCall, answer: unknown): HandlerResul
     if (!Array.isArray(effects)) fail('The "effects" of the answer', 'an array', effects);
     checkState(state, call.state);
     const log = shareEntries(state.persistent.log, call.state.persistent.log);
-    for (const effect of effects) addEffect(list, effect, log.length);
+    // A call may apply an entry and then compact it.
+    const snapshotIndex = call.state.persistent.snapshot?.index ?? 0;
+    const lastIndex = (state.persistent.snapshot?.index ?? 0) + log.length - 1;
+    for (const effect of effects) addEffect(list, effect, snapshotIndex, lastIndex);
     const after = { persistent: { ...state.persistent, log }, volatile: state.volatile };
     return { type: 'ok', state: displayableState(after), effects: list.effects };
   } catch (error) {

@@ -13,6 +13,7 @@ import type {
   Program,
   RaftMessage,
   RaftState,
+  Snapshot,
 } from '#protocol/build-raft/handler.ts';
 
 type Handlers = Partial<Record<string, (...args: unknown[]) => void>>;
@@ -65,13 +66,24 @@ function mulberry32(seed: number): () => number {
 
 function createContext(call: HandlerCall, state: RaftState, effects: Effect[]): object {
   const written = new Map<string, string>();
+  let { store } = call;
   const read = (key: string): string =>
-    written.get(key) ?? (Object.hasOwn(call.store, key) ? call.store[key] : undefined) ?? '';
+    written.get(key) ?? (Object.hasOwn(store, key) ? store[key] : undefined) ?? '';
   return {
     id: call.id,
     peers: [...call.peers],
     random: mulberry32(call.seed),
+    maxLog: call.maxLog ?? null,
     read,
+    dump: () => ({ ...store, ...Object.fromEntries(written) }),
+    restore(original: Snapshot) {
+      const snapshot = copy(original);
+      effects.push({ type: 'restore', snapshot });
+      ({ store } = snapshot);
+      written.clear();
+    },
+    persist: () => void effects.push({ type: 'persist' }),
+    persistLater: (tag: number) => void effects.push({ type: 'persistLater', tag }),
     send(to: string, message: RaftMessage) {
       if (!call.peers.includes(to)) throw new RangeError(`${to} is not a peer`);
       effects.push({ type: 'send', to, message: copy(message) });
@@ -86,13 +98,14 @@ function createContext(call: HandlerCall, state: RaftState, effects: Effect[]): 
       effects.push({ type: 'reply', clientId, seq, reply: copy(reply) });
     },
     apply(index: number): string {
-      const entry = state.persistent.log[index];
-      if (entry === undefined || index < 1) throw new RangeError(`no entry at index ${index}`);
+      const position = index - (state.persistent.snapshot?.index ?? 0);
+      const entry = state.persistent.log[position];
+      if (entry === undefined || position < 1) throw new RangeError(`no entry at index ${index}`);
       effects.push({ type: 'apply', index });
       if (entry.command === null) return '';
       const { operation } = entry.command;
       const value = valueAfter(read(operation.key), operation);
-      written.set(operation.key, value);
+      if (operation.type !== 'get') written.set(operation.key, value);
       return value;
     },
   };
@@ -107,6 +120,8 @@ function dispatch(handlers: Handlers, call: HandlerCall, state: RaftState, ctx: 
       return handlers['onTimer']?.(state, ctx, event.name);
     case 'message':
       return handlers['onMessage']?.(state, ctx, event.from, event.message);
+    case 'persisted':
+      return handlers['onPersisted']?.(state, ctx, event.tag);
     case 'request':
       return handlers['onClientRequest']?.(state, ctx, event.request);
   }
@@ -119,13 +134,14 @@ export function nativeProgram(source: string): Program {
   });
   // oxlint-disable-next-line no-new-func, no-implied-eval -- The source is one of our own fixtures.
   const module = new Function('exports', code);
-  let handlers: Handlers;
+  let handlers: Handlers = {};
   const reload = (): void => {
     handlers = {};
     Reflect.apply(module, undefined, [handlers]);
   };
   reload();
   return {
+    manualDisk: Object.is(handlers['manualDisk'], true),
     reload,
     call(call) {
       const state = copy(call.state);

@@ -1,5 +1,6 @@
 /** A solution in any language, as a process that speaks the JSON lines protocol. */
 
+import { fieldsOf } from '#base/serializable.ts';
 import type { PipeResponse, PipeRequest, PipeSetup } from '#node/cli/check-raft/pipe-worker.ts';
 import { startWorker } from '#node/cli/check-raft/start-worker.ts';
 import { TimeLimitError, type TimeLimit } from '#node/cli/check-raft/time-limit.ts';
@@ -32,9 +33,6 @@ function parseLine(line: string): unknown {
 
 const quote = (line: string): string =>
   JSON.stringify(line.length > QUOTED_CHARACTERS ? `${line.slice(0, QUOTED_CHARACTERS)}…` : line);
-
-const isHandshake = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && 'protocol' in value && value.protocol === 1;
 
 /** The worker reports timeouts itself. This margin only guards against its own failure. */
 const WORKER_MARGIN_MILLIS = 60_000;
@@ -85,6 +83,7 @@ async function openPipe(
 export class ExternalProgram implements Program {
   /** The last lines that the latest process wrote to standard error. Known once it has stopped. */
   stderr: readonly string[] = [];
+  manualDisk = false;
   #isRunning = false;
   /** The last call that timed out. The program is a pure function, so it would time out again. */
   #late: { readonly line: string; readonly result: HandlerResult } | undefined;
@@ -144,7 +143,9 @@ export class ExternalProgram implements Program {
   #start(): string | undefined {
     this.#isRunning = true;
     const response = this.pipe.request({ type: 'start' });
-    if (response.type === 'line' && isHandshake(parseLine(response.line))) return undefined;
+    const handshake = fieldsOf(response.type === 'line' ? parseLine(response.line) : undefined);
+    this.manualDisk ||= handshake['manualDisk'] === true;
+    if (handshake['protocol'] === 1) return undefined;
     this.#stop();
     if (response.type === 'line')
       return `the program's first line must be ${HANDSHAKE}, not ${quote(response.line)}`;

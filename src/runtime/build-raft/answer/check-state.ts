@@ -1,10 +1,10 @@
 /** Checks that the state a handler leaves behind fits `content/build-raft/api.d.ts`. */
 
-import type { LogEntry, RaftState } from '#protocol/build-raft/handler.ts';
+import type { LogEntry, RaftState, Snapshot } from '#protocol/build-raft/handler.ts';
 import { isInteger, isRecord, mismatch, ProblemError } from '#runtime/build-raft/answer/problem.ts';
 
 const STATE_FIELDS = new Set(['persistent', 'volatile']);
-const PERSISTENT_FIELDS = new Set(['currentTerm', 'votedFor', 'log', 'extra']);
+const PERSISTENT_FIELDS = new Set(['currentTerm', 'votedFor', 'log', 'snapshot', 'extra']);
 const VOLATILE_FIELDS = new Set([
   'role',
   'leaderId',
@@ -14,6 +14,7 @@ const VOLATILE_FIELDS = new Set([
   'matchIndex',
   'extra',
 ]);
+const SNAPSHOT_FIELDS = new Set(['index', 'term', 'store', 'extra']);
 const ENTRY_FIELDS = new Set(['term', 'command']);
 const REQUEST_FIELDS = new Set(['clientId', 'seq', 'operation']);
 const OPERATION_FIELDS = new Set(['type', 'key', 'value']);
@@ -84,12 +85,23 @@ export function checkEntry(value: unknown, index: number): asserts value is LogE
   if (command !== null) checkCommand(command, `${name}.command`);
 }
 
-function checkLog(log: unknown, before: readonly LogEntry[]): void {
-  if (log === before) return;
+export function checkSnapshot(value: unknown, name: string): asserts value is Snapshot {
+  const advice = 'A snapshot has the fields index, term, store and extra.';
+  const { index, term, store } = fieldsOf(value, name, SNAPSHOT_FIELDS, advice);
+  if (!isInteger(index) || index < 1) fail(`${name}.index`, 'an integer, at least 1', index);
+  if (!isInteger(term)) fail(`${name}.term`, 'an integer', term);
+  if (!isRecord(store)) fail(`${name}.store`, 'an object', store);
+  for (const [key, text] of Object.entries(store))
+    if (typeof text !== 'string') fail(`${name}.store.${key}`, 'a string', text);
+}
+
+/** @param term the term of the placeholder */
+function checkLog(log: unknown, before: readonly LogEntry[], term: number): void {
   if (!Array.isArray(log)) fail('state.persistent.log', 'an array', log);
   const first: unknown = log[0];
-  if (!isRecord(first) || first['term'] !== 0 || first['command'] !== null)
-    fail('state.persistent.log[0]', 'the placeholder { term: 0, command: null }', first);
+  if (!isRecord(first) || first['term'] !== term || first['command'] !== null)
+    fail('state.persistent.log[0]', `the placeholder { term: ${term}, command: null }`, first);
+  if (log === before) return;
   for (let index = 0; index < log.length; index++) {
     if (index >= before.length || log[index] !== before[index]) checkEntry(log[index], index);
   }
@@ -105,11 +117,12 @@ export function checkState(value: unknown, before: RaftState): asserts value is 
   const { persistent, volatile } = fieldsOf(value, 'state', STATE_FIELDS);
   if (persistent !== before.persistent) {
     const name = 'state.persistent';
-    const { currentTerm, votedFor, log } = fieldsOf(persistent, name, PERSISTENT_FIELDS);
+    const { currentTerm, votedFor, log, snapshot } = fieldsOf(persistent, name, PERSISTENT_FIELDS);
     if (!isInteger(currentTerm)) fail(`${name}.currentTerm`, 'an integer', currentTerm);
     if (votedFor !== null && (typeof votedFor !== 'string' || votedFor === ''))
       fail(`${name}.votedFor`, "a member's ID or null", votedFor);
-    checkLog(log, before.persistent.log);
+    if (snapshot !== undefined) checkSnapshot(snapshot, `${name}.snapshot`);
+    checkLog(log, before.persistent.log, snapshot?.term ?? 0);
   }
   const name = 'state.volatile';
   const { role, commitIndex, lastApplied } = fieldsOf(volatile, name, VOLATILE_FIELDS);

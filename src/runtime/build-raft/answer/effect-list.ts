@@ -1,7 +1,8 @@
 /** Collects the effects of one handler call, checking their arguments and their number. */
 
-import type { ClientReply, Effect, RaftMessage } from '#protocol/build-raft/handler.ts';
+import type { ClientReply, Effect, RaftMessage, Snapshot } from '#protocol/build-raft/handler.ts';
 import { LIMIT_DETAILS, OUTPUT_OMITTED } from '#protocol/build-raft/limits.ts';
+import { checkSnapshot } from '#runtime/build-raft/answer/check-state.ts';
 import {
   isInteger,
   isRecord,
@@ -70,12 +71,29 @@ export class EffectList {
     this.#add({ type: 'cancelTimer', name });
   }
 
-  /** Returns the index, once it is known to be within the log. */
-  apply(index: unknown, logLength: number): number {
-    if (!isInteger(index) || index < 0 || index >= logLength)
-      fail('The index to apply', `in the log, whose last index is ${logLength - 1}`, index);
+  /** Returns the index, once it is known to be within the log and after the snapshot. */
+  apply(index: unknown, snapshotIndex: number, lastIndex: number): number {
+    if (!isInteger(index) || index < 0 || index > lastIndex)
+      fail('The index to apply', `in the log, whose last index is ${lastIndex}`, index);
+    if (snapshotIndex > 0 && index <= snapshotIndex)
+      fail('The index to apply', `after the snapshot, whose index is ${snapshotIndex}`, index);
     this.#add({ type: 'apply', index });
     return index;
+  }
+
+  restore(snapshot: unknown): Snapshot {
+    checkSnapshot(snapshot, 'snapshot');
+    this.#add({ type: 'restore', snapshot });
+    return snapshot;
+  }
+
+  persist(): void {
+    this.#add({ type: 'persist' });
+  }
+
+  persistLater(tag: unknown): void {
+    if (typeof tag !== 'number') fail('The tag of a write', 'a number', tag);
+    this.#add({ type: 'persistLater', tag });
   }
 
   reply(clientId: unknown, seq: unknown, reply: unknown): void {

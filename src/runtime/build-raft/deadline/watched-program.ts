@@ -40,6 +40,7 @@ export function watchedProgram(
   const runawayCost = program.runawayCost?.bind(program);
   const watched: Program = {
     ...(runawayCost && { runawayCost }),
+    manualDisk: program.manualDisk,
     reload: () => program.reload?.(),
     call(call, isTraced) {
       const stop = (detail: string): HandlerResult => {
