@@ -54,5 +54,9 @@ export const englishCheckRaft = defineNamespace('check-raft', {
     `${receiver} receives ${what} from ${from}`,
   begins: (client: string, request: string) => `${client} begins ${request}`,
   sends: (what: string, to: string) => `sends ${what} to ${to}`,
+  restores: (snapshot: string) => `restores the snapshot ${snapshot}`,
+  persists: 'saves its persistent state',
+  persistsLater: (tag: number) => `starts a disk write with tag ${tag}`,
+  persisted: (member: string, tag: number) => `${member}'s disk write with tag ${tag} completes`,
   applies: (indexes: string) => `applies ${indexes}`,
 });

@@ -45,5 +45,9 @@ export const messages: typeof englishCheckRaft = {
   receives: (receiver, what, from) => `${receiver} 收到来自 ${from} 的 ${what}`,
   begins: (client, request) => `${client} 发起 ${request}`,
   sends: (what, to) => `向 ${to} 发送 ${what}`,
+  restores: (snapshot) => `从快照 ${snapshot} 恢复`,
+  persists: '保存持久状态',
+  persistsLater: (tag) => `开始写盘（标记 ${tag}）`,
+  persisted: (member, tag) => `${member} 写盘完成（标记 ${tag}）`,
   applies: (indexes) => `应用 ${indexes}`,
 };

@@ -4,9 +4,9 @@ import type { Labels } from '#node/cli/check-raft/labels.ts';
 import type {
   ClientReply,
   ClientRequest,
-  LogEntry,
   RaftMessage,
   RaftState,
+  Snapshot,
 } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
 
@@ -44,9 +44,12 @@ function messageText({ type, ...fields }: RaftMessage): string {
   return `${type}(${parts.join(' ')})`;
 }
 
-/** Shows the term of each entry, as the paper's figures do. */
-function logText(log: readonly LogEntry[]): string {
-  const first = Math.max(1, log.length - LOG_ENTRIES_MAX);
+const snapshotText = (snapshot: Snapshot | undefined): string =>
+  snapshot === undefined ? 'undefined' : `(index=${snapshot.index} term=${snapshot.term})`;
+
+/** Shows the term of each entry after the snapshot, as the paper's figures do. */
+function logText({ log, snapshot }: RaftState['persistent']): string {
+  const first = Math.max(1 + (snapshot?.index ?? 0), log.length - LOG_ENTRIES_MAX);
   const terms = log.slice(first).map(({ term }) => `t${term}`);
   return `[${first > 1 ? `…${first}: ` : ''}${terms.join(' ')}]`;
 }
@@ -55,7 +58,8 @@ const fieldsOf = ({ persistent, volatile }: RaftState): Readonly<Record<string, 
   role: volatile.role,
   currentTerm: String(persistent.currentTerm),
   votedFor: String(persistent.votedFor),
-  log: logText(persistent.log),
+  log: logText(persistent),
+  snapshot: snapshotText(persistent.snapshot),
   commitIndex: String(volatile.commitIndex),
   lastApplied: String(volatile.lastApplied),
 });
@@ -69,13 +73,18 @@ function detailsOf({ before, after, effects }: HandlerRan, labels: Labels): stri
   const send = (what: string, to: string): void =>
     void receivers.set(what, [...(receivers.get(what) ?? []), to]);
   const applied: number[] = [];
+  const storage = new Set<string>();
   for (const effect of effects) {
+    if (effect.type === 'restore') storage.add(labels.restores(snapshotText(effect.snapshot)));
+    if (effect.type === 'persist') storage.add(labels.persists);
+    if (effect.type === 'persistLater') storage.add(labels.persistsLater(effect.tag));
     if (effect.type === 'send') send(effect.message.type, effect.to);
     if (effect.type === 'reply') send(replyText(effect.seq, effect.reply), effect.clientId);
     if (effect.type === 'apply') applied.push(effect.index);
   }
   return [
     changes.join(', '),
+    ...storage,
     applied.length === 0 ? '' : labels.applies(applied.join(', ')),
     ...[...receivers].map(([what, to]) => labels.sends(what, [...new Set(to)].join(', '))),
   ].filter((line) => line !== '');
@@ -89,6 +98,8 @@ function callText({ member, event }: HandlerRan, labels: Labels): string {
       return labels.timer(member, brief(event.name));
     case 'message':
       return labels.receives(member, messageText(event.message), event.from);
+    case 'persisted':
+      return labels.persisted(member, event.tag);
     case 'request':
       return labels.receives(member, requestText(event.request), event.request.clientId);
   }

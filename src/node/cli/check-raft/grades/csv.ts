@@ -5,6 +5,7 @@ import { overallFeedback } from '#node/cli/check-raft/grades/feedback.ts';
 import { assignedTests, sumOfScores } from '#node/cli/check-raft/grades/score.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
 import type { Verdict } from '#node/cli/check-raft/verdict.ts';
+import { MEASURES } from '#protocol/build-raft/efficiency.ts';
 import type { CheckOptions } from '#protocol/build-raft/verdict.ts';
 
 type Cell = string | number | undefined;
@@ -22,8 +23,6 @@ function cellText(cell: Cell): string {
   return /[",;]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-const metricsOf = (verdict: Verdict): Readonly<Record<string, Cell>> => ({ ...verdict.metrics });
-
 export function gradesCsv(
   verdicts: readonly Verdict[],
   options: CheckOptions,
@@ -31,7 +30,7 @@ export function gradesCsv(
 ): string {
   const assigned = assignedTests(options);
   const steps = [...new Set(assigned.map(({ step }) => step))];
-  const measures = [...new Set(verdicts.flatMap((one) => Object.keys(metricsOf(one))))];
+  const measures = options.step === 7 ? MEASURES : [];
   const columns: Column[] = [
     ['submission', (one) => one.submission ?? one.file],
     ['file', (one) => one.file ?? one.command?.join(' ')],
@@ -46,7 +45,7 @@ export function gradesCsv(
     ['rule', (one) => (one.status === 'failed' ? one.rule : undefined)],
     ['feedback', (one) => overallFeedback(one, labels)],
     ['rerun', (one) => (one.status === 'failed' ? one.rerun : undefined)],
-    ...measures.map((name): Column => [`metrics.${name}`, (one) => metricsOf(one)[name]]),
+    ...measures.map((name): Column => [`metrics.${name}`, (one) => one.metrics?.[name]]),
     ...assigned.map(({ test }): Column => [
       test,
       ({ tests }) => tests?.find((one) => one.test === test)?.score,
