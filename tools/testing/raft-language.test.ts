@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { chineseApiDocs } from '#i18n/zh-CN/build-raft/api-docs.ts';
 import type { LanguageService } from '#protocol/build-raft/language.ts';
 import { STAGES } from '#web/features/build-raft/saved/saved-work.ts';
 import { codeFromTemplate } from '#web/features/build-raft/steps/code-template.ts';
@@ -81,6 +82,18 @@ describe('the language service', FULL_RUN_ONLY, () => {
       });
     });
   });
+
+  it.each(['ctx', 'state', 'state.persistent', 'state.volatile', 'state.persistent.snapshot?'])(
+    'has Chinese documentation for every member of %s',
+    (object) => {
+      const [source, at] = atCursor(inTypeScript(`${object}.|`));
+      const names = service
+        .complete(source, at)
+        ?.options.map(({ label }) => service.describe(source, at, label)?.apiName);
+      expect(names?.length).toBeGreaterThan(1);
+      expect(names?.filter((name = '') => !(name in chineseApiDocs))).toEqual([]);
+    },
+  );
 
   it('formats only code that parses', () => {
     expect(service.format('if (a) {\nb();\n}')).toEqual([{ from: 9, to: 9, insert: '  ' }]);

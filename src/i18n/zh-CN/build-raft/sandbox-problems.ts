@@ -60,13 +60,15 @@ export const chineseSandboxProblems: Readonly<Record<string, string>> = {
     'ctx 没有 {name} 方法。它的方法有：{names}。',
   'The API has no {path}.': 'API 中没有 {path}。',
   'Use state.{path}.': '请使用 state.{path}。',
-  'state.{path} is not allowed.': '不允许使用 state.{path}。',
+  '{path} is not allowed.': '不允许使用 {path}。',
   'The allowed fields are: {names}.': '允许的字段有：{names}。',
   'Put your own fields in state.persistent.extra or state.volatile.extra.':
     '请把自己的字段放在 state.persistent.extra 或 state.volatile.extra 中。',
   'Store the request exactly as onClientRequest received it.':
     '请原样保存 onClientRequest 收到的请求。',
   'An entry has exactly two fields, term and command.': '条目只有 term 和 command 两个字段。',
+  'A snapshot has the fields index, term, store and extra.':
+    '快照的字段有 index、term、store 和 extra。',
   'Unknown error': '未知错误',
   [OUTPUT_OMITTED]: '（已省略这次调用的其余输出。）',
   // Values of the wrong kind
@@ -92,6 +94,11 @@ export const chineseSandboxProblems: Readonly<Record<string, string>> = {
   'The "type" of an effect': '操作的 "type"',
   'The answer': '程序的输出',
   'The "{name}" of the answer': '程序输出中的 "{name}"',
+  'The tag of a write': '写入的标签',
+  'The tag': '标签',
+  'a number': '数字',
+  'an integer, at least 1': '不小于 1 的整数',
+  'after the snapshot, whose index is {index}': '快照之后的索引（快照的索引是 {index}）',
   'an object': '对象',
   'an array': '数组',
   'a string': '字符串',

@@ -10,6 +10,7 @@ const HANDLERS: ReadonlyMap<string, readonly string[]> = new Map([
   ['onStart', [STATE, CONTEXT]],
   ['onTimer', [STATE, CONTEXT, 'string']],
   ['onMessage', [STATE, CONTEXT, 'string']],
+  ['onPersisted', [STATE, CONTEXT, 'number']],
   ['onClientRequest', [STATE, CONTEXT, "import('build-raft').ClientRequest"]],
 ]);
 

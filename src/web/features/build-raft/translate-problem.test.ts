@@ -91,6 +91,11 @@ const STATEMENTS = [
   'ctx.cancelTimer(1)',
   'ctx.apply(7)',
   'ctx.read(1)',
+  'ctx.restore()',
+  'ctx.restore({ index: 0 })',
+  'ctx.restore({ data: 0 })',
+  'ctx.persistLater(1)',
+  'state.persistent.snapshot = { index: 2, term: 1, store: {}, extra: {} }; ctx.apply(1)',
   'ctx.reply({}, {})',
   'ctx.reply({ clientId: "c1", seq: 1 }, { ok: true })',
 ];
