@@ -1,4 +1,4 @@
-/** Validates a failure from outside. Unknown fields are allowed, so that new ones need no format. */
+/** Validates a failure from outside. Unknown fields are allowed, so the format can grow. */
 
 import * as v from 'valibot';
 

@@ -1,5 +1,5 @@
 /**
- * Keeps the result of every test, for partial credit. Most tests check only safety, which a solution
+ * Keeps the result of every test, for partial credit. Most tests check only safety, which code
  * that does nothing satisfies. A pass therefore counts only if the solution has done the basic work
  * of that step in at least one run of any test.
  */

@@ -34,7 +34,7 @@ export function gradescopeResults(verdict: Verdict, labels: Labels): string {
 const CLASSROOM_STATUS = { passed: 'pass', failed: 'fail', error: 'error' } as const;
 
 /**
- * Returns the line for `$GITHUB_OUTPUT` that classroom-resources/autograding-grading-reporter reads.
+ * Returns the step output that classroom-resources/autograding-grading-reporter reads.
  * It both adds up the scores and counts the tests that passed, so the two must agree.
  */
 export function classroomOutput(verdict: Verdict, labels: Labels): string {
