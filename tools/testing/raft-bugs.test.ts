@@ -19,6 +19,18 @@ describe('the Build Raft tests', () => {
     ['step1-keeps-old-votes', ['elected-alone', 'earlier-vote']],
     ['step1-follower-wins', ['elected-alone', 'won-as-follower']],
     ['step5-follower-read-before-no-op', ['missed-write', 'read-after-waiting']],
+    ...sampleEvery<[string, string[]]>(8, [
+      ['step6-starts-without-restoring', ['started-unrestored']],
+      ['step6-discards-matching-suffix', ['dropped-after-snapshot', 'committed-by']],
+      ['step6-keeps-conflicting-suffix', ['kept-after-snapshot']],
+      ['step6-compaction-drops-suffix', ['log-cut-wrongly']],
+      ['step6-appends-inside-snapshot', ['stored-elsewhere', 'entries-inside-snapshot']],
+      ['step6-next-index-stays', ['follower-behind', 'snapshot-not-recorded']],
+      [
+        'step6-candidate-sends-length',
+        ['elections-without-winner', 'too-few-votes', 'vote-withheld', 'misreported-log'],
+      ],
+    ]),
   ])('explain the cause of %s', (name, causes) => {
     const { program, step } = assertDefined(
       BUGS.find((bug) => bug.name === name),
@@ -45,8 +57,11 @@ describe('the Build Raft tests', () => {
 
   it('reach the goals of every scenario with the example solution', () => {
     const program = editedExample('example', []);
+    const lab = editedExample('lab', [], 'lab-plain.ts');
     const missed = TESTS.filter(
-      (test) => test.step <= 5 && runTest(program, test, DEFAULT_BASE_SEED).hasMissedGoal,
+      (test) =>
+        test.step <= 6 &&
+        runTest(test.step === 6 ? lab : program, test, DEFAULT_BASE_SEED).hasMissedGoal,
     );
     expect(missed.map(({ id }) => id)).toEqual([]);
   });

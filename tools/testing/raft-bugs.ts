@@ -18,7 +18,7 @@ const FOLDER = new URL('../../testdata/build-raft/', import.meta.url);
 const LISTS = [
   'example-bugs.mjs',
   'bugs/library-style.mjs',
-  ...[1, 2, 3, 4, 5].map((step) => `bugs/step${step}.mjs`),
+  ...[1, 2, 3, 4, 5, 6, 7].map((step) => `bugs/step${step}.mjs`),
 ];
 
 /** Returns a correct solution with the edits, each of which must match exactly once. */

@@ -98,3 +98,20 @@ it.each([
   expect(count).toBeGreaterThanOrEqual(expected);
   expect(count).toBeLessThanOrEqual(expected + 3);
 });
+
+it('catches a restarted member up with a snapshot in step 6', () => {
+  const send = start(readFileSync('testdata/build-raft/correct/lab-plain.ts', 'utf8'), 6);
+  const member = leaderOf(send(PLAY));
+  send({ type: 'kill', member }, PLAY);
+  for (const value of '12345')
+    send(
+      { type: 'request', operation: { type: 'append', key: 'x', value } },
+      { type: 'play', watchMs: 10_000 },
+    );
+  const { events, end } = send({ type: 'restart', member }, PLAY);
+  const effects = events.flatMap((event) => (event.type === 'handler' ? event.effects : []));
+  expect(effects.find(({ type }) => type === 'restore')).toMatchObject({
+    snapshot: { index: 5, store: { x: '12345' } },
+  });
+  expect(end).toBeUndefined();
+});

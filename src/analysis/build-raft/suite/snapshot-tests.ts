@@ -32,7 +32,7 @@ export const SNAPSHOT_TESTS: readonly RaftTest[] = [
   test('follower-behind-snapshot', 16, [3, 3, 3, 5], directed(followerBehindSnapshot)),
   test('restart-from-snapshot', 6, [3], directed(restartFromSnapshot)),
   test('compacted-voters', 16, [3], directed(compactedVoters)),
-  test('compact-after-election', 16, [3], directed(compactAfterElection)),
+  test('compact-after-election', 24, [3], directed(compactAfterElection)),
   test('late-snapshot', 24, [3], directed(lateSnapshot)),
   test('matching-snapshot', 24, [3], directed(matchingSnapshot)),
   test('conflicting-snapshot', 10, [5], directed(conflictingSnapshot)),

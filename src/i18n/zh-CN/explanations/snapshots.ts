@@ -132,7 +132,7 @@ export const SNAPSHOT_TITLES = {
   'first-snapshots': '在两任领导者下压缩日志',
   'follower-behind-snapshot': '跟随者需要快照',
   'restart-from-snapshot': '所有成员从快照重启',
-  'compacted-voters': '落后的候选人向已压缩日志的成员请求投票',
+  'compacted-voters': '落后的候选者向已压缩日志的成员请求投票',
   'compact-after-election': '选举之后立即压缩日志',
   'late-snapshot': '旧的快照和条目迟到',
   'matching-snapshot': '跟随者已有快照中的条目',

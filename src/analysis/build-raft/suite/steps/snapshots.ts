@@ -65,8 +65,9 @@ export function followerBehindSnapshot(director: Director): readonly Member[] {
   const { dice, links } = director;
   // The exchange breaks off, so the snapshot or its acknowledgment may be lost.
   director.wake(leader);
-  links.deliver(bothWays(leader, [behind]), undefined, dice.between(0, 4));
-  const partners = dice.chance(0.7) ? [leader, ...others] : others;
+  if (dice.chance(0.4)) director.replicate(leader, [behind], snapshotIndexOf(leader));
+  else links.deliver(bothWays(leader, [behind]), undefined, dice.pick([0, 2, 2, 4]));
+  const partners = dice.chance(0.85) ? [leader, ...others] : others;
   return [behind, ...partners.slice(0, director.votesNeeded)];
 }
 
