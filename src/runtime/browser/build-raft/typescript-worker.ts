@@ -21,14 +21,14 @@ const FILES = import.meta.glob<string>(
 
 /** @param locale a language tag. Messages are in English unless `FILES` has its translation. */
 function start(locale: string) {
-  const messages = FILES[`${LIB}/${locale.toLowerCase()}/diagnosticMessages.generated.json`];
+  const json = FILES[`${LIB}/${locale.toLowerCase()}/diagnosticMessages.generated.json`];
+  // The file is part of the build, and maps keys to messages.
+  const messages = json === undefined ? undefined : (JSON.parse(json) as Record<string, string>);
   return proxy(
     createLanguageService({
       api: elementAt(Object.values(API), 0),
       library: (name) => FILES[`${LIB}/${name}`],
-      // The file is part of the build, and maps keys to messages.
-      messages:
-        messages === undefined ? undefined : (JSON.parse(messages) as Record<string, string>),
+      messages,
     }),
   );
 }
