@@ -28,15 +28,31 @@ export const TIME_LIMIT_MS = 60_000;
 /** The test of log repair stops after this many messages. */
 export const REPAIR_MESSAGE_LIMIT = 1000;
 
-export const UNITS: Readonly<Record<Measure, 'messages' | 'ms' | 'bytes'>> = {
-  idleMessages: 'messages',
-  writeMs: 'ms',
-  writeBytes: 'bytes',
-  burstBytes: 'bytes',
-  repairMessages: 'messages',
-  failoverMs: 'ms',
-  starvation: 'ms',
-};
-
 /** The highest value of each measure over its runs. Lower is better. */
 export type Metrics = Readonly<Partial<Record<Measure, number>>>;
+
+/** The results of the page's reference solution with the default seed. A test keeps them true. */
+export const REFERENCE_METRICS: Required<Metrics> = {
+  idleMessages: 400,
+  writeMs: 20,
+  writeBytes: 211_976,
+  burstBytes: 103_858,
+  repairMessages: 11,
+  failoverMs: 560,
+  starvation: 498,
+};
+
+export const overBudget = (metrics: Metrics = {}): Measure[] =>
+  MEASURES.filter((measure) => (metrics[measure] ?? 0) > BUDGETS[measure]);
+
+/** Rounds a number and groups its digits, which English and Chinese do alike. */
+export const amount = (value: number): string => Math.round(value).toLocaleString('en-US');
+
+const LIMITS: Metrics = { repairMessages: REPAIR_MESSAGE_LIMIT, starvation: TIME_LIMIT_MS };
+
+/** Returns a measure's value, with a plus sign if its test stopped counting there. */
+export function formatMetric(metrics: Metrics, measure: Measure): string | undefined {
+  const value = metrics[measure];
+  if (value === undefined) return undefined;
+  return amount(value) + (value >= (LIMITS[measure] ?? Infinity) ? '+' : '');
+}

@@ -10,7 +10,7 @@ import { stalledElection } from '#analysis/build-raft/suite/progress/stalled-ele
 import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { assertDefined } from '#base/assert.ts';
 import type { Prng } from '#base/prng.ts';
-import { BUDGETS, TIME_LIMIT_MS, type Measure } from '#protocol/build-raft/efficiency.ts';
+import { amount, BUDGETS, TIME_LIMIT_MS, type Measure } from '#protocol/build-raft/efficiency.ts';
 import type { RunEvent } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 
@@ -25,9 +25,6 @@ export interface Measurement {
 
 /** Returns undefined if the run ended, or the situation could not be set up. */
 export type Benchmark = (bench: Bench) => Measurement | undefined;
-
-/** Rounds a number and groups its digits, which English and Chinese do alike. */
-export const amount = (value: number): string => Math.round(value).toLocaleString('en-US');
 
 export class Bench {
   readonly cluster: Cluster;

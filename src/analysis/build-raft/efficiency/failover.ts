@@ -1,12 +1,13 @@
 /** Measures the time from a leader's crash until a put succeeds. */
 
-import { amount, type Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
+import type { Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
 import { callsIn, durationOf, medianPart } from '#analysis/build-raft/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import {
   startsElection,
   winsElection,
 } from '#analysis/build-raft/suite/progress/stalled-election.ts';
+import { amount } from '#protocol/build-raft/efficiency.ts';
 import type { RunEvent } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 

@@ -1,9 +1,10 @@
 /** Measures the messages of a cluster without clients. */
 
-import { amount, type Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
+import type { Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
 import { largestGroup, sentIn, type Sent } from '#analysis/build-raft/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { elementAt } from '#base/assert.ts';
+import { amount } from '#protocol/build-raft/efficiency.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 
 const IDLE_MS = 10_000;

@@ -1,6 +1,6 @@
 /** Measures the messages that a new leader needs to replace a follower's conflicting entries. */
 
-import { amount, type Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
+import type { Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
 import { callsIn, sentIn, type Sent } from '#analysis/build-raft/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
@@ -8,7 +8,7 @@ import { Dice } from '#analysis/build-raft/suite/dice.ts';
 import { Director } from '#analysis/build-raft/suite/director/director.ts';
 import { entryTermOf, isLeader, lastIndexOf } from '#analysis/build-raft/suite/public-state.ts';
 import { elementAt } from '#base/assert.ts';
-import { REPAIR_MESSAGE_LIMIT } from '#protocol/build-raft/efficiency.ts';
+import { amount, REPAIR_MESSAGE_LIMIT } from '#protocol/build-raft/efficiency.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 

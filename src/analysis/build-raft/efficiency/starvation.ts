@@ -1,12 +1,12 @@
 /** Measures the time to elect a leader while a member that cannot win keeps timing out first. */
 
-import { amount, type Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
+import type { Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
 import { callsIn } from '#analysis/build-raft/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { startsElection } from '#analysis/build-raft/suite/progress/stalled-election.ts';
 import { isLeader } from '#analysis/build-raft/suite/public-state.ts';
 import { elementAt } from '#base/assert.ts';
-import { TIME_LIMIT_MS } from '#protocol/build-raft/efficiency.ts';
+import { amount, TIME_LIMIT_MS } from '#protocol/build-raft/efficiency.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 

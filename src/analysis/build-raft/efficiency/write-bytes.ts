@@ -1,7 +1,6 @@
 /** Measures the bytes that members exchange to replicate large values. */
 
 import {
-  amount,
   DELAY_MS,
   type Bench,
   type Benchmark,
@@ -17,6 +16,7 @@ import { WRITES } from '#analysis/build-raft/efficiency/write-time.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { lastIndexOf } from '#analysis/build-raft/suite/public-state.ts';
 import { elementAt } from '#base/assert.ts';
+import { amount } from '#protocol/build-raft/efficiency.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 
 const BURST_CLIENTS = 40;

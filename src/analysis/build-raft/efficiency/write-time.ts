@@ -1,9 +1,10 @@
 /** Measures the time from a client's put to its reply. */
 
-import { amount, DELAY_MS, type Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
+import { DELAY_MS, type Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
 import { callsIn, durationOf, medianPart } from '#analysis/build-raft/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { indexOfRequest } from '#analysis/build-raft/suite/progress/healthy-group.ts';
+import { amount } from '#protocol/build-raft/efficiency.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 

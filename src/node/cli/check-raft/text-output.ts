@@ -5,6 +5,7 @@ import { printable } from '#analysis/findings/report/lines.ts';
 import type { DescribedEvent } from '#node/cli/check-raft/describe-event.ts';
 import { testName, withheldNotes } from '#node/cli/check-raft/grades/feedback.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
+import { scoreboardLines } from '#node/cli/check-raft/scoreboard.ts';
 import type { Failed, Verdict } from '#node/cli/check-raft/verdict.ts';
 import type { CheckProgress, TestTally } from '#protocol/build-raft/verdict.ts';
 
@@ -80,7 +81,11 @@ const join = (lines: readonly string[]): string =>
 export function fullReport(verdict: Verdict, labels: Labels): string {
   const { stderr = [] } = verdict;
   const output = stderr.length === 0 ? [] : ['', labels.stderr, ...indent(stderr)];
-  const score = [...failedTestLines(verdict, labels), ...scoreLines(verdict, labels)];
+  const score = [
+    ...scoreboardLines(verdict.metrics, labels),
+    ...failedTestLines(verdict, labels),
+    ...scoreLines(verdict, labels),
+  ];
   if (verdict.status !== 'failed') return join([headline(verdict, labels), ...output, ...score]);
   return join([
     ...runLines(verdict, labels),

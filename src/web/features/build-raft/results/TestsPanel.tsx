@@ -5,11 +5,13 @@ import { useStore } from 'zustand';
 import { testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
 import { englishExplanations } from '#i18n/en/explanations.ts';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
+import { overBudget } from '#protocol/build-raft/efficiency.ts';
 import type { TestTally } from '#protocol/build-raft/verdict.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { FailureCard, type ResultActions } from '#web/features/build-raft/results/FailureCard.tsx';
+import { Scoreboard } from '#web/features/build-raft/results/Scoreboard.tsx';
 import { stepOf } from '#web/features/build-raft/saved/saved-work.ts';
 import type { Check, FinishedCheck, Session } from '#web/features/build-raft/saved/session.ts';
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
@@ -36,7 +38,8 @@ function Summary({ check }: { readonly check: Check }): string | undefined {
   if (check.type !== 'finished') return undefined;
   if (check.outcome.type !== 'checked') return tests.notRun;
   if (check.millis === undefined) return tests.savedFailure;
-  const failed = check.outcome.result.failure === undefined ? 0 : 1;
+  const { failure, metrics } = check.outcome.result;
+  const failed = failure === undefined ? 0 : Math.max(1, overBudget(metrics).length);
   return tests.summary(passedTests(check).length, failed, (check.millis / 1000).toFixed(1));
 }
 
@@ -128,6 +131,8 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
   const step = useStore(session.work.store, (work) => work.step);
   const code = useStore(session.work.store, session.codeOf);
   const passed = passedTests(check);
+  const outcome = check.type === 'finished' ? check.outcome : undefined;
+  const metrics = outcome?.type === 'checked' ? outcome.result.metrics : undefined;
   return (
     <Card as="section" className="raft-tests" aria-label={tests.title}>
       <header className="card-header">
@@ -143,6 +148,7 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
       <div className="raft-results" tabIndex={check.type === 'finished' ? 0 : undefined}>
         {check.type === 'running' && <Progress check={check} onCancel={session.cancel} />}
         {check.type === 'finished' && <Outcome check={check} {...props} />}
+        {metrics !== undefined && <Scoreboard metrics={metrics} />}
         {(check.type === 'none' || check.type === 'canceled') && (
           <p className="quiet">{tests.empty(step)}</p>
         )}
