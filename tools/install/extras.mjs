@@ -1,6 +1,6 @@
 /**
  * The programs that only `npm test -- --all` installs: real etcd, its clients, kube-apiserver,
- * FFmpeg, Firefox and WebKit.
+ * FFmpeg, Go, Python, Firefox and WebKit.
  */
 import { installCommand, installPackages } from './apt.mjs';
 import { ETCD_RELEASES, unpackEtcd } from './etcd.mjs';
@@ -22,6 +22,7 @@ export const DEBIAN_PACKAGES = {
   firefox: { 'firefox-esr': '/usr/bin/firefox-esr' },
   webkit: { 'webkit2gtk-driver': '/usr/bin/WebKitWebDriver', xvfb: '/usr/bin/Xvfb' },
   ffmpeg: { ffmpeg: '/usr/bin/ffprobe' },
+  languages: { 'golang-go': '/usr/bin/go', python3: '/usr/bin/python3' },
   clients: {
     curl: '/usr/bin/curl',
     openssl: '/usr/bin/openssl',

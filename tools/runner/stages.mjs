@@ -112,7 +112,7 @@ export const STAGES = [
   {
     ...vitestStage('sockets', 'sockets'),
     tiers: ['all'],
-    needs: ['etcd', 'clients', 'kubernetes'],
+    needs: ['etcd', 'clients', 'kubernetes', 'languages'],
   },
   {
     ...playwrightStage('engines', ['--config', 'e2e/engines/playwright.config.ts']),

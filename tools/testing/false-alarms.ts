@@ -31,8 +31,10 @@ for (const { name, step, program } of chosen) {
   let events = 0;
   let longestLog = 0;
   for (const test of tests.filter((candidate) => candidate.step <= step)) {
+    const measurements: number[] = [];
     for (let seed = from; seed < from + seeds; seed++) {
-      const { cluster } = runTest(program, test, seed);
+      const { cluster, measured } = runTest(program, test, seed);
+      if (measured !== undefined) measurements.push(measured);
       runs++;
       events += cluster.events.length;
       for (const { state } of cluster.members)
@@ -42,6 +44,9 @@ for (const { name, step, program } of chosen) {
       alarms++;
       console.log(`${name} failed ${test.id}, seed ${seed}: ${JSON.stringify(violation)}`);
     }
+    if (test.measure === undefined) continue;
+    const range = `${Math.min(...measurements)} to ${Math.max(...measurements)}`;
+    console.log(`${name}: ${test.measure} is ${range} in ${measurements.length} runs`);
   }
   totalRuns += runs;
   console.log(`${name}: ${runs} runs, ${events} events, at most ${longestLog} entries in a log`);

@@ -3,11 +3,12 @@ import { SLOW_TESTS } from './slow-tests.ts';
 import { LongestFirst } from './test-order.ts';
 
 const TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx', 'tools/**/*.test.ts'];
-/** Tests that talk to real programs over real sockets, in wall-clock time. */
+/** Tests that talk to real programs over real sockets or pipes, in wall-clock time. */
 const SOCKET_TESTS = [
   'src/node/server/**/*.test.ts',
   'src/node/{api,cli/playground,cli/diagnose/procedures,differential}/*.test.ts',
   'src/node/conformance/**/ports*.test.ts',
+  'src/node/cli/check-raft/starters.test.ts',
 ];
 const SKIPPED_TESTS = process.env['SKIP_SLOW_TESTS'] === '1' ? SLOW_TESTS : [];
 const LOADER = new URL('unit-loader.mjs', import.meta.url).href;

@@ -25,8 +25,11 @@ type State struct {
 		CurrentTerm int      `json:"currentTerm"`
 		VotedFor    MemberID `json:"votedFor"`
 		// Log[0] is a placeholder that must stay as it is, so the last index is len(Log) - 1.
-		Log   []LogEntry      `json:"log"`
-		Extra PersistentExtra `json:"extra"`
+		Log []LogEntry `json:"log"`
+		// Nil until step 6. With a snapshot, Log[i] is the entry at index Snapshot.Index + i, and
+		// Log[0] must have the snapshot's term and no command.
+		Snapshot *Snapshot       `json:"snapshot,omitempty"`
+		Extra    PersistentExtra `json:"extra"`
 	} `json:"persistent"`
 	Volatile struct {
 		// follower, candidate or leader
@@ -38,6 +41,15 @@ type State struct {
 		MatchIndex  map[MemberID]int `json:"matchIndex"`
 		Extra       VolatileExtra    `json:"extra"`
 	} `json:"volatile"`
+}
+
+type Snapshot struct {
+	// The index and term of the last entry that the snapshot replaces.
+	Index int `json:"index"`
+	Term  int `json:"term"`
+	// The state machine after that entry, from ctx.Dump.
+	Store map[string]string `json:"store"`
+	Extra SnapshotExtra     `json:"extra"`
 }
 
 type LogEntry struct {
@@ -79,15 +91,33 @@ type ClientReply struct {
 type Context struct {
 	ID    MemberID
 	Peers []MemberID
+	// The most applied entries that the log may keep (step 6), or 0 if there is no limit.
+	MaxLog int
 
 	call    *call
 	random  *rand.Rand
 	effects []json.RawMessage
 }
 
+// standardFields has the empty values of each of the paper's messages. Message omits empty fields,
+// but a failure's report and replay need to show values such as "success": false.
+var standardFields = map[string]object{
+	"RequestVote":        {"lastLogIndex": 0, "lastLogTerm": 0},
+	"RequestVoteReply":   {"voteGranted": false},
+	"AppendEntries":      {"prevLogIndex": 0, "prevLogTerm": 0, "entries": []any{}, "leaderCommit": 0},
+	"AppendEntriesReply": {"success": false, "matchIndex": 0},
+}
+
 // Send sends a copy of the message to one of Peers.
 func (ctx *Context) Send(to MemberID, message Message) {
-	ctx.add(object{"type": "send", "to": to, "message": message})
+	var fields map[string]json.RawMessage
+	check(json.Unmarshal(encode(message), &fields))
+	for name, empty := range standardFields[message.Type] {
+		if fields[name] == nil {
+			fields[name] = encode(empty)
+		}
+	}
+	ctx.add(object{"type": "send", "to": to, "message": fields})
 }
 
 // SetTimer calls onTimer after ms milliseconds. It replaces any timer of the same name.
@@ -109,7 +139,14 @@ func (ctx *Context) Random() float64 {
 
 // Apply executes a log entry on this member's state machine, and returns the result.
 func (ctx *Context) Apply(index int) string {
-	command := ctx.call.State.Persistent.Log[index].Command
+	persistent, position := &ctx.call.State.Persistent, index
+	if persistent.Snapshot != nil {
+		position -= persistent.Snapshot.Index
+	}
+	if position < 1 || position >= len(persistent.Log) {
+		panic(fmt.Sprintf("ctx.Apply(%d): the log has no entry at this index", index))
+	}
+	command := persistent.Log[position].Command
 	ctx.add(object{"type": "apply", "index": index})
 	if command == nil {
 		return ""
@@ -129,6 +166,27 @@ func (ctx *Context) Read(key string) string {
 	return ctx.call.Store[key]
 }
 
+// Dump returns a copy of this member's state machine, for a snapshot.
+func (ctx *Context) Dump() map[string]string {
+	return copyMap(ctx.call.Store)
+}
+
+// Restore replaces the state machine. Updating LastApplied and CommitIndex is your job.
+func (ctx *Context) Restore(snapshot *Snapshot) {
+	ctx.add(object{"type": "restore", "snapshot": snapshot})
+	ctx.call.Store = copyMap(snapshot.Store)
+}
+
+// Persist saves state.Persistent as this handler leaves it, before its messages are sent.
+func (ctx *Context) Persist() {
+	ctx.add(object{"type": "persist"})
+}
+
+// PersistLater starts saving in the background, then calls onPersisted. Messages do not wait.
+func (ctx *Context) PersistLater(tag int) {
+	ctx.add(object{"type": "persistLater", "tag": tag})
+}
+
 // Reply answers a client.
 func (ctx *Context) Reply(request ClientRequest, reply ClientReply) {
 	body := object{"ok": false, "leaderId": reply.LeaderID}
@@ -145,25 +203,40 @@ func (ctx *Context) Debug(format string, values ...any) {
 
 // add encodes the effect now, which keeps later changes to the state out of a message.
 func (ctx *Context) add(effect object) {
-	encoded, err := json.Marshal(effect)
+	ctx.effects = append(ctx.effects, encode(effect))
+}
+
+func encode(value any) json.RawMessage {
+	encoded, err := json.Marshal(value)
 	check(err)
-	ctx.effects = append(ctx.effects, encoded)
+	return encoded
+}
+
+// copyMap returns a shallow copy, which is never nil.
+func copyMap[K comparable, V any](original map[K]V) map[K]V {
+	copied := make(map[K]V, len(original))
+	for key, value := range original {
+		copied[key] = value
+	}
+	return copied
 }
 
 type object = map[string]any
 
 type call struct {
-	ID    MemberID
-	Peers []MemberID
-	Seed  int64
-	State State
-	Store map[string]string
-	Event struct {
+	ID     MemberID
+	Peers  []MemberID
+	Seed   int64
+	MaxLog int
+	State  State
+	Store  map[string]string
+	Event  struct {
 		Type    string
 		Name    string
 		From    MemberID
 		Message Message
 		Request ClientRequest
+		Tag     int
 	}
 }
 
@@ -177,7 +250,7 @@ func main() {
 	input, output := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
 	// Standard output is reserved for the protocol, so fmt.Println goes to standard error.
 	os.Stdout = os.Stderr
-	check(output.Encode(object{"protocol": 1}))
+	check(output.Encode(object{"protocol": 1, "manualDisk": manualDisk}))
 	for {
 		var next call
 		err := input.Decode(&next)
@@ -186,7 +259,8 @@ func main() {
 		}
 		check(err)
 		state, event := &next.State, next.Event
-		ctx := &Context{ID: next.ID, Peers: next.Peers, call: &next, effects: []json.RawMessage{}}
+		ctx := &Context{ID: next.ID, Peers: next.Peers, MaxLog: next.MaxLog, call: &next}
+		ctx.effects = []json.RawMessage{}
 		switch event.Type {
 		case "start":
 			onStart(state, ctx)
@@ -196,6 +270,8 @@ func main() {
 			onMessage(state, ctx, event.From, event.Message)
 		case "request":
 			onClientRequest(state, ctx, event.Request)
+		case "persisted":
+			onPersisted(state, ctx, event.Tag)
 		}
 		check(output.Encode(object{"state": state, "effects": ctx.effects}))
 	}

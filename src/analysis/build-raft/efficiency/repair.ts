@@ -4,6 +4,7 @@ import type { Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
 import { callsIn, sentIn, type Sent } from '#analysis/build-raft/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
+import type { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { Dice } from '#analysis/build-raft/suite/dice.ts';
 import { Director } from '#analysis/build-raft/suite/director/director.ts';
 import { entryTermOf, isLeader, lastIndexOf } from '#analysis/build-raft/suite/public-state.ts';
@@ -28,6 +29,14 @@ function leadAlone(director: Director, leader: Member, voter: Member, count: num
   director.links.setAside();
   director.restart([leader]);
   director.expect(lastIndexOf(leader) >= goal);
+}
+
+/** Ends the director's control: starts all clocks, and sends the messages that it has held. */
+function letRun(simulation: Simulation): void {
+  const { network, cluster, now } = simulation;
+  network.heal();
+  for (const packet of network.held.splice(0)) network.send(now, packet);
+  for (const id of cluster.ids) simulation.setClockRate(id, 1);
 }
 
 function changesLog({ before, after }: HandlerRan): boolean {
@@ -71,18 +80,20 @@ export const repairMessages: Benchmark = (bench) => {
   // Only a new leader starts its search at the end of its log.
   director.elect(leader, [voter]);
   if (director.hasMissedGoal) bench.onMissedGoal();
-  if (!isLeader(leader)) return undefined;
+  if (!isLeader(leader)) {
+    // A missed goal is no failure, unless the members cannot elect a leader on their own either.
+    letRun(simulation);
+    bench.stableLeader();
+    return undefined;
+  }
 
   const index = lastIndexOf(leader);
   const isRepaired = (): boolean => entryTermOf(follower, index) === entryTermOf(leader, index);
   const sent: Sent[] = [];
   let seen = cluster.events.length - 1;
   const events = bench.record(() => {
-    const { network } = simulation;
     simulation.perform({ type: 'crash', member: voter.id });
-    network.heal();
-    for (const packet of network.held.splice(0)) network.send(simulation.now, packet);
-    for (const id of cluster.ids) simulation.setClockRate(id, 1);
+    letRun(simulation);
     simulation.run(REPAIR_MS, () => {
       sent.push(...sentIn(cluster.events.slice(seen)).filter(({ to }) => to !== voter.id));
       seen = cluster.events.length;
