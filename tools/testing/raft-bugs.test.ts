@@ -10,7 +10,10 @@ const DEFAULT_BASE_SEED = 1;
 const STYLES = await loadStyles();
 
 describe('the Build Raft tests', () => {
-  it.each(sampleEvery(20, BUGS))('catch $name with the default seed', ({ program, step }) => {
+  // raft-efficiency.test.ts checks the bugs that name their cause.
+  const bugs = BUGS.filter(({ cause }) => cause === undefined);
+
+  it.each(sampleEvery(20, bugs))('catch $name with the default seed', ({ program, step }) => {
     const tests = TESTS.filter((test) => test.step === step);
     expect(detect(program, DEFAULT_BASE_SEED, tests).isCaught).toBe(true);
   });

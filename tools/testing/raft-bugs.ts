@@ -7,7 +7,13 @@ import type { Program } from '#protocol/build-raft/handler.ts';
 
 type Edits = readonly (readonly [before: string, after: string])[];
 
-export interface KnownBug {
+/** The test that must fail, and the last fact of its explanation. Given for bugs of step 7. */
+interface Expectation {
+  readonly test?: string | undefined;
+  readonly cause?: string | undefined;
+}
+
+export interface KnownBug extends Expectation {
   readonly name: string;
   /** The step that teaches it. */
   readonly step: number;
@@ -39,13 +45,15 @@ const importFixture = <T>(path: string): Promise<T> =>
   import(new URL(path, FOLDER).href) as Promise<T>;
 
 async function loadList(path: string): Promise<KnownBug[]> {
-  const list = await importFixture<{ default: { name: string; base?: string; edits: Edits }[] }>(
-    path,
-  );
-  return list.default.map(({ name, base, edits }) => ({
+  const list = await importFixture<{
+    default: (Expectation & { name: string; base?: string; edits: Edits })[];
+  }>(path);
+  return list.default.map(({ name, base, edits, test, cause }) => ({
     name: name.replace(/\.ts$/, ''),
     step: Number(/^step(\d)/.exec(name)?.[1]),
     program: editedExample(name, edits, base),
+    test,
+    cause,
   }));
 }
 

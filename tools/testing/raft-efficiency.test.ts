@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkSolution } from '#analysis/build-raft/check.ts';
-import { EFFICIENCY_TESTS } from '#analysis/build-raft/efficiency/tests.ts';
+import { EFFICIENCY_TESTS } from '#analysis/build-raft/suite/efficiency/tests.ts';
 import { runTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { assertDefined } from '#base/assert.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
@@ -22,26 +22,36 @@ function check(program: Program, test?: string): CheckResult {
 }
 
 describe('step 7', () => {
-  const bugs = nonEmpty(BUGS.filter(({ step, test }) => step === 7 && test !== undefined), 'bugs');
+  const bugs = nonEmpty(
+    BUGS.filter(({ step, test }) => step === 7 && test !== undefined),
+    'bugs',
+  );
 
-  it.each(sampleEvery(6, bugs.toReversed()))('explains $name with an excerpt that can be saved', ({ program, test, cause }) => {
-    const failure = assertDefined(check(program, test).failure, 'failure');
-    const { violation, run } = failure;
-    expect([violation.rule, violation.facts.at(-1)?.kind]).toEqual(['efficiency', cause]);
-    expect(failure.isUnrepeatable).toBeUndefined();
-    expect(run.events.length).toBeLessThan(400);
-    const cited = violation.facts.map(({ event }) => event);
-    expect(run.events.map(({ id }) => id)).toEqual(expect.arrayContaining(cited));
-    expect(parseFailureFile(formatFailureFile({ failure })).type).toBe('ok');
-  });
+  it.each(sampleEvery(6, bugs.toReversed()))(
+    'explains $name with an excerpt that can be saved',
+    ({ program, test, cause }) => {
+      const failure = assertDefined(check(program, test).failure, 'failure');
+      const { violation, run } = failure;
+      expect([violation.rule, violation.facts.at(-1)?.kind]).toEqual(['efficiency', cause]);
+      expect(failure.isUnrepeatable).toBeUndefined();
+      expect(run.events.length).toBeLessThan(400);
+      const cited = violation.facts.map(({ event }) => event);
+      expect(run.events.map(({ id }) => id)).toEqual(expect.arrayContaining(cited));
+      expect(parseFailureFile(formatFailureFile({ failure })).type).toBe('ok');
+    },
+  );
 
-  it.each(SOLUTIONS.filter(({ step }) => step === 7))('sets up every situation for $name, which is within the budgets', FULL_RUN_ONLY, ({ program }) => {
-    for (const test of EFFICIENCY_TESTS) {
-      const { cluster, hasMissedGoal, measured } = runTest(program, test, 2);
-      expect([cluster.violation, hasMissedGoal], test.id).toEqual([undefined, false]);
-      expect(measured, test.id).toBeGreaterThan(0);
-    }
-  });
+  it.each(SOLUTIONS.filter(({ step }) => step === 7))(
+    'sets up every situation for $name, which is within the budgets',
+    FULL_RUN_ONLY,
+    ({ program }) => {
+      for (const test of EFFICIENCY_TESTS) {
+        const { cluster, hasMissedGoal, measured } = runTest(program, test, 2);
+        expect([cluster.violation, hasMissedGoal], test.id).toEqual([undefined, false]);
+        expect(measured, test.id).toBeGreaterThan(0);
+      }
+    },
+  );
 
   it('reports the first missed budget, and still takes every measure', FULL_RUN_ONLY, () => {
     const { failure, metrics = {}, tests } = check(editedExample('example', []));

@@ -16,6 +16,7 @@ const (
 )
 
 // If this is true, or with --manual-disk, only ctx.Persist and ctx.PersistLater save the state.
+// Otherwise, skip the TODOs that are marked "disk".
 const manualDisk = false
 
 // PersistentExtra holds your own fields that survive a crash. Their names must be capitalized.
@@ -45,8 +46,9 @@ type Message struct {
 	Entries      []LogEntry `json:"entries,omitempty"`
 	LeaderCommit int        `json:"leaderCommit,omitempty"`
 
-	Success    bool `json:"success,omitempty"`
-	MatchIndex int  `json:"matchIndex,omitempty"`
+	Success       bool `json:"success,omitempty"`
+	MatchIndex    int  `json:"matchIndex,omitempty"`
+	ConflictIndex int  `json:"conflictIndex,omitempty"`
 
 	Snapshot *Snapshot `json:"snapshot,omitempty"`
 }
@@ -58,7 +60,8 @@ func onStart(state *State, ctx *Context) {
 	// set up all that other handlers need.
 	// TODO step 5: Create a table in state.Volatile.Extra for each client's latest request and its
 	// result.
-	// TODO step 6: If there is a snapshot, call restoreSnapshot.
+	// TODO step 6: A restart empties the state machine. If there is a snapshot, call
+	// restoreSnapshot.
 	resetElectionTimer(ctx)
 }
 
@@ -93,10 +96,36 @@ func onMessage(state *State, ctx *Context, from MemberID, message Message) {
 func onClientRequest(state *State, ctx *Context, request ClientRequest) {
 	// TODO step 2: A leader appends the request to its log and replicates it. Any other member
 	// replies with ClientReply{OK: false}.
+	// TODO disk: The leader counts its own copy toward the majority. Make sure that this copy would
+	// survive a crash.
 }
 
 // onPersisted runs when a write that you started with ctx.PersistLater is on disk.
 func onPersisted(state *State, ctx *Context, tag int) {
+}
+
+// The log, by index
+
+func snapshotIndex(state *State) int {
+	// TODO step 6: Return the last index that the snapshot covers, or 0 without a snapshot. This is
+	// the index of Log[0].
+	return 0
+}
+
+func lastIndex(state *State) int {
+	// TODO step 6: Return the index of the last entry, counting the entries that the snapshot has
+	// replaced.
+	return len(state.Persistent.Log) - 1
+}
+
+func entryAt(state *State, index int) LogEntry {
+	// TODO step 6: Return the entry with this index, which is no longer its position in the array.
+	return state.Persistent.Log[index]
+}
+
+func entriesAfter(state *State, index int) []LogEntry {
+	// TODO step 6: Return the entries with a higher index than this one.
+	return state.Persistent.Log[index+1:]
 }
 
 // Leader election (§5.2)
@@ -118,17 +147,21 @@ func startElection(state *State, ctx *Context) {
 	// election that has no winner.
 	// TODO step 3: Voters now rely on LastLogIndex and LastLogTerm. Check that your RequestVote has
 	// the index and term of your last entry.
+	// TODO step 6: Use lastIndex and entryAt instead of positions in the array.
+	// TODO disk: A candidate that restarts must not run, or vote, in the same term again.
 }
 
 func onRequestVote(state *State, ctx *Context, request Message) {
 	// TODO step 1: Decide whether to vote for the candidate, and send it a RequestVoteReply. You
 	// can ignore the logs until step 3.
 	// TODO step 3: Grant the vote only if isUpToDate agrees.
+	// TODO disk: The candidate will count this vote even if you crash.
 }
 
 // isUpToDate checks the election restriction (§5.4.1).
 func isUpToDate(state *State, request Message) bool {
 	// TODO step 3: Return whether the candidate's log is at least as up-to-date as this member's.
+	// TODO step 6: Use lastIndex instead of positions in the array.
 	return true
 }
 
@@ -141,11 +174,13 @@ func becomeLeader(state *State, ctx *Context) {
 	// TODO step 1: Take the leader's role, stop the election timer, and call broadcast to announce
 	// yourself.
 	// TODO step 2: Set NextIndex and MatchIndex for every peer, before the first broadcast.
+	// TODO step 6: Use lastIndex instead of positions in the array.
 }
 
 func stepDown(state *State, ctx *Context, term int) {
-	// TODO step 1: Become a follower in term, with no vote cast yet. If you were the leader, think
-	// about both timers.
+	// TODO step 1: Become a follower in the given term, with no vote cast yet. If you were the
+	// leader, think about both timers.
+	// TODO disk: Figure 2 lists the fields that belong on disk. Which of them have just changed?
 }
 
 // Heartbeats and log replication (§5.3)
@@ -161,8 +196,10 @@ func sendAppendEntries(state *State, ctx *Context, peer MemberID) {
 	// A heartbeat is an AppendEntries without entries. Step 2 fills in the rest.
 	// TODO step 2: Send the entries from NextIndex[peer] on, the index and term of the entry before
 	// them, and your commit index.
-	// TODO step 6: If the peer needs an entry that you have discarded, send an InstallSnapshot.
-	// TODO step 7: Avoid sending the entries that are already in flight again.
+	// TODO step 6: If the snapshot has replaced the entry at NextIndex[peer], send an
+	// InstallSnapshot instead. Otherwise, use entryAt and entriesAfter.
+	// TODO step 7: Don't send these entries again with the next request. Assume that they arrive,
+	// and move NextIndex past them.
 	ctx.Send(peer, Message{
 		Type: "AppendEntries", Term: state.Persistent.CurrentTerm, LeaderID: ctx.ID,
 		PrevLogIndex: 0, PrevLogTerm: 0, Entries: nil, LeaderCommit: 0,
@@ -183,20 +220,33 @@ func onAppendEntries(state *State, ctx *Context, request Message) {
 	// TODO step 2: Run the consistency check, store the entries, and reply. Update your commit
 	// index from LeaderCommit, and call applyCommitted. A successful reply carries the last index
 	// that this request covers.
-	// TODO step 6: A late request may start inside your snapshot.
-	// TODO step 7: Add a field to a rejection that says where the conflict starts.
+	// TODO step 6: Convert indexes to positions, also when you truncate. A late request can start
+	// inside your snapshot: skip the part that it covers.
+	// TODO step 7: Add a ConflictIndex from findConflict to a rejection.
+	// TODO disk: A successful reply promises that the entries are on disk. Does a heartbeat need a
+	// write too?
+}
+
+func findConflict(state *State, prevLogIndex int) int {
+	// TODO step 7: Return the index from which the leader should try again. Your log may be too
+	// short, or have the wrong term at PrevLogIndex. Skip that whole term, but stay above your
+	// commit index.
+	return prevLogIndex
 }
 
 func onAppendEntriesReply(state *State, ctx *Context, from MemberID, reply Message) {
 	// TODO step 2: On success, record the follower's progress and call advanceCommitIndex. On
 	// failure, try again from an earlier entry.
-	// TODO step 7: Use the rejection to skip many conflicting entries at once.
+	// TODO step 7: Later entries may be in flight, so a success must not lower NextIndex.
+	// TODO step 7: After a rejection, go back to reply.ConflictIndex. The reply may be late: never
+	// go forward, or below MatchIndex + 1.
 }
 
 func advanceCommitIndex(state *State, ctx *Context) {
 	// TODO step 2: Commit up to the highest index that a majority has stored, and call
 	// applyCommitted.
 	// TODO step 3: Counting copies is not safe for every entry (Figure 8).
+	// TODO step 6: Use lastIndex and entryAt instead of positions in the array.
 }
 
 func applyCommitted(state *State, ctx *Context) {
@@ -205,39 +255,32 @@ func applyCommitted(state *State, ctx *Context) {
 	// TODO step 5: A retried request can be in the log more than once. Apply it only the first
 	// time, and answer a retry with the original result. Advance LastApplied even when you skip
 	// ctx.Apply.
-	// TODO step 6: Call compactLog.
+	// TODO step 6: Use entryAt, but keep passing the index to ctx.Apply. Call compact after the
+	// loop.
 }
 
 // Snapshots (§7)
 
-func snapshotIndex(state *State) int {
-	if state.Persistent.Snapshot == nil {
-		return 0
-	}
-	return state.Persistent.Snapshot.Index
+func storeSnapshot(state *State, ctx *Context, snapshot *Snapshot) {
+	// TODO step 6: Set state.Persistent.Snapshot, and start the log with LogEntry{Term:
+	// snapshot.Term}. Keep the entries after the snapshot only if your entry at snapshot.Index has
+	// the snapshot's term.
+	// TODO disk: If you use the manual disk in this step, save the snapshot too.
 }
 
-func lastIndex(state *State) int {
-	// TODO step 6: Count the entries that the snapshot replaces. Use lastIndex and entryAt wherever
-	// you access the log.
-	return len(state.Persistent.Log) - 1
-}
-
-func entryAt(state *State, index int) LogEntry {
-	// TODO step 6: Log[0] now stands for the snapshot's last entry.
-	return state.Persistent.Log[index]
-}
-
-func compactLog(state *State, ctx *Context) {
-	// TODO step 6: If ctx.MaxLog is not 0 and the log has more applied entries than that, replace
-	// them with a snapshot. Include your table of clients.
+func compact(state *State, ctx *Context) {
+	// TODO step 6: If ctx.MaxLog isn't 0 and the log has more applied entries than that, pass a
+	// snapshot at LastApplied to storeSnapshot. It needs that entry's term, ctx.Dump() and a copy
+	// of your table of clients.
 }
 
 func restoreSnapshot(state *State, ctx *Context, snapshot *Snapshot) {
-	// TODO step 6: Call ctx.Restore, and bring the volatile state in line with the snapshot.
+	// TODO step 6: Call ctx.Restore. Then set CommitIndex, LastApplied and your table of clients
+	// from the snapshot.
 }
 
 func onInstallSnapshot(state *State, ctx *Context, request Message) {
-	// TODO step 6: Store and restore the snapshot, unless it is outdated. Decide which entries to
-	// keep, and answer with an AppendEntriesReply.
+	// TODO step 6: Check the term and follow the leader, as in onAppendEntries. Store and restore
+	// the snapshot, unless you have already committed that far. In both cases, acknowledge
+	// snapshot.Index with an AppendEntriesReply.
 }

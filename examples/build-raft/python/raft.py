@@ -17,6 +17,7 @@ HEARTBEAT_MS = 100
 ELECTION_MS = 400
 
 # If this is True, or with --manual-disk, only ctx.persist and ctx.persistLater save the state.
+# Otherwise, skip the TODOs that are marked "disk".
 MANUAL_DISK = False
 
 
@@ -27,7 +28,8 @@ def onStart(state, ctx):
     # and set up all that other handlers need.
     # TODO step 5: Create a table in state["volatile"]["extra"] for each client's latest request and
     # its result.
-    # TODO step 6: If there is a snapshot, call restoreSnapshot.
+    # TODO step 6: A restart empties the state machine. If there is a snapshot, call
+    # restoreSnapshot.
     resetElectionTimer(ctx)
 
 
@@ -58,10 +60,37 @@ def onClientRequest(state, ctx, request):
     """Runs when a client request arrives. Any member may receive one."""
     # TODO step 2: A leader appends the request to its log and replicates it. Any other member
     # replies with {"ok": False}.
+    # TODO disk: The leader counts its own copy toward the majority. Make sure that this copy would
+    # survive a crash.
 
 
 def onPersisted(state, ctx, tag):
     """Runs when a write that you started with ctx.persistLater is on disk."""
+
+
+# The log, by index
+
+
+def snapshotIndex(state):
+    # TODO step 6: Return the last index that the snapshot covers, or 0 without a snapshot. This is
+    # the index of log[0].
+    return 0
+
+
+def lastIndex(state):
+    # TODO step 6: Return the index of the last entry, counting the entries that the snapshot has
+    # replaced.
+    return len(state["persistent"]["log"]) - 1
+
+
+def entryAt(state, index):
+    # TODO step 6: Return the entry with this index, which is no longer its position in the array.
+    return state["persistent"]["log"][index]
+
+
+def entriesAfter(state, index):
+    # TODO step 6: Return the entries with a higher index than this one.
+    return state["persistent"]["log"][index + 1:]
 
 
 # Leader election (§5.2)
@@ -83,18 +112,22 @@ def startElection(state, ctx):
     # election that has no winner.
     # TODO step 3: Voters now rely on lastLogIndex and lastLogTerm. Check that your RequestVote has
     # the index and term of your last entry.
+    # TODO step 6: Use lastIndex and entryAt instead of positions in the array.
+    # TODO disk: A candidate that restarts must not run, or vote, in the same term again.
 
 
 def onRequestVote(state, ctx, request):
     # TODO step 1: Decide whether to vote for the candidate, and send it a RequestVoteReply. You can
     # ignore the logs until step 3.
     # TODO step 3: Grant the vote only if isUpToDate agrees.
+    # TODO disk: The candidate will count this vote even if you crash.
     pass
 
 
 def isUpToDate(state, request):
     """Checks the election restriction (§5.4.1)."""
     # TODO step 3: Return whether the candidate's log is at least as up-to-date as this member's.
+    # TODO step 6: Use lastIndex instead of positions in the array.
     return True
 
 
@@ -108,12 +141,14 @@ def becomeLeader(state, ctx):
     # TODO step 1: Take the leader's role, stop the election timer, and call broadcast to announce
     # yourself.
     # TODO step 2: Set nextIndex and matchIndex for every peer, before the first broadcast.
+    # TODO step 6: Use lastIndex instead of positions in the array.
     pass
 
 
 def stepDown(state, ctx, term):
-    # TODO step 1: Become a follower in term, with no vote cast yet. If you were the leader, think
-    # about both timers.
+    # TODO step 1: Become a follower in the given term, with no vote cast yet. If you were the
+    # leader, think about both timers.
+    # TODO disk: Figure 2 lists the fields that belong on disk. Which of them have just changed?
     pass
 
 
@@ -130,8 +165,10 @@ def sendAppendEntries(state, ctx, peer):
     # A heartbeat is an AppendEntries without entries. Step 2 fills in the rest.
     # TODO step 2: Send the entries from nextIndex[peer] on, the index and term of the entry before
     # them, and your commit index.
-    # TODO step 6: If the peer needs an entry that you have discarded, send an InstallSnapshot.
-    # TODO step 7: Avoid sending the entries that are already in flight again.
+    # TODO step 6: If the snapshot has replaced the entry at nextIndex[peer], send an
+    # InstallSnapshot instead. Otherwise, use entryAt and entriesAfter.
+    # TODO step 7: Don't send these entries again with the next request. Assume that they arrive,
+    # and move nextIndex past them.
     ctx.send(peer, {
         "type": "AppendEntries", "term": state["persistent"]["currentTerm"], "leaderId": ctx.id,
         "prevLogIndex": 0, "prevLogTerm": 0, "entries": [], "leaderCommit": 0,
@@ -152,14 +189,26 @@ def onAppendEntries(state, ctx, request):
     # TODO step 2: Run the consistency check, store the entries, and reply. Update your commit index
     # from leaderCommit, and call applyCommitted. A successful reply carries the last index that
     # this request covers.
-    # TODO step 6: A late request may start inside your snapshot.
-    # TODO step 7: Add a field to a rejection that says where the conflict starts.
+    # TODO step 6: Convert indexes to positions, also when you truncate. A late request can start
+    # inside your snapshot: skip the part that it covers.
+    # TODO step 7: Add a conflictIndex from findConflict to a rejection.
+    # TODO disk: A successful reply promises that the entries are on disk. Does a heartbeat need a
+    # write too?
+
+
+def findConflict(state, prevLogIndex):
+    # TODO step 7: Return the index from which the leader should try again. Your log may be too
+    # short, or have the wrong term at prevLogIndex. Skip that whole term, but stay above your
+    # commit index.
+    return prevLogIndex
 
 
 def onAppendEntriesReply(state, ctx, sender, reply):
     # TODO step 2: On success, record the follower's progress and call advanceCommitIndex. On
     # failure, try again from an earlier entry.
-    # TODO step 7: Use the rejection to skip many conflicting entries at once.
+    # TODO step 7: Later entries may be in flight, so a success must not lower nextIndex.
+    # TODO step 7: After a rejection, go back to reply["conflictIndex"]. The reply may be late:
+    # never go forward, or below matchIndex + 1.
     pass
 
 
@@ -167,6 +216,7 @@ def advanceCommitIndex(state, ctx):
     # TODO step 2: Commit up to the highest index that a majority has stored, and call
     # applyCommitted.
     # TODO step 3: Counting copies is not safe for every entry (Figure 8).
+    # TODO step 6: Use lastIndex and entryAt instead of positions in the array.
     pass
 
 
@@ -175,43 +225,39 @@ def applyCommitted(state, ctx):
     # lastApplied. The leader sends each result to its client.
     # TODO step 5: A retried request can be in the log more than once. Apply it only the first time,
     # and answer a retry with the original result. Advance lastApplied even when you skip ctx.apply.
-    # TODO step 6: Call compactLog.
+    # TODO step 6: Use entryAt, but keep passing the index to ctx.apply. Call compact after the
+    # loop.
     pass
 
 
 # Snapshots (§7)
 
 
-def snapshotIndex(state):
-    snapshot = state["persistent"].get("snapshot")
-    return snapshot["index"] if snapshot else 0
+def storeSnapshot(state, ctx, snapshot):
+    # TODO step 6: Set state["persistent"]["snapshot"], and start the log with {"term":
+    # snapshot["term"], "command": None}. Keep the entries after the snapshot only if your entry at
+    # snapshot["index"] has the snapshot's term.
+    # TODO disk: If you use the manual disk in this step, save the snapshot too.
+    pass
 
 
-def lastIndex(state):
-    # TODO step 6: Count the entries that the snapshot replaces. Use lastIndex and entryAt wherever
-    # you access the log.
-    return len(state["persistent"]["log"]) - 1
-
-
-def entryAt(state, index):
-    # TODO step 6: log[0] now stands for the snapshot's last entry.
-    return state["persistent"]["log"][index]
-
-
-def compactLog(state, ctx):
-    # TODO step 6: If ctx.maxLog is not None and the log has more applied entries than that, replace
-    # them with a snapshot. Include your table of clients.
+def compact(state, ctx):
+    # TODO step 6: If ctx.maxLog isn't None and the log has more applied entries than that, pass a
+    # snapshot at lastApplied to storeSnapshot. It needs that entry's term, ctx.dump() and a copy of
+    # your table of clients.
     pass
 
 
 def restoreSnapshot(state, ctx, snapshot):
-    # TODO step 6: Call ctx.restore, and bring the volatile state in line with the snapshot.
+    # TODO step 6: Call ctx.restore. Then set commitIndex, lastApplied and your table of clients
+    # from the snapshot.
     pass
 
 
 def onInstallSnapshot(state, ctx, request):
-    # TODO step 6: Store and restore the snapshot, unless it is outdated. Decide which entries to
-    # keep, and answer with an AppendEntriesReply.
+    # TODO step 6: Check the term and follow the leader, as in onAppendEntries. Store and restore
+    # the snapshot, unless you have already committed that far. In both cases, acknowledge
+    # snapshot["index"] with an AppendEntriesReply.
     pass
 
 

@@ -107,6 +107,35 @@ func onClientRequest(state *State, ctx *Context, request ClientRequest) {
 func onPersisted(state *State, ctx *Context, tag int) {
 }
 
+// The log, by index
+
+func snapshotIndex(state *State) int {
+	if state.Persistent.Snapshot == nil {
+		return 0
+	}
+	return state.Persistent.Snapshot.Index
+}
+
+func lastIndex(state *State) int {
+	return snapshotIndex(state) + len(state.Persistent.Log) - 1
+}
+
+func entryAt(state *State, index int) LogEntry {
+	return state.Persistent.Log[index-snapshotIndex(state)]
+}
+
+func entriesAfter(state *State, index int) []LogEntry {
+	return state.Persistent.Log[index-snapshotIndex(state)+1:]
+}
+
+// hasEntry is true inside the snapshot, whose entries are committed and so match the leader's.
+func hasEntry(state *State, index, term int) bool {
+	if index <= snapshotIndex(state) {
+		return true
+	}
+	return index <= lastIndex(state) && entryAt(state, index).Term == term
+}
+
 // Leader election (§5.2)
 
 // resetElectionTimer replaces the running election timer. The random part prevents split votes
@@ -231,7 +260,7 @@ func onAppendEntries(state *State, ctx *Context, request Message) {
 
 	index := request.PrevLogIndex
 	if !hasEntry(state, index, request.PrevLogTerm) {
-		conflictIndex = startOfConflict(state, index)
+		conflictIndex = findConflict(state, index)
 		reply(false, 0)
 		return
 	}
@@ -251,15 +280,15 @@ func onAppendEntries(state *State, ctx *Context, request Message) {
 	reply(true, index)
 }
 
-// startOfConflict lets one rejection skip a whole term.
-func startOfConflict(state *State, index int) int {
-	if index > lastIndex(state) {
+func findConflict(state *State, prevLogIndex int) int {
+	if prevLogIndex > lastIndex(state) {
 		return lastIndex(state) + 1
 	}
-	for index-1 > snapshotIndex(state) && hasEntry(state, index-1, entryAt(state, index).Term) {
+	index, term := prevLogIndex, entryAt(state, prevLogIndex).Term
+	for index > state.Volatile.CommitIndex && hasEntry(state, index, term) {
 		index--
 	}
-	return index
+	return index + 1
 }
 
 func onAppendEntriesReply(state *State, ctx *Context, from MemberID, reply Message) {
@@ -313,37 +342,10 @@ func applyCommitted(state *State, ctx *Context) {
 			ctx.Reply(*command, ClientReply{OK: true, Value: session.Value})
 		}
 	}
-	compactLog(state, ctx)
+	compact(state, ctx)
 }
 
 // Snapshots (§7)
-
-func snapshotIndex(state *State) int {
-	if state.Persistent.Snapshot == nil {
-		return 0
-	}
-	return state.Persistent.Snapshot.Index
-}
-
-func lastIndex(state *State) int {
-	return snapshotIndex(state) + len(state.Persistent.Log) - 1
-}
-
-func entryAt(state *State, index int) LogEntry {
-	return state.Persistent.Log[index-snapshotIndex(state)]
-}
-
-func entriesAfter(state *State, index int) []LogEntry {
-	return state.Persistent.Log[index-snapshotIndex(state)+1:]
-}
-
-// hasEntry is true inside the snapshot, whose entries are committed and so match the leader's.
-func hasEntry(state *State, index, term int) bool {
-	if index <= snapshotIndex(state) {
-		return true
-	}
-	return index <= lastIndex(state) && entryAt(state, index).Term == term
-}
 
 func storeSnapshot(state *State, ctx *Context, snapshot *Snapshot) {
 	log := []LogEntry{{Term: snapshot.Term}}
@@ -354,7 +356,7 @@ func storeSnapshot(state *State, ctx *Context, snapshot *Snapshot) {
 	ctx.Persist()
 }
 
-func compactLog(state *State, ctx *Context) {
+func compact(state *State, ctx *Context) {
 	index := state.Volatile.LastApplied
 	if ctx.MaxLog > 0 && index-snapshotIndex(state) > ctx.MaxLog {
 		storeSnapshot(state, ctx, &Snapshot{

@@ -55,6 +55,33 @@ def onPersisted(state, ctx, tag):
     """Runs when a write that you started with ctx.persistLater is on disk."""
 
 
+# The log, by index
+
+
+def snapshotIndex(state):
+    snapshot = state["persistent"].get("snapshot")
+    return snapshot["index"] if snapshot else 0
+
+
+def lastIndex(state):
+    return snapshotIndex(state) + len(state["persistent"]["log"]) - 1
+
+
+def entryAt(state, index):
+    return state["persistent"]["log"][index - snapshotIndex(state)]
+
+
+def entriesAfter(state, index):
+    return state["persistent"]["log"][index - snapshotIndex(state) + 1:]
+
+
+def hasEntry(state, index, term):
+    """Entries inside the snapshot are committed, so they match the leader's."""
+    if index <= snapshotIndex(state):
+        return True
+    return index <= lastIndex(state) and entryAt(state, index)["term"] == term
+
+
 # Leader election (§5.2)
 
 
@@ -173,13 +200,8 @@ def onAppendEntries(state, ctx, request):
     resetElectionTimer(ctx)
 
     index = request["prevLogIndex"]
-    if index > lastIndex(state):
-        return reply(False, 0, lastIndex(state) + 1)
     if not hasEntry(state, index, request["prevLogTerm"]):
-        conflictTerm = entryAt(state, index)["term"]
-        while index - 1 > snapshotIndex(state) and hasEntry(state, index - 1, conflictTerm):
-            index -= 1
-        return reply(False, 0, index)
+        return reply(False, 0, findConflict(state, index))
     for entry in request["entries"]:
         index += 1
         if not hasEntry(state, index, entry["term"]):
@@ -189,6 +211,15 @@ def onAppendEntries(state, ctx, request):
     volatile["commitIndex"] = max(volatile["commitIndex"], min(request["leaderCommit"], index))
     applyCommitted(state, ctx)
     reply(True, index)
+
+
+def findConflict(state, prevLogIndex):
+    if prevLogIndex > lastIndex(state):
+        return lastIndex(state) + 1
+    index, term = prevLogIndex, entryAt(state, prevLogIndex)["term"]
+    while index > state["volatile"]["commitIndex"] and hasEntry(state, index, term):
+        index -= 1
+    return index + 1
 
 
 def onAppendEntriesReply(state, ctx, sender, reply):
@@ -227,34 +258,10 @@ def applyCommitted(state, ctx):
             sessions[client] = {"seq": seq, "value": ctx.apply(volatile["lastApplied"])}
         if volatile["role"] == "leader" and seq == sessions[client]["seq"]:
             ctx.reply(command, {"ok": True, "value": sessions[client]["value"]})
-    compactLog(state, ctx)
+    compact(state, ctx)
 
 
 # Snapshots (§7)
-
-
-def snapshotIndex(state):
-    snapshot = state["persistent"].get("snapshot")
-    return snapshot["index"] if snapshot else 0
-
-
-def lastIndex(state):
-    return snapshotIndex(state) + len(state["persistent"]["log"]) - 1
-
-
-def entryAt(state, index):
-    return state["persistent"]["log"][index - snapshotIndex(state)]
-
-
-def entriesAfter(state, index):
-    return state["persistent"]["log"][index - snapshotIndex(state) + 1:]
-
-
-def hasEntry(state, index, term):
-    """Entries inside the snapshot are committed, so they match the leader's."""
-    if index <= snapshotIndex(state):
-        return True
-    return index <= lastIndex(state) and entryAt(state, index)["term"] == term
 
 
 def storeSnapshot(state, ctx, snapshot):
@@ -264,7 +271,7 @@ def storeSnapshot(state, ctx, snapshot):
     ctx.persist()
 
 
-def compactLog(state, ctx):
+def compact(state, ctx):
     index = state["volatile"]["lastApplied"]
     if ctx.maxLog is not None and index - snapshotIndex(state) > ctx.maxLog:
         storeSnapshot(state, ctx, {

@@ -1,6 +1,6 @@
 /** The tests of all steps. `npm run raft-detection` measures the seeds that they need. */
 
-import { EFFICIENCY_TESTS } from '#analysis/build-raft/efficiency/tests.ts';
+import { EFFICIENCY_TESTS } from '#analysis/build-raft/suite/efficiency/tests.ts';
 import { directed } from '#analysis/build-raft/suite/director/directed.ts';
 import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { SNAPSHOT_TESTS } from '#analysis/build-raft/suite/snapshot-tests.ts';

@@ -16,6 +16,10 @@ export const EFFICIENCY = {
     text: '其中 {count} 条是 {member} 在计时器“{name}”到期时发送的，大约每 {ms} 毫秒一次。',
     question: '在一个选举超时之内，跟随者需要收到多少次心跳？',
   },
+  'sent-on-many-timers': {
+    text: '其中 {count} 条是 {member} 通过 {names} 个不同的计时器发送的。',
+    question: '所有条目都得到确认之后，这些计时器中还有哪些是必需的？',
+  },
   'sent-on-reply': {
     text: '其中 {count} 条是 {member} 在收到 {type} 消息时发送的。',
     question: '如果对方已经是最新的，还需要回应它的 {type} 吗？',
@@ -81,7 +85,8 @@ export const EFFICIENCY = {
   },
   'slow-backup': {
     text: '在前 {count} 条消息期间，{follower} 没有保存 {member} 的任何条目。',
-    question: '拒绝消息可以告诉领导者什么，让它一次跳过许多冲突的条目？',
+    question:
+      '拒绝消息可以告诉领导者什么，让它一次跳过许多条目？日志太短和任期冲突这两种情况都要考虑。',
   },
   'slow-transfer': {
     text: '{member} 找到日志一致的位置之后，又用了 {count} 条消息，分 {batches} 批把条目复制给 {follower}。',

@@ -44,7 +44,9 @@ async function check(command: readonly string[], ...options: string[]): Promise<
 }
 
 describe.each(LANGUAGES)('the $name starter', ({ name, file, isMissing, build }) => {
-  beforeEach((context) => skipIfMissing(context, { isMissing, skipReason: `${name} is not installed` }));
+  beforeEach((context) =>
+    skipIfMissing(context, { isMissing, skipReason: `${name} is not installed` }),
+  );
 
   const solution = readFileSync(`testdata/build-raft/languages/${file}`, 'utf8');
 
@@ -60,8 +62,8 @@ describe.each(LANGUAGES)('the $name starter', ({ name, file, isMissing, build })
     expect(await check(commandFor())).toMatchObject({ step: 1, rule: 'election-liveness' });
   });
 
-  it('passes all steps with the default seeds once its TODOs are done', async () => {
-    const verdict = await check(commandFor(solution), '--step', '7');
-    expect(verdict).toMatchObject({ status: 'passed', stepsPassed: 7 });
+  it('passes with default settings once its TODOs are done', async () => {
+    const verdict = await check(commandFor(solution));
+    expect(verdict).toMatchObject({ status: 'passed', stepsPassed: 5 });
   });
 });

@@ -17,6 +17,10 @@ export const EFFICIENCY = {
     text: '{member} sent {count} of them from its timer “{name}”, about every {ms} ms.',
     question: 'How many heartbeats does a follower need within one election timeout?',
   },
+  'sent-on-many-timers': {
+    text: '{member} sent {count} of them from {names} different timers.',
+    question: 'Which of these timers are still needed once every entry is acknowledged?',
+  },
   'sent-on-reply': {
     text: '{member} sent {count} of them in response to {type} messages.',
     question: 'If the other member is already up to date, does its {type} need a response?',
@@ -86,7 +90,7 @@ export const EFFICIENCY = {
   'slow-backup': {
     text: 'During the first {count} messages, {follower} stored none of {member}’s entries.',
     question:
-      'What could a rejection tell the leader, so that it can skip many conflicting entries at once?',
+      'What could a rejection tell the leader, so that it can skip many entries at once? Consider both a log that is too short and a log with a conflicting term.',
   },
   'slow-transfer': {
     text: 'After {member} had found where the logs match, it took {count} messages to copy the entries to {follower}. The number of batches was {batches}.',

@@ -1,7 +1,7 @@
 /** Measures the messages that a new leader needs to replace a follower's conflicting entries. */
 
-import type { Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
-import { callsIn, sentIn, type Sent } from '#analysis/build-raft/efficiency/traffic.ts';
+import type { Benchmark } from '#analysis/build-raft/suite/efficiency/bench.ts';
+import { callsIn, sentIn, type Sent } from '#analysis/build-raft/suite/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import type { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
@@ -13,8 +13,10 @@ import { amount, REPAIR_MESSAGE_LIMIT } from '#protocol/build-raft/efficiency.ts
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 
-const ENTRIES = 200;
+const CONFLICTS = 200;
 const TERMS = 4;
+/** The follower's log is also too short, which needs a different hint than a conflict does. */
+const LEADER_ENTRIES = 300;
 /** Long enough for the slowest heartbeats that the contract allows to reach the message limit. */
 const REPAIR_MS = 180_000;
 
@@ -75,8 +77,8 @@ export const repairMessages: Benchmark = (bench) => {
   const { simulation, cluster } = bench;
   const director = new Director(simulation, new Dice(bench.random));
   const [follower, leader, voter] = [director.member(0), director.member(1), director.member(2)];
-  for (let term = 0; term < TERMS; term++) leadAlone(director, follower, voter, ENTRIES / TERMS);
-  leadAlone(director, leader, voter, ENTRIES);
+  for (let term = 0; term < TERMS; term++) leadAlone(director, follower, voter, CONFLICTS / TERMS);
+  leadAlone(director, leader, voter, LEADER_ENTRIES);
   // Only a new leader starts its search at the end of its log.
   director.elect(leader, [voter]);
   if (director.hasMissedGoal) bench.onMissedGoal();

@@ -1,7 +1,7 @@
 /** Measures the time from a leader's crash until a put succeeds. */
 
-import type { Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
-import { callsIn, durationOf, medianPart } from '#analysis/build-raft/efficiency/traffic.ts';
+import type { Benchmark } from '#analysis/build-raft/suite/efficiency/bench.ts';
+import { callsIn, durationOf, medianPart } from '#analysis/build-raft/suite/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import {
   startsElection,

@@ -5,14 +5,14 @@ import {
   type Bench,
   type Benchmark,
   type Measurement,
-} from '#analysis/build-raft/efficiency/bench.ts';
+} from '#analysis/build-raft/suite/efficiency/bench.ts';
 import {
   bytesOf,
   largestGroup,
   sentIn,
   type Sent,
-} from '#analysis/build-raft/efficiency/traffic.ts';
-import { WRITES } from '#analysis/build-raft/efficiency/write-time.ts';
+} from '#analysis/build-raft/suite/efficiency/traffic.ts';
+import { WRITES } from '#analysis/build-raft/suite/efficiency/write-time.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { lastIndexOf } from '#analysis/build-raft/suite/public-state.ts';
 import { elementAt } from '#base/assert.ts';

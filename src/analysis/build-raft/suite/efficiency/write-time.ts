@@ -1,7 +1,7 @@
 /** Measures the time from a client's put to its reply. */
 
-import { DELAY_MS, type Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
-import { callsIn, durationOf, medianPart } from '#analysis/build-raft/efficiency/traffic.ts';
+import { DELAY_MS, type Benchmark } from '#analysis/build-raft/suite/efficiency/bench.ts';
+import { callsIn, durationOf, medianPart } from '#analysis/build-raft/suite/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { indexOfRequest } from '#analysis/build-raft/suite/progress/healthy-group.ts';
 import { amount } from '#protocol/build-raft/efficiency.ts';

@@ -1,7 +1,7 @@
 /** Measures the time to elect a leader while a member that cannot win keeps timing out first. */
 
-import type { Benchmark } from '#analysis/build-raft/efficiency/bench.ts';
-import { callsIn } from '#analysis/build-raft/efficiency/traffic.ts';
+import type { Benchmark } from '#analysis/build-raft/suite/efficiency/bench.ts';
+import { callsIn } from '#analysis/build-raft/suite/efficiency/traffic.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import { startsElection } from '#analysis/build-raft/suite/progress/stalled-election.ts';
 import { isLeader } from '#analysis/build-raft/suite/public-state.ts';
