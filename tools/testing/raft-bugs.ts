@@ -24,6 +24,7 @@ const FOLDER = new URL('../../testdata/build-raft/', import.meta.url);
 const LISTS = [
   'example-bugs.mjs',
   'bugs/library-style.mjs',
+  'bugs/disk.mjs',
   ...[1, 2, 3, 4, 5, 6, 7].map((step) => `bugs/step${step}.mjs`),
 ];
 
@@ -37,7 +38,13 @@ export function editedExample(name: string, edits: Edits, base = 'example.ts'): 
     source = parts.join(after);
   }
   let program: Program | undefined;
-  return { call: (call, isTraced) => (program ??= nativeProgram(source)).call(call, isTraced) };
+  const loaded = (): Program => (program ??= nativeProgram(source));
+  return {
+    call: (call, isTraced) => loaded().call(call, isTraced),
+    get manualDisk() {
+      return loaded().manualDisk;
+    },
+  };
 }
 
 // The fixtures are untyped JavaScript. A wrong shape fails as soon as the edits are applied.
@@ -75,6 +82,7 @@ export function detect(
 ): { readonly isCaught: boolean; readonly calls: number; readonly runs: number } {
   let calls = 0;
   const counted: Program = {
+    manualDisk: program.manualDisk,
     call(call, isTraced) {
       calls++;
       return program.call(call, isTraced);

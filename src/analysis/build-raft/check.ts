@@ -4,7 +4,7 @@ import { Gradebook } from '#analysis/build-raft/credit/gradebook.ts';
 import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { shrinkFailure } from '#analysis/build-raft/shrink/shrink.ts';
 import { runTest, type RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
-import { TESTS } from '#analysis/build-raft/suite/tests.ts';
+import { TESTS, testsFor } from '#analysis/build-raft/suite/tests.ts';
 import { createPrng } from '#base/prng.ts';
 import type { Metrics } from '#protocol/build-raft/efficiency.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
@@ -61,7 +61,8 @@ export function* checkSolution(
   options: CheckOptions,
   suite: readonly RaftTest[] = TESTS,
 ): Generator<CheckProgress, CheckResult> {
-  const selected = suite.filter(({ step }) => step <= options.step);
+  const manualDisk = options.manualDisk === true || program.manualDisk === true;
+  const selected = testsFor({ step: options.step, manualDisk }, suite);
   let tests = selected.map(({ id, step, seeds }): TestTally => {
     return { test: id, step, passed: 0, planned: options.seeds ?? seeds };
   });
@@ -75,7 +76,7 @@ export function* checkSolution(
     const isUnmeasured = measure !== undefined && metrics?.[measure] === undefined;
     // After a missed budget, the check continues only to complete the scoreboard.
     if (failure !== undefined && gradebook === undefined && !isUnmeasured) continue;
-    const run = runTest(program, test, seed);
+    const run = runTest(program, test, seed, manualDisk);
     if (measure !== undefined && run.measured !== undefined)
       metrics = { ...metrics, [measure]: Math.max(run.measured, metrics?.[measure] ?? 0) };
     const hasFailed = run.cluster.violation !== undefined;

@@ -1,5 +1,6 @@
 import type { ExplanationCatalog } from '#analysis/build-raft/explain/catalog.ts';
 import { CAUSES } from '#i18n/zh-CN/explanations/causes.ts';
+import { DISK_FACTS, DISK_TITLES } from '#i18n/zh-CN/explanations/disk.ts';
 import { EFFICIENCY } from '#i18n/zh-CN/explanations/efficiency.ts';
 import { LIVENESS } from '#i18n/zh-CN/explanations/liveness.ts';
 import { RULES } from '#i18n/zh-CN/explanations/rules.ts';
@@ -9,8 +10,8 @@ import { VIOLATIONS } from '#i18n/zh-CN/explanations/violations.ts';
 
 export const messages: ExplanationCatalog = {
   rules: RULES,
-  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...SNAPSHOT_FACTS, ...EFFICIENCY },
-  tests: { ...TEST_TITLES, ...SNAPSHOT_TITLES },
+  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...DISK_FACTS, ...SNAPSHOT_FACTS, ...EFFICIENCY },
+  tests: { ...TEST_TITLES, ...DISK_TITLES, ...SNAPSHOT_TITLES },
   goTo: {
     vote: '跳到投票',
     election: '跳到选举',

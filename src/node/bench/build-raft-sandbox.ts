@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { runTest } from '#analysis/build-raft/suite/raft-test.ts';
-import { TESTS } from '#analysis/build-raft/suite/tests.ts';
+import { testsFor } from '#analysis/build-raft/suite/tests.ts';
 import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
 import { ratioRow, rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { loadProgram } from '#runtime/build-raft/load-program.ts';
@@ -14,7 +14,7 @@ const REPETITIONS = 3;
 function microsPerEvent(program: Parameters<typeof runTest>[0], seed: number): number {
   const began = process.cpuUsage();
   let events = 0;
-  for (const test of TESTS.filter(({ step }) => step <= 5))
+  for (const test of testsFor({ step: 5 }))
     events += runTest(program, test, seed).cluster.events.length;
   const { user, system } = process.cpuUsage(began);
   return (user + system) / events;

@@ -1,12 +1,10 @@
 /** Converts between a recorded state, whose log is full, and the form that a solution sees. */
 
-import type { LogEntry, RaftState } from '#protocol/build-raft/handler.ts';
-
-type Persistent = RaftState['persistent'];
+import type { LogEntry, PersistentState, RaftState } from '#protocol/build-raft/handler.ts';
 
 // A program gets back the very objects that it returned, which spares the sandbox a copy per call.
 const originalStates = new WeakMap<RaftState, RaftState>();
-const originalParts = new WeakMap<Persistent, Persistent>();
+const originalParts = new WeakMap<PersistentState, PersistentState>();
 
 /** Returns the state without the entries that its snapshot replaces. */
 export function compacted(state: RaftState): RaftState {

@@ -51,6 +51,8 @@ export interface RaftState {
   };
 }
 
+export type PersistentState = RaftState['persistent'];
+
 export type RaftMessage = JsonObject & { readonly type: string };
 
 export type HandlerEvent =

@@ -8,6 +8,8 @@ export interface LiveOptions {
   readonly step: Step;
   readonly size: number;
   readonly seed: number;
+  /** Turns the manual disk on, even if the solution does not opt in. */
+  readonly manualDisk?: boolean | undefined;
 }
 
 export type LiveCommand =

@@ -5,6 +5,7 @@ import type {
   ClientRequest,
   Effect,
   HandlerEvent,
+  PersistentState,
   RaftState,
 } from '#protocol/build-raft/handler.ts';
 
@@ -20,18 +21,25 @@ export interface HandlerRan extends EventBase {
   readonly type: 'handler';
   readonly member: string;
   readonly event: HandlerEvent;
-  /** The event that sent the message, set the timer or began the request. */
+  /** The event that sent the message, set the timer, or began the request or the write. */
   readonly cause: number | undefined;
   /** Both states have the full log, including the entries that a snapshot has replaced. */
   readonly before: RaftState;
   /** Equal to `before` if the handler failed. */
   readonly after: RaftState;
   readonly effects: readonly Effect[];
+  /** With the manual disk, the saved state after the call. Its log is full too. */
+  readonly disk?: PersistentState;
 }
 
 export type RunEvent =
   | HandlerRan
-  | (EventBase & { readonly type: 'crash'; readonly member: string })
+  /** With the manual disk, `disk` is the state that survives. */
+  | (EventBase & {
+      readonly type: 'crash';
+      readonly member: string;
+      readonly disk?: PersistentState;
+    })
   /** A client begins a request. */
   | (EventBase & { readonly type: 'invoke'; readonly request: ClientRequest })
   /** A client receives the reply that it was waiting for, which the event `cause` sent. */

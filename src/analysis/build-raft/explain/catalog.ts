@@ -1,6 +1,7 @@
 /** Everything that one language needs to explain violations. English defines the kinds of facts. */
 
 import type { CAUSES } from '#analysis/build-raft/explain/en/causes.ts';
+import type { DISK_FACTS } from '#analysis/build-raft/explain/en/disk.ts';
 import type { EFFICIENCY } from '#analysis/build-raft/explain/en/efficiency.ts';
 import type { LIVENESS } from '#analysis/build-raft/explain/en/liveness.ts';
 import type { SNAPSHOT_FACTS } from '#analysis/build-raft/explain/en/snapshots.ts';
@@ -12,6 +13,7 @@ import type { Rule } from '#protocol/build-raft/verdict.ts';
 type English = typeof VIOLATIONS &
   typeof CAUSES &
   typeof LIVENESS &
+  typeof DISK_FACTS &
   typeof SNAPSHOT_FACTS &
   typeof EFFICIENCY;
 

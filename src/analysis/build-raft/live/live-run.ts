@@ -26,12 +26,13 @@ export class LiveRun {
   #reported = 0;
   #characters = 0;
 
-  constructor(program: Program, { step, size, seed }: LiveOptions) {
+  constructor(program: Program, { step, size, seed, manualDisk }: LiveOptions) {
     // The user may crash members in any step, so a rule of a later step is reported too.
     const cluster = new Cluster(program, {
       step: step < 4 ? 4 : step,
       size,
       maxLog: step >= 6 ? MAX_LOG : undefined,
+      manualDisk: manualDisk === true || program.manualDisk === true,
       isTraced: true,
     });
     this.#simulation = new Simulation(cluster, seed);
@@ -100,8 +101,10 @@ export class LiveRun {
   #play(watchMs: number): void {
     const simulation = this.#simulation;
     for (let left = watchMs; left > 0;) {
-      const { now, network } = simulation;
-      const slowdown = network.nextArrival === Infinity ? SLOWDOWN.quiet : SLOWDOWN.busy;
+      const { now, network, cluster } = simulation;
+      const isWriting = cluster.ids.some((id) => cluster.disk(id).writes.length > 0);
+      const slowdown =
+        network.nextArrival === Infinity && !isWriting ? SLOWDOWN.quiet : SLOWDOWN.busy;
       if (!this.#runToEvent(left / slowdown)) return;
       left -= Math.max(EVENT_WATCH_MS, (simulation.now - now) * slowdown);
     }

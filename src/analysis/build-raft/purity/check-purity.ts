@@ -33,7 +33,7 @@ function answeredCalls(cluster: Cluster): AnsweredCall[] {
   for (const { action, event: ran } of movesOf(cluster)) {
     if (ran.type !== 'handler' && ran.type !== 'crash') continue;
     const member = assertDefined(members.get(ran.member), `member ${ran.member}`);
-    if (ran.type === 'crash') crashMember(member);
+    if (ran.type === 'crash') crashMember(member, ran.disk);
     else {
       calls.push({ call: callOf(member, action.seed, ran.event, cluster.maxLog), ran });
       recordCall(member, ran);

@@ -48,6 +48,8 @@ function targetOf(effect: Effect): string {
     case 'apply':
     case 'restore':
       return 'state machine';
+    case 'persist':
+    case 'persistLater':
     case 'debug':
       return effect.type;
   }

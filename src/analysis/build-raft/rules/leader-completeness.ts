@@ -2,6 +2,7 @@
 
 import { committedBy, faultyCommit } from '#analysis/build-raft/rules/causes/commits.ts';
 import { firstOf } from '#analysis/build-raft/rules/causes/history.ts';
+import { lostVote } from '#analysis/build-raft/rules/causes/unsaved-votes.ts';
 import { compareVoters, missingVotes } from '#analysis/build-raft/rules/causes/votes.ts';
 import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
@@ -24,6 +25,9 @@ function causes(run: RunSoFar, election: HandlerRan, commit: Commit): readonly F
   const { isFair, facts: votes } = compareVoters(run, election);
   const committed = committedBy(run, commit);
   if (missing.length > 0 || !isFair) return [...firstOf(missing, votes), committed];
+  // A voter that forgets the new term can still help the old leader to commit.
+  const lost = firstOf(...run.members.map(({ id }) => lostVote(run, election, id)));
+  if (lost.length > 0) return [committed, ...lost];
   return [...firstOf(faultyCommit(run, commit), [committed]), ...votes];
 }
 

@@ -8,6 +8,7 @@ import {
   monotoneCommit,
   oneEntryPerIndex,
 } from '#analysis/build-raft/rules/commits.ts';
+import { DiskDurability, oneWinPerTerm, WriteLimit } from '#analysis/build-raft/rules/disk.ts';
 import {
   electionSafety,
   monotoneTerm,
@@ -64,12 +65,14 @@ function acknowledgedWrite(
 
 export class Monitor {
   readonly #past = new Milestones();
+  readonly #diskDurability = new DiskDurability();
   readonly #linearizability: Linearizability;
   readonly #checks: readonly Check[];
 
   constructor(readonly run: RunSoFar) {
     this.#linearizability = new Linearizability(run, this.#past);
     const messageLimit = new MessageLimit();
+    const writeLimit = new WriteLimit();
     const exactlyOnce = new ExactlyOnce();
     // Each check with its first step. If a call breaks several rules, the first one is reported.
     const checks: readonly (readonly [Step, Check])[] = [
@@ -78,23 +81,27 @@ export class Monitor {
       [1, monotoneTerm],
       [1, monotoneVote],
       [1, electionSafety],
+      [1, oneWinPerTerm],
       [2, leaderAppendOnly],
       [2, committedEntriesStay],
       [2, monotoneCommit],
       [2, logMatching],
       [2, oneEntryPerIndex],
+      [2, (observation) => this.#diskDurability.check(observation)],
       [2, durability],
       [2, applyOrder],
       [5, (observation) => exactlyOnce.check(observation)],
       [1, snapshotContents],
       [6, logSize],
       [1, (observation) => messageLimit.check(observation)],
+      [1, (observation) => writeLimit.check(observation)],
     ];
     this.#checks = checks.filter(([step]) => step <= run.step).map(([, check]) => check);
   }
 
   observe(event: RunEvent): Violation | undefined {
     const { run } = this;
+    this.#diskDurability.record(event);
     if (event.type === 'handler') return this.#observeCall(event);
     if (event.type === 'invoke' && run.step >= 5) this.#linearizability.invoke(event.request);
     if (event.type !== 'response' || run.step === 1) return undefined;

@@ -45,7 +45,7 @@ export function causalPast({ moves, witnesses }: Best): Candidate {
 
 /** Whether a call changed anything that the rules look at. Heartbeats do not. */
 function isProgress(event: RunEvent): boolean {
-  if (event.type !== 'handler') return true;
+  if (event.type !== 'handler' || event.event.type === 'persisted') return true;
   const [before, after] = [event.before, event.after].map(({ persistent, volatile }) => {
     const { currentTerm, votedFor, log } = persistent;
     const { role, commitIndex, matchIndex, nextIndex } = volatile;
@@ -84,7 +84,8 @@ function* withoutGroups(best: Best, keyOf: (event: RunEvent) => unknown): Genera
 }
 
 /** Timers, requests and crashes begin causal chains. Removing one also removes its deliveries. */
-const isRoot = ({ action }: Move): boolean => !('sentBy' in action) && action.type !== 'start';
+const isRoot = ({ action }: Move): boolean =>
+  !('sentBy' in action) && action.type !== 'start' && action.type !== 'persisted';
 
 /** Delta debugging: removes ever smaller stretches of the selected moves, from the end. */
 function* withoutStretches(

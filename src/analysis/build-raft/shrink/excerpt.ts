@@ -37,12 +37,13 @@ export function patternOf(event: RunEvent): string {
   ]);
 }
 
-/** Splits the events at the moments when no message or reply is in flight. */
+/** Splits the events at the moments when no message, reply or disk write is in flight. */
 function exchangesOf(events: readonly RunEvent[]): RunEvent[][] {
   const lastDelivery = new Map<number | undefined, number>();
   for (const [index, event] of events.entries()) {
     const isDelivery =
-      event.type === 'response' || (event.type === 'handler' && event.event.type === 'message');
+      event.type === 'response' ||
+      (event.type === 'handler' && ['message', 'persisted'].includes(event.event.type));
     if (isDelivery) lastDelivery.set(event.cause, index);
   }
   const exchanges: RunEvent[][] = [];

@@ -146,7 +146,8 @@ function retime(moves: readonly Move[], size: number): Action[] {
     timeouts.set(client, now + CLIENT_TIMEOUT_MS);
   };
   return moves.map(({ action, event }, index) => {
-    if (index >= size) now += 'sentBy' in action ? DELIVERY_GAP_MS : OTHER_GAP_MS;
+    if (index >= size)
+      now += 'sentBy' in action || action.type === 'persisted' ? DELIVERY_GAP_MS : OTHER_GAP_MS;
     if (event.type === 'invoke') attempt(event.request.clientId);
     if (event.type === 'response') timeouts.delete(event.request.clientId);
     if (action.type === 'request' && event.type === 'handler' && event.event.type === 'request') {

@@ -7,7 +7,10 @@ import type { Operation } from '#protocol/build-raft/handler.ts';
 
 export type Choice =
   | { readonly type: 'start'; readonly member: string }
-  | { readonly type: 'crash'; readonly member: string }
+  /** The unfinished writes that were started up to the event `keepsUpTo` reach the disk. */
+  | { readonly type: 'crash'; readonly member: string; readonly keepsUpTo?: number | undefined }
+  /** Completes the member's oldest background write. */
+  | { readonly type: 'persisted'; readonly member: string }
   | { readonly type: 'timer'; readonly member: string; readonly name: string }
   /** Delivers the `nth` message that the event `sentBy` sent to the member. */
   | {

@@ -6,6 +6,7 @@
 import { handlerProblem } from '#analysis/build-raft/rules/handler-problem.ts';
 import { Monitor } from '#analysis/build-raft/rules/monitor.ts';
 import type { Action } from '#analysis/build-raft/simulator/action.ts';
+import { Disk } from '#analysis/build-raft/simulator/disk.ts';
 import { withFullLog } from '#analysis/build-raft/simulator/full-log.ts';
 import {
   callOf,
@@ -24,6 +25,8 @@ export interface ClusterOptions {
   readonly size: number;
   /** The most applied entries that a log may keep. By default, there is no limit. */
   readonly maxLog?: number | undefined;
+  /** Whether only `persist` and `persistLater` save the state. */
+  readonly manualDisk?: boolean;
   /** Whether to record the line of code behind each effect. */
   readonly isTraced?: boolean;
 }
@@ -31,6 +34,7 @@ export interface ClusterOptions {
 export class Cluster {
   readonly step: Step;
   readonly maxLog: number | undefined;
+  readonly manualDisk: boolean;
   readonly ids: readonly string[];
   readonly members: readonly Member[];
   /** The actions performed. `events[i]` is the result of `actions[i]`. */
@@ -43,6 +47,7 @@ export class Cluster {
   readonly #byId = new Map<number, RunEvent>();
   /** Each client's latest request, and whether it still waits for the reply. */
   readonly #clients = new Map<string, { readonly request: ClientRequest; isWaiting: boolean }>();
+  readonly #disks = new Map<string, Disk>();
   readonly #monitor: Monitor;
 
   constructor(
@@ -53,11 +58,18 @@ export class Cluster {
     this.maxLog = options.maxLog;
     this.ids = Array.from({ length: options.size }, (_, index) => `s${index + 1}`);
     this.members = this.ids.map((id) => newMember(id, this.ids));
+    this.manualDisk = options.manualDisk ?? false;
+    for (const { id, state } of this.members)
+      this.#disks.set(id, new Disk(state.persistent, this.manualDisk));
     this.#monitor = new Monitor(this);
   }
 
   member(id: string): Member {
     return assertDefined(this.members[this.ids.indexOf(id)], `member ${id}`);
+  }
+
+  disk(member: string): Disk {
+    return assertDefined(this.#disks.get(member), 'disk of a member');
   }
 
   /** Returns the request that a client is waiting for, if any. */
@@ -99,9 +111,23 @@ export class Cluster {
     const member = this.member(action.member);
     if (member.isUp === (action.type === 'start')) return undefined;
     switch (action.type) {
-      case 'crash':
-        crashMember(member);
-        return { type: 'crash', id, at, member: member.id };
+      case 'crash': {
+        const disk = this.disk(member.id);
+        disk.crash(action.keepsUpTo);
+        crashMember(member, disk.saved);
+        return {
+          type: 'crash',
+          id,
+          at,
+          member: member.id,
+          ...(this.manualDisk && { disk: disk.saved }),
+        };
+      }
+      case 'persisted': {
+        const write = this.disk(member.id).complete();
+        if (write === undefined) return undefined;
+        return this.#call(action, member, { type: 'persisted', tag: write.tag }, write.startedBy);
+      }
       case 'start':
         member.isUp = true;
         return this.#call(action, member, { type: 'start' }, undefined);
@@ -143,6 +169,8 @@ export class Cluster {
     const result = this.program.call(call, this.options.isTraced ?? false);
     const after = result.type === 'ok' ? withFullLog(result.state, before, this.events) : before;
     const effects = result.type === 'ok' ? result.effects : [];
+    const disk = this.disk(member.id);
+    disk.record(id, after.persistent, effects);
     const ran: HandlerRan = {
       type: 'handler',
       id,
@@ -153,6 +181,7 @@ export class Cluster {
       before,
       after,
       effects,
+      ...(this.manualDisk && { disk: disk.saved }),
     };
     if (result.type === 'error') this.report(handlerProblem(this, ran, result.problem));
     recordCall(member, ran);

@@ -37,9 +37,10 @@ export const newMember = (id: string, all: readonly string[]): Member => ({
   timers: new Map(),
 });
 
-export function crashMember(member: Member): void {
+/** @param persistent the state on disk, if it can differ from the one in memory */
+export function crashMember(member: Member, persistent = member.state.persistent): void {
   member.isUp = false;
-  member.state = { persistent: member.state.persistent, volatile: INITIAL.volatile };
+  member.state = { persistent, volatile: INITIAL.volatile };
   member.store = {};
   member.timers.clear();
 }

@@ -1,11 +1,15 @@
-/** Drives a cluster in virtual time: fires its timers and carries its messages. */
+/** Drives a cluster in virtual time: fires timers, carries messages and completes disk writes. */
 
 import type { Choice } from '#analysis/build-raft/simulator/action.ts';
 import type { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
+import { DiskSchedule, type DiskSpeed } from '#analysis/build-raft/simulator/disk-schedule.ts';
 import { Network, type Packet } from '#analysis/build-raft/simulator/network.ts';
 import { assertDefined } from '#base/assert.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
+
+/** The writes that `onPersisted` may add to an instant completion. Such a chain need not end. */
+const INSTANT_FOLLOW_UPS = 3;
 
 /** A member's own clock, which may run fast, run slow or stop, and the timers set on it. */
 class MemberClock {
@@ -40,10 +44,11 @@ export class Simulation {
   now: number;
   readonly network: Network;
   readonly #clocks = new Map<string, MemberClock>();
+  readonly #disks: DiskSchedule;
   readonly #seeds: Prng;
   #lastId: number;
 
-  /** The cluster may have a past. Its timers then start over, and no message is in flight. */
+  /** The cluster may have a past. Its timers and writes start over, with no message in flight. */
   constructor(
     readonly cluster: Cluster,
     seed: number,
@@ -52,10 +57,12 @@ export class Simulation {
     this.#lastId = cluster.events.reduce((last, { id }) => Math.max(last, id), 0);
     this.network = new Network(createPrng(seed, 'network'));
     this.#seeds = createPrng(seed, 'handlers');
+    this.#disks = new DiskSchedule(cluster, this.network, createPrng(seed, 'disks'));
     for (const { id, timers } of cluster.members) {
       const clock = new MemberClock();
       for (const [name, { ms }] of timers) clock.deadlines.set(name, this.now + ms);
       this.#clocks.set(id, clock);
+      this.#disks.schedule(this.now, id);
     }
   }
 
@@ -64,12 +71,23 @@ export class Simulation {
     this.#clock(member).setRate(this.now, rate);
   }
 
+  setDiskSpeed(member: string, speed: DiskSpeed): void {
+    this.#disks.setSpeed(this.now, member, speed);
+  }
+
   /** Performs an action now, and schedules what follows from it. */
   perform(choice: Choice): RunEvent | undefined {
     const seed = this.#seeds.nextUint32();
-    const event = this.cluster.perform({ ...choice, id: ++this.#lastId, at: this.now, seed });
+    const decided =
+      choice.type === 'crash'
+        ? { keepsUpTo: this.#disks.drawSurvivor(choice.member), ...choice }
+        : choice;
+    const event = this.cluster.perform({ ...decided, id: ++this.#lastId, at: this.now, seed });
     if (event?.type === 'crash') this.#clock(event.member).deadlines.clear();
-    if (event?.type === 'handler') this.#schedule(event);
+    if (event?.type === 'handler') {
+      this.#schedule(event);
+      this.#scheduleWrites(event);
+    }
     return event;
   }
 
@@ -96,22 +114,36 @@ export class Simulation {
   /** Performs the next action that is due by `end`. Returns false if there is none. */
   #advance(end: number): boolean {
     let at = this.network.nextArrival;
-    let timer: Choice | undefined;
+    let local: Choice | undefined;
     for (const [member, clock] of this.#clocks) {
+      const savedAt = this.#disks.nextCompletion(member);
+      if (savedAt < at) {
+        at = savedAt;
+        local = { type: 'persisted', member };
+      }
       const next = clock.nextTimer();
       if (next === undefined || next.at >= at) continue;
       at = next.at;
-      timer = { type: 'timer', member, name: next.name };
+      local = { type: 'timer', member, name: next.name };
     }
     this.now = Math.max(this.now, Math.min(at, end));
     if (at > end) return false;
-    const choice = timer ?? this.network.arrive()?.delivery;
+    const choice = local ?? this.network.arrive()?.delivery;
     if (choice !== undefined) this.perform(choice);
     return true;
   }
 
   #clock(member: string): MemberClock {
     return assertDefined(this.#clocks.get(member), `clock of ${member}`);
+  }
+
+  #scheduleWrites({ member, event }: HandlerRan): void {
+    const { writes } = this.cluster.disk(member);
+    if (writes.length === 0) return;
+    this.#disks.schedule(this.now, member);
+    if (event.type === 'persisted' || !this.#disks.drawIsInstant(member)) return;
+    for (let left = writes.length + INSTANT_FOLLOW_UPS; left > 0 && writes.length > 0; left--)
+      this.perform({ type: 'persisted', member });
   }
 
   #schedule({ id: sentBy, member: from, event, effects }: HandlerRan): void {

@@ -16,6 +16,8 @@ export interface RaftTest {
   readonly sizes: readonly number[];
   /** The values of `ctx.maxLog` to choose from. By default, there is no limit. */
   readonly maxLogs?: readonly number[];
+  /** Whether a check includes it only with the manual disk. */
+  readonly needsManualDisk?: boolean;
   /** The default number of runs. */
   readonly seeds: number;
   /** The measure that a test of step 7 reports to `onMeasured`. */
@@ -43,11 +45,16 @@ export interface TestRun {
   readonly measured?: number | undefined;
 }
 
-export function runTest(program: Program, test: RaftTest, seed: number): TestRun {
+export function runTest(
+  program: Program,
+  test: RaftTest,
+  seed: number,
+  manualDisk = program.manualDisk === true,
+): TestRun {
   const random = createPrng(seed, test.id);
   const size = elementAt(test.sizes, random.nextBelow(test.sizes.length));
   const maxLog = test.maxLogs?.[random.nextBelow(test.maxLogs.length)];
-  const cluster = new Cluster(program, { step: test.step, size, maxLog });
+  const cluster = new Cluster(program, { step: test.step, size, maxLog, manualDisk });
   const simulation = new Simulation(cluster, seed);
   for (const member of cluster.ids) simulation.perform({ type: 'start', member });
   let hasMissedGoal = false;

@@ -2,6 +2,7 @@
 
 import { EFFICIENCY_TESTS } from '#analysis/build-raft/suite/efficiency/tests.ts';
 import { directed } from '#analysis/build-raft/suite/director/directed.ts';
+import { DISK_SNAPSHOT_TESTS, DISK_TESTS } from '#analysis/build-raft/suite/disk-tests.ts';
 import type { RaftTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { SNAPSHOT_TESTS } from '#analysis/build-raft/suite/snapshot-tests.ts';
 import {
@@ -48,6 +49,7 @@ import {
 } from '#analysis/build-raft/suite/steps/safety.ts';
 import { shortLeaderships } from '#analysis/build-raft/suite/steps/short-leaderships.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
+import type { CheckOptions } from '#protocol/build-raft/verdict.ts';
 
 const ANY_SIZE = [3, 4, 5];
 
@@ -102,6 +104,7 @@ export const TESTS: readonly RaftTest[] = [
   test(4, 'restart-in-lower-term', 3, [3, 3, 5], directed(longerLogLowerTerm)),
   test(4, 'any-majority', 16, [3, 3, 3, 4, 5], directed(anyMajority)),
   test(4, 'random-crashes', 4, ANY_SIZE, randomFaults),
+  ...DISK_TESTS,
 
   test(5, 'duplicate-requests', 60, [3], directed(duplicateRequests)),
   test(5, 'forwarded-write', 8, [3, 5], directed(forwardedWrite)),
@@ -118,5 +121,13 @@ export const TESTS: readonly RaftTest[] = [
   test(5, 'random-requests', 4, ANY_SIZE, randomFaults),
 
   ...SNAPSHOT_TESTS,
+  ...DISK_SNAPSHOT_TESTS,
   ...EFFICIENCY_TESTS,
 ];
+
+/** Returns the tests that a check with these options runs. */
+export const testsFor = (
+  { step, manualDisk = false }: Pick<CheckOptions, 'step' | 'manualDisk'>,
+  suite: readonly RaftTest[] = TESTS,
+): RaftTest[] =>
+  suite.filter((one) => one.step <= step && (manualDisk || one.needsManualDisk !== true));

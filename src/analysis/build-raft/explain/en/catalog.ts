@@ -1,5 +1,6 @@
 import type { ExplanationCatalog } from '#analysis/build-raft/explain/catalog.ts';
 import { CAUSES } from '#analysis/build-raft/explain/en/causes.ts';
+import { DISK_FACTS, DISK_TITLES } from '#analysis/build-raft/explain/en/disk.ts';
 import { EFFICIENCY } from '#analysis/build-raft/explain/en/efficiency.ts';
 import { LIVENESS } from '#analysis/build-raft/explain/en/liveness.ts';
 import { RULES } from '#analysis/build-raft/explain/en/rules.ts';
@@ -9,8 +10,8 @@ import { VIOLATIONS } from '#analysis/build-raft/explain/en/violations.ts';
 
 export const ENGLISH_EXPLANATIONS: ExplanationCatalog = {
   rules: RULES,
-  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...SNAPSHOT_FACTS, ...EFFICIENCY },
-  tests: { ...TEST_TITLES, ...SNAPSHOT_TITLES },
+  facts: { ...VIOLATIONS, ...CAUSES, ...LIVENESS, ...DISK_FACTS, ...SNAPSHOT_FACTS, ...EFFICIENCY },
+  tests: { ...TEST_TITLES, ...DISK_TITLES, ...SNAPSHOT_TITLES },
   goTo: {
     vote: 'Go to the vote',
     election: 'Go to the election',

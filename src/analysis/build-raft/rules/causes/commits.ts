@@ -7,10 +7,12 @@ import {
   holdersAt,
   lastChange,
   logAfter,
+  matchIndexOf,
   messageOf,
   senderOf,
   trigger,
 } from '#analysis/build-raft/rules/causes/history.ts';
+import { unsavedAcknowledgment } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
 import { faultyChange, faultyOrigin } from '#analysis/build-raft/rules/causes/writes.ts';
 import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
@@ -21,7 +23,6 @@ import {
   type Commit,
   type RunSoFar,
 } from '#analysis/build-raft/rules/run-so-far.ts';
-import type { RaftState } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 
@@ -81,11 +82,6 @@ function faultyFollowerCommit(run: RunSoFar, commit: Commit): readonly Fact[] {
   return commitIndex < index ? [fact('committed-ahead', call, { ...values, commitIndex })] : [];
 }
 
-function matchIndexOf({ volatile }: RaftState, member: string): number {
-  const value = volatile.matchIndex[member];
-  return typeof value === 'number' ? value : 0;
-}
-
 /** Explains why a leader's `matchIndex` counts a member that lacks the entry, if it does. */
 function miscounted(run: RunSoFar, commit: Commit, member: string): readonly Fact[] {
   const { call, index, entry, term } = commit;
@@ -114,11 +110,14 @@ function miscounted(run: RunSoFar, commit: Commit, member: string): readonly Fac
 /** Finds a follower that dropped entries after its leader had counted them, so repair never ends. */
 export function droppedAcknowledged(run: RunSoFar, last: HandlerRan): readonly Fact[] {
   const leaders = run.members.filter(({ state }) => state.volatile.role === 'leader');
-  for (const { state: leader } of leaders) {
+  for (const { id: leaderId, state: leader } of leaders) {
+    const latest = callsUpTo(run, last, leaderId).at(-1) ?? last;
     for (const { id, state } of run.members) {
       const index = matchIndexOf(leader, id);
       const { currentTerm, log } = state.persistent;
       if (currentTerm !== leader.persistent.currentTerm || index < log.length) continue;
+      const unsaved = unsavedAcknowledgment(run, latest, id, index);
+      if (unsaved.length > 0) return unsaved;
       const change = lastChange(run, last, id, index);
       if (change !== undefined) return faultyChange(run, change, index);
     }

@@ -7,7 +7,7 @@
 import { isSameEntry, type Log } from '#analysis/build-raft/rules/entries.ts';
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
-import type { LogEntry, RaftMessage } from '#protocol/build-raft/handler.ts';
+import type { LogEntry, RaftMessage, RaftState } from '#protocol/build-raft/handler.ts';
 import type { HandlerRan, RunEvent } from '#protocol/build-raft/run.ts';
 import type { Fact } from '#protocol/build-raft/verdict.ts';
 
@@ -43,6 +43,23 @@ export const actsAsLeader = ({ before, after }: HandlerRan): boolean =>
 export const lastCrashBefore = (run: RunSoFar, call: HandlerRan): RunEvent | undefined =>
   eventsUpTo(run, call).findLast((event) => event.type === 'crash' && event.member === call.member);
 
+export const nextCrashAfter = (
+  { events }: RunSoFar,
+  call: HandlerRan,
+): Extract<RunEvent, { type: 'crash' }> | undefined =>
+  events
+    .slice(events.indexOf(call))
+    .filter((event) => event.type === 'crash')
+    .find(({ member }) => member === call.member);
+
+export const startsWrite = ({ effects }: HandlerRan): boolean =>
+  effects.some(({ type }) => type === 'persistLater');
+
+export function matchIndexOf({ volatile }: RaftState, member: string): number {
+  const value = volatile.matchIndex[member];
+  return typeof value === 'number' ? value : 0;
+}
+
 export const isBefore = ({ events }: RunSoFar, a: RunEvent, b: RunEvent): boolean =>
   events.indexOf(a) < events.indexOf(b);
 
@@ -74,6 +91,8 @@ export function trigger(run: RunSoFar, call: HandlerRan): readonly Fact[] {
   if (event.type === 'timer') return [fact('during-timer', call, { member, name: event.name })];
   if (event.type === 'request')
     return [fact('during-request', call, { member, client: event.request.clientId })];
+  if (event.type === 'persisted')
+    return [fact('during-persisted', call, { member, tag: event.tag })];
   if (event.type === 'start') {
     const crash = lastCrashBefore(run, call);
     return crash === undefined ? [] : [fact('during-restart', crash, { member })];

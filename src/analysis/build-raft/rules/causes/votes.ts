@@ -9,6 +9,7 @@ import {
   senderOf,
 } from '#analysis/build-raft/rules/causes/history.ts';
 import { shiftedLog } from '#analysis/build-raft/rules/causes/snapshots.ts';
+import { isWithheld, lostVote } from '#analysis/build-raft/rules/causes/unsaved-votes.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import { majorityOf, termAfter, type RunSoFar } from '#analysis/build-raft/rules/run-so-far.ts';
 import { elementAt } from '#base/assert.ts';
@@ -44,7 +45,10 @@ function votesFor(run: RunSoFar, election: HandlerRan): readonly HandlerRan[] {
   const calls = callsUpTo(run, election).filter(
     (call) => termAfter(call) === termAfter(election) && supports(call, election.member),
   );
-  return run.members.flatMap(({ id }) => calls.find(({ member }) => member === id) ?? []);
+  return run.members.flatMap(({ id }) => {
+    const own = calls.filter(({ member }) => member === id);
+    return own.every((call) => isWithheld(call, election)) ? [] : own.slice(0, 1);
+  });
 }
 
 const namesOf = (calls: readonly HandlerRan[]): string => calls.map(({ member }) => member).join();
@@ -152,7 +156,8 @@ export function doubleVote(run: RunSoFar, a: HandlerRan, b: HandlerRan): readonl
     const hasRestarted = crash !== undefined && isBefore(run, earlier, crash);
     const kind = hasRestarted ? 'voted-across-restart' : 'voted-twice';
     const twice = fact(kind, later, { member, first, second });
-    if (earlier.after.persistent.votedFor === first) return [twice];
+    if (earlier.after.persistent.votedFor === first)
+      return [twice, ...lostVote(run, earlier === vote ? a : b, member)];
     const unrecorded = member === first ? 'own-vote-unrecorded' : 'vote-unrecorded';
     return [twice, fact(unrecorded, earlier, { member, candidate: first })];
   }

@@ -4,6 +4,7 @@
  * nothing about timers, message types or batch sizes. A missed goal is recorded and is no failure.
  */
 
+import { INSTANT_DISK } from '#analysis/build-raft/simulator/disk-schedule.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import type { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { runClocks } from '#analysis/build-raft/suite/director/run-clocks.ts';
@@ -55,7 +56,10 @@ export class Director {
     const { cluster, network } = simulation;
     this.members = dice.shuffle(cluster.members);
     this.votesNeeded = majorityOf(cluster.ids.length) - 1;
-    for (const id of cluster.ids) simulation.setClockRate(id, 0);
+    for (const id of cluster.ids) {
+      simulation.setClockRate(id, 0);
+      simulation.setDiskSpeed(id, INSTANT_DISK);
+    }
     network.keepOnly(() => false);
     this.links = new HeldLinks(simulation, dice);
     this.clients = new ScriptedClients(simulation);

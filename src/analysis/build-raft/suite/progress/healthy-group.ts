@@ -1,6 +1,7 @@
 /** A majority of members in the conditions that `api.d.ts` calls healthy. */
 
 import type { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
+import { HEALTHY_DISK } from '#analysis/build-raft/simulator/disk-schedule.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import type { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { assert } from '#base/assert.ts';
@@ -40,6 +41,7 @@ export class HealthyGroup {
     network.heal();
     for (const id of cluster.ids) {
       simulation.setClockRate(id, ids.includes(id) ? 1 : 0);
+      simulation.setDiskSpeed(id, HEALTHY_DISK);
       if (ids.includes(id)) continue;
       for (const member of ids) {
         network.setLink(id, member, { mode: 'cut' });

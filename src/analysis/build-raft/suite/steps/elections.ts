@@ -6,7 +6,12 @@ import { bothWays, oneWay } from '#analysis/build-raft/suite/director/held-links
 import { isLeader, termOf } from '#analysis/build-raft/suite/public-state.ts';
 
 /** Campaigns until the candidate's term is at least `term`. */
-function campaignUpTo(director: Director, candidate: Member, voters: Member[], term: number): void {
+export function campaignUpTo(
+  director: Director,
+  candidate: Member,
+  voters: Member[],
+  term: number,
+): void {
   for (let attempt = 0; attempt < 4 && termOf(candidate) < term; attempt++)
     director.campaign(candidate, voters);
 }

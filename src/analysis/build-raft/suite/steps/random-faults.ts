@@ -41,6 +41,13 @@ function setLinks(simulation: Simulation, dice: Dice, electionMs: number): void 
   }
 }
 
+function setDisks(simulation: Simulation, dice: Dice, electionMs: number): void {
+  for (const id of simulation.cluster.ids) {
+    const maxDelayMs = dice.pick([10, 10, 10, electionMs / 4, electionMs, Infinity]);
+    simulation.setDiskSpeed(id, { instantChance: 0, maxDelayMs });
+  }
+}
+
 function crashAndRestart(simulation: Simulation, dice: Dice): void {
   for (const { id: member } of simulation.cluster.members) {
     if (dice.chance(0.2)) simulation.perform({ type: 'crash', member });
@@ -76,6 +83,7 @@ export function randomFaults(simulation: Simulation, random: Prng): readonly str
   for (let phase = 0; phase < PHASES && !cluster.hasEnded && !isLogFull(); phase++) {
     setLinks(simulation, dice, electionMs);
     for (const id of cluster.ids) simulation.setClockRate(id, dice.pick([0, 0.5, 1, 1, 1, 1, 2]));
+    if (cluster.manualDisk) setDisks(simulation, dice, electionMs);
     if (cluster.step >= 4) crashAndRestart(simulation, dice);
     if (dice.chance(0.5)) simulation.release(() => dice.chance(0.3));
     network.held = network.held.slice(-MESSAGES_PER_PHASE / 4);

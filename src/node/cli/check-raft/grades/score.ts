@@ -1,6 +1,6 @@
 /** Partial credit: one point for each test of the assignment. */
 
-import { TESTS } from '#analysis/build-raft/suite/tests.ts';
+import { testsFor } from '#analysis/build-raft/suite/tests.ts';
 import type { CheckOptions, TestTally } from '#protocol/build-raft/verdict.ts';
 
 export interface ScoredTest extends TestTally {
@@ -17,7 +17,7 @@ export interface Score {
 
 /** Returns the tests that count, before any run. They are the same for the whole class. */
 export const assignedTests = (options: CheckOptions): TestTally[] =>
-  TESTS.filter(({ step }) => step <= options.step).map(({ id, step, seeds }) => {
+  testsFor(options).map(({ id, step, seeds }) => {
     return { test: id, step, passed: 0, planned: options.seeds ?? seeds };
   });
 
