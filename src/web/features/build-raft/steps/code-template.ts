@@ -1,29 +1,57 @@
 /** Derives each step's code from one template, whose first lines describe its directives. */
 
 import { assertDefined } from '#base/assert.ts';
-import type { Step } from '#protocol/build-raft/run.ts';
+import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 
-/** A version of the code: it has the stubs up to `step`, and the solutions up to `solved`. */
+/** The skeleton or the reference solution of a stage. */
 interface Version {
-  readonly step: number;
-  readonly solved: number;
+  readonly stage: Stage;
+  readonly isSolved: boolean;
 }
 
-const DIRECTIVES: Readonly<Record<string, (version: Version, step: number) => boolean>> = {
-  given: (version, step) => version.step >= step,
-  todo: (version, step) => version.step === step && version.solved < step,
-  solution: (version, step) => version.solved >= step,
-  until: (version, step) => version.solved < step,
+/** The manual disk builds on step 4, and no step builds on it. */
+const buildsOn = (stage: Stage, other: Stage): boolean =>
+  other !== 'disk' && (stage === 'disk' ? other <= 4 : other < stage);
+
+const solves = ({ stage, isSolved }: Version, other: Stage): boolean =>
+  stage === other ? isSolved : buildsOn(stage, other);
+
+const DIRECTIVES: Readonly<Record<string, (version: Version, other: Stage) => boolean>> = {
+  given: ({ stage }, other) => stage === other || buildsOn(stage, other),
+  todo: ({ stage, isSolved }, other) => stage === other && !isSolved,
+  solution: solves,
+  until: (version, other) => !solves(version, other),
 };
 
-function render(template: string, version: Version): string {
+/** Replaces each comment that has a translation into the language. */
+function translate(template: string, language: string): readonly string[] {
+  const tag = `//#${language}`;
+  const lines: string[] = [];
+  let commentStart: number | undefined;
+  let indent = '';
+  for (const line of template.split(/\r?\n/)) {
+    if (line === tag || line.startsWith(`${tag} `)) {
+      lines.splice(commentStart ?? lines.length, Infinity, `${indent}//${line.slice(tag.length)}`);
+      commentStart = undefined;
+      continue;
+    }
+    if (/^ *\/\/(?!#)/.test(line)) {
+      commentStart ??= lines.length;
+      indent = line.slice(0, line.indexOf('/'));
+    } else if (!/^\/\/#[a-z]{2}\b/.test(line)) commentStart = undefined;
+    lines.push(line);
+  }
+  return lines;
+}
+
+function render(template: readonly string[], version: Version): string {
   const openBlocks: boolean[] = [];
   const lines: string[] = [];
-  for (const line of template.split(/\r?\n/)) {
-    const [, name, step] = /^\/\/#(\w+) (\d)$/.exec(line) ?? [];
+  for (const line of template) {
+    const [, name, stage] = /^\/\/#(\w+) (\d|disk)$/.exec(line) ?? [];
     if (name !== undefined) {
       const isShown = assertDefined(DIRECTIVES[name], `the directive ${name}`);
-      openBlocks.push(isShown(version, Number(step)));
+      openBlocks.push(isShown(version, stage === 'disk' ? stage : (Number(stage) as Stage)));
     } else if (line === '//#end') openBlocks.pop();
     else if (!line.startsWith('//#') && openBlocks.every(Boolean)) lines.push(line);
   }
@@ -56,18 +84,24 @@ function outlineTodos(code: string): string {
 
 export interface StepCode {
   /** Returns the solution to the earlier steps, with comments that mark the work of this one. */
-  readonly skeletonFor: (step: Step) => string;
-  /** Returns the solution up to and including a step. The last step has none in the page. */
-  readonly referenceFor: (step: Step) => string | undefined;
-  /** Returns the functions that a step adds or changes, for students who keep their own code. */
-  readonly stubsFor: (step: Step) => string;
+  readonly skeletonFor: (stage: Stage) => string;
+  /** Returns the solution up to and including a stage. */
+  readonly referenceFor: (stage: Stage) => string;
+  /** Returns the code that a stage adds or changes, for students who keep their own code. */
+  readonly stubsFor: (stage: Stage) => string;
 }
 
-export function codeFromTemplate(template: string): StepCode {
-  const skeletonFor = (step: Step): string => render(template, { step, solved: step - 1 });
+/** @param language the tag of the comments' language. Untranslated comments stay in English. */
+export function codeFromTemplate(template: string, language = 'en'): StepCode {
+  const lines = translate(template, language);
+  const skeletonFor = (stage: Stage): string => render(lines, { stage, isSolved: false });
   return {
     skeletonFor,
-    referenceFor: (step) => (step === 5 ? undefined : render(template, { step, solved: step })),
-    stubsFor: (step) => outlineTodos(skeletonFor(step)),
+    referenceFor: (stage) => render(lines, { stage, isSolved: true }),
+    stubsFor: (stage) => {
+      const given = new RegExp(`^//#given ${stage}\n+((?:import|export const) .*)`, 'gm');
+      const declarations = [...lines.join('\n').matchAll(given)].map(([, line]) => line);
+      return [...declarations, outlineTodos(skeletonFor(stage))].join('\n\n');
+    },
   };
 }
