@@ -1,10 +1,24 @@
 /** English messages for the briefs of Build Raft. */
 
 import { englishBriefs } from '#i18n/en/build-raft/briefs.ts';
+import { FINAL_HINTS } from '#i18n/en/build-raft/final-hints.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishSteps = defineNamespace('build-raft-steps', {
   briefs: englishBriefs,
+  finalHints: FINAL_HINTS,
+  figures: {
+    compacted:
+      's1 has a snapshot up to index 5, so its `log[1]` is entry 6. s2 needs entry 3, which s1 no longer has.',
+    installed:
+      's1 sends InstallSnapshot. s2 restores it, and AppendEntries can continue with entry 6.',
+    conflicting:
+      'Each entry shows its term. s2 rejects index 8 with `conflictIndex: 6`, and index 5 with `conflictIndex: 3`. Index 2 matches, after three attempts instead of seven.',
+    unsaved: 's2 acknowledges entry 3 while it’s only in memory, so s1 commits it.',
+    lost: 's2 crashes and loses the committed entry. Now s2 and s3 can elect a leader that doesn’t have it.',
+  },
+  tryDisk: 'Want to write the saving code yourself? Try the manual disk',
+  requiredStubs: 'Start here: the functions to add or change',
   model: {
     title: 'How your code runs',
     items: [

@@ -5,7 +5,16 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 export const englishWorkbench = defineNamespace('workbench', {
   steps: {
     title: 'Steps',
-    names: { 1: 'Elections', 2: 'Replication', 3: 'Safety', 4: 'Crashes', 5: 'Clients' },
+    names: {
+      1: 'Elections',
+      2: 'Replication',
+      3: 'Safety',
+      4: 'Crashes',
+      5: 'Clients',
+      6: 'Snapshots',
+      7: 'Efficiency',
+      disk: 'Manual disk',
+    },
     heading: (step: number, name: string): string => `Step ${step}: ${name}`,
     passed: 'passed',
     brief: 'What this step asks for',
@@ -41,6 +50,7 @@ export const englishWorkbench = defineNamespace('workbench', {
     openFailure: 'Open a saved failure…',
     share: 'Share as a link',
     useReference: 'Use the reference solution for the earlier steps…',
+    useSolution: 'Use the reference solution for this step…',
     reset: 'Start over…',
     restore: 'Restore the previous code',
     restoreOlder: (age: number, lines: number): string =>
@@ -51,6 +61,7 @@ export const englishWorkbench = defineNamespace('workbench', {
     withFile: (name: string): string => `The editor will show the contents of ${name} instead.`,
     withReference: (step: number | 'disk'): string =>
       `The editor will show the reference solution for the earlier steps, with comments that mark the work of ${step === 'disk' ? 'the manual disk' : `step ${step}`}.`,
+    withSolution: 'The editor will show the complete reference solution for this step.',
     withSkeleton: 'The editor will show the skeleton of step 1 instead.',
     withCopy: 'This shared copy will take the place of your own saved code.',
     undoable: 'You can undo this with “Restore the previous code” in the File menu.',
@@ -112,6 +123,7 @@ export const englishWorkbench = defineNamespace('workbench', {
       step === 1
         ? 'Fill in the parts marked TODO, then run the tests. If your code breaks a rule of Raft, you can replay the failure.'
         : `Run the tests to check steps 1 to ${step}.`,
+    emptyDisk: 'Run the tests to check steps 1 to 4 with the manual disk.',
     canceled: 'The tests were canceled.',
     starting: 'Loading your code…',
     testing: (done: number, planned: number): string => `Testing: ${done} of ${planned} runs`,
@@ -143,7 +155,12 @@ export const englishWorkbench = defineNamespace('workbench', {
     goToLine: (line: number): string => `Go to line ${line}`,
     stepPassed: (step: number): string => `Your code passes step ${step}.`,
     nextStep: (step: number, name: string): string => `Continue to step ${step}: ${name}`,
-    allPassed: 'Your code passes all five steps. You have built Raft.',
+    tryDisk: 'Try the manual disk',
+    milestones: {
+      5: 'Your code passes step 5. You have built the core of Raft.',
+      7: 'Your code passes all seven steps. You have built Raft.',
+      disk: 'Your code passes steps 1 to 4 with the manual disk.',
+    },
     loadErrors: {
       syntax: 'Your code has a syntax error',
       import: 'Your code can import only types',

@@ -2,9 +2,22 @@
 
 import type { StepMessages } from '#i18n/en/build-raft-steps.ts';
 import { chineseBriefs } from '#i18n/zh-CN/build-raft/briefs.ts';
+import { FINAL_HINTS } from '#i18n/zh-CN/build-raft/final-hints.ts';
 
 export const messages: StepMessages = {
   briefs: chineseBriefs,
+  finalHints: FINAL_HINTS,
+  figures: {
+    compacted:
+      's1 的快照覆盖到索引 5，所以它的 `log[1]` 是条目 6。s2 需要条目 3，但 s1 已经没有了。',
+    installed: 's1 发送 InstallSnapshot。s2 恢复快照后，AppendEntries 就能从条目 6 继续。',
+    conflicting:
+      '条目上的数字是任期。s2 拒绝索引 8 时返回 `conflictIndex: 6`，拒绝索引 5 时返回 `conflictIndex: 3`。索引 2 一致，只试了三次，而不是七次。',
+    unsaved: '条目 3 还只在内存中，s2 就确认了它，于是 s1 将它提交。',
+    lost: 's2 崩溃，丢失了这个已提交的条目。现在 s2 和 s3 可以选出一个没有它的领导者。',
+  },
+  tryDisk: '想自己编写保存状态的代码？试试手动落盘',
+  requiredStubs: '从这里开始：需要添加或修改的函数',
   model: {
     title: '你的代码如何运行',
     items: [

@@ -8,7 +8,16 @@ import { chineseSandboxProblems } from '#i18n/zh-CN/build-raft/sandbox-problems.
 export const messages: WorkbenchMessages = {
   steps: {
     title: '步骤',
-    names: { 1: '选举', 2: '复制', 3: '安全性', 4: '崩溃', 5: '客户端' },
+    names: {
+      1: '选举',
+      2: '复制',
+      3: '安全性',
+      4: '崩溃',
+      5: '客户端',
+      6: '快照',
+      7: '效率',
+      disk: '手动落盘',
+    },
     heading: (step, name) => `第 ${step} 步：${name}`,
     passed: '已通过',
     brief: '本步骤的要求',
@@ -62,6 +71,7 @@ export const messages: WorkbenchMessages = {
     openFailure: '打开失败记录…',
     share: '通过链接分享',
     useReference: '使用之前步骤的参考实现…',
+    useSolution: '使用本步骤的参考实现…',
     reset: '从头开始…',
     restore: '恢复之前的代码',
     restoreOlder: (age, lines) => `恢复更早的版本 ${age}（${lines} 行）`,
@@ -71,6 +81,7 @@ export const messages: WorkbenchMessages = {
     withFile: (name) => `编辑器将改为显示 ${name} 的内容。`,
     withReference: (step) =>
       `编辑器将显示之前步骤的参考实现，并用注释标出${step === 'disk' ? '手动落盘' : `第 ${step} 步`}要做的事。`,
+    withSolution: '编辑器将显示本步骤完整的参考实现。',
     withSkeleton: '编辑器将改为显示第 1 步的代码框架。',
     withCopy: '这份分享的副本将取代你自己保存的代码。',
     undoable: '可以用“文件”菜单中的“恢复之前的代码”撤销。',
@@ -119,6 +130,7 @@ export const messages: WorkbenchMessages = {
       step === 1
         ? '补全标有 TODO 的部分，然后运行测试。如果代码违反了 Raft 的规则，你可以重放失败的过程。'
         : `运行测试，检查第 1 至 ${step} 步。`,
+    emptyDisk: '运行测试，在手动落盘模式下检查第 1 到 4 步。',
     canceled: '测试已取消。',
     starting: '正在加载你的代码…',
     testing: (done, planned) => `正在测试：已运行 ${done} 次，共 ${planned} 次`,
@@ -148,7 +160,12 @@ export const messages: WorkbenchMessages = {
     goToLine: (line) => `跳到第 ${line} 行`,
     stepPassed: (step) => `你的代码通过了第 ${step} 步。`,
     nextStep: (step, name) => `继续第 ${step} 步：${name}`,
-    allPassed: '你的代码通过了全部五个步骤。你已经实现了 Raft。',
+    tryDisk: '试试手动落盘',
+    milestones: {
+      5: '你的代码通过了第 5 步。你已经实现了 Raft 的核心。',
+      7: '你的代码通过了全部七个步骤。你已经实现了 Raft。',
+      disk: '你的代码在手动落盘模式下通过了第 1 到 4 步。',
+    },
     loadErrors: {
       syntax: '代码有语法错误',
       import: '代码只能导入类型',

@@ -35,6 +35,7 @@ interface LiveClusterProps {
   /** The code as it was when the student asked to run it. Use a new `key` for other code. */
   readonly source: string;
   readonly step: Step;
+  readonly manualDisk?: boolean;
   /** Receives the line of the student's code to highlight, or undefined for none. */
   readonly onLine: (line: number | undefined) => void;
 }
@@ -222,18 +223,18 @@ function Running({
 /** Runs a live cluster in a worker for as long as the component is mounted. */
 function useLiveRun(
   source: string,
-  { step, size, seed }: LiveOptions,
+  { step, manualDisk, size, seed }: LiveOptions,
 ): readonly [LiveState, (command: LiveCommand) => void] {
   const { startLive } = useSolutionRunner();
   const [state, receive] = useReducer(applyAnswer, {});
   const connection = useRef<LiveConnection>(undefined);
   const unanswered = useRef(0);
   useEffect(() => {
-    const opened = startLive(source, { step, size, seed });
+    const opened = startLive(source, { step, manualDisk, size, seed });
     connection.current = opened;
     void opened.started.then(receive);
     return opened.close;
-  }, [startLive, source, step, size, seed]);
+  }, [startLive, source, step, manualDisk, size, seed]);
   const send = async (command: LiveCommand): Promise<void> => {
     // A slow solution plays more slowly, instead of building up a queue.
     if (connection.current === undefined || (command.type === 'play' && unanswered.current > 0))

@@ -22,7 +22,7 @@ import {
   type SharedCode,
 } from '#web/features/build-raft/saved/code-link.ts';
 import { createCopyStore, createWorkStore } from '#web/features/build-raft/saved/work-store.ts';
-import { skeletonFor } from '#web/features/build-raft/steps/step-code.ts';
+import { skeletonFor, STARTERS } from '#web/features/build-raft/steps/step-code.ts';
 import '#web/features/build-raft/page/workbench.css';
 
 const work = createWorkStore(() => window.localStorage);
@@ -39,10 +39,10 @@ window.addEventListener('beforeunload', (event) => {
  * The session for the student's own code. It belongs to the tab instead of a run, so that results
  * and unsaved code survive a visit to a lesson or a link.
  */
-const ownSession = createSession(work, skeletonFor);
+const ownSession = createSession(work, skeletonFor, STARTERS);
 
 const copySession = ({ code, step, lastFailure, saved }: SharedCode): Session =>
-  createSession(createCopyStore({ code, step, lastFailure }, saved), skeletonFor);
+  createSession(createCopyStore({ code, step, lastFailure }, saved), skeletonFor, STARTERS);
 
 interface CopyProps {
   readonly session: Session;

@@ -16,7 +16,11 @@ import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import { failureOf, type Session } from '#web/features/build-raft/saved/session.ts';
 import { CODE_EXTENSIONS, readCodeFile } from '#web/features/build-raft/saved/code-file.ts';
 import { encodeCodeLink } from '#web/features/build-raft/saved/code-link.ts';
-import { skeletonFor } from '#web/features/build-raft/steps/step-code.ts';
+import {
+  HAS_SOLUTIONS,
+  referenceFor,
+  skeletonFor,
+} from '#web/features/build-raft/steps/step-code.ts';
 
 interface Replacement {
   readonly text: string;
@@ -112,9 +116,16 @@ export function FileMenu({ session, onNotice }: FileMenuProps): JSX.Element {
           {item(file.upload, () => input?.click())}
           {item(file.openFailure, () => failureInput?.click())}
           {item(file.share, () => void shareCode(session).then(onNotice))}
-          {step !== 1 &&
+          {HAS_SOLUTIONS &&
+            step !== 1 &&
             item(file.useReference, () =>
               setAsked({ text: replace.withReference(step), code: skeletonFor(step) }),
+            )}
+          {/* No later skeleton contains these two solutions. */}
+          {HAS_SOLUTIONS &&
+            (step === 7 || step === 'disk') &&
+            item(file.useSolution, () =>
+              setAsked({ text: replace.withSolution, code: referenceFor(step) }),
             )}
           {item(file.reset, () =>
             setAsked({ text: replace.withSkeleton, code: skeletonFor(1), step: 1 }),

@@ -9,6 +9,7 @@ import { indexRun } from '#web/features/build-raft/replay/drawing/run-index.ts';
 import { Card } from '#web/shared/components/Card.tsx';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { LiveCluster } from '#web/features/build-raft/live/LiveCluster.tsx';
+import { optionsOf } from '#web/features/build-raft/saved/saved-work.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { StepBrief } from '#web/features/build-raft/steps/StepBrief.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -52,13 +53,18 @@ function SideContent({ session, onLine }: SidePanelProps): JSX.Element {
     case 'brief':
       return (
         <Card key={step} as="section" className="raft-brief" aria-label={steps.brief} tabIndex={0}>
-          <h2>{steps.heading(step, steps.names[step])}</h2>
-          <StepBrief step={step} />
+          <h2>{step === 'disk' ? steps.names.disk : steps.heading(step, steps.names[step])}</h2>
+          <StepBrief step={step} onStage={session.selectStep} />
         </Card>
       );
     case 'live':
       return (
-        <LiveCluster key={side.startedAt} source={side.code} step={side.step} onLine={onLine} />
+        <LiveCluster
+          key={side.startedAt}
+          source={side.code}
+          {...optionsOf(side.step)}
+          onLine={onLine}
+        />
       );
     case 'replay':
       return (

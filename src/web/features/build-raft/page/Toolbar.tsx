@@ -8,7 +8,7 @@ import { Row } from '#web/shared/components/Flex.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
 import { downloadCode } from '#web/features/build-raft/page/Notices.tsx';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
-import { STEPS } from '#web/features/build-raft/saved/saved-work.ts';
+import { STAGES } from '#web/features/build-raft/saved/saved-work.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface ToolbarProps {
@@ -22,20 +22,31 @@ export function Toolbar({ session, onBrief, onRunLive, onRunTests }: ToolbarProp
   const { steps, file, runLive, runTests } = useMessages(englishWorkbench);
   const current = useStore(session.work.store, (work) => work.step);
   const passed = useStore(session.work.store, (work) => work.passed);
+  const passedDisk = useStore(session.work.store, (work) => work.passedDisk === true);
   return (
     <Row wrap className="raft-toolbar">
       <Segmented
         className="raft-steps"
         aria-label={steps.title}
         value={current}
-        options={STEPS.map((step) => [
-          step,
-          <>
-            {step <= passed && '✓ '}
-            {step} <span>{steps.names[step]}</span>
-          </>,
-          `${step} ${steps.names[step]}${step <= passed ? ` (${steps.passed})` : ''}`,
-        ])}
+        options={STAGES.map((stage) => {
+          const isPassed = stage === 'disk' ? passedDisk : stage <= passed;
+          const name = steps.names[stage];
+          return [
+            stage,
+            <>
+              {isPassed && '✓ '}
+              {stage === 'disk' ? (
+                name
+              ) : (
+                <>
+                  {stage} <span>{name}</span>
+                </>
+              )}
+            </>,
+            `${stage === 'disk' ? name : `${stage} ${name}`}${isPassed ? ` (${steps.passed})` : ''}`,
+          ];
+        })}
         onChange={(step) => session.selectStep(step)}
       />
       <Button variant="link" onClick={onBrief}>

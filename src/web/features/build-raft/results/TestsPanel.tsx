@@ -12,7 +12,7 @@ import { Card } from '#web/shared/components/Card.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { FailureCard, type ResultActions } from '#web/features/build-raft/results/FailureCard.tsx';
 import { Scoreboard } from '#web/features/build-raft/results/Scoreboard.tsx';
-import { stepOf } from '#web/features/build-raft/saved/saved-work.ts';
+import { PassedCard } from '#web/features/build-raft/results/PassedCard.tsx';
 import type { Check, FinishedCheck, Session } from '#web/features/build-raft/saved/session.ts';
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
 import '#web/features/build-raft/results/results.css';
@@ -70,8 +70,7 @@ function Outcome({
   session,
   ...actions
 }: TestsPanelProps & { readonly check: FinishedCheck }): JSX.Element {
-  const { tests, steps } = useMessages(englishWorkbench);
-  const current = useStore(session.work.store, (work) => work.step);
+  const { tests } = useMessages(englishWorkbench);
   const translate = useProblemText();
   const { outcome, step, code } = check;
   if (outcome.type === 'worker-failed') {
@@ -104,23 +103,7 @@ function Outcome({
         {...actions}
       />
     );
-  const next = stepOf(step + 1);
-  return (
-    <div className="raft-verdict raft-passed">
-      <h3>{next === undefined ? tests.allPassed : tests.stepPassed(step)}</h3>
-      {next !== undefined && current < next && (
-        <Button
-          variant="primary"
-          onClick={() => {
-            session.selectStep(next);
-            actions.onShow({ type: 'brief' });
-          }}
-        >
-          {tests.nextStep(next, steps.names[next])}
-        </Button>
-      )}
-    </div>
-  );
+  return <PassedCard stage={step} session={session} onShow={actions.onShow} />;
 }
 
 export function TestsPanel(props: TestsPanelProps): JSX.Element {
@@ -150,7 +133,7 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
         {check.type === 'finished' && <Outcome check={check} {...props} />}
         {metrics !== undefined && <Scoreboard metrics={metrics} />}
         {(check.type === 'none' || check.type === 'canceled') && (
-          <p className="quiet">{tests.empty(step)}</p>
+          <p className="quiet">{step === 'disk' ? tests.emptyDisk : tests.empty(step)}</p>
         )}
         {check.type === 'finished' && passed.length > 0 && (
           <Stack as="ul" gap={2} className="raft-passed-tests" aria-label={tests.passedList}>

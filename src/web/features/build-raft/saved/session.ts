@@ -100,11 +100,16 @@ export function failureOf(check: Check): SavedFailure | undefined {
   return result.failure && { failure: result.failure, source: check.code, changedVariables };
 }
 
-/** @param skeletonFor returns a step's starter code. A new student gets that of step 1. */
-export function createSession(work: WorkStore, skeletonFor: (step: Stage) => string): Session {
-  const skeleton = skeletonFor(1);
-  const starters = STAGES.map((step) => skeletonFor(step));
-  const codeOf = ({ code }: Work): string => code ?? skeleton;
+/**
+ * @param skeletonFor returns a step's starter code. A new student gets that of step 1.
+ * @param starters the versions of the code that need no backup
+ */
+export function createSession(
+  work: WorkStore,
+  skeletonFor: (step: Stage) => string,
+  starters: readonly string[] = STAGES.map((step) => skeletonFor(step)),
+): Session {
+  const codeOf = ({ code }: Work): string => code ?? skeletonFor(1);
   const plan = (next: string): Replacement =>
     planReplacement(work.store.getState(), codeOf(work.store.getState()), next, starters);
   const store = createStore<SessionState>(() => initialState(work.loadFailure()));

@@ -2,14 +2,12 @@
 
 import { Suspense, type JSX } from 'react';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
-import type { Step } from '#protocol/build-raft/run.ts';
+import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
+import { FINAL_HINTS } from '#web/features/build-raft/steps/final-hints.ts';
+import { StepFigures } from '#web/features/build-raft/steps/StepFigures.tsx';
 import { MarkedList, MarkedText } from '#web/shared/glossary/MarkedText.tsx';
-import { stubsFor } from '#web/features/build-raft/steps/step-code.ts';
-import {
-  PAPER_URL,
-  STEP_LESSONS,
-  HINT_CODE,
-} from '#web/features/build-raft/steps/step-resources.ts';
+import { HAS_SOLUTIONS, stubsFor } from '#web/features/build-raft/steps/step-code.ts';
+import { PAPER_URL, STEP_LESSONS } from '#web/features/build-raft/steps/step-resources.ts';
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -19,10 +17,11 @@ import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { createStore, useStore } from 'zustand';
 
 interface StepBriefProps {
-  readonly step: Step;
+  readonly step: Stage;
+  readonly onStage: (stage: Stage) => void;
 }
 
-function Reading({ step }: StepBriefProps): JSX.Element {
+function Reading({ step }: { readonly step: Stage }): JSX.Element {
   const messages = useMessages(englishSteps);
   const localize = useLocalizeLessonText();
   return (
@@ -45,13 +44,14 @@ function Reading({ step }: StepBriefProps): JSX.Element {
 }
 
 /** Outlives the brief, which a replay replaces, so that revealed hints stay open. */
-const shownHints = createStore<Record<Step, number>>(() => ({ 1: 0, 2: 0, 3: 0, 4: 0, 5: 0 }));
+const shownHints = createStore<Partial<Record<Stage, number>>>(() => ({}));
 
 /** A step's hints, which the student reveals one at a time. */
-function Hints({ step }: { readonly step: Step }): JSX.Element {
+function Hints({ step }: { readonly step: Stage }): JSX.Element {
   const messages = useMessages(englishSteps);
-  const { hints } = messages.briefs[step];
-  const shown = useStore(shownHints, (counts) => counts[step]);
+  const inWords = messages.briefs[step].hints;
+  const hints = inWords.concat(messages.finalHints[step] ?? []);
+  const shown = useStore(shownHints, (counts) => counts[step] ?? 0);
   const hasMore = shown < hints.length;
   return (
     <section>
@@ -60,7 +60,7 @@ function Hints({ step }: { readonly step: Step }): JSX.Element {
         {hints.slice(0, shown).map((hint, at) => (
           <li key={at}>
             <MarkedText text={hint} />
-            {at === hints.length - 1 && <pre>{HINT_CODE[step]}</pre>}
+            {at === inWords.length && <pre>{FINAL_HINTS[step]}</pre>}
           </li>
         ))}
       </ol>
@@ -71,19 +71,27 @@ function Hints({ step }: { readonly step: Step }): JSX.Element {
   );
 }
 
-function Brief({ step }: StepBriefProps): JSX.Element {
+function Brief({ step, onStage }: StepBriefProps): JSX.Element {
   const messages = useMessages(englishSteps);
-  const { goal, tasks, tests } = messages.briefs[step];
+  const { goal, tasks, tests, budgets } = messages.briefs[step];
   return (
     <div className="raft-text">
       <p>
         <MarkedText text={goal} />
       </p>
+      {step === 4 && (
+        <p>
+          <Button variant="link" size="inline" onClick={() => onStage('disk')}>
+            {messages.tryDisk}
+          </Button>
+        </p>
+      )}
+      <StepFigures stage={step} />
       {step === 1 && <MarkedList {...messages.model} />}
       <MarkedList title={messages.tasks} items={tasks} />
-      {step > 1 && (
+      {step !== 1 && (
         <details>
-          <summary>{messages.stubs}</summary>
+          <summary>{HAS_SOLUTIONS ? messages.stubs : messages.requiredStubs}</summary>
           <p>
             <MarkedText text={messages.aboutStubs} />
           </p>
@@ -95,6 +103,15 @@ function Brief({ step }: StepBriefProps): JSX.Element {
         <p>
           <MarkedText text={tests} />
         </p>
+        {budgets && (
+          <ul>
+            {budgets.map((budget) => (
+              <li key={budget}>
+                <MarkedText text={budget} />
+              </li>
+            ))}
+          </ul>
+        )}
       </section>
       <Reading step={step} />
       <Hints step={step} />
@@ -102,10 +119,10 @@ function Brief({ step }: StepBriefProps): JSX.Element {
   );
 }
 
-export function StepBrief({ step }: StepBriefProps): JSX.Element {
+export function StepBrief(props: StepBriefProps): JSX.Element {
   return (
     <Suspense>
-      <Brief step={step} />
+      <Brief {...props} />
     </Suspense>
   );
 }

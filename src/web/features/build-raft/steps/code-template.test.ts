@@ -11,22 +11,19 @@ import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { codeFromTemplate } from '#web/features/build-raft/steps/code-template.ts';
-import { HINT_CODE } from '#web/features/build-raft/steps/step-resources.ts';
+import { optionsOf, STAGES, STEPS } from '#web/features/build-raft/saved/saved-work.ts';
+import { FINAL_HINTS } from '#web/features/build-raft/steps/final-hints.ts';
 
-const { referenceFor, skeletonFor, stubsFor } = codeFromTemplate(
-  readFileSync('content/build-raft/raft-template.txt', 'utf8'),
-);
+const TEMPLATE = readFileSync('content/build-raft/raft-template.txt', 'utf8');
+const { referenceFor, skeletonFor, stubsFor } = codeFromTemplate(TEMPLATE);
+const VERSIONS = [...STAGES.map(skeletonFor), ...STAGES.map(referenceFor)];
 
-const STEPS = [1, 2, 3, 4, 5] as const;
-const SOLVED_STEPS = [1, 2, 3, 4] as const;
-
-const reference = (step: Step): string => assertDefined(referenceFor(step), 'a reference');
-const VERSIONS = [...STEPS.map(skeletonFor), ...SOLVED_STEPS.map(reference)];
+const withoutComments = (code: string): string => code.replaceAll(/^ *\/\/.*\n/gm, '');
 
 /** Runs the tests of the given steps, by default with one seed each. */
 function failureOf(source: string, steps: readonly Step[], seeds = 1): Failure | undefined {
   const suite = TESTS.filter(({ step }) => steps.includes(step));
-  const check = checkSolution(nativeProgram(source), { step: 5, seeds, baseSeed: 1 }, suite);
+  const check = checkSolution(nativeProgram(source), { step: 7, seeds, baseSeed: 1 }, suite);
   for (;;) {
     const next = check.next();
     if (next.done === true) return next.value.failure;
@@ -35,7 +32,7 @@ function failureOf(source: string, steps: readonly Step[], seeds = 1): Failure |
 
 /** Pastes the last hint of step 5 into its skeleton, and fills in the gaps. */
 function solveStep5(): string {
-  const [onStart, forEachCommand] = HINT_CODE[5].split('\n\n');
+  const [onStart, forEachCommand] = assertDefined(FINAL_HINTS[5], 'a hint').split('\n\n');
   const filled = forEachCommand
     ?.replace('…', 'volatile.lastApplied')
     .replace('…', 'sessions[clientId].value');
@@ -46,8 +43,17 @@ function solveStep5(): string {
 
 describe('the code of the steps', () => {
   it('fits in 80 columns and shows no directives', () => {
-    const lines = [...VERSIONS, ...Object.values(HINT_CODE)].flatMap((code) => code.split('\n'));
+    const lines = [...VERSIONS, ...Object.values(FINAL_HINTS)].flatMap((code) => code.split('\n'));
     expect(lines.filter((line) => line.length > 80 || line.includes('//#'))).toEqual([]);
+  });
+
+  it('has the same code in Chinese, and no English comments', () => {
+    const chinese = codeFromTemplate(TEMPLATE, 'zh-CN');
+    const versions = [...STAGES.map(chinese.skeletonFor), ...STAGES.map(chinese.referenceFor)];
+    expect(versions.map(withoutComments)).toEqual(VERSIONS.map(withoutComments));
+    const [english, translated] = [VERSIONS.join(''), versions.join('')];
+    expect(translated.match(/TODO /g)).toEqual(english.match(/TODO /g));
+    expect(translated.match(/\/\/ [ -~§]+$/gm)).toBeNull();
   });
 
   it('type-checks against the API', () => {
@@ -66,14 +72,18 @@ describe('the code of the steps', () => {
 });
 
 describe('referenceFor', () => {
-  it.each(sampleEvery(4, SOLVED_STEPS))('passes step %i and has no TODO comments', (step) => {
-    expect(failureOf(reference(step), [step])?.violation).toBeUndefined();
-    expect(reference(step)).not.toContain('TODO');
+  it.each(sampleEvery(8, STAGES))('passes stage %s and has no TODO comments', (stage) => {
+    expect(failureOf(referenceFor(stage), [optionsOf(stage).step])?.violation).toBeUndefined();
+    expect(referenceFor(stage)).not.toContain('TODO');
   });
 
-  it('has no solution to step 5, which its last hint is enough to pass', FULL_RUN_ONLY, () => {
-    expect(referenceFor(5)).toBeUndefined();
-    expect(failureOf(solveStep5(), STEPS)?.violation).toBeUndefined();
+  it('still passes the earlier steps after step 7', FULL_RUN_ONLY, () => {
+    expect(failureOf(referenceFor(7), STEPS.slice(0, 6))?.violation).toBeUndefined();
+  });
+
+  it('solves step 5 as its final hint does', () => {
+    const codeOf = (source: string): string => withoutComments(source).replaceAll(/^ +/gm, '');
+    expect(codeOf(solveStep5())).toBe(codeOf(referenceFor(5)));
   });
 });
 
@@ -85,11 +95,13 @@ describe('skeletonFor', () => {
   });
 
   it.each(
-    sampleEvery(4, [
+    sampleEvery(6, [
       [1, 'election-liveness'],
       [2, 'request-liveness'],
       [3, 'leader-completeness'],
       [5, 'exactly-once'],
+      [6, 'log-size'],
+      [7, 'efficiency'],
     ] as const),
   )('passes the steps before %i, and then breaks %s', (step, rule) => {
     expect(failureOf(skeletonFor(step), STEPS.slice(0, step - 1))?.violation).toBeUndefined();
@@ -98,15 +110,18 @@ describe('skeletonFor', () => {
 
   // The harness saves the persistent state, so a solution that follows Figure 2 survives crashes.
   it('differs from the solution to step 4 only in comments', () => {
-    expect(skeletonFor(4).replaceAll(/^ *\/\/.*\n/gm, '')).toBe(
-      reference(4).replaceAll(/^ *\/\/.*\n/gm, ''),
-    );
+    expect(withoutComments(skeletonFor(4))).toBe(withoutComments(referenceFor(4)));
   });
 });
 
 describe('stubsFor', () => {
-  it.each(STEPS)('has every TODO comment of step %i', (step) => {
-    expect(stubsFor(step).match(/TODO step.*/g)).toEqual(skeletonFor(step).match(/TODO step.*/g));
+  it.each(STAGES)('has every TODO comment of stage %s', (stage) => {
+    expect(stubsFor(stage).match(/TODO .*/g)).toEqual(skeletonFor(stage).match(/TODO .*/g));
+  });
+
+  it('starts with the new imports and exports', () => {
+    expect(stubsFor(6)).toMatch(/^import type \{ InstallSnapshot, Snapshot \}/);
+    expect(stubsFor('disk')).toMatch(/^export const manualDisk = true;/);
   });
 
   it('leaves out unchanged functions and the solutions of earlier steps', () => {

@@ -94,7 +94,10 @@ export interface StepCode {
 /** @param language the tag of the comments' language. Untranslated comments stay in English. */
 export function codeFromTemplate(template: string, language = 'en'): StepCode {
   const lines = translate(template, language);
-  const skeletonFor = (stage: Stage): string => render(lines, { stage, isSolved: false });
+  // The page reads an unedited skeleton on every render.
+  const skeletons: Partial<Record<Stage, string>> = {};
+  const skeletonFor = (stage: Stage): string =>
+    (skeletons[stage] ??= render(lines, { stage, isSolved: false }));
   return {
     skeletonFor,
     referenceFor: (stage) => render(lines, { stage, isSolved: true }),

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { STAGES } from '#web/features/build-raft/saved/saved-work.ts';
+import { FINAL_HINTS } from '#web/features/build-raft/steps/final-hints.ts';
 import { STEP_LESSONS } from '#web/features/build-raft/steps/step-resources.ts';
 import { parseMarkup } from '#web/shared/text/markup.ts';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
@@ -19,10 +21,11 @@ it('has the same structure, code and paper sections in both languages', () => {
   expect(structureOf(chineseSteps)).toEqual(structureOf(englishSteps));
 });
 
-describe.each([1, 2, 3, 4, 5] as const)('step %i', (step) => {
+describe.each(STAGES)('stage %s', (step) => {
   it('has four to six hints, starting with a question', () => {
     const { hints } = englishSteps.briefs[step];
-    expect([4, 5, 6]).toContain(hints.length);
+    expect([4, 5, 6]).toContain(hints.length + 1);
+    expect([englishSteps.finalHints[step], FINAL_HINTS[step]]).not.toContain(undefined);
     expect(hints[0]).toMatch(/\?$/);
   });
 
