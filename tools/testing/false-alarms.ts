@@ -1,12 +1,13 @@
 /**
- * `npm run false-alarms [-- NAME…] [--seeds N] [--from SEED] [--test ID,…]`: runs every Build
- * Raft test on the correct solutions whose file names contain a NAME, and checks the purity of
- * every run. Exits with 1 if any run fails.
+ * `npm run false-alarms -- [NAME…] [--seeds N] [--from SEED] [--step N,…] [--test ID,…]`: runs the
+ * Build Raft tests on the correct solutions whose file names contain a NAME, and checks the purity
+ * of every run. Exits with 1 if any run fails. `--manual-disk` selects the solutions of the whole
+ * lab, and turns the manual disk on even for those that do not opt in.
  */
 import { parseArgs } from 'node:util';
 import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { runTest } from '#analysis/build-raft/suite/raft-test.ts';
-import { TESTS } from '#analysis/build-raft/suite/tests.ts';
+import { SELECTION_OPTIONS, selectTests } from './raft-selection.ts';
 import { SOLUTIONS } from './raft-solutions.ts';
 
 const { values, positionals } = parseArgs({
@@ -14,15 +15,21 @@ const { values, positionals } = parseArgs({
   options: {
     seeds: { type: 'string', default: '20' },
     from: { type: 'string', default: '1' },
-    test: { type: 'string' },
+    'manual-disk': { type: 'boolean', default: false },
+    ...SELECTION_OPTIONS,
   },
 });
 const seeds = Number(values.seeds);
 const from = Number(values.from);
-const chosen = SOLUTIONS.filter(
+const solutions = values['manual-disk']
+  ? SOLUTIONS.filter(({ step }) => step === 7).map((one) => ({
+      ...one,
+      program: { ...one.program, manualDisk: true },
+    }))
+  : SOLUTIONS;
+const chosen = solutions.filter(
   ({ name }) => positionals.length === 0 || positionals.some((word) => name.includes(word)),
 );
-const tests = TESTS.filter(({ id }) => values.test?.split(',').includes(id) ?? true);
 
 let totalRuns = 0;
 let alarms = 0;
@@ -30,7 +37,7 @@ for (const { name, step, program } of chosen) {
   let runs = 0;
   let events = 0;
   let longestLog = 0;
-  for (const test of tests.filter((candidate) => candidate.step <= step)) {
+  for (const test of selectTests({ name, step, program }, values)) {
     const measurements: number[] = [];
     for (let seed = from; seed < from + seeds; seed++) {
       const { cluster, measured } = runTest(program, test, seed);
@@ -52,5 +59,5 @@ for (const { name, step, program } of chosen) {
   console.log(`${name}: ${runs} runs, ${events} events, at most ${longestLog} entries in a log`);
 }
 console.log(`${alarms} false alarms in ${totalRuns} runs`);
-if (totalRuns === 0) console.error('Nothing was run. Check the names, --test and --seeds.');
+if (totalRuns === 0) console.error('Nothing was run. Check the names, --step, --test and --seeds.');
 process.exitCode = totalRuns === 0 ? 2 : Number(alarms > 0);

@@ -1,6 +1,6 @@
 /**
- * `npm run raft-detection -- REPORT [NAME…] [--seeds N] [--test ID,…]`: measures the Build Raft
- * tests on the bugs or correct solutions whose names contain a NAME. The reports are:
+ * `npm run raft-detection -- REPORT [NAME…] [--seeds N] [--step N,…] [--test ID,…]`: measures the
+ * Build Raft tests on the bugs or correct solutions whose names contain a NAME. The reports are:
  *
  * - `bugs`: for how many of N base seeds the default check catches each bug by its own step.
  *   Exits with 1 if a bug is caught for fewer than 99% of them.
@@ -10,29 +10,27 @@
  */
 import { parseArgs } from 'node:util';
 import { runTest, type RaftTest, type TestRun } from '#analysis/build-raft/suite/raft-test.ts';
-import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import { BUGS, detect, type KnownBug } from './raft-bugs.ts';
+import { SELECTION_OPTIONS, selectTests } from './raft-selection.ts';
 import { SOLUTIONS } from './raft-solutions.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { seeds: { type: 'string', default: '100' }, test: { type: 'string' } },
+  options: { seeds: { type: 'string', default: '100' }, ...SELECTION_OPTIONS },
 });
 const [report, ...words] = positionals;
 const seeds = Array.from({ length: Number(values.seeds) }, (_, index) => index + 1);
 
 const isChosen = ({ name }: { name: string }): boolean =>
   words.length === 0 || words.some((word) => name.includes(word));
-const chosenTests = (step: number): RaftTest[] =>
-  TESTS.filter((test) => test.step <= step && (values.test?.split(',').includes(test.id) ?? true));
 const percent = (count: number): string => `${Math.round((100 * count) / seeds.length)}%`;
 const runsOf = (program: Program, test: RaftTest): TestRun[] =>
   seeds.map((seed) => runTest(program, test, seed));
 
 /** A run's seed does not depend on the other tests, so the last test to succeed can go first. */
 function reportBug({ name, step, program }: KnownBug): void {
-  let tests = chosenTests(step).sort((a, b) => b.step - a.step);
+  let tests = selectTests({ name, step, program }, values).sort((a, b) => b.step - a.step);
   const tallies = new Map<RaftTest, { catches: number; runs: number }>();
   const catches = (test: RaftTest, seed: number): boolean => {
     const { isCaught, runs } = detect(program, seed, [test]);
@@ -55,13 +53,15 @@ function reportBug({ name, step, program }: KnownBug): void {
 }
 
 function reportCalls({ name, step, program }: KnownBug): void {
-  const calls = seeds.map((seed) => detect(program, seed, chosenTests(step)).calls);
+  const calls = seeds.map(
+    (seed) => detect(program, seed, selectTests({ name, step, program }, values)).calls,
+  );
   calls.sort((a, b) => a - b);
   console.log(`${name}: median ${calls[calls.length >> 1]}, at most ${calls.at(-1)}`);
 }
 
 function reportRates({ name, step, program }: KnownBug): void {
-  const tests = chosenTests(step).filter((test) => test.step === step);
+  const tests = selectTests({ name, step, program }, values).filter((test) => test.step === step);
   const rates = tests.flatMap((test) => {
     const caught = runsOf(program, test).filter(({ cluster }) => cluster.violation !== undefined);
     return caught.length === 0 ? [] : [`${test.id} ${percent(caught.length)}`];
@@ -71,7 +71,7 @@ function reportRates({ name, step, program }: KnownBug): void {
 
 function reportGoals({ name, step, program }: KnownBug): void {
   let total = 0;
-  const cells = chosenTests(step).map((test) => {
+  const cells = selectTests({ name, step, program }, values).map((test) => {
     const runs = runsOf(program, test);
     const events = runs.flatMap(({ cluster }) => cluster.events);
     const calls = events.filter(({ type }) => type === 'handler').length / runs.length;

@@ -107,7 +107,7 @@ function miscounted(run: RunSoFar, commit: Commit, member: string): readonly Fac
   return [kept ?? fact('counted-wrongly', raised, values)];
 }
 
-/** Finds a follower that dropped entries after its leader had counted them, so repair never ends. */
+/** Finds a follower that dropped entries which its leader had counted, so repair never ends. */
 export function droppedAcknowledged(run: RunSoFar, last: HandlerRan): readonly Fact[] {
   const leaders = run.members.filter(({ state }) => state.volatile.role === 'leader');
   for (const { id: leaderId, state: leader } of leaders) {

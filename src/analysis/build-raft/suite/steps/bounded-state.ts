@@ -1,4 +1,4 @@
-/** The second half of `log-size`: a member's whole state must not grow with the number of writes. */
+/** The second half of `log-size`: a member's state must not grow with the number of writes. */
 
 import { fact } from '#analysis/build-raft/rules/fact.ts';
 import type { Cluster } from '#analysis/build-raft/simulator/cluster.ts';

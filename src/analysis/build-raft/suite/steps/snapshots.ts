@@ -112,7 +112,7 @@ function fillLog(director: Director, leader: Member): void {
 
 /**
  * A follower's acknowledgments are so late that the leader sends it a snapshot of entries that it
- * already has. Before that arrives, the leader commits `ahead` later entries on the follower's word.
+ * already has. Before that arrives, the leader commits `ahead` later entries with its help.
  * @param isApplied whether the follower learns of that commit before the snapshot arrives
  */
 function sendNeedlessSnapshot(director: Director, ahead: number, isApplied: boolean): void {
