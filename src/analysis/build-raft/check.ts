@@ -1,5 +1,6 @@
 /** Runs the suite on a solution, and shrinks the first failure. */
 
+import { withBlame } from '#analysis/build-raft/blame/blame.ts';
 import { Gradebook } from '#analysis/build-raft/credit/gradebook.ts';
 import { checkPurity } from '#analysis/build-raft/purity/check-purity.ts';
 import { shrinkFailure } from '#analysis/build-raft/shrink/shrink.ts';
@@ -87,7 +88,7 @@ export function* checkSolution(
       const shrunk =
         impure?.report ?? (yield* shrinkFailure(run, seed, { phase: 'shrinking', tests } as const));
       const eventsBeforeShrinking = impure?.length ?? run.cluster.events.length;
-      failure = { step: test.step, test: test.id, seed, eventsBeforeShrinking, ...shrunk };
+      failure = withBlame({ step: test.step, test: test.id, seed, eventsBeforeShrinking, ...shrunk });
     }
     if (gradebook === undefined && rule !== undefined && rule !== 'efficiency') break;
     // Shrinking can end with a different rule.

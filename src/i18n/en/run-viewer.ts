@@ -32,7 +32,7 @@ export const englishRunViewer = defineNamespace('run-viewer', {
     crash: (member: string): string => `${member} crashes`,
     timer: (member: string, name: string): string => `${member}’s “${name}” timer fires`,
     receive: (to: string, message: string, from: string): string =>
-      `${to} gets ${message} from ${from}`,
+      `${to} receives ${message} from ${from}`,
     invoke: (client: string, request: string): string => `${client} requests ${request}`,
     success: (value: string): string => `the result ${value}`,
     tryAgain: '“try again”',

@@ -3,6 +3,8 @@
  * types follow is `content/build-raft/api.d.ts`.
  */
 
+import type { StackFrame, Trace } from '#protocol/build-raft/trace.ts';
+
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 export type JsonObject = { readonly [key: string]: Json };
 
@@ -108,19 +110,21 @@ export interface HandlerProblem {
   /** The error's own text, or what was wrong, in English. */
   readonly detail: string;
   readonly line?: number | undefined;
+  /** The student's functions that were running, innermost first. */
+  readonly stack?: readonly StackFrame[] | undefined;
   /** The debug output up to that point. */
   readonly debug?: readonly string[];
 }
 
-export type HandlerResult =
+export type HandlerResult = (
   | { readonly type: 'ok'; readonly state: RaftState; readonly effects: readonly Effect[] }
-  | { readonly type: 'error'; readonly problem: HandlerProblem };
+  | { readonly type: 'error'; readonly problem: HandlerProblem }) & { readonly trace?: Trace };
 
 /** A student's solution, as a pure function. Its results are validated and never change. */
 export interface Program {
   /** Whether the solution has opted in to saving its state itself. */
   readonly manualDisk?: boolean | undefined;
-  /** @param isTraced whether to record the line of each effect, which is slower */
+  /** @param isTraced whether to record the lines that ran, which is slower */
   call(call: HandlerCall, isTraced: boolean): HandlerResult;
   /**
    * Returns the work of one more untraced call that runs into a limit, in ordinary calls. Absent

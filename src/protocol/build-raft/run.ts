@@ -8,6 +8,7 @@ import type {
   PersistentState,
   RaftState,
 } from '#protocol/build-raft/handler.ts';
+import type { Trace } from '#protocol/build-raft/trace.ts';
 
 export type Step = 1 | 2 | 3 | 4 | 5 | 6 | 7;
 
@@ -30,6 +31,7 @@ export interface HandlerRan extends EventBase {
   readonly effects: readonly Effect[];
   /** With the manual disk, the saved state after the call. Its log is full too. */
   readonly disk?: PersistentState;
+  readonly trace?: Trace;
 }
 
 export type RunEvent =

@@ -3,6 +3,7 @@
 import type { Metrics } from '#protocol/build-raft/efficiency.ts';
 import type { HandlerProblem } from '#protocol/build-raft/handler.ts';
 import type { RecordedRun, Step } from '#protocol/build-raft/run.ts';
+import type { Blame } from '#protocol/build-raft/trace.ts';
 
 /** The step that introduces each rule. `content/build-raft/api.d.ts` defines them. */
 export const RULE_STEPS = {
@@ -92,6 +93,8 @@ export interface Failure {
   readonly violation: Violation;
   /** The shrunk run, which ends with the violation. */
   readonly run: RecordedRun;
+  /** Absent if no line is known. */
+  readonly blame?: Blame;
   readonly eventsBeforeShrinking: number;
   /** The number of events left out of the middle of a long run. A `cause` may be one of them. */
   readonly omittedEvents?: number;

@@ -8,7 +8,7 @@ import {
   type Heartbeat,
   type KnownHang,
 } from '#runtime/build-raft/deadline/watched-program.ts';
-import { loadProgram } from '#runtime/build-raft/load-program.ts';
+import { loadTracedProgram } from '#runtime/build-raft/trace/traced-program.ts';
 
 const PROGRESS_MILLIS = 100;
 
@@ -23,7 +23,7 @@ export async function checkSource(
   onProgress: (progress: CheckProgress) => void,
   onHeartbeat: (heartbeat: Heartbeat) => void,
 ): Promise<CheckOutcome> {
-  const loaded = await loadProgram(source, () => onHeartbeat({ call: 0, isExact: true }));
+  const loaded = await loadTracedProgram(source, () => onHeartbeat({ call: 0, isExact: true }));
   if (loaded.type === 'error') return { type: 'load-error', error: loaded.error };
   const check = checkSolution(watchedProgram(loaded.program, hang, onHeartbeat), options);
   for (let reportedAt = -Infinity; ;) {

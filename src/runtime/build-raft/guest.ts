@@ -10,11 +10,15 @@ import {
   type Machine,
   type Value,
 } from '#runtime/build-raft/quickjs/machine.ts';
+import type { StackFrame } from '#protocol/build-raft/trace.ts';
 
 export const SOLUTION_FILE = 'solution.js';
 
 /** The export that the loader adds to a solution, which returns its top-level variables. */
 export const VARIABLES_EXPORT = '__topLevelVariables';
+
+/** The global function that an instrumented solution calls. It exists only in a tracing sandbox. */
+export const PROBE = '__traceProbe';
 
 /** Only forwards calls, because the host does any real work faster. */
 const SOURCE = `'use strict';
@@ -75,6 +79,7 @@ const SOURCE = `'use strict';
     parse,
     connect(name, implementation) {
       host[name] = implementation;
+      if (name === 'probe') globalThis.${PROBE} = (index) => implementation(index, current);
     },
     adopt(exports) {
       handlers = exports;
@@ -177,6 +182,14 @@ function positionIn(stack: string): { line?: number; column?: number } {
   return found === null ? {} : { line: Number(found[1]), column: Number(found[2]) };
 }
 
+const MAX_FRAMES = 12;
+
+function framesIn(stack: string): StackFrame[] {
+  return [...stack.matchAll(/at (.{1,200}) \(solution\.js:(\d+)/g)]
+    .slice(0, MAX_FRAMES)
+    .map(([, name = '', line]) => ({ name: name === '<anonymous>' ? '' : name, line: Number(line) }));
+}
+
 type Entry =
   | 'parse'
   | 'connect'
@@ -269,6 +282,10 @@ export class Guest {
     return positionIn(this.#text('stack')).line;
   }
 
+  currentFrames(): StackFrame[] {
+ return framesIn(this.#text('stack'));
+}
+
   /** Explains an error that came out of `Machine.run`. */
   explain(error: unknown): ProblemError {
     const { isFull, isInterrupted } = this.machine;
@@ -290,6 +307,7 @@ export class Guest {
     } else {
       throw error;
     }
+    if (position.line !== undefined) problem.frames = framesIn(thrown?.stack ?? '');
     return Object.assign(problem, position);
   }
 

@@ -134,6 +134,11 @@ export class SandboxedProgram implements Program {
     return second;
   }
 
+  /** Makes a call without a second attempt, so that an observer sees it only once. */
+  callOnce(call: HandlerCall): HandlerResult {
+return this.#attempt(call, false, USUAL_INTERRUPTS);
+}
+
   runawayCost(): number {
     return CALLS_PER_INTERRUPT * (USUAL_INTERRUPTS + this.#reducedLimit());
   }
@@ -165,9 +170,9 @@ export class SandboxedProgram implements Program {
       this.#mostInterrupts = Math.max(this.#mostInterrupts, guest.machine.interrupts);
       return { type: 'ok', state, effects: context.list.effects };
     } catch (error) {
-      const { kind, message: detail, line } = guest.explain(error);
+      const { kind, message: detail, line, frames: stack } = guest.explain(error);
       this.#reset();
-      return { type: 'error', problem: { kind, detail, line, debug: context.list.debugOutput() } };
+      return { type: 'error', problem: { kind, detail, line, stack, debug: context.list.debugOutput() } };
     } finally {
       this.#context = undefined;
     }
@@ -265,14 +270,15 @@ export class SandboxedProgram implements Program {
       try {
         return this.#context === undefined ? undefined : run(this.#context, argument);
       } catch (error) {
-        if (error instanceof ProblemError) error.line = this.guest.currentLine();
+        if (error instanceof ProblemError) {error.line = this.guest.currentLine();
+error.frames = this.guest.currentFrames();}
         throw error;
       }
     };
   }
 }
 
-function exceedsLimit(result: HandlerResult): boolean {
+export function exceedsLimit(result: HandlerResult): boolean {
   if (result.type === 'ok') return false;
   return result.problem.kind === 'too-slow' || result.problem.kind === 'out-of-memory';
 }

@@ -182,6 +182,7 @@ export class Cluster {
       after,
       effects,
       ...(this.manualDisk && { disk: disk.saved }),
+      ...(result.trace && { trace: result.trace }),
     };
     if (result.type === 'error') this.report(handlerProblem(this, ran, result.problem));
     recordCall(member, ran);

@@ -31,6 +31,10 @@ export const LIVENESS = {
   'elections-without-winner': {
     text: '连续 {count} 次选举都无人当选。',
   },
+  'term-ignored': {
+    text: '{member} 收到了 {sender} 发来的任期 {sentTerm}，却仍停留在任期 {term}。',
+    question: '消息中的任期比自己的高时，成员首先要做什么？',
+  },
   'split-vote': {
     text: '在任期 {term}，{candidates:list} 都是候选者，谁也没有得到多数派的选票。',
     question: '这些成员为什么总是同时发起选举？',

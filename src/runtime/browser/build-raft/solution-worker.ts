@@ -7,7 +7,7 @@ import type { LiveAnswer, LoadFailure } from '#protocol/build-raft/job.ts';
 import type { LiveCommand, LiveOptions } from '#protocol/build-raft/live.ts';
 import { checkSource } from '#runtime/build-raft/check-source.ts';
 import { watchedProgram } from '#runtime/build-raft/deadline/watched-program.ts';
-import { loadProgram } from '#runtime/build-raft/load-program.ts';
+import { loadTracedProgram } from '#runtime/build-raft/trace/traced-program.ts';
 import { prepareSource } from '#runtime/build-raft/source/prepare-source.ts';
 
 let live: LiveRun | undefined;
@@ -26,7 +26,7 @@ const api = {
     options: LiveOptions,
     onHeartbeat: () => void,
   ): Promise<LiveAnswer> {
-    const loaded = await loadProgram(source, onHeartbeat);
+    const loaded = await loadTracedProgram(source, onHeartbeat);
     if (loaded.type === 'error') return { type: 'load-error', error: loaded.error };
     live = new LiveRun(watchedProgram(loaded.program, {}, onHeartbeat), options);
     return live.takeUpdate();

@@ -1,9 +1,11 @@
 /** The error that ends a handler call, and helpers for wording it. */
 
 import type { HandlerProblem } from '#protocol/build-raft/handler.ts';
+import type { StackFrame } from '#protocol/build-raft/trace.ts';
 
 export class ProblemError extends Error {
   line: number | undefined;
+  frames: readonly StackFrame[] | undefined;
   column: number | undefined;
 
   constructor(

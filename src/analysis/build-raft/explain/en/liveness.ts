@@ -33,6 +33,10 @@ export const LIVENESS = {
   'elections-without-winner': {
     text: '{count} elections in a row had no winner.',
   },
+  'term-ignored': {
+    text: '{member} received term {sentTerm} from {sender} and stayed in term {term}.',
+    question: 'What must a member do first when a message has a higher term than its own?',
+  },
   'split-vote': {
     text: 'In term {term}, {candidates:list} were all candidates, and none of them got a majority.',
     question: 'Why do these members keep starting their elections at the same moment?',

@@ -67,3 +67,20 @@ export function refusedVote(inTerm: readonly HandlerRan[], start: HandlerRan): W
   }
   return [];
 }
+
+/** Finds a member that keeps its term on a vote request, if no member ever adopts a term from one. */
+export function ignoredTerm(calls: readonly HandlerRan[]): WordedFact[] {
+  const campaigns = new Map<number | undefined, number>();
+  let ignored: WordedFact[] = [];
+  for (const call of calls) {
+    const { member, event, before, after } = call;
+    const [old, term] = [before.persistent.currentTerm, after.persistent.currentTerm];
+    // A pre-vote does not raise the term of its sender, and need not raise that of its receiver.
+    if (term > old && after.volatile.role === 'candidate') campaigns.set(call.id, term);
+    const sentTerm = campaigns.get(call.cause) ?? 0;
+    if (event.type !== 'message' || event.message['term'] !== sentTerm || sentTerm <= old) continue;
+    if (term > old) return [];
+    ignored = [fact('term-ignored', call, { member, sender: event.from, sentTerm, term })];
+  }
+  return ignored;
+}

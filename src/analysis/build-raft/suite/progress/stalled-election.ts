@@ -4,6 +4,7 @@ import type { WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import {
   fruitlessSender,
   idleMember,
+  ignoredTerm,
   refusedVote,
   straySender,
 } from '#analysis/build-raft/suite/progress/election-obstacles.ts';
@@ -106,7 +107,8 @@ export function electionFacts(group: HealthyGroup): WordedFact[] {
     const finished = starts.filter((call) => termAfter(call) < termAfter(last));
     const start = typicalElection(finished) ?? last;
     const count = new Set(starts.map(termAfter)).size;
-    const failed = failedElection(group, calls, start);
+    const ignored = ignoredTerm(calls);
+const failed = ignored.length > 0 ? ignored : failedElection(group, calls, start);
     const tally: WordedFact[] =
       count > 1 ? [{ kind: 'elections-without-winner', values: { count } }] : [];
     return [...ends, ...tally, ...failed, ...idleMember(group)];

@@ -274,7 +274,7 @@ describe('state', () => {
 
 describe('wording', () => {
   it('names the member, the message and its sender', () => {
-    expect(describeEvent(elementAt(events, 3), text)).toBe('s2 gets RequestVote from s1');
+    expect(describeEvent(elementAt(events, 3), text)).toBe('s2 receives RequestVote from s1');
   });
 
   it('reports an overwritten entry as a truncation and an append', () => {

@@ -1,0 +1,134 @@
+/**
+ * The code to mark for each kind of fact. A kind is left out if its usual cause is a missing
+ * statement or an earlier call, because any line of the cited call would then be innocent.
+ */
+
+import { blameSite, caused, cutLog, everyWrite, inLatest, skipped, together, wrote, wroteEntry, type Finder } from '#analysis/build-raft/blame/finders.ts';
+import type { FactKind } from '#analysis/build-raft/explain/catalog.ts';
+import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
+
+/** These facts only add context, so the fact before them decides. */
+export const CONTEXT: ReadonlySet<string> = new Set<FactKind>([
+  'during-message', 'during-timer', 'during-request', 'during-restart', 'vote-cast', 'votes-were-fair',
+  'committed-by', 'first-applied', 'newer-request-between', 'log-shifted', 'log-all-compacted', 'entries-inside-snapshot',
+]);
+
+const failed =
+  (action: 'threw' | 'invalid'): Finder =>
+  ({ call }) =>
+    call.trace?.failed && blameSite(call, call.trace.failed, 'value', { action, subject: '' });
+
+/** Finds the write that put a nextIndex outside the log, if the failed statement used one. */
+const strayNextIndex: Finder = ({ call: last, calls }) => {
+  if (last.trace?.failed?.names.includes('nextIndex') !== true) return undefined;
+  for (const call of calls.filter(({ member }) => member === last.member).reverse()) {
+    const { length } = call.after.persistent.log;
+    const write = call.trace?.writes?.findLast(
+      ({ path, value }) => path.startsWith('volatile.nextIndex.') && !(Number(value) >= 1 && Number(value) <= length),
+    );
+    if (write !== undefined) return wrote(write.path, Number(write.value) < 1 ? 'decision' : 'value')({ call, calls, values: {} });
+  }
+  return undefined;
+};
+
+const vote = wrote('persistent.votedFor');
+const role = wrote('volatile.role');
+const commit = wrote('volatile.commitIndex');
+const lastApplied = wrote('volatile.lastApplied');
+const snapshotIndex = wrote('persistent.snapshot.index', 'value');
+const apply = caused((effect, { index = 0 }) => effect.type === 'apply' && effect.index === index);
+const restore = caused(({ type }) => type === 'restore');
+const reply = caused((effect) => effect.type === 'reply' && effect.reply.ok);
+const send = caused(
+  (effect, { type = 'RequestVote' }) => effect.type === 'send' && effect.message.type === type,
+  'value',
+);
+
+/** Solutions keep their votes in a field of their own. */
+const countedVote: Finder = (evidence) => {
+  const write = evidence.call.trace?.writes?.find(({ path }) => path.includes('.extra.'));
+  return write && wrote(write.path)(evidence);
+};
+
+const firstTally = inLatest(
+  ({ before, after }) => after.persistent.currentTerm > before.persistent.currentTerm,
+  (evidence) => {
+    const write = evidence.call.trace?.writes?.find(({ path }) => /\.extra\..*vote/i.test(path));
+    return write && wrote(write.path, 'value')(evidence);
+  },
+);
+
+/** A read that had to wait depends on the earlier calls that let it go ahead. */
+const immediateReply: Finder = (evidence) =>
+  evidence.call.event.type === 'request' ? reply(evidence) : undefined;
+
+export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
+  exception: (evidence) => strayNextIndex(evidence) ?? failed('threw')(evidence),
+  'invalid-argument': failed('threw'),
+  'invalid-state': failed('invalid'),
+
+  'term-decreased': wrote('persistent.currentTerm'),
+  'term-ignored': skipped('currentTerm'),
+  'vote-changed': everyWrite('persistent.votedFor'),
+  'vote-cleared': vote,
+  'vote-withheld': skipped('votedFor'),
+  'voted-for-older-log': vote,
+  'voted-for-shorter-log': vote,
+  'misreported-log': send,
+  'field-missing': send,
+  'elected-by-minority': together(role, firstTally),
+  'elected-alone': together(role, firstTally),
+  'won-as-follower': role,
+  'started-as-leader': role,
+  'won-on-refusal': countedVote,
+  'late-vote': countedVote,
+  'repeated-vote': countedVote,
+  'majority-without-leader': together(
+    inLatest((call) => messageOf(call)?.['voteGranted'] === true, skipped('leader')),
+    firstTally,
+  ),
+
+  'obeyed-old-term': wroteEntry,
+  'dropped-without-conflict': wroteEntry,
+  'dropped-on-start': wroteEntry,
+  'stored-after-conflict': wroteEntry,
+  'kept-after-conflict': wroteEntry,
+  'stored-elsewhere': wroteEntry,
+  'created-by-non-leader': wroteEntry,
+  'created-with-other-term': wroteEntry,
+  'leader-dropped-entry': wroteEntry,
+
+  'index-decreased': wrote('volatile.{field}'),
+  'commit-beyond-log': commit,
+  'committed-on-minority': commit,
+  'committed-old-term': commit,
+  'committed-unmatched': commit,
+  'committed-ahead': commit,
+  'committed-without-leader': commit,
+  'counted-wrongly': wrote('volatile.matchIndex.{member}'),
+  'counted-old-reply': wrote('volatile.matchIndex.{member}'),
+  'replicated-not-committed': inLatest((call) => messageOf(call)?.['success'] === true, skipped('commitIndex')),
+
+  'applied-beyond-commit': lastApplied,
+  'applied-placeholder': apply,
+  'applied-again': apply,
+  'applied-out-of-order': apply,
+  'applied-unrecorded': apply,
+  'applied-twice': apply,
+  'replied-before-commit': reply,
+  'replied-without-entry': reply,
+  'replied-after-overwrite': reply,
+  'replied-to-repeat': reply,
+  'read-from-non-leader': immediateReply,
+  'read-from-old-leader': immediateReply,
+  'read-before-catching-up': immediateReply,
+
+  'snapshot-wrong-term': wrote('persistent.snapshot.term', 'value'),
+  'snapshot-uncommitted': snapshotIndex,
+  'snapshot-of-other-index': snapshotIndex,
+  'restored-backward': restore,
+  'installed-old-snapshot': wrote('persistent.snapshot.index'),
+  'dropped-after-snapshot': cutLog,
+  'kept-after-snapshot': cutLog,
+  'log-cut-wrongly': cutLog,
+};

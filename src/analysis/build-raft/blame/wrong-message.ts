@@ -1,0 +1,39 @@
+/** Finds a standard message that misreports its sender's state, which clears its receiver. */
+
+import { caused, type Finder } from '#analysis/build-raft/blame/finders.ts';
+import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
+import type { RaftMessage } from '#protocol/build-raft/handler.ts';
+import type { HandlerRan } from '#protocol/build-raft/run.ts';
+
+const differs = (sent: unknown, actual: number | undefined): boolean =>
+  typeof sent === 'number' && sent !== actual;
+
+function misreportsLog(message: RaftMessage, { after }: HandlerRan): boolean {
+  const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+  if (typeof prevLogIndex !== 'number' || !Array.isArray(entries)) return false;
+  const { log } = after.persistent;
+  const own = log.slice(prevLogIndex + 1, prevLogIndex + 1 + entries.length);
+  const keys = ['term', 'command', 'clientId', 'seq'];
+  return (
+    differs(prevLogTerm, log[prevLogIndex]?.term) ||
+    Number(leaderCommit) > after.volatile.commitIndex ||
+    JSON.stringify(entries, keys) !== JSON.stringify(own, keys)
+  );
+}
+
+function misreportsMatch({ success, matchIndex }: RaftMessage, sender: HandlerRan): boolean {
+  const request = messageOf(sender);
+  const [previous, entries] = [request?.['prevLogIndex'], request?.['entries']];
+  if (success !== true || typeof previous !== 'number' || !Array.isArray(entries)) return false;
+  // Committed entries match the leader's, whatever the request covered.
+  return Number(matchIndex) > Math.max(previous + entries.length, sender.after.volatile.commitIndex);
+}
+
+export const wrongMessage: Finder = (evidence) => {
+  const message = messageOf(evidence.call);
+  const sender = evidence.calls.find(({ id }) => id === evidence.call.cause);
+  if (message === undefined || sender === undefined) return undefined;
+  if (!misreportsLog(message, sender) && !misreportsMatch(message, sender)) return undefined;
+  const find = caused((effect) => effect.type === 'send' && effect.message === message, 'value');
+  return find({ ...evidence, call: sender });
+};
