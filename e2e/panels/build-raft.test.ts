@@ -86,11 +86,15 @@ test('a buggy solution fails as it does in Node, is replayed, and passes once it
   await page.getByRole('slider', { name: 'Timeline position' }).press('Home');
   await facts.first().click();
   await expect(events.last()).toHaveAttribute('aria-selected', 'true');
-  await expect(page.locator('.cm-marked-line')).toContainText("type: 'Vote'");
+  await expect(page.locator('.cm-marked-line:has(+ .cm-line-note)')).toContainText('votedFor =');
+  await expect(page.locator('.cm-line-note')).toContainText('set votedFor to');
+  await expect(page.locator('.cm-shaded-line', { hasText: "type: 'Vote'" })).toHaveCount(1);
 
   await editorOf(page).getByText("} else if (type === 'RequestVote') {").click();
   for (const key of ['End', 'ArrowLeft', 'ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key);
   await page.keyboard.type(VOTE_CHECK);
+  await expect(page.locator('.cm-marked-line, .cm-shaded-line')).toHaveCount(0);
+  await expect(button(page, /^Go to line/)).toBeHidden();
   await expect(tests.getByRole('status')).toContainText('Outdated');
   await expect(page.locator('.run-cluster')).toContainText('Outdated');
   await button(page, 'Run tests').click();
@@ -116,6 +120,8 @@ test(
     await button(page, 'Run tests').click();
     await expect(button(page, /^Line 4: /)).toContainText('missing');
     await expect(page.locator('.cm-marked-line')).toHaveText('missing();');
+    await testsOf(page).getByRole('button', { name: 'onStart, line 4' }).click();
+    await expect(editorOf(page)).toBeFocused();
 
     await enterCode(page, withOnStart('for (;;);'));
     // The sandbox would end the loop within moments. Hold it back until Cancel is clicked.

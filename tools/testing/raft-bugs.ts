@@ -20,6 +20,11 @@ export interface KnownBug extends Expectation {
   readonly program: Program;
 }
 
+interface EditedBug extends KnownBug {
+  readonly original: string;
+  readonly source: string;
+}
+
 const FOLDER = new URL('../../testdata/build-raft/', import.meta.url);
 const LISTS = [
   'example-bugs.mjs',
@@ -28,15 +33,24 @@ const LISTS = [
   ...[1, 2, 3, 4, 5, 6, 7].map((step) => `bugs/step${step}.mjs`),
 ];
 
-/** Returns a correct solution with the edits, each of which must match exactly once. */
-export function editedExample(name: string, edits: Edits, base = 'example.ts'): Program {
-  let source = readFileSync(new URL(`correct/${base}`, FOLDER), 'utf8');
+const correctSource = (base = 'example.ts'): string =>
+  readFileSync(new URL(`correct/${base}`, FOLDER), 'utf8');
+
+/** Applies the edits, each of which must match exactly once. */
+export function applyEdits(name: string, original: string, edits: Edits): string {
+  let source = original;
   for (const [before, after] of edits) {
     const parts = source.split(before);
     if (parts.length !== 2)
       throw new Error(`${name}: ${JSON.stringify(before)} occurs ${parts.length - 1} times`);
     source = parts.join(after);
   }
+  return source;
+}
+
+/** Returns a correct solution with the edits. */
+export function editedExample(name: string, edits: Edits, base?: string): Program {
+  const source = applyEdits(name, correctSource(base), edits);
   let program: Program | undefined;
   const loaded = (): Program => (program ??= nativeProgram(source));
   return {
@@ -48,16 +62,18 @@ export function editedExample(name: string, edits: Edits, base = 'example.ts'): 
 }
 
 // The fixtures are untyped JavaScript. A wrong shape fails as soon as the edits are applied.
-const importFixture = <T>(path: string): Promise<T> =>
+export const importFixture = <T>(path: string): Promise<T> =>
   import(new URL(path, FOLDER).href) as Promise<T>;
 
-async function loadList(path: string): Promise<KnownBug[]> {
+async function loadList(path: string): Promise<EditedBug[]> {
   const list = await importFixture<{
     default: (Expectation & { name: string; base?: string; edits: Edits })[];
   }>(path);
   return list.default.map(({ name, base, edits, test, cause }) => ({
     name: name.replace(/\.ts$/, ''),
     step: Number(/^step(\d)/.exec(name)?.[1]),
+    original: correctSource(base),
+    source: applyEdits(name, correctSource(base), edits),
     program: editedExample(name, edits, base),
     test,
     cause,
@@ -70,7 +86,7 @@ export async function loadStyles(): Promise<{ name: string; edits: Edits }[]> {
   return Object.entries(styles).map(([name, edits]) => ({ name, edits }));
 }
 
-export const BUGS: readonly KnownBug[] = (await Promise.all(LISTS.map(loadList)))
+export const BUGS: readonly EditedBug[] = (await Promise.all(LISTS.map(loadList)))
   .flat()
   .sort((a, b) => a.step - b.step);
 

@@ -18,14 +18,19 @@ export interface Mistake {
 
 export function changedLines(original: string, source: string): number[] {
   let line = 0;
-  return diffArrays(original.split('\n'), source.split('\n')).flatMap(({ added, removed, value }) => {
-    const lines = removed ? [] : value.map(() => ++line);
-    return added ? lines : [];
-  });
+  return diffArrays(original.split('\n'), source.split('\n')).flatMap(
+    ({ added, removed, value }) => {
+      const lines = removed ? [] : value.map(() => ++line);
+      return added ? lines : [];
+    },
+  );
 }
 
 const TEMPLATE = new URL('../../content/build-raft/raft-template.txt', import.meta.url);
-const REFERENCE = assertDefined(codeFromTemplate(readFileSync(TEMPLATE, 'utf8')).referenceFor(4), 'reference solution');
+const REFERENCE = assertDefined(
+  codeFromTemplate(readFileSync(TEMPLATE, 'utf8')).referenceFor(4),
+  'reference solution',
+);
 const list = await importFixture<{ default: [string, string, string, string?][] }>('mistakes.mjs');
 
 export const MISTAKES: readonly Mistake[] = list.default.map(([name, before, after, unguarded]) => {
@@ -53,7 +58,10 @@ export async function failureOf(source: string, isValid = false): Promise<Failur
   }
 }
 
-export function judge({ faulty }: Mistake, marked: readonly number[]): 'found' | 'unmarked' | 'innocent' {
+export function judge(
+  { faulty }: Mistake,
+  marked: readonly number[],
+): 'found' | 'unmarked' | 'innocent' {
   if (marked.length === 0) return 'unmarked';
   return marked.some((line) => faulty.includes(line)) ? 'found' : 'innocent';
 }

@@ -88,7 +88,13 @@ export function* checkSolution(
       const shrunk =
         impure?.report ?? (yield* shrinkFailure(run, seed, { phase: 'shrinking', tests } as const));
       const eventsBeforeShrinking = impure?.length ?? run.cluster.events.length;
-      failure = withBlame({ step: test.step, test: test.id, seed, eventsBeforeShrinking, ...shrunk });
+      failure = withBlame({
+        step: test.step,
+        test: test.id,
+        seed,
+        eventsBeforeShrinking,
+        ...shrunk,
+      });
     }
     if (gradebook === undefined && rule !== undefined && rule !== 'efficiency') break;
     // Shrinking can end with a different rule.

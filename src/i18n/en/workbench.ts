@@ -1,6 +1,7 @@
 /** English messages for the Build Raft page's toolbar, editor and Tests panel. */
 
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
+import { blame } from '#i18n/en/build-raft/blame.ts';
 
 export const englishWorkbench = defineNamespace('workbench', {
   steps: {
@@ -117,6 +118,7 @@ export const englishWorkbench = defineNamespace('workbench', {
   },
   /** Translations of the sandbox's errors. See `translate-problem.ts`. */
   problems: {},
+  blame,
   tests: {
     title: 'Tests',
     empty: (step: number): string =>

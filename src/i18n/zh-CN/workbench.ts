@@ -4,6 +4,7 @@ import type { WorkbenchMessages } from '#i18n/en/workbench.ts';
 import { chineseApiDocs } from '#i18n/zh-CN/build-raft/api-docs.ts';
 import { chineseJavaScriptErrors } from '#i18n/zh-CN/build-raft/javascript-errors.ts';
 import { chineseSandboxProblems } from '#i18n/zh-CN/build-raft/sandbox-problems.ts';
+import { blame } from '#i18n/zh-CN/build-raft/blame.ts';
 
 export const messages: WorkbenchMessages = {
   steps: {
@@ -124,6 +125,7 @@ export const messages: WorkbenchMessages = {
     tooLarge: '链接中的代码太大，所以显示的是你自己的代码。请向发送者索取文件。',
   },
   problems: { ...chineseSandboxProblems, ...chineseJavaScriptErrors },
+  blame,
   tests: {
     title: '测试',
     empty: (step) =>

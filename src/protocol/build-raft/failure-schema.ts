@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 
 import { RULE_STEPS, type Failure } from '#protocol/build-raft/verdict.ts';
-import { BLAME_ACTIONS } from '#protocol/build-raft/trace.ts';
+import { BLAME_ACTIONS, MAX_BLAMED_LINES } from '#protocol/build-raft/trace.ts';
 
 const MEMBERS_MAX = 9;
 
@@ -82,7 +82,7 @@ const event = v.variant('type', [
     before: state,
     after: state,
     effects: v.array(effect),
-trace: v.optional(v.object({ lines: v.array(integer) })),
+    trace: v.optional(v.object({ lines: v.array(integer) })),
     disk: v.optional(persistent),
   }),
   tagged('crash', { ...when, member: text, disk: v.optional(persistent) }),
@@ -107,7 +107,13 @@ const run = v.pipe(
   v.check(({ events }) => new Set(events.map(({ id }) => id)).size === events.length),
 );
 
-const problem = v.object({ kind: text, detail: text, line, stack: v.optional(v.array(v.object({ name: text, line: integer }))), debug: v.optional(v.array(text)) });
+const problem = v.object({
+  kind: text,
+  detail: text,
+  line,
+  stack: v.optional(v.array(v.object({ name: text, line: integer }))),
+  debug: v.optional(v.array(text)),
+});
 const fact = v.object({
   kind: text,
   values: v.record(text, v.union([text, number])),
@@ -126,7 +132,17 @@ const failure = v.object({
     problem: v.optional(problem),
   }),
   run,
-blame: v.optional(v.object({ event: integer, member: text, line: integer, action: v.picklist(BLAME_ACTIONS), subject: text, value: v.optional(text), lines: v.array(integer) })),
+  blame: v.optional(
+    v.object({
+      event: integer,
+      member: text,
+      line: integer,
+      action: v.picklist(BLAME_ACTIONS),
+      subject: text,
+      value: v.optional(text),
+      lines: v.pipe(v.array(integer), v.maxLength(MAX_BLAMED_LINES)),
+    }),
+  ),
   eventsBeforeShrinking: integer,
   omittedEvents: v.optional(integer),
   isUnrepeatable: v.optional(v.boolean()),

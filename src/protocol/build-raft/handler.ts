@@ -118,7 +118,8 @@ export interface HandlerProblem {
 
 export type HandlerResult = (
   | { readonly type: 'ok'; readonly state: RaftState; readonly effects: readonly Effect[] }
-  | { readonly type: 'error'; readonly problem: HandlerProblem }) & { readonly trace?: Trace };
+  | { readonly type: 'error'; readonly problem: HandlerProblem }
+) & { readonly trace?: Trace };
 
 /** A student's solution, as a pure function. Its results are validated and never change. */
 export interface Program {

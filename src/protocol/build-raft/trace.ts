@@ -35,6 +35,9 @@ export interface StackFrame {
   readonly line: number;
 }
 
+/** More lines than this no longer point anywhere. */
+export const MAX_BLAMED_LINES = 12;
+
 export const BLAME_ACTIONS = [
   'set',
   'stored',

@@ -187,7 +187,10 @@ const MAX_FRAMES = 12;
 function framesIn(stack: string): StackFrame[] {
   return [...stack.matchAll(/at (.{1,200}) \(solution\.js:(\d+)/g)]
     .slice(0, MAX_FRAMES)
-    .map(([, name = '', line]) => ({ name: name === '<anonymous>' ? '' : name, line: Number(line) }));
+    .map(([, name = '', line]) => ({
+      name: name === '<anonymous>' ? '' : name,
+      line: Number(line),
+    }));
 }
 
 type Entry =
@@ -283,8 +286,8 @@ export class Guest {
   }
 
   currentFrames(): StackFrame[] {
- return framesIn(this.#text('stack'));
-}
+    return framesIn(this.#text('stack'));
+  }
 
   /** Explains an error that came out of `Machine.run`. */
   explain(error: unknown): ProblemError {

@@ -42,7 +42,10 @@ function checkExports(guest: Guest, source: string): LoadError | undefined {
   return undefined;
 }
 
-export function evaluate(guest: Guest, { original, code, names }: PreparedSource): LoadError | undefined {
+export function evaluate(
+  guest: Guest,
+  { original, code, names }: PreparedSource,
+): LoadError | undefined {
   const { machine } = guest;
   const pairs = names.map((name) => `['${name}', typeof ${name} === 'undefined' ? 0 : ${name}]`);
   const module = `${code}\n;export const ${VARIABLES_EXPORT} = () => [${pairs.join()}];`;

@@ -136,8 +136,8 @@ export class SandboxedProgram implements Program {
 
   /** Makes a call without a second attempt, so that an observer sees it only once. */
   callOnce(call: HandlerCall): HandlerResult {
-return this.#attempt(call, false, USUAL_INTERRUPTS);
-}
+    return this.#attempt(call, false, USUAL_INTERRUPTS);
+  }
 
   runawayCost(): number {
     return CALLS_PER_INTERRUPT * (USUAL_INTERRUPTS + this.#reducedLimit());
@@ -172,7 +172,10 @@ return this.#attempt(call, false, USUAL_INTERRUPTS);
     } catch (error) {
       const { kind, message: detail, line, frames: stack } = guest.explain(error);
       this.#reset();
-      return { type: 'error', problem: { kind, detail, line, stack, debug: context.list.debugOutput() } };
+      return {
+        type: 'error',
+        problem: { kind, detail, line, stack, debug: context.list.debugOutput() },
+      };
     } finally {
       this.#context = undefined;
     }
@@ -270,8 +273,10 @@ return this.#attempt(call, false, USUAL_INTERRUPTS);
       try {
         return this.#context === undefined ? undefined : run(this.#context, argument);
       } catch (error) {
-        if (error instanceof ProblemError) {error.line = this.guest.currentLine();
-error.frames = this.guest.currentFrames();}
+        if (error instanceof ProblemError) {
+          error.line = this.guest.currentLine();
+          error.frames = this.guest.currentFrames();
+        }
         throw error;
       }
     };

@@ -3,14 +3,35 @@
  * statement or an earlier call, because any line of the cited call would then be innocent.
  */
 
-import { blameSite, caused, cutLog, everyWrite, inLatest, skipped, together, wrote, wroteEntry, type Finder } from '#analysis/build-raft/blame/finders.ts';
+import {
+  blameSite,
+  caused,
+  cutLog,
+  everyWrite,
+  inLatest,
+  skipped,
+  together,
+  wrote,
+  wroteEntry,
+  type Finder,
+} from '#analysis/build-raft/blame/finders.ts';
 import type { FactKind } from '#analysis/build-raft/explain/catalog.ts';
 import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
 
 /** These facts only add context, so the fact before them decides. */
 export const CONTEXT: ReadonlySet<string> = new Set<FactKind>([
-  'during-message', 'during-timer', 'during-request', 'during-restart', 'vote-cast', 'votes-were-fair',
-  'committed-by', 'first-applied', 'newer-request-between', 'log-shifted', 'log-all-compacted', 'entries-inside-snapshot',
+  'during-message',
+  'during-timer',
+  'during-request',
+  'during-restart',
+  'vote-cast',
+  'votes-were-fair',
+  'committed-by',
+  'first-applied',
+  'newer-request-between',
+  'log-shifted',
+  'log-all-compacted',
+  'entries-inside-snapshot',
 ]);
 
 const failed =
@@ -24,9 +45,14 @@ const strayNextIndex: Finder = ({ call: last, calls }) => {
   for (const call of calls.filter(({ member }) => member === last.member).reverse()) {
     const { length } = call.after.persistent.log;
     const write = call.trace?.writes?.findLast(
-      ({ path, value }) => path.startsWith('volatile.nextIndex.') && !(Number(value) >= 1 && Number(value) <= length),
+      ({ path, value }) =>
+        path.startsWith('volatile.nextIndex.') && !(Number(value) >= 1 && Number(value) <= length),
     );
-    if (write !== undefined) return wrote(write.path, Number(write.value) < 1 ? 'decision' : 'value')({ call, calls, values: {} });
+    if (write !== undefined)
+      return wrote(
+        write.path,
+        Number(write.value) < 1 ? 'decision' : 'value',
+      )({ call, calls, values: {} });
   }
   return undefined;
 };
@@ -107,7 +133,10 @@ export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
   'committed-without-leader': commit,
   'counted-wrongly': wrote('volatile.matchIndex.{member}'),
   'counted-old-reply': wrote('volatile.matchIndex.{member}'),
-  'replicated-not-committed': inLatest((call) => messageOf(call)?.['success'] === true, skipped('commitIndex')),
+  'replicated-not-committed': inLatest(
+    (call) => messageOf(call)?.['success'] === true,
+    skipped('commitIndex'),
+  ),
 
   'applied-beyond-commit': lastApplied,
   'applied-placeholder': apply,

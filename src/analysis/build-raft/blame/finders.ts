@@ -61,7 +61,9 @@ export const everyWrite =
 
 /** Finds the statements that cut the log to fit a snapshot. */
 export const cutLog: Finder = (evidence) => {
-  const writes = evidence.call.trace?.writes?.filter(({ path }) => path.startsWith('persistent.log.'));
+  const writes = evidence.call.trace?.writes?.filter(({ path }) =>
+    path.startsWith('persistent.log.'),
+  );
   const blame = wrote('persistent.snapshot.index')(evidence);
   const lines = writes?.flatMap((one) => [...one.inputs, ...one.conditions]) ?? [];
   return blame && { ...blame, lines: sortedLines([blame.line, ...lines]) };
@@ -79,7 +81,10 @@ export const wroteEntry: Finder = (evidence) => {
 };
 
 export const caused =
-  (matches: (effect: Effect, values: Fact['values']) => boolean, doubt: Doubt = 'decision'): Finder =>
+  (
+    matches: (effect: Effect, values: Fact['values']) => boolean,
+    doubt: Doubt = 'decision',
+  ): Finder =>
   ({ call, values }) => {
     const at = call.effects.findLastIndex((effect) => matches(effect, values));
     const [effect, site] = [call.effects[at], call.trace?.effects?.[at]];

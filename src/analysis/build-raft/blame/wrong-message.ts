@@ -26,7 +26,9 @@ function misreportsMatch({ success, matchIndex }: RaftMessage, sender: HandlerRa
   const [previous, entries] = [request?.['prevLogIndex'], request?.['entries']];
   if (success !== true || typeof previous !== 'number' || !Array.isArray(entries)) return false;
   // Committed entries match the leader's, whatever the request covered.
-  return Number(matchIndex) > Math.max(previous + entries.length, sender.after.volatile.commitIndex);
+  return (
+    Number(matchIndex) > Math.max(previous + entries.length, sender.after.volatile.commitIndex)
+  );
 }
 
 export const wrongMessage: Finder = (evidence) => {

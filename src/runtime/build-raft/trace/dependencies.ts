@@ -61,7 +61,10 @@ export function assignersIn(statements: readonly Statement[]): Assigners {
 }
 
 /** Finds the last condition that stood between a call and an assignment to each field. */
-export function skipsIn(executions: readonly Execution[], assigners: Assigners): NonNullable<Trace['skips']> {
+export function skipsIn(
+  executions: readonly Execution[],
+  assigners: Assigners,
+): NonNullable<Trace['skips']> {
   const ran = new Set(executions.map(({ statement }) => statement));
   return [...assigners].flatMap(([field, statements]) => {
     const blockers = new Set(
@@ -72,7 +75,9 @@ export function skipsIn(executions: readonly Execution[], assigners: Assigners):
     const last = executions.findLast((one) => blockers.has(one) && matters(one));
     if (last === undefined) return [];
     // A loop's condition is always the last to fail, so the conditions in its body count too.
-    const guards = statements.flatMap((one) => (one.guards.includes(last.statement) ? one.guards : []));
+    const guards = statements.flatMap((one) =>
+      one.guards.includes(last.statement) ? one.guards : [],
+    );
     const inside = executions.filter(
       ({ statement }) => guards.includes(statement) && statement.path.includes(last.statement.node),
     );

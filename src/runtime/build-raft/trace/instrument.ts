@@ -3,7 +3,12 @@
 import { parse, type AnyNode } from 'acorn';
 import { full } from 'acorn-walk';
 import { PROBE } from '#runtime/build-raft/guest.ts';
-import { conditionOf, isFunction, statementsOf, type Statement } from '#runtime/build-raft/trace/statements.ts';
+import {
+  conditionOf,
+  isFunction,
+  statementsOf,
+  type Statement,
+} from '#runtime/build-raft/trace/statements.ts';
 
 /** A probe reports one of these, or the index of the statement that is about to run. */
 export const ENTER = -1;

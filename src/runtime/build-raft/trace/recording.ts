@@ -7,7 +7,14 @@ import type { HandlerResult, RaftState } from '#protocol/build-raft/handler.ts';
 import type { Trace } from '#protocol/build-raft/trace.ts';
 import { checkState } from '#runtime/build-raft/answer/check-state.ts';
 import { ProblemError, shorten } from '#runtime/build-raft/answer/problem.ts';
-import { linesOf, siteOf, skipsIn, withSources, type Assigners, type Execution } from '#runtime/build-raft/trace/dependencies.ts';
+import {
+  linesOf,
+  siteOf,
+  skipsIn,
+  withSources,
+  type Assigners,
+  type Execution,
+} from '#runtime/build-raft/trace/dependencies.ts';
 import type { Statement } from '#runtime/build-raft/trace/statements.ts';
 
 /** Reaches a log entry, one peer's index, or one field of `extra` or of the snapshot. */
@@ -33,7 +40,9 @@ function changes(before: unknown, after: unknown, path: readonly string[]): Chan
   if (before === after) return [];
   const old = before ?? {};
   if (path.length < PATH_DEPTH && isContainer(old) && isContainer(after))
-    return Object.keys({ ...old, ...after }).flatMap((key) => changes(old[key], after[key], [...path, key]));
+    return Object.keys({ ...old, ...after }).flatMap((key) =>
+      changes(old[key], after[key], [...path, key]),
+    );
   const json = JSON.stringify(after);
   return json === JSON.stringify(before) ? [] : [{ path, json }];
 }
@@ -69,7 +78,10 @@ export class Recording {
       if (!(error instanceof ProblemError)) throw error;
       if (error.message === this.#invalid?.detail) return;
       // One defect can hide another, whose origin is then unknown.
-      this.#invalid = { detail: error.message, by: this.#invalid && this.#wasReadable ? undefined : by };
+      this.#invalid = {
+        detail: error.message,
+        by: this.#invalid && this.#wasReadable ? undefined : by,
+      };
     }
   }
 
@@ -92,7 +104,9 @@ export class Recording {
       guards: statement.guards.flatMap((guard) => frame.latest.get(guard) ?? []),
       sources: [
         ...[...statement.variables].flatMap((name) => frame.variables.get(name) ?? []),
-        ...[...statement.names].flatMap((name) => statement.isPlumbing ? [] : this.#writers.get(name) ?? []),
+        ...[...statement.names].flatMap((name) =>
+          statement.isPlumbing ? [] : (this.#writers.get(name) ?? []),
+        ),
       ],
     };
     frame.current = execution;

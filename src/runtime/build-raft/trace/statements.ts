@@ -123,7 +123,14 @@ function describe(node: AnyNode, parts: readonly AnyNode[], path: readonly AnyNo
   const depth = outer.findLastIndex(isFunction);
   const parameters = outer.findLast(isFunction)?.params ?? [];
   return {
-    node, path, line, names, variables, defines, assigns, calls,
+    node,
+    path,
+    line,
+    names,
+    variables,
+    defines,
+    assigns,
+    calls,
     lines: Array.from({ length: last - line + 1 }, (_, offset) => line + offset),
     usesArgument: !isPlumbing(node) && parameters.some((one) => operands.has(nameOf(one))),
     isPlumbing: isPlumbing(node),

@@ -44,7 +44,9 @@ function createTracer(machine: Machine, source: string): Tracer {
   const assigners = assignersIn(statements);
   const guest = new Guest(machine, prepared.original);
   const copy = new SandboxedProgram(guest);
-  let active: { readonly recording: Recording; readonly deadline: number; probes: number } | undefined;
+  let active:
+    | { readonly recording: Recording; readonly deadline: number; probes: number }
+    | undefined;
   guest.connect({
     probe(argument) {
       if (active === undefined) return;

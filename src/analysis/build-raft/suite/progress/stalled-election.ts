@@ -108,7 +108,7 @@ export function electionFacts(group: HealthyGroup): WordedFact[] {
     const start = typicalElection(finished) ?? last;
     const count = new Set(starts.map(termAfter)).size;
     const ignored = ignoredTerm(calls);
-const failed = ignored.length > 0 ? ignored : failedElection(group, calls, start);
+    const failed = ignored.length > 0 ? ignored : failedElection(group, calls, start);
     const tally: WordedFact[] =
       count > 1 ? [{ kind: 'elections-without-winner', values: { count } }] : [];
     return [...ends, ...tally, ...failed, ...idleMember(group)];

@@ -16,7 +16,11 @@ import { EditorView } from '@codemirror/view';
 import { useEffect, useEffectEvent, useImperativeHandle, useRef, type JSX, type Ref } from 'react';
 import type { LanguageConnection, TypeWarning } from '#protocol/build-raft/language.ts';
 import { formatCode } from '#web/features/build-raft/editor/language-features.ts';
-import { markLine } from '#web/features/build-raft/editor/marked-line.ts';
+import {
+  markLines,
+  NO_MARKS,
+  type LineMarks,
+} from '#web/features/build-raft/editor/marked-line.ts';
 
 export interface CodeProblem {
   readonly message: string;
@@ -38,7 +42,7 @@ interface CodeViewProps {
   /** May change, such as with the language. The text and its undo history are kept. */
   readonly extensions: Extension;
   readonly onChange?: (code: string) => void;
-  readonly line?: number | undefined;
+  readonly marks?: LineMarks | undefined;
   readonly problem?: CodeProblem | undefined;
   /** While they are undefined, the previous warnings stay and move with the text. */
   readonly warnings?: readonly TypeWarning[] | undefined;
@@ -74,7 +78,7 @@ export function CodeView({
   code,
   extensions,
   onChange,
-  line,
+  marks = NO_MARKS,
   problem,
   warnings,
   ref,
@@ -118,8 +122,8 @@ export function CodeView({
     });
   }, [code]);
   useEffect(() => {
-    if (view.current !== undefined) markLine(view.current, line);
-  }, [line]);
+    if (view.current !== undefined) markLines(view.current, marks);
+  }, [marks]);
   useEffect(() => {
     if (view.current === undefined) return;
     const { state } = view.current;

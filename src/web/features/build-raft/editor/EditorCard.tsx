@@ -40,6 +40,7 @@ import {
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
 import { Figure2 } from '#web/features/build-raft/steps/Figure2.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import type { LineMarks } from '#web/features/build-raft/editor/marked-line.ts';
 
 const API_FILES = import.meta.glob<string>('../../../../../content/build-raft/api.d.ts', {
   query: '?raw',
@@ -55,8 +56,7 @@ const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 
 interface EditorCardProps {
   readonly code: string;
   readonly onChange: (code: string) => void;
-  /** The line to highlight. */
-  readonly line: number | undefined;
+  readonly marks: LineMarks | undefined;
   /** An error from running this version of the code. */
   readonly problem: CodeProblem | undefined;
   readonly isSaved: boolean;
@@ -97,7 +97,7 @@ function useSyntaxError(code: string): LoadError | undefined {
 }
 
 export function EditorCard(props: EditorCardProps): JSX.Element {
-  const { code, onChange, line, problem, isSaved, menu, ref } = props;
+  const { code, onChange, marks, problem, isSaved, menu, ref } = props;
   const { editor } = useMessages(englishWorkbench);
   const id = useId();
   const [tab, setTab] = useState<Tab>('code');
@@ -184,7 +184,7 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
           code={code}
           extensions={extensions.code}
           onChange={onChange}
-          line={line}
+          marks={marks}
           problem={shownProblem}
           warnings={warnings}
         />,

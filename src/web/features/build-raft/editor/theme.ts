@@ -33,6 +33,18 @@ const layout = EditorView.theme({
   '.cm-lineNumbers .cm-gutterElement': { padding: '0 8px 0 12px' },
   '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'transparent' },
   '&.cm-focused .cm-activeLine': { backgroundColor: tint('--ink', 5) },
+  '.cm-line.cm-shaded-line': {
+    backgroundColor: tint('--focus', 7),
+    boxShadow: `inset 3px 0 0 ${tint('--focus', 45)}`,
+  },
+  '.cm-line-note': {
+    padding: '0 8px 2px 24px',
+    backgroundColor: 'var(--highlight-ground)',
+    boxShadow: 'inset 3px 0 0 var(--highlight)',
+    fontFamily: 'var(--sans)',
+    fontWeight: '600',
+  },
+  '.cm-line-note::before': { content: '"↑ " / ""' },
   '&.cm-editor .cm-line.cm-marked-line': {
     backgroundColor: 'var(--highlight-ground)',
     boxShadow: 'inset 3px 0 0 var(--highlight)',

@@ -29,6 +29,7 @@ import { toMicros } from '#web/features/build-raft/replay/drawing/member-views.t
 import { describeLatestRequest } from '#web/features/build-raft/replay/events/describe-event.ts';
 import { RunViewer } from '#web/features/build-raft/replay/RunViewer.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import type { OnMarks } from '#web/features/build-raft/replay/use-line-marks.ts';
 import '#web/features/build-raft/live/live-cluster.css';
 
 interface LiveClusterProps {
@@ -37,7 +38,7 @@ interface LiveClusterProps {
   readonly step: Step;
   readonly manualDisk?: boolean;
   /** Receives the line of the student's code to highlight, or undefined for none. */
-  readonly onLine: (line: number | undefined) => void;
+  readonly onMarks: OnMarks;
 }
 
 interface AttemptProps extends LiveClusterProps {
@@ -153,7 +154,7 @@ function Running({
   failure,
   send,
   step,
-  onLine,
+  onMarks,
   size,
   onStartOver,
 }: RunningProps): JSX.Element {
@@ -197,7 +198,7 @@ function Running({
       {failure === undefined ? (
         <RunNotice latest={latest} members={members} step={step} onSelectEvent={select} />
       ) : (
-        <FailureNotice failure={failure} onLine={onLine} />
+        <FailureNotice failure={failure} onMarks={onMarks} />
       )}
     </>
   );
@@ -207,7 +208,7 @@ function Running({
       violation={latest.end === 'full' ? undefined : latest.end}
       selectedEvent={selected}
       onSelectEvent={select}
-      onLine={onLine}
+      onMarks={onMarks}
       live={{
         head: hasEnded ? undefined : head,
         partition: partitions.findLast(({ position }) => position <= shown)?.sides ?? WHOLE,
@@ -258,7 +259,7 @@ function Attempt(props: AttemptProps): JSX.Element {
             {live.starting}
           </p>
         ) : (
-          <FailureNotice failure={failure} onLine={props.onLine} />
+          <FailureNotice failure={failure} onMarks={props.onMarks} />
         )}
         {failure?.type === 'worker-failed' && <StartOver {...props} />}
       </Card>

@@ -11,6 +11,8 @@ import type { MemberRecord } from '#web/features/build-raft/replay/drawing/run-i
 import { LongText } from '#web/features/build-raft/replay/events/LongValues.tsx';
 import { useExplainViolation, useProblemText } from '#web/features/build-raft/use-problem-text.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { onlyLine } from '#web/features/build-raft/editor/marked-line.ts';
+import type { OnMarks } from '#web/features/build-raft/replay/use-line-marks.ts';
 
 interface RunNoticeProps {
   readonly latest: LiveUpdate;
@@ -64,10 +66,10 @@ export function RunNotice({
 
 interface FailureNoticeProps {
   readonly failure: LoadFailure | WorkerFailure;
-  readonly onLine: (line: number) => void;
+  readonly onMarks: OnMarks;
 }
 
-export function FailureNotice({ failure, onLine }: FailureNoticeProps): JSX.Element {
+export function FailureNotice({ failure, onMarks }: FailureNoticeProps): JSX.Element {
   const text = useMessages(englishRunViewer);
   const translate = useProblemText();
   const isLoadError = failure.type === 'load-error';
@@ -78,7 +80,7 @@ export function FailureNotice({ failure, onLine }: FailureNoticeProps): JSX.Elem
       <p>
         <LongText text={isLoadError ? translate(failure.error.detail) : failure.detail} />
         {line !== undefined && (
-          <Button variant="link" size="inline" onClick={() => onLine(line)}>
+          <Button variant="link" size="inline" onClick={() => onMarks(onlyLine(line))}>
             {text.line(line)}
           </Button>
         )}

@@ -30,9 +30,9 @@ export function ReplayOnly({ session, children }: ReplayOnlyProps): JSX.Element 
       </div>
       <div className="raft-grid">
         <Stack className="raft-column">
-          <TestsPanel session={session} onShow={session.show} onGoToLine={ignore} />
+          <TestsPanel session={session} onShow={session.show} onGoToLine={undefined} />
         </Stack>
-        <SidePanel session={session} onLine={ignore} />
+        <SidePanel session={session} onMarks={ignore} />
       </div>
     </Stack>
   );

@@ -13,10 +13,11 @@ import { optionsOf } from '#web/features/build-raft/saved/saved-work.ts';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { StepBrief } from '#web/features/build-raft/steps/StepBrief.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import type { OnMarks } from '#web/features/build-raft/replay/use-line-marks.ts';
 
 interface SidePanelProps {
   readonly session: Session;
-  readonly onLine: (line: number | undefined) => void;
+  readonly onMarks: OnMarks;
 }
 
 interface ReplayProps {
@@ -28,8 +29,7 @@ interface ReplayProps {
   /** Each new value starts playback from the selected event. */
   readonly playedAt: number | undefined;
   readonly onSelectEvent: (id: number) => void;
-  /** Receives the line of the student's code to highlight, or undefined for none. */
-  readonly onLine: (line: number | undefined) => void;
+  readonly onMarks: OnMarks;
 }
 
 /**
@@ -38,10 +38,12 @@ interface ReplayProps {
  */
 function Replay({ failure, ...selection }: ReplayProps): JSX.Element {
   const index = useMemo(() => indexRun(failure.run), [failure.run]);
-  return <RunViewer index={index} violation={failure.violation} {...selection} />;
+  return (
+    <RunViewer index={index} violation={failure.violation} blame={failure.blame} {...selection} />
+  );
 }
 
-function SideContent({ session, onLine }: SidePanelProps): JSX.Element {
+function SideContent({ session, onMarks }: SidePanelProps): JSX.Element {
   const { steps } = useMessages(englishWorkbench);
   const side = useStore(session.store, (state) => state.side);
   const step = useStore(session.work.store, (work) => work.step);
@@ -63,7 +65,7 @@ function SideContent({ session, onLine }: SidePanelProps): JSX.Element {
           key={side.startedAt}
           source={side.code}
           {...optionsOf(side.step)}
-          onLine={onLine}
+          onMarks={onMarks}
         />
       );
     case 'replay':
@@ -74,7 +76,7 @@ function SideContent({ session, onLine }: SidePanelProps): JSX.Element {
           selectedEvent={side.event}
           playedAt={side.playedAt}
           onSelectEvent={(event) => session.show({ ...side, event, playedAt: undefined })}
-          onLine={onLine}
+          onMarks={onMarks}
         />
       );
   }

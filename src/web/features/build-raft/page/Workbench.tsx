@@ -19,6 +19,7 @@ import { TestsPanel } from '#web/features/build-raft/results/TestsPanel.tsx';
 import type { Session, SideView } from '#web/features/build-raft/saved/session.ts';
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
 import { useSolutionRunner } from '#web/features/build-raft/use-solution-runner.ts';
+import { onlyLine, type LineMarks } from '#web/features/build-raft/editor/marked-line.ts';
 
 interface WorkbenchProps {
   readonly session: Session;
@@ -65,7 +66,11 @@ export function Workbench({ session, isCopy = false, children }: WorkbenchProps)
   );
   const translate = useProblemText();
   const problem = useMemo(() => problemOf(outcome, translate), [outcome, translate]);
-  const [eventLine, setEventLine] = useState<number>();
+  const [eventMarks, setEventMarks] = useState<LineMarks>();
+  const problemMarks = useMemo(
+    () => (problem?.line === undefined ? undefined : onlyLine(problem.line)),
+    [problem],
+  );
   const [notice, setNotice] = useState<FileNotice>();
   if (notice !== undefined && 'code' in notice && notice.code !== code) setNotice(undefined);
   const grid = useRef<HTMLDivElement>(null);
@@ -96,7 +101,7 @@ export function Workbench({ session, isCopy = false, children }: WorkbenchProps)
     [session],
   );
   // The lines of an event belong to the version of the code that ran.
-  const line = side.type !== 'brief' && side.code === code ? eventLine : undefined;
+  const marks = side.type !== 'brief' && side.code === code ? eventMarks : undefined;
   return (
     <Stack className="raft-workbench">
       <Toolbar
@@ -118,7 +123,7 @@ export function Workbench({ session, isCopy = false, children }: WorkbenchProps)
             ref={editor}
             code={code}
             onChange={(changed) => session.work.change({ code: changed })}
-            line={problem?.line ?? line}
+            marks={marks ?? problemMarks}
             problem={problem}
             isSaved={!isCopy && !isUnsaved}
             menu={<FileMenu session={session} onNotice={setNotice} />}
@@ -126,10 +131,10 @@ export function Workbench({ session, isCopy = false, children }: WorkbenchProps)
           <TestsPanel
             session={session}
             onShow={show}
-            onGoToLine={(target) => editor.current?.goToLine(target)}
+            onGoToLine={outcome && ((target) => editor.current?.goToLine(target))}
           />
         </Stack>
-        <SidePanel session={session} onLine={setEventLine} />
+        <SidePanel session={session} onMarks={setEventMarks} />
       </div>
     </Stack>
   );

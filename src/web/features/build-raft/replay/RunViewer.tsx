@@ -1,14 +1,7 @@
 /** Shows a run on a student's code, recorded or live: cluster, logs, events and timeline. */
 
-import {
-  useCallback,
-  useEffect,
-  useEffectEvent,
-  useMemo,
-  useRef,
-  type JSX,
-  type ReactNode,
-} from 'react';
+import { useCallback, useMemo, useRef, type JSX, type ReactNode } from 'react';
+import { findBlame } from '#analysis/build-raft/blame/blame.ts';
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { elementAt } from '#base/assert.ts';
 import { englishExplanations } from '#i18n/en/explanations.ts';
@@ -20,7 +13,6 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { memberViews, newestLeader } from '#web/features/build-raft/replay/drawing/member-views.ts';
 import type { ClusterRecord, RunIndex } from '#web/features/build-raft/replay/drawing/run-index.ts';
-import { mainLine } from '#web/features/build-raft/replay/events/describe-event.ts';
 import { EventInspector } from '#web/features/build-raft/replay/events/EventInspector.tsx';
 import { EventList } from '#web/features/build-raft/replay/events/EventList.tsx';
 import { RunCluster } from '#web/features/build-raft/replay/RunCluster.tsx';
@@ -29,6 +21,8 @@ import { RunTimeline } from '#web/features/build-raft/replay/RunTimeline.tsx';
 import { usePlayback, type LiveHead } from '#web/features/build-raft/replay/use-playback.ts';
 import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import type { Blame } from '#protocol/build-raft/trace.ts';
+import { useLineMarks, type OnMarks } from '#web/features/build-raft/replay/use-line-marks.ts';
 import '#web/features/build-raft/replay/run-viewer.css';
 
 /** The parts that only a live cluster has. */
@@ -51,7 +45,8 @@ interface RunViewerProps {
   /** Each new value starts playback from the selected event. */
   readonly playedAt?: number | undefined;
   readonly onSelectEvent: (id: number) => void;
-  readonly onLine: (line: number | undefined) => void;
+  readonly onMarks: OnMarks;
+  readonly blame?: Blame | undefined;
   readonly isOutdated?: boolean;
   readonly live?: LiveParts;
 }
@@ -60,20 +55,6 @@ const NONE: readonly never[] = [];
 
 const useMemberViews = (record: ClusterRecord): Frame['members'] =>
   useMemo(() => memberViews(record), [record]);
-
-/** Reports a line whenever it or the event changes, and withdraws it when the viewer closes. */
-function useLineReport(
-  line: number | undefined,
-  id: number | undefined,
-  onLine: RunViewerProps['onLine'],
-): void {
-  const report = useEffectEvent(onLine);
-  useEffect(() => {
-    if (id === undefined) return undefined;
-    report(line);
-    return () => report(undefined);
-  }, [line, id]);
-}
 
 interface RunHeadlineProps {
   readonly members: readonly MemberView[];
@@ -107,7 +88,7 @@ function RunHeadline({ members, violation }: RunHeadlineProps): JSX.Element {
 }
 
 export function RunViewer(props: RunViewerProps): JSX.Element {
-  const { index, violation, selectedEvent, playedAt, onSelectEvent, onLine, live } = props;
+  const { index, violation, selectedEvent, playedAt, onSelectEvent, onMarks, live } = props;
   const messages = useMessages();
   const text = useMessages(englishRunViewer);
   const { events } = index;
@@ -124,12 +105,12 @@ export function RunViewer(props: RunViewerProps): JSX.Element {
   const cited = useMemo(() => new Set(violation?.facts.map((fact) => fact.event)), [violation]);
   const end = live?.head?.now ?? elementAt(events, last).at;
   const broken = position === last ? violation : undefined;
-  // The editor would scroll restlessly if it followed a run that is playing.
-  useLineReport(
-    broken?.problem?.line ?? mainLine(event),
-    playback.isPlaying ? undefined : event.id,
-    onLine,
+  const isLive = live !== undefined;
+  const blame = useMemo(
+    () => (isLive ? violation && findBlame(events, violation) : props.blame),
+    [isLive, violation, events, props.blame],
   );
+  const onLine = useLineMarks(playback.isPlaying ? undefined : event, broken, blame, onMarks);
   return (
     <>
       <div ref={view} className="run-viewer">

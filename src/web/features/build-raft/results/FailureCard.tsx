@@ -14,10 +14,12 @@ import { useExplainViolation } from '#web/features/build-raft/use-problem-text.t
 import { OpenLessonLink } from '#web/features/course/OpenLessonLink.tsx';
 import { useLocalizeLessonText } from '#web/features/course/Sentence.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { BlamedLines, CallStack } from '#web/features/build-raft/results/CodeLinks.tsx';
 
 export interface ResultActions {
   readonly onShow: (side: SideView) => void;
-  readonly onGoToLine: (line: number) => void;
+  /** Undefined if the editor does not have the code that ran. */
+  readonly onGoToLine: ((line: number) => void) | undefined;
 }
 
 interface FailureCardProps extends ResultActions {
@@ -34,9 +36,9 @@ export function FailureCard(props: FailureCardProps): JSX.Element {
   const explain = useExplainViolation();
   const localize = useLocalizeLessonText();
   const [isHintShown, setHintShown] = useState(false);
-  const { violation, run, isUnrepeatable } = failure;
+  const { violation, run, blame, isUnrepeatable } = failure;
   const { name, statement, section, sentences, goTo, question, lesson } = explain(violation);
-  const line = violation.problem?.line;
+  const line = blame?.line ?? violation.problem?.line;
   const replay = (event: number | undefined, playedAt?: number): void =>
     onShow({ type: 'replay', code, failure, event, playedAt });
   const foundBy = tests.foundBy(failure.step, testTitle(failure.test, catalog), failure.seed);
@@ -65,7 +67,7 @@ export function FailureCard(props: FailureCardProps): JSX.Element {
           {tests.replay}
         </Button>
         {goTo !== undefined && <Button onClick={() => replay(goTo.event)}>{goTo.label}</Button>}
-        {line !== undefined && (
+        {line !== undefined && onGoToLine !== undefined && (
           <Button onClick={() => onGoToLine(line)}>{tests.goToLine(line)}</Button>
         )}
         <Button aria-expanded={isHintShown} onClick={() => setHintShown(!isHintShown)}>
@@ -78,6 +80,8 @@ export function FailureCard(props: FailureCardProps): JSX.Element {
         ))}
       </Row>
       {isHintShown && <p>{question}</p>}
+      <CallStack stack={violation.problem?.stack} onLine={onGoToLine} />
+      {blame !== undefined && <BlamedLines blame={blame} onLine={onGoToLine} />}
       <p className="quiet">
         {[...describeRunLength(failure, tests), foundBy].join(catalog.sentenceGap)}
       </p>

@@ -87,8 +87,8 @@ function Outcome({
       <div className="raft-verdict raft-failed">
         <h3>{tests.loadErrors[kind]}</h3>
         <pre>{translate(detail)}</pre>
-        {line !== undefined && (
-          <Button onClick={() => actions.onGoToLine(line)}>{tests.goToLine(line)}</Button>
+        {line !== undefined && actions.onGoToLine !== undefined && (
+          <Button onClick={() => actions.onGoToLine?.(line)}>{tests.goToLine(line)}</Button>
         )}
       </div>
     );

@@ -22,7 +22,6 @@ import { fieldsOf, stateRows } from '#web/features/build-raft/replay/drawing/val
 import {
   describeChanges,
   describeEvent,
-  mainLine,
 } from '#web/features/build-raft/replay/events/describe-event.ts';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { englishRunViewer as text } from '#i18n/en/run-viewer.ts';
@@ -285,10 +284,6 @@ describe('wording', () => {
       'appends entry 2',
       'commit index 0',
     ]);
-  });
-
-  it('prefers the line of a send to that of debug output', () => {
-    expect(mainLine(elementAt(events, 2))).toBe(7);
   });
 });
 

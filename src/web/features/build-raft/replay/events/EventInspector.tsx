@@ -26,6 +26,7 @@ import {
 } from '#web/features/build-raft/replay/events/LongValues.tsx';
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
+import { CallStack } from '#web/features/build-raft/results/CodeLinks.tsx';
 
 interface Links {
   readonly onPosition: (position: number) => void;
@@ -220,6 +221,7 @@ export const EventInspector = memo(function EventInspector(
           <LineButton line={problem.line} onLine={onLine} />
         </p>
       )}
+      <CallStack stack={problem?.stack} onLine={onLine} />
       {argument !== undefined && <FieldTable fields={fieldsOf(argument)} />}
       {event.type === 'handler' && <StateChanges event={event} />}
       <EffectList

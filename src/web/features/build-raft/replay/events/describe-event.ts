@@ -115,10 +115,3 @@ export function describeEffect(effect: Effect, text: RunViewerMessages): string 
       return effect.text;
   }
 }
-
-/** Returns the line that best shows what a handler did. Timers and debug output say the least. */
-export function mainLine(event: RunEvent): number | undefined {
-  if (event.type !== 'handler') return undefined;
-  const main = event.effects.find(({ type }) => ['send', 'reply', 'apply'].includes(type));
-  return (main ?? event.effects[0])?.line;
-}

@@ -1,0 +1,33 @@
+/**
+ * `npm run raft-marks -- mistakes|bugs [NAME…]`: compares the lines that each failure marks with
+ * the faulty lines. For the known bugs, every edited line counts as faulty, so a mark on the line
+ * that a deleted check protected is reported as innocent.
+ */
+import { BUGS } from './raft-bugs.ts';
+import { changedLines, failureOf, judge, MISTAKES, type Mistake } from './raft-mistakes.ts';
+
+const [set, ...words] = process.argv.slice(2);
+const cases: readonly Mistake[] =
+  set === 'bugs'
+    ? BUGS.filter(({ step }) => step < 7).map(({ name, original, source }) => ({
+        name,
+        source,
+        faulty: changedLines(original, source),
+      }))
+    : MISTAKES;
+
+const totals = { found: 0, unmarked: 0, innocent: 0 };
+for (const mistake of cases) {
+  const { name, source, faulty } = mistake;
+  if (words.length > 0 && !words.some((word) => name.includes(word))) continue;
+  const failure = await failureOf(source, set === 'bugs');
+  const marked = failure?.blame?.lines ?? [];
+  const outcome = judge(mistake, marked);
+  totals[outcome]++;
+  const facts = failure?.violation.facts.map(({ kind }) => kind) ?? [];
+  console.log(
+    `${outcome} ${name}: marked [${marked.join()}], faulty [${faulty.join()}], ${facts.join()}`,
+  );
+  if (outcome === 'innocent') console.log(source.split('\n')[(failure?.blame?.line ?? 0) - 1]);
+}
+console.log(totals);
