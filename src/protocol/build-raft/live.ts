@@ -3,6 +3,7 @@
 import type { Operation } from '#protocol/build-raft/handler.ts';
 import type { RunEvent, Step } from '#protocol/build-raft/run.ts';
 import type { Violation } from '#protocol/build-raft/verdict.ts';
+import type { Blame } from '#protocol/build-raft/trace.ts';
 
 export interface LiveOptions {
   readonly step: Step;
@@ -43,4 +44,5 @@ export interface LiveUpdate {
   readonly canRequest: boolean;
   /** Why the cluster has stopped for good: a broken rule, or a history that is too large. */
   readonly end: Violation | 'full' | undefined;
+  readonly blame?: Blame | undefined;
 }

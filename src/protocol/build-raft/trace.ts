@@ -7,6 +7,8 @@ export interface Site {
   readonly inputs: readonly number[];
   /** The conditions that let it run, and the lines that computed their values. */
   readonly conditions: readonly number[];
+  /** The conditions in its callers. */
+  readonly approach: readonly number[];
 }
 
 export interface Write extends Site {

@@ -23,7 +23,7 @@ export function findBlame(
     .slice(at)
     .find((one) => one.type === 'handler' && one.member === cited.member);
   if (call?.type !== 'handler') return undefined;
-  const calls = events.slice(0, events.indexOf(call) + 1).filter((one) => one.type === 'handler');
+  const calls = events.filter((one) => one.type === 'handler');
   const evidence = { call, calls, values: fact.values };
   const blame = wrongMessage(evidence) ?? find(evidence);
   return blame !== undefined && blame.lines.length <= MAX_BLAMED_LINES ? blame : undefined;

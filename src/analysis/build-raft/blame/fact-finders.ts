@@ -17,6 +17,7 @@ import {
 } from '#analysis/build-raft/blame/finders.ts';
 import type { FactKind } from '#analysis/build-raft/explain/catalog.ts';
 import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
+import { wrongMessage } from '#analysis/build-raft/blame/wrong-message.ts';
 
 /** These facts only add context, so the fact before them decides. */
 export const CONTEXT: ReadonlySet<string> = new Set<FactKind>([
@@ -24,6 +25,9 @@ export const CONTEXT: ReadonlySet<string> = new Set<FactKind>([
   'during-timer',
   'during-request',
   'during-restart',
+  'during-persisted',
+  'vote-lost',
+  'entry-lost',
   'vote-cast',
   'votes-were-fair',
   'committed-by',
@@ -48,15 +52,15 @@ const strayNextIndex: Finder = ({ call: last, calls }) => {
       ({ path, value }) =>
         path.startsWith('volatile.nextIndex.') && !(Number(value) >= 1 && Number(value) <= length),
     );
-    if (write !== undefined)
-      return wrote(
-        write.path,
-        Number(write.value) < 1 ? 'decision' : 'value',
-      )({ call, calls, values: {} });
+    if (write === undefined) continue;
+    const evidence = { call, calls, values: {} };
+    const doubt = Number(write.value) < 1 ? 'decision' : 'value';
+    return wrongMessage(evidence) ?? wrote(write.path, doubt)(evidence);
   }
   return undefined;
 };
 
+const entry = wroteEntry('decision');
 const vote = wrote('persistent.votedFor');
 const role = wrote('volatile.role');
 const commit = wrote('volatile.commitIndex');
@@ -73,8 +77,27 @@ const send = caused(
 /** Solutions keep their votes in a field of their own. */
 const countedVote: Finder = (evidence) => {
   const write = evidence.call.trace?.writes?.find(({ path }) => path.includes('.extra.'));
-  return write && wrote(write.path)(evidence);
+  return write && wrote(write.path, 'acceptance')(evidence);
 };
+
+/** A solution may remove duplicates only when it counts. */
+const finalTally: Finder = (evidence) => {
+  const { member, at } = evidence.call;
+  const call = evidence.calls.find(
+    (one) => one.member === member && one.at >= at && one.after.volatile.role === 'leader',
+  );
+  return call && role({ ...evidence, call });
+};
+
+/** Finds an entry that was appended behind the one that it should have replaced. */
+const appendedInstead: Finder = (evidence) =>
+  entry({ ...evidence, values: { index: evidence.call.before.persistent.log.length } });
+
+/** Finds the commit or the reply that relied on an unfinished write. */
+const didNotWait: Finder = (evidence) =>
+  evidence.call.after.volatile.role === 'leader'
+    ? (commit(evidence) ?? role(evidence))
+    : caused(({ type }) => type === 'send')(evidence);
 
 const firstTally = inLatest(
   ({ before, after }) => after.persistent.currentTerm > before.persistent.currentTerm,
@@ -104,25 +127,26 @@ export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
   'field-missing': send,
   'elected-by-minority': together(role, firstTally),
   'elected-alone': together(role, firstTally),
-  'won-as-follower': role,
+  'won-as-follower': wrote('volatile.role', 'acceptance'),
   'started-as-leader': role,
   'won-on-refusal': countedVote,
   'late-vote': countedVote,
-  'repeated-vote': countedVote,
+  'repeated-vote': together(countedVote, finalTally),
   'majority-without-leader': together(
     inLatest((call) => messageOf(call)?.['voteGranted'] === true, skipped('leader')),
     firstTally,
   ),
 
-  'obeyed-old-term': wroteEntry,
-  'dropped-without-conflict': wroteEntry,
-  'dropped-on-start': wroteEntry,
-  'stored-after-conflict': wroteEntry,
-  'kept-after-conflict': wroteEntry,
-  'stored-elsewhere': wroteEntry,
-  'created-by-non-leader': wroteEntry,
-  'created-with-other-term': wroteEntry,
-  'leader-dropped-entry': wroteEntry,
+  'obeyed-old-term': wroteEntry('acceptance'),
+  'dropped-without-conflict': entry,
+  'dropped-on-start': entry,
+  'stored-after-conflict': entry,
+  'kept-after-conflict': entry,
+  'kept-conflict': appendedInstead,
+  'stored-elsewhere': entry,
+  'created-by-non-leader': entry,
+  'created-with-other-term': entry,
+  'leader-dropped-entry': entry,
 
   'index-decreased': wrote('volatile.{field}'),
   'commit-beyond-log': commit,
@@ -132,7 +156,9 @@ export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
   'committed-ahead': commit,
   'committed-without-leader': commit,
   'counted-wrongly': wrote('volatile.matchIndex.{member}'),
-  'counted-old-reply': wrote('volatile.matchIndex.{member}'),
+  'counted-old-reply': wrote('volatile.matchIndex.{member}', 'acceptance'),
+  'copy-not-recorded': (evidence) =>
+    messageOf(evidence.call)?.['success'] === true ? skipped('matchIndex')(evidence) : undefined,
   'replicated-not-committed': inLatest(
     (call) => messageOf(call)?.['success'] === true,
     skipped('commitIndex'),
@@ -160,4 +186,10 @@ export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
   'dropped-after-snapshot': cutLog,
   'kept-after-snapshot': cutLog,
   'log-cut-wrongly': cutLog,
+
+  'counted-unclaimed': wrote('volatile.matchIndex.{member}', 'acceptance'),
+  'write-unfinished': didNotWait,
+  'answered-during-write': didNotWait,
+  'write-was-earlier': didNotWait,
+  'write-was-replaced': didNotWait,
 };

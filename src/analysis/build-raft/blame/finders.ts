@@ -8,25 +8,33 @@ import type { Fact } from '#protocol/build-raft/verdict.ts';
 export interface Evidence {
   readonly call: HandlerRan;
   readonly values: Fact['values'];
-  /** The calls of all members, up to and including `call`. */
+  /** The calls of all members in the whole run. */
   readonly calls: readonly HandlerRan[];
 }
 
 export type Finder = (evidence: Evidence) => Blame | undefined;
 
-/** Whether only a statement's value can be wrong, or also the decision to run it. */
-type Doubt = 'value' | 'decision';
+/**
+ * The parts that can be wrong: a statement's value, also the decision to run it, or also the
+ * decision of its callers to accept the message.
+ */
+type Doubt = 'value' | 'decision' | 'acceptance';
 
 export const sortedLines = (lines: readonly number[]): number[] =>
   [...new Set(lines)].sort((a, b) => a - b);
 
 export function blameSite(
   { id: event, member }: HandlerRan,
-  { line, inputs, conditions }: Site,
+  { line, inputs, conditions, approach }: Site,
   doubt: Doubt,
   note: Pick<Blame, 'action' | 'subject' | 'value'>,
 ): Blame {
-  const lines = sortedLines([line, ...inputs, ...(doubt === 'decision' ? conditions : [])]);
+  const lines = sortedLines([
+    line,
+    ...inputs,
+    ...(doubt === 'value' ? [] : conditions),
+    ...(doubt === 'acceptance' ? approach : []),
+  ]);
   return { event, member, line, lines, ...note };
 }
 
@@ -69,16 +77,19 @@ export const cutLog: Finder = (evidence) => {
   return blame && { ...blame, lines: sortedLines([blame.line, ...lines]) };
 };
 
-export const wroteEntry: Finder = (evidence) => {
-  const { before, after } = evidence.call;
-  const offset = before.persistent.snapshot?.index ?? 0;
-  // Compaction moves every entry, so a position no longer identifies one.
-  if (offset !== (after.persistent.snapshot?.index ?? 0)) return undefined;
-  const index = Number(evidence.values['index']);
-  const blame = everyWrite(`persistent.log.${index - offset}`)(evidence);
-  const action = blame?.value === undefined ? 'removed' : 'stored';
-  return blame && { ...blame, action, subject: String(index), value: undefined };
-};
+export const wroteEntry =
+  (doubt: Doubt): Finder =>
+  (evidence) => {
+    const { before, after } = evidence.call;
+    const offset = before.persistent.snapshot?.index ?? 0;
+    // Compaction moves every entry, so a position no longer identifies one.
+    if (offset !== (after.persistent.snapshot?.index ?? 0)) return undefined;
+    const index = Number(evidence.values['index']);
+    const path = `persistent.log.${index - offset}`;
+    const blame = together(wrote(path, doubt), everyWrite(path))(evidence);
+    const action = blame?.value === undefined ? 'removed' : 'stored';
+    return blame && { ...blame, action, subject: String(index), value: undefined };
+  };
 
 export const caused =
   (
@@ -107,7 +118,10 @@ export const inLatest =
   (fits: (call: HandlerRan, values: Fact['values']) => boolean, find: Finder): Finder =>
   (evidence) => {
     const call = evidence.calls.findLast(
-      (one) => one.member === evidence.call.member && fits(one, evidence.values),
+      (one) =>
+        one.at <= evidence.call.at &&
+        one.member === evidence.call.member &&
+        fits(one, evidence.values),
     );
     return call && find({ ...evidence, call });
   };

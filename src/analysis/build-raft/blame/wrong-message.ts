@@ -35,6 +35,12 @@ export const wrongMessage: Finder = (evidence) => {
   const message = messageOf(evidence.call);
   const sender = evidence.calls.find(({ id }) => id === evidence.call.cause);
   if (message === undefined || sender === undefined) return undefined;
+  // A reply may only reflect a wrong request.
+  const request =
+    'success' in message && messageOf(sender)?.['success'] === undefined
+      ? wrongMessage({ ...evidence, call: sender })
+      : undefined;
+  if (request !== undefined) return request;
   if (!misreportsLog(message, sender) && !misreportsMatch(message, sender)) return undefined;
   const find = caused((effect) => effect.type === 'send' && effect.message === message, 'value');
   return find({ ...evidence, call: sender });

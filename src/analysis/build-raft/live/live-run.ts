@@ -1,5 +1,6 @@
 /** A cluster on a student's code that the user controls, at a speed that can be watched. */
 
+import { findBlame } from '#analysis/build-raft/blame/blame.ts';
 import { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { Clients } from '#analysis/build-raft/suite/clients.ts';
@@ -79,6 +80,7 @@ export class LiveRun {
       partition: this.#partition,
       canRequest: this.#freeClient() !== undefined,
       end: cluster.violation ?? (this.#isFull() ? 'full' : undefined),
+      blame: cluster.violation && findBlame(cluster.events, cluster.violation),
     };
   }
 

@@ -37,13 +37,17 @@ function deciders({ guards, caller }: Execution): readonly Execution[] {
   return own.length > 0 || caller === undefined ? own : [caller, ...deciders(caller)];
 }
 
+const outerGuards = ({ caller }: Execution): readonly Execution[] =>
+  caller === undefined ? [] : [...caller.guards.filter(matters), ...outerGuards(caller)];
+
 export const siteOf = (execution: Execution): Site => ({
   line: execution.statement.line,
   inputs: linesOf([execution, ...withSources([execution])]),
   conditions: linesOf(withSources(deciders(execution))),
+  approach: linesOf(outerGuards(execution)),
 });
 
-const PROGRESS_FIELDS = ['currentTerm', 'votedFor', 'leader', 'commitIndex', 'lastApplied'];
+const PROGRESS_FIELDS = ['currentTerm', 'votedFor', 'leader', 'commitIndex', 'matchIndex'];
 
 export type Assigners = ReadonlyMap<string, readonly Statement[]>;
 

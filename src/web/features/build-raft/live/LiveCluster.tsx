@@ -206,6 +206,7 @@ function Running({
     <RunViewer
       index={index}
       violation={latest.end === 'full' ? undefined : latest.end}
+      blame={latest.blame}
       selectedEvent={selected}
       onSelectEvent={select}
       onMarks={onMarks}

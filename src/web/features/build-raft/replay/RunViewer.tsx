@@ -1,7 +1,6 @@
 /** Shows a run on a student's code, recorded or live: cluster, logs, events and timeline. */
 
 import { useCallback, useMemo, useRef, type JSX, type ReactNode } from 'react';
-import { findBlame } from '#analysis/build-raft/blame/blame.ts';
 import { explainViolation } from '#analysis/build-raft/explain/explain-violation.ts';
 import { elementAt } from '#base/assert.ts';
 import { englishExplanations } from '#i18n/en/explanations.ts';
@@ -105,12 +104,7 @@ export function RunViewer(props: RunViewerProps): JSX.Element {
   const cited = useMemo(() => new Set(violation?.facts.map((fact) => fact.event)), [violation]);
   const end = live?.head?.now ?? elementAt(events, last).at;
   const broken = position === last ? violation : undefined;
-  const isLive = live !== undefined;
-  const blame = useMemo(
-    () => (isLive ? violation && findBlame(events, violation) : props.blame),
-    [isLive, violation, events, props.blame],
-  );
-  const onLine = useLineMarks(playback.isPlaying ? undefined : event, broken, blame, onMarks);
+  const onLine = useLineMarks(playback.isPlaying ? undefined : event, broken, props.blame, onMarks);
   return (
     <>
       <div ref={view} className="run-viewer">
