@@ -29,13 +29,14 @@ export function findBlame(
   return blame !== undefined && blame.lines.length <= MAX_BLAMED_LINES ? blame : undefined;
 }
 
-/** Adds the blame, and drops the parts of the traces that only served to find it. */
+/** Drops the parts of a trace that only serve to find the blame. */
+export const withShortTrace = (event: RunEvent): RunEvent =>
+  event.type === 'handler' && event.trace
+    ? { ...event, trace: { lines: event.trace.lines } }
+    : event;
+
 export function withBlame(failure: Failure): Failure {
   const blame = findBlame(failure.run.events, failure.violation);
-  const events = failure.run.events.map((event) =>
-    event.type === 'handler' && event.trace
-      ? { ...event, trace: { lines: event.trace.lines } }
-      : event,
-  );
+  const events = failure.run.events.map(withShortTrace);
   return { ...failure, run: { ...failure.run, events }, ...(blame && { blame }) };
 }

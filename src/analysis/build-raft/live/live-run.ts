@@ -1,6 +1,6 @@
 /** A cluster on a student's code that the user controls, at a speed that can be watched. */
 
-import { findBlame } from '#analysis/build-raft/blame/blame.ts';
+import { findBlame, withShortTrace } from '#analysis/build-raft/blame/blame.ts';
 import { Cluster } from '#analysis/build-raft/simulator/cluster.ts';
 import { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import { Clients } from '#analysis/build-raft/suite/clients.ts';
@@ -66,7 +66,7 @@ export class LiveRun {
   /** Returns the present state, with the events that are new since the last call. */
   takeUpdate(): LiveUpdate {
     const { cluster, network, now } = this.#simulation;
-    const events = cluster.events.slice(this.#reported);
+    const events = cluster.events.slice(this.#reported).map(withShortTrace);
     this.#reported = cluster.events.length;
     for (const event of events) this.#characters += JSON.stringify(event).length;
     return {

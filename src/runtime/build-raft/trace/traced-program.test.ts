@@ -80,9 +80,8 @@ const CORRECT = new URL('../../../../testdata/build-raft/correct/', import.meta.
 it.for(readdirSync(CORRECT))('traces every call of %s', FULL_RUN_ONLY, async (name) => {
   const solution = await load(readFileSync(new URL(name, CORRECT), 'utf8'));
   const live = new LiveRun(solution, { step: 5, size: 3, seed: 1 });
-  const calls = Array.from({ length: 60 }, () => live.execute({ type: 'step' }).events)
-    .flat()
-    .filter((event) => event.type === 'handler');
+  for (let step = 0; step < 60; step++) live.perform({ type: 'step' });
+  const calls = live.takeUpdate().events.filter((event) => event.type === 'handler');
   expect(calls.length).toBeGreaterThan(50);
   expect(calls.filter(({ trace }) => trace === undefined)).toEqual([]);
 });
