@@ -1,6 +1,7 @@
 /** The text of check-raft's report, apart from the explanations that it shares with the page. */
 
 import type { TimerDrift } from '#analysis/build-raft/explain/timer-drift.ts';
+import { blame } from '#i18n/en/build-raft/blame.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 export const englishCheckRaft = defineNamespace('check-raft', {
@@ -15,6 +16,7 @@ export const englishCheckRaft = defineNamespace('check-raft', {
   cannotLoad: 'Cannot load the solution',
   line: (line: number) => `line ${line}`,
   event: (id: number) => `event ${id}`,
+  blame,
   hint: 'Hint',
   unrepeatable:
     'Your code answered the same calls differently when the run was repeated, so the run could ' +
@@ -58,5 +60,6 @@ export const englishCheckRaft = defineNamespace('check-raft', {
   persists: 'saves its persistent state',
   persistsLater: (tag: number) => `starts a disk write with tag ${tag}`,
   persisted: (member: string, tag: number) => `${member}'s disk write with tag ${tag} completes`,
+  onDisk: (state: string) => `on disk: ${state}`,
   applies: (indexes: string) => `applies ${indexes}`,
 });

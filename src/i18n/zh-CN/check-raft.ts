@@ -1,4 +1,5 @@
 import type { englishCheckRaft } from '#i18n/en/check-raft.ts';
+import { blame } from '#i18n/zh-CN/build-raft/blame.ts';
 
 export const messages: typeof englishCheckRaft = {
   colon: '：',
@@ -11,6 +12,7 @@ export const messages: typeof englishCheckRaft = {
   cannotLoad: '无法加载代码',
   line: (line) => `第 ${line} 行`,
   event: (id) => `事件 ${id}`,
+  blame,
   hint: '提示',
   unrepeatable:
     '重复这次运行时，你的代码对相同的调用给出了不同的结果，因此无法精简。' +
@@ -49,5 +51,6 @@ export const messages: typeof englishCheckRaft = {
   persists: '保存持久状态',
   persistsLater: (tag) => `开始写盘（标记 ${tag}）`,
   persisted: (member, tag) => `${member} 写盘完成（标记 ${tag}）`,
+  onDisk: (state) => `磁盘上的状态：${state}`,
   applies: (indexes) => `应用 ${indexes}`,
 };

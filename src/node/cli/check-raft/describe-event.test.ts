@@ -33,3 +33,10 @@ it('describes snapshots and disk writes', () => {
     ],
   });
 });
+
+it('shows the state that survives a crash with the manual disk', () => {
+  const crash = { type: 'crash', id: 1, at: 0, member: 's1', disk: persistent } as const;
+  expect(describeEvent(crash, labels).details).toEqual([
+    'on disk: currentTerm 0, votedFor null, log […3: t2]',
+  ]);
+});

@@ -125,6 +125,11 @@ export function describeEvent(
   labels: Labels,
 ): Omit<DescribedEvent, 'id' | 'cited'> {
   const [at, text] = [Math.round(event.at), eventText(event, labels)];
+  if (event.type === 'crash' && event.disk !== undefined) {
+    const { currentTerm, votedFor } = event.disk;
+    const saved = `currentTerm ${currentTerm}, votedFor ${votedFor}, log ${logText(event.disk)}`;
+    return { at, text, details: [labels.onDisk(saved)], debug: [] };
+  }
   if (event.type !== 'handler') return { at, text, details: [], debug: [] };
   const debug = event.effects.flatMap((effect) => (effect.type === 'debug' ? effect.text : []));
   return { at, text, details: detailsOf(event, labels), debug };

@@ -199,6 +199,14 @@ it(
   },
 );
 
+it('prints the line and the call stack of an exception', FULL_RUN_ONLY, async () => {
+  const source = `${USURPER.replace("ctx.setTimer('go', 100)", 'go()')}function go() { null.x; }`;
+  const { stdout } = await run(file('throws.js', source), '--manual-disk');
+  expect(stdout).toContain('Line 8: The handler on s1 failed here. [event 1]');
+  expect(stdout).toContain('Call stack:\n    go, line 8\n    onStart, line 1\n');
+  expect(stdout).toContain('--manual-disk --step 1');
+});
+
 it('stops the sandbox at the time limit', FULL_RUN_ONLY, async () => {
   const args = [file('correct.ts', CORRECT), '--seeds', '1000000', '--timeout', '1'];
   expect(await runJson(...args)).toMatchObject({ status: 2, json: { stopped: true } });

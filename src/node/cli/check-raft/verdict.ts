@@ -76,6 +76,25 @@ function rerunCommand(
   return `${enter}${check} -- ${shellWords(...command)}`;
 }
 
+function blameLines({ blame, run }: Failure, labels: Labels): string[] {
+  if (blame === undefined) return [];
+  const { at, notes, dependsOn, caution } = labels.blame;
+  const position = run.events.findIndex(({ id }) => id === blame.event) + 1;
+  const place = position === 0 ? '' : ` [${labels.event(position)}]`;
+  const others = blame.lines.filter((line) => line !== blame.line).map(labels.line);
+  return [
+    at(blame.line, notes[blame.action](blame)) + place,
+    ...(others.length === 0 ? [] : [`${dependsOn} ${labels.explanations.list(others)}`]),
+    caution,
+  ];
+}
+
+function stackLines({ violation }: Failure, { blame }: Labels): string[] {
+  const frames = violation.problem?.stack ?? [];
+  if (frames.length === 0) return [];
+  return [blame.stack, ...frames.map(({ name, line }) => `  ${blame.frame(name, line)}`)];
+}
+
 /** Events are numbered by their position, because the IDs of a shrunk run have gaps. */
 function explanationOf(failure: Failure, variables: readonly string[], labels: Labels): string {
   const { violation, run, isUnrepeatable } = failure;
@@ -95,6 +114,8 @@ function explanationOf(failure: Failure, variables: readonly string[], labels: L
   return [
     `${name}${section === undefined ? '' : ` (${section})`}${labels.colon}${statement}`,
     ...facts,
+    ...blameLines(failure, labels),
+    ...stackLines(failure, labels),
     ...(variables.length === 0 ? [] : [labels.variables(variables.join(', '))]),
     ...(isUnrepeatable === true ? [labels.unrepeatable] : []),
     labels.hint + labels.colon + question,
