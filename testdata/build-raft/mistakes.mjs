@@ -44,3 +44,22 @@ export default [
   ['keeps its vote', 'state.persistent.votedFor = null;', ''],
   ['does not record its vote', 'state.persistent.votedFor = candidateId;', ''],
 ];
+
+// These two only make the search faster.
+export const INVALID_STATES = ['request.commitIndex', 'undefined vote', 'votes in a Set', 'operation as the command'];
+export const FIRST_STEPS = {
+  'reply.sucess': 2,
+  'operation as the command': 2,
+  'unchecked index': 2,
+  'always truncates': 2,
+  'checks only the length': 2,
+  'never commits the last entry': 2,
+  'lowers commitIndex': 2,
+  'pushes on a conflict': 2,
+  'assumes that the whole log matches': 2,
+  'counts itself twice': 2,
+  'applies the commit index': 2,
+  'prefers an older log': 3,
+  'Figure 8': 3,
+  'clears the vote on start': 4,
+};

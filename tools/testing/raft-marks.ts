@@ -9,9 +9,11 @@ import { changedLines, failureOf, judge, MISTAKES, type Mistake } from './raft-m
 const [set, ...words] = process.argv.slice(2);
 const cases: readonly Mistake[] =
   set === 'bugs'
-    ? BUGS.filter(({ step }) => step < 7).map(({ name, original, source }) => ({
+    ? BUGS.filter(({ step }) => step < 7).map(({ name, step, original, source }) => ({
         name,
         source,
+        firstStep: step,
+        isValid: true,
         faulty: changedLines(original, source),
       }))
     : MISTAKES;
@@ -20,7 +22,7 @@ const totals = { found: 0, unmarked: 0, innocent: 0 };
 for (const mistake of cases) {
   const { name, source, faulty } = mistake;
   if (words.length > 0 && !words.some((word) => name.includes(word))) continue;
-  const failure = await failureOf(source, set === 'bugs');
+  const failure = await failureOf(mistake);
   const marked = failure?.blame?.lines ?? [];
   const outcome = judge(mistake, marked);
   totals[outcome]++;

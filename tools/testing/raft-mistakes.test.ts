@@ -6,11 +6,11 @@ import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { failureOf, judge, MISTAKES } from './raft-mistakes.ts';
 
 async function failureNamed(name: string): Promise<Failure> {
-  const { source } = assertDefined(
+  const mistake = assertDefined(
     MISTAKES.find((one) => one.name === name),
     name,
   );
-  return assertDefined(await failureOf(source), 'failure');
+  return assertDefined(await failureOf(mistake), 'failure');
 }
 
 it(

@@ -9,11 +9,16 @@ import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { loadTracedProgram } from '#runtime/build-raft/trace/traced-program.ts';
 import { codeFromTemplate } from '#web/features/build-raft/steps/code-template.ts';
 import { applyEdits, importFixture } from './raft-bugs.ts';
+import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 
 export interface Mistake {
   readonly name: string;
   readonly source: string;
   readonly faulty: readonly number[];
+  /** The tests of earlier steps are left out. */
+  readonly firstStep: number;
+  /** Whether its state is always valid, so that untraced calls can run without the sandbox. */
+  readonly isValid: boolean;
 }
 
 export function changedLines(original: string, source: string): number[] {
@@ -31,7 +36,11 @@ const REFERENCE = assertDefined(
   codeFromTemplate(readFileSync(TEMPLATE, 'utf8')).referenceFor(4),
   'reference solution',
 );
-const list = await importFixture<{ default: [string, string, string, string?][] }>('mistakes.mjs');
+const list = await importFixture<{
+  default: [string, string, string, string?][];
+  FIRST_STEPS: Record<string, number>;
+  INVALID_STATES: string[];
+}>('mistakes.mjs');
 
 export const MISTAKES: readonly Mistake[] = list.default.map(([name, before, after, unguarded]) => {
   const source = applyEdits(name, REFERENCE, [[before, after]]);
@@ -39,23 +48,36 @@ export const MISTAKES: readonly Mistake[] = list.default.map(([name, before, aft
     unguarded === undefined
       ? changedLines(REFERENCE, source)
       : [source.split('\n').findIndex((line) => line.includes(unguarded)) + 1];
-  return { name, source, faulty };
+  return {
+    name,
+    source,
+    faulty,
+    firstStep: list.FIRST_STEPS[name] ?? 1,
+    isValid: !list.INVALID_STATES.includes(name),
+  };
 });
 
-/** @param isValid whether the code keeps to the API, so that untraced calls need no sandbox */
-export async function failureOf(source: string, isValid = false): Promise<Failure | undefined> {
+export async function failureOf({
+  source,
+  firstStep,
+  isValid,
+}: Mistake): Promise<Failure | undefined> {
   const loaded = await loadTracedProgram(source);
   if (loaded.type === 'error') throw new Error(loaded.error.detail);
-  const fast = isValid ? nativeProgram(source) : loaded.program;
-  const program: Program = {
-    manualDisk: loaded.program.manualDisk === true,
-    call: (call, isTraced) => (isTraced ? loaded.program : fast).call(call, isTraced),
+  const suite = TESTS.filter(({ step }) => step >= firstStep);
+  const sandbox = loaded.program;
+  const search = (untraced: Program): Failure | undefined => {
+    const program: Program = {
+      manualDisk: sandbox.manualDisk === true,
+      call: (call, isTraced) => (isTraced ? sandbox : untraced).call(call, isTraced),
+    };
+    const check = checkSolution(program, { step: 6, baseSeed: 1 }, suite);
+    for (;;) {
+      const next = check.next();
+      if (next.done === true) return next.value.failure;
+    }
   };
-  const check = checkSolution(program, { step: 6, baseSeed: 1 });
-  for (;;) {
-    const next = check.next();
-    if (next.done === true) return next.value.failure;
-  }
+  return search(isValid ? nativeProgram(source) : sandbox);
 }
 
 export function judge(

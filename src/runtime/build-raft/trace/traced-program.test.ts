@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { LiveRun } from '#analysis/build-raft/live/live-run.ts';
 import { callOf, newMember } from '#analysis/build-raft/simulator/member.ts';
@@ -77,11 +77,15 @@ it.each(['long', 'reflects'])('keeps the answer of a call that it cannot trace: 
 
 const CORRECT = new URL('../../../../testdata/build-raft/correct/', import.meta.url);
 
-it.for(readdirSync(CORRECT))('traces every call of %s', FULL_RUN_ONLY, async (name) => {
-  const solution = await load(readFileSync(new URL(name, CORRECT), 'utf8'));
-  const live = new LiveRun(solution, { step: 5, size: 3, seed: 1 });
-  for (let step = 0; step < 60; step++) live.perform({ type: 'step' });
-  const calls = live.takeUpdate().events.filter((event) => event.type === 'handler');
-  expect(calls.length).toBeGreaterThan(50);
-  expect(calls.filter(({ trace }) => trace === undefined)).toEqual([]);
-});
+it.for(['lab-async.ts', 'ticking-classes.ts', 'uncommon-types.ts'])(
+  'traces every call of %s',
+  FULL_RUN_ONLY,
+  async (name) => {
+    const solution = await load(readFileSync(new URL(name, CORRECT), 'utf8'));
+    const live = new LiveRun(solution, { step: 5, size: 3, seed: 1 });
+    for (let step = 0; step < 60; step++) live.perform({ type: 'step' });
+    const calls = live.takeUpdate().events.filter((event) => event.type === 'handler');
+    expect(calls.length).toBeGreaterThan(50);
+    expect(calls.filter(({ trace }) => trace === undefined)).toEqual([]);
+  },
+);
