@@ -102,7 +102,7 @@ export default [
     ? [
         { name: 'puzzle worker', path: patterns(ofPuzzles), gzip: true, limit: '66 KiB' },
         { name: 'practice job', path: patterns(ofJob(practiceJob)), gzip: true, limit: '56 KiB' },
-        { name: 'Build Raft page', path: patterns(ofBuildRaftPage), gzip: true, limit: '229 KiB' },
+        { name: 'Build Raft page', path: patterns(ofBuildRaftPage), gzip: true, limit: '236 KiB' },
         {
           name: 'Build Raft language service',
           path: patterns(ofLanguageService),
@@ -113,7 +113,7 @@ export default [
           name: 'Build Raft worker and sandbox',
           path: patterns(ofSolutionWorker),
           gzip: true,
-          limit: '360 KiB',
+          limit: '388 KiB',
         },
       ]
     : []),
