@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { asciiScripts } from './tools/vite/ascii.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
+import { courseBuild } from './tools/vite/course.ts';
 import { docsPages } from './tools/vite/docs.ts';
 import { earlyEngine } from './tools/vite/early.ts';
 import { translatedNotices } from './tools/vite/languages.ts';
@@ -42,6 +43,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    courseBuild(),
     translatedNotices(),
     realPage(),
     docsPages(),
