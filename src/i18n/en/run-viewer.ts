@@ -33,6 +33,9 @@ export const englishRunViewer = defineNamespace('run-viewer', {
     timer: (member: string, name: string): string => `${member}’s “${name}” timer fires`,
     receive: (to: string, message: string, from: string): string =>
       `${to} receives ${message} from ${from}`,
+    request: (member: string, request: string, client: string): string =>
+      `${member} receives ${client}’s request: ${request}`,
+    persisted: (member: string, tag: number): string => `${member}’s disk finishes write ${tag}`,
     invoke: (client: string, request: string): string => `${client} requests ${request}`,
     success: (value: string): string => `the result ${value}`,
     tryAgain: '“try again”',
@@ -47,7 +50,18 @@ export const englishRunViewer = defineNamespace('run-viewer', {
     vote: (member: string): string => `votes for ${member}`,
     truncate: (index: number): string => `truncates from entry ${index}`,
     append: (first: number, last: number): string => `appends ${entries(first, last)}`,
+    snapshot: (index: number): string => `snapshot up to entry ${index}`,
+    restore: (index: number): string => `restores up to entry ${index}`,
     commit: (index: number): string => `commit index ${index}`,
+  },
+  storage: {
+    unsaved: (parts: readonly string[]): string => `unsaved: ${parts.join(', ')}`,
+    lost: (parts: readonly string[]): string => `lost: ${parts.join(', ')}`,
+    entries,
+    vote: (member: string): string => `vote for ${member}`,
+    term: (term: number): string => `term ${term}`,
+    snapshot: 'snapshot',
+    lostEntry: 'lost',
   },
   clock: { fast: 'fast clock', slow: 'slow clock' },
   lostCount: (count: number): string => `× ${count} lost`,
@@ -55,6 +69,10 @@ export const englishRunViewer = defineNamespace('run-viewer', {
     send: (message: string, to: string): string => `Sends ${message} to ${to}`,
     setTimer: (name: string, ms: number): string => `Sets the “${name}” timer to ${ms} ms`,
     cancelTimer: (name: string): string => `Cancels the “${name}” timer`,
+    restore: (index: number): string =>
+      `Restores the state machine from a snapshot up to entry ${index}`,
+    persist: 'Saves to disk before any message is sent',
+    persistLater: (tag: number): string => `Starts background write ${tag}`,
     apply: (index: number): string => `Applies entry ${index}`,
   },
   delivery: {
@@ -70,6 +88,7 @@ export const englishRunViewer = defineNamespace('run-viewer', {
     cause: 'Go to the cause',
     crash:
       'It loses its volatile state, its timers and its state machine. Its persistent state survives.',
+    crashWithDisk: 'It loses its timers, its state machine and all state that is not on disk.',
     drift: ({ member, clock, setMs, elapsedMs }: TimerDrift): string =>
       `The timer was set to ${setMs} ms and fired after ${elapsedMs} ms, because the test ran ${member}’s clock ${clock}. This is not a bug in your timer code.`,
     changes: 'State changes',

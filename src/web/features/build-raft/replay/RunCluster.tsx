@@ -20,6 +20,7 @@ import {
 import { FlightLayer } from '#web/features/cluster/drawing/flight/FlightLayer.tsx';
 import { minClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
 import { memberLabel } from '#i18n/member-status.ts';
+import { storageNotes } from '#web/features/build-raft/replay/events/describe-storage.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { TOUCH } from '#web/shared/styles/breakpoints.ts';
@@ -90,6 +91,7 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
   const { index, playback, members, partition, involved, renderControls } = props;
   const { position, now, isPlaying } = playback;
   const messages = useMessages();
+  const text = useMessages(englishRunViewer);
   const [ref, { width, height }] = useSize<HTMLDivElement>();
   const touch = useMedia(TOUCH);
   const hasControls = renderControls !== undefined;
@@ -99,6 +101,7 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
     const data = {
       members,
       clients: drawnClients({ members, clients }, messages),
+      notes: storageNotes(index, position, text),
       links: [],
       partition,
     };
@@ -108,10 +111,13 @@ export function RunCluster(props: RunClusterProps): JSX.Element {
       touch,
       messages,
       details: hasControls ? [...USUAL_DETAILS, 'buttons'] : USUAL_DETAILS,
+      noteLines: elementAt(index.records, position).members.some(({ disk }) => disk !== undefined)
+        ? 1
+        : 0,
       // A student's minority may well commit.
       hidesVerdict: true,
     });
-  }, [index, position, members, partition, width, height, touch, hasControls, messages]);
+  }, [index, position, members, partition, width, height, touch, hasControls, messages, text]);
   const event = elementAt(index.events, position);
   const acting = !isPlaying && (event.type === 'handler' || event.type === 'crash') && event.member;
   const marked = useMemo(() => ({ acting, involved }), [acting, involved]);

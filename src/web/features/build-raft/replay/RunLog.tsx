@@ -30,7 +30,8 @@ export const RunLog = memo(function RunLog({ members, involved }: RunLogProps): 
     <Card as="section" className="run-log" aria-label={messages.log.title}>
       <h2 className="visually-hidden">{messages.log.title}</h2>
       <ScrollingLog
-        {...{ box, viewport, scene, messages }}
+        {...{ box, viewport, scene }}
+        messages={{ ...messages, log: { ...messages.log, overwritten: text.storage.lostEntry } }}
         leader={newestLeader(members)}
         focus={involved[0]}
       >

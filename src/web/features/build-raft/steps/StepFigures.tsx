@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { englishSteps, type StepMessages } from '#i18n/en/build-raft-steps.ts';
+import { englishRunViewer } from '#i18n/en/run-viewer.ts';
 import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import {
   lineCount,
@@ -80,7 +81,9 @@ const FIGURES: Readonly<Partial<Record<Stage, readonly Figure[]>>> = {
 const LINE = 30;
 
 function LogFigure({ caption, rows, marks = [] }: Figure): JSX.Element {
-  const messages = useMessages();
+  const page = useMessages();
+  const { storage } = useMessages(englishRunViewer);
+  const messages = { ...page, log: { ...page.log, overwritten: storage.lostEntry } };
   const { figures } = useMessages(englishSteps);
   const [box, { width }] = useSize<HTMLDivElement>();
   const height = LOG.header + LINE * lineCount(rows);

@@ -8,6 +8,7 @@ import type {
   ClusterRecord,
   MemberRecord,
 } from '#web/features/build-raft/replay/drawing/run-index.ts';
+import { unsavedIn } from '#web/features/build-raft/replay/drawing/unsaved.ts';
 
 /** Frames count in µs, and runs on a student's code in ms. */
 export const toMicros = (ms: number): number => ms * 1000;
@@ -19,7 +20,12 @@ export function operationLabel(operation: Operation): string {
   return `${operation.key}${operator}${JSON.stringify(operation.value)}`;
 }
 
-function cellsOf(log: readonly LogEntry[], commit: number, applied: number): LogCell[] {
+function cellsOf(
+  log: readonly LogEntry[],
+  commit: number,
+  applied: number,
+  savedTo: number,
+): LogCell[] {
   return log.slice(1).map(({ term, command }, at) => ({
     index: at + 1,
     term,
@@ -27,7 +33,7 @@ function cellsOf(log: readonly LogEntry[], commit: number, applied: number): Log
     label: command === null ? '' : operationLabel(command.operation),
     committed: at < commit,
     applied: at < applied,
-    stable: true,
+    stable: at < savedTo,
   }));
 }
 
@@ -80,14 +86,24 @@ export const tallyViews = (
     return tally?.subject === 'entry' ? tally : [];
   });
 
-/** A member that is down keeps the commit index it had, so that its log stays recognizable. */
+/**
+ * A member that is down shows its disk, with the entries that it lost struck out. It keeps the
+ * commit index it had, so that its log stays recognizable.
+ */
 export function memberViews({ members }: ClusterRecord): readonly MemberView[] {
   return members.map((member, at): MemberView => {
-    const { name, isUp, state } = member;
+    const { name, isUp, state, disk } = member;
     const base = { ...DEFAULT_MEMBER_VIEW, name, number: at + 1 };
     if (state === undefined) return { ...base, life: 'dead', incarnation: 0, term: 0 };
-    const { currentTerm: term, log } = state.persistent;
-    const { commitIndex, lastApplied } = state.volatile;
+    const { persistent, volatile } = state;
+    const { currentTerm: term, log, snapshot } = isUp ? persistent : (disk ?? persistent);
+    const savedTo = (unsavedIn(persistent, disk).entries?.first ?? Infinity) - 1;
+    // A crash can bring back older entries, which the commit index never covered.
+    const keptTo = isUp ? Infinity : savedTo;
+    const commitIndex = Math.min(volatile.commitIndex, keptTo);
+    const lastApplied = Math.min(volatile.lastApplied, keptTo);
+    const compactedTo = snapshot?.index ?? 0;
+    const cells = cellsOf(log, commitIndex, lastApplied, isUp ? savedTo : Infinity);
     const role = isUp ? state.volatile.role : 'follower';
     return {
       ...base,
@@ -100,7 +116,12 @@ export function memberViews({ members }: ClusterRecord): readonly MemberView[] {
       timer: role === 'leader' ? undefined : timerOf(member),
       votes: role === 'candidate' ? votesOf(member, members) : [],
       progress: role === 'leader' ? progressOf(state.volatile) : [],
-      log: { ...base.log, cells: cellsOf(log, commitIndex, lastApplied) },
+      log: {
+        ...base.log,
+        compactedTo,
+        cells: cells.slice(compactedTo),
+        ...(keptTo < Infinity && { overwritten: cellsOf(persistent.log, 0, 0, 0).slice(keptTo) }),
+      },
     };
   });
 }

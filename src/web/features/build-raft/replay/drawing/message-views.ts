@@ -51,6 +51,7 @@ function appearanceOf(content: Flight['content'], sender: RunEvent): Appearance 
   if (type === 'RequestVote') return { ...plain, kind: 'vote' };
   if (type === 'RequestVoteReply' && typeof voteGranted === 'boolean')
     return { ...plain, kind: voteGranted ? 'vote-grant' : 'vote-refusal' };
+  if (type === 'InstallSnapshot') return { ...plain, kind: 'snapshot' };
   if (isHeartbeat(content)) return { ...plain, kind: 'heartbeat' };
   if (type === 'AppendEntries') {
     const count = Array.isArray(entries) ? entries.length : 0;

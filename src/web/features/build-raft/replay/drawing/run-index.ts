@@ -2,7 +2,7 @@
 
 import { timerDrift, type TimerDrift } from '#analysis/build-raft/explain/timer-drift.ts';
 import { elementAt } from '#base/assert.ts';
-import type { ClientRequest, RaftState } from '#protocol/build-raft/handler.ts';
+import type { ClientRequest, PersistentState, RaftState } from '#protocol/build-raft/handler.ts';
 import type { PacketInFlight } from '#protocol/build-raft/live.ts';
 import type { HandlerRan, RecordedRun, RunEvent } from '#protocol/build-raft/run.ts';
 import {
@@ -16,8 +16,10 @@ import {
 export interface MemberRecord {
   readonly name: string;
   readonly isUp: boolean;
-  /** Undefined until it first starts. */
+  /** Undefined until it first starts. While it is down, the state just before the crash. */
   readonly state: RaftState | undefined;
+  /** The saved state, if the run uses the manual disk. */
+  readonly disk?: PersistentState | undefined;
   /** In virtual ms, assuming an accurate clock. */
   readonly timers: readonly { readonly name: string; readonly from: number; readonly to: number }[];
   /** The RequestVoteReply messages received in the current term, by sender. */
@@ -56,7 +58,14 @@ function afterHandler(member: MemberRecord, ran: HandlerRan): MemberRecord {
     const { term: voteTerm, voteGranted } = event.message;
     if (voteTerm === term) votes = { ...votes, [event.from]: voteGranted === true };
   }
-  return { name: member.name, isUp: true, state: after, timers: [...timers.values()], votes };
+  return {
+    name: member.name,
+    isUp: true,
+    state: after,
+    disk: ran.disk,
+    timers: [...timers.values()],
+    votes,
+  };
 }
 
 function afterEvent({ members, requests }: ClusterRecord, event: RunEvent): ClusterRecord {
@@ -67,7 +76,7 @@ function afterEvent({ members, requests }: ClusterRecord, event: RunEvent): Clus
   }
   const change = (member: MemberRecord): MemberRecord =>
     event.type === 'crash'
-      ? { ...member, isUp: false, timers: [], votes: {} }
+      ? { ...member, isUp: false, disk: event.disk, timers: [], votes: {} }
       : afterHandler(member, event);
   return {
     members: members.map((member) => (member.name === event.member ? change(member) : member)),

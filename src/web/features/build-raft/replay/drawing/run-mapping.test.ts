@@ -23,6 +23,10 @@ import {
   describeChanges,
   describeEvent,
 } from '#web/features/build-raft/replay/events/describe-event.ts';
+import {
+  describeUnsaved,
+  storageNotes,
+} from '#web/features/build-raft/replay/events/describe-storage.ts';
 import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { englishRunViewer as text } from '#i18n/en/run-viewer.ts';
 
@@ -301,4 +305,65 @@ it.each([
   const events = [ran(1, 's1', START, { effects }), fired];
   expect(driftAt(indexRun({ members, events }), 1)).toEqual(drift);
   expect(driftAt(indexRun({ members, events: [fired] }), 0)).toBeUndefined();
+});
+
+describe('a snapshot', () => {
+  const snapshot = { index: 2, term: 1, store: {}, extra: {} };
+  const full = state(1, {}, null, [NO_OP, NO_OP, NO_OP]);
+  const after = { ...full, persistent: { ...full.persistent, snapshot } };
+  const event = ran(
+    1,
+    's1',
+    { type: 'start' },
+    { before: state(1), after, effects: [{ type: 'restore', snapshot }] },
+  );
+
+  it('replaces its entries in the drawing and the inspector', () => {
+    const [view] = memberViews(elementAt(indexRun({ members, events: [event] }).records, 0));
+    expect(view).toMatchObject({ lastIndex: 3, log: { compactedTo: 2, cells: [{ index: 3 }] } });
+    const paths = stateRows(after, after).map(({ path }) => path);
+    expect(paths.filter((path) => path.startsWith('log'))).toEqual(['log[3 - 2]']);
+    expect(paths).toContain('snapshot.index');
+  });
+
+  it('is described as restored, and not as appended entries', () => {
+    expect(describeChanges(event, text)).toEqual(['restores up to entry 2', 'appends entry 3']);
+  });
+});
+
+describe('the manual disk', () => {
+  const disk = state(1, {}, 's2', [NO_OP, NO_OP]).persistent;
+  const after = state(2, { commitIndex: 2 }, 's2', [NO_OP, { term: 2, command: null }]);
+  const crashWith = (saved: typeof disk): RunIndex =>
+    indexRun({
+      members,
+      events: [
+        ran(1, 's1', { type: 'start' }, { after, disk }),
+        { type: 'crash', id: 2, at: 20, member: 's1', disk: saved },
+      ],
+    });
+  const index = crashWith(disk);
+
+  it('marks the vote and the entries that are only in memory', () => {
+    const [view] = memberViews(elementAt(index.records, 0));
+    expect(view?.log.cells.map(({ stable }) => stable)).toEqual([true, false]);
+    expect(storageNotes(index, 0, text)['s1']).toEqual([
+      { kind: 'note', text: 'unsaved: vote for s2' },
+    ]);
+  });
+
+  it('shows the saved state after a crash, and what was lost', () => {
+    expect(memberViews(elementAt(index.records, 1))[0]).toMatchObject({
+      term: 1,
+      log: {
+        cells: [{ committed: true }, { term: 1, committed: false, stable: true }],
+        overwritten: [{ index: 2, term: 2 }],
+      },
+    });
+    expect(describeUnsaved(index, 1, text)).toBe('lost: vote for s2, entry 2, term 2');
+  });
+
+  it('reports no loss if a background write reached the disk before the crash', () => {
+    expect(describeUnsaved(crashWith(after.persistent), 1, text)).toBeUndefined();
+  });
 });

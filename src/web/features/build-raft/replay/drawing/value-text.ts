@@ -1,5 +1,6 @@
 /** Formats a student's data, of any size and shape, as rows of text. */
 
+import { compacted } from '#protocol/build-raft/compacted.ts';
 import type { Json, JsonObject, LogEntry, RaftState } from '#protocol/build-raft/handler.ts';
 import { operationLabel } from '#web/features/build-raft/replay/drawing/member-views.ts';
 
@@ -37,8 +38,9 @@ export const entryText = ({ term, command }: LogEntry): string =>
     ? `t${term} null`
     : `t${term} ${operationLabel(command.operation)} (${command.clientId} #${command.seq})`;
 
-function stateFields({ persistent, volatile }: RaftState): ReadonlyMap<string, string> {
-  const { log, extra: persistentExtra, currentTerm, votedFor } = persistent;
+function stateFields(state: RaftState): ReadonlyMap<string, string> {
+  const { persistent, volatile } = compacted(state);
+  const { log, snapshot, extra: persistentExtra, currentTerm, votedFor } = persistent;
   const { extra, nextIndex, matchIndex, role, leaderId, commitIndex, lastApplied } = volatile;
   return new Map([
     ...fieldsOf({ currentTerm, votedFor, role, leaderId, commitIndex, lastApplied }),
@@ -46,7 +48,14 @@ function stateFields({ persistent, volatile }: RaftState): ReadonlyMap<string, s
     ...fieldsOf(matchIndex, 'matchIndex.'),
     ...fieldsOf(persistentExtra, 'persistent.extra.'),
     ...fieldsOf(extra, 'volatile.extra.'),
-    ...log.slice(1).map((entry, at): Field => [`log[${at + 1}]`, entryText(entry)]),
+    ...fieldsOf({ ...snapshot }, 'snapshot.'),
+    // The subtraction shows both an entry's index and its position in the array.
+    ...log
+      .slice(1)
+      .map((entry, at): Field => [
+        snapshot ? `log[${snapshot.index + at + 1} - ${snapshot.index}]` : `log[${at + 1}]`,
+        entryText(entry),
+      ]),
   ]);
 }
 

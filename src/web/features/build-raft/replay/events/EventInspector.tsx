@@ -25,6 +25,7 @@ import {
   LongText,
 } from '#web/features/build-raft/replay/events/LongValues.tsx';
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
+import { describeUnsaved } from '#web/features/build-raft/replay/events/describe-storage.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CallStack } from '#web/features/build-raft/results/CodeLinks.tsx';
 
@@ -197,6 +198,7 @@ export const EventInspector = memo(function EventInspector(
   const translate = useProblemText();
   const event = elementAt(index.events, position);
   const argument = argumentOf(event);
+  const unsaved = describeUnsaved(index, position, text);
   const drift = driftAt(index, position);
   const cause = 'cause' in event ? index.positions.get(event.cause ?? -1) : undefined;
   const unfinished = problem?.debug?.map((line): Effect => ({ type: 'debug', text: line }));
@@ -205,7 +207,10 @@ export const EventInspector = memo(function EventInspector(
   return (
     <div className="run-inspector" role="region" aria-label={inspector.title} tabIndex={0}>
       <h3>{describeEvent(event, text)}</h3>
-      {event.type === 'crash' && <p>{inspector.crash}</p>}
+      {event.type === 'crash' && (
+        <p>{event.disk === undefined ? inspector.crash : inspector.crashWithDisk}</p>
+      )}
+      {unsaved !== undefined && <p className="run-lost">{unsaved}</p>}
       {drift !== undefined && <p>{inspector.drift(drift)}</p>}
       <p>
         {event.type === 'handler' && <code>{handlerCall(event.event)} </code>}

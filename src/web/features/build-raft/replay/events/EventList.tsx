@@ -15,6 +15,7 @@ import {
 } from '#web/features/build-raft/replay/events/describe-event.ts';
 import type { Playback } from '#web/features/build-raft/replay/use-playback.ts';
 import { formatTime } from '#i18n/measure.ts';
+import { describeUnsaved } from '#web/features/build-raft/replay/events/describe-storage.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
@@ -43,10 +44,12 @@ const Summary = memo(function Summary({
   const lost = lostFlights(index, position);
   const drift = driftAt(index, position);
   const sentence = describeEvent(event, text);
+  const unsaved = describeUnsaved(index, position, text);
   const changes = messages.clauses([
     ...(index.gapsAfter?.includes(event.id) === true ? [text.gap] : []),
     ...(drift === undefined ? [] : [text.clock[drift.clock]]),
     ...(event.type === 'handler' ? describeChanges(event, text) : []),
+    ...(unsaved === undefined ? [] : [unsaved]),
   ]);
   return (
     <>

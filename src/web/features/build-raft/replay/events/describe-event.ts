@@ -39,7 +39,9 @@ export function describeEvent(event: RunEvent, text: RunViewerMessages): string 
     case 'message':
       return events.receive(member, messageName(trigger.message), trigger.from);
     case 'request':
-      return events.receive(member, requestText(trigger.request), trigger.request.clientId);
+      return events.request(member, requestText(trigger.request), trigger.request.clientId);
+    case 'persisted':
+      return events.persisted(member, trigger.tag);
   }
 }
 
@@ -62,10 +64,10 @@ export function describeLatestRequest(
 
 /** Returns the changes that matter to Raft's rules, as short phrases. */
 export function describeChanges(
-  { member, before, after }: HandlerRan,
+  { member, before, after, effects }: HandlerRan,
   { changes }: RunViewerMessages,
 ): readonly string[] {
-  const [old, { currentTerm, votedFor, log }] = [before.persistent, after.persistent];
+  const [old, { currentTerm, votedFor, log, snapshot }] = [before.persistent, after.persistent];
   const { role, commitIndex } = after.volatile;
   const isNewTerm = currentTerm !== old.currentTerm;
   const phrases: string[] = [];
@@ -78,7 +80,12 @@ export function describeChanges(
     return other === undefined || (other !== entry && entryText(other) !== entryText(entry));
   });
   if (differing >= 0) phrases.push(changes.truncate(differing));
-  const kept = differing >= 0 ? differing : old.log.length;
+  const restored = effects.findLast((effect) => effect.type === 'restore')?.snapshot.index;
+  if (restored !== undefined) phrases.push(changes.restore(restored));
+  else if (snapshot !== undefined && snapshot.index !== old.snapshot?.index)
+    phrases.push(changes.snapshot(snapshot.index));
+  // The recorded log also has the entries that arrived inside a snapshot.
+  const kept = Math.max(differing >= 0 ? differing : old.log.length, (snapshot?.index ?? 0) + 1);
   if (log.length > kept) phrases.push(changes.append(kept, log.length - 1));
   if (commitIndex !== before.volatile.commitIndex) phrases.push(changes.commit(commitIndex));
   return phrases;
@@ -95,6 +102,8 @@ export function handlerCall(event: HandlerEvent): string {
       return `onMessage(state, ctx, ${quoted(event.from)}, message)`;
     case 'request':
       return 'onClientRequest(state, ctx, request)';
+    case 'persisted':
+      return `onPersisted(state, ctx, ${event.tag})`;
   }
 }
 
@@ -111,6 +120,12 @@ export function describeEffect(effect: Effect, text: RunViewerMessages): string 
       return effects.cancelTimer(clip(effect.name, TEXT_MAX));
     case 'apply':
       return effects.apply(effect.index);
+    case 'restore':
+      return effects.restore(effect.snapshot.index);
+    case 'persist':
+      return effects.persist;
+    case 'persistLater':
+      return effects.persistLater(effect.tag);
     case 'debug':
       return effect.text;
   }
