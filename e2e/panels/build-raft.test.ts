@@ -105,7 +105,7 @@ test('a buggy solution fails as it does in Node, is replayed, and passes once it
   await expect(button(page, '1 Elections (passed)')).toBeVisible();
   await expect(button(page, '2 Replication')).toHaveAttribute('aria-pressed', 'true');
   const download = page.waitForEvent('download');
-  await button(page, 'Download raft.ts').click();
+  await chooseFromFileMenu(page, 'Download raft.ts');
   expect(readFileSync(await (await download).path(), 'utf8')).toBe(CORRECT);
 });
 

@@ -1,15 +1,20 @@
-/** Chinese documentation for the editor's hover and completion, by the name in the API. */
+/** Chinese documentation for the API tab, hover and completion, by the name in the API. */
+
+import { chineseApiContract } from '#i18n/zh-CN/build-raft/api-contract.ts';
 
 export const chineseApiDocs: Readonly<Record<string, string>> = {
   'Context.id': '本成员的 ID，例如 "s1"。',
   'Context.peers': '其他所有成员的 ID。集群共有 peers.length + 1 个成员。',
   'Context.send': '向另一个成员发送单向消息。消息可能丢失、延迟或重复。',
-  'Context.setTimer': '在 ms 毫秒后调用一次 onTimer，并替换同名的计时器。',
+  'Context.setTimer':
+    '在本成员的时钟经过 ms 毫秒（至少为 1）后调用一次 onTimer，并替换同名的计时器。',
   'Context.cancelTimer': '取消这个名称的计时器（如果已设置）。',
   'Context.random': '返回 [0, 1) 内的数。请用它代替 Math.random。',
-  'Context.apply': '在状态机上执行该索引处的条目并返回结果。它不会更新 lastApplied。',
+  'Context.apply':
+    '在状态机上执行该索引处的条目并返回结果。空操作返回空字符串。\n状态机是键值存储，每次启动时为空，所以要从索引 1 或快照处重新应用。不能应用快照已覆盖的索引，但可以在一次调用中先应用再压缩。\n去重、响应客户端和更新 lastApplied 都由你负责。每个成员都按顺序应用已提交的条目，只有空操作、get 和重复的请求（日志中此前已有同一客户端的请求，且 seq 相同或更大）可以跳过。',
   'Context.read': '返回键在本成员状态机中的值，这个值可能已过时。',
-  'Context.reply': '用 { ok: true, value } 或 { ok: false, leaderId } 响应客户端。',
+  'Context.reply':
+    '用 { ok: true, value } 或 { ok: false, leaderId } 响应客户端。任何成员都可以响应任何请求，也可以多次响应。客户端不再等待的响应会被忽略。',
   'Context.debug': '向调试输出添加一行，重放时可以看到。',
   'State.persistent': '崩溃后仍保留的状态，默认在处理函数返回时保存。',
   'State.volatile': '崩溃时丢失的状态。',
@@ -71,7 +76,12 @@ export const chineseApiDocs: Readonly<Record<string, string>> = {
   LogEntry: '日志条目，只有 term 和 command 两个字段，按值比较。',
   Message:
     '成员之间的单向消息。你可以增删字段或定义自己的类型：任何带有字符串字段 type 的普通对象都是消息。',
-  RequestId: '标识一个请求。客户端每次只等待一个请求，收到 ok: false 或 1 秒内没有响应就会重试。',
+  RequestId:
+    '标识一个请求。客户端每次只等待一个请求，收到 ok: false 或 1 秒内没有响应就会重试，迟早会试遍所有成员。旧请求可能比新请求晚到。\n第 1 步没有客户端。第 2 到 4 步只发送 put，每次尝试都用新的 seq，且最多送达一次。从第 5 步起会发送三种操作，并用同一个 seq 重试，直到成功。',
   Operation: '操作的结果是该键在操作之后的值。从未写入的键，其值为空字符串。',
-  Rule: '测试会检查的所有规则。',
+  'AppendEntriesReply.conflictIndex': '用于第 7 步的拒绝响应：领导者应当从哪个索引重试。',
+  'AppendEntriesReply.conflictTerm': '第 7 步可选用：跟随者在 prevLogIndex 处的条目的任期。',
+  'ClientReply.true': '操作已生效，value 是结果。重复的写入得到第一次执行的结果。',
+  'ClientReply.false': '表示“请重试”，可以附上该找谁。它不保证操作没有生效，也不保证以后不会生效。',
+  ...chineseApiContract,
 };

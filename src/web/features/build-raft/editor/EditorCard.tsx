@@ -37,6 +37,7 @@ import {
   useLanguageService,
   useTypeWarnings,
 } from '#web/features/build-raft/editor/use-language-service.ts';
+import { translateApi } from '#web/features/build-raft/editor/translate-api.ts';
 import { useProblemText } from '#web/features/build-raft/use-problem-text.ts';
 import { Figure2 } from '#web/features/build-raft/steps/Figure2.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -98,7 +99,8 @@ function useSyntaxError(code: string): LoadError | undefined {
 
 export function EditorCard(props: EditorCardProps): JSX.Element {
   const { code, onChange, marks, problem, isSaved, menu, ref } = props;
-  const { editor } = useMessages(englishWorkbench);
+  const { editor, apiDocs } = useMessages(englishWorkbench);
+  const api = useMemo(() => translateApi(API, apiDocs), [apiDocs]);
   const id = useId();
   const [tab, setTab] = useState<Tab>('code');
   // A tab stays mounted once it was opened, so that it keeps its scroll position.
@@ -189,7 +191,7 @@ export function EditorCard(props: EditorCardProps): JSX.Element {
           warnings={warnings}
         />,
       )}
-      {panel('api', <CodeView code={API} extensions={extensions.api} />)}
+      {panel('api', <CodeView code={api} extensions={extensions.api} />)}
       {panel(
         'figure2',
         <div className="raft-reading">

@@ -108,6 +108,12 @@ describe('skeletonFor', () => {
     expect(failureOf(skeletonFor(step), [step], 20)?.violation.rule).toBe(rule);
   });
 
+  it('fails with the manual disk until it saves its state', FULL_RUN_ONLY, () => {
+    expect(failureOf(skeletonFor('disk'), [4])?.violation.rule).toMatch(
+      /durability|election-safety/,
+    );
+  });
+
   // The harness saves the persistent state, so a solution that follows Figure 2 survives crashes.
   it('differs from the solution to step 4 only in comments', () => {
     expect(withoutComments(skeletonFor(4))).toBe(withoutComments(referenceFor(4)));

@@ -1,7 +1,7 @@
 /** The page's code for each step. A skeleton contains the solutions to the earlier steps. */
 
 import { assertDefined, elementAt } from '#base/assert.ts';
-import { supportedLanguages } from '#i18n/registry/language.ts';
+import { localeOf, supportedLanguages } from '#i18n/registry/language.ts';
 import { STAGES, type Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import { FINAL_HINTS } from '#web/features/build-raft/steps/final-hints.ts';
 import { shownTranslation } from '#web/store/shown-language.ts';
@@ -14,7 +14,9 @@ const FILES = import.meta.glob<string>('../../../../../content/build-raft/raft-t
 });
 
 const TEMPLATE = elementAt(Object.values(FILES), 0);
-const CODE = new Map(supportedLanguages().map((tag) => [tag, codeFromTemplate(TEMPLATE, tag)]));
+const CODE = new Map(
+  supportedLanguages().map((id) => [id, codeFromTemplate(TEMPLATE, localeOf(id).tag)]),
+);
 
 const shownCode = (): StepCode =>
   assertDefined(CODE.get(shownTranslation.getState().language), 'the code in this language');
