@@ -61,6 +61,7 @@ export const englishRunViewer = defineNamespace('run-viewer', {
     vote: (member: string): string => `vote for ${member}`,
     term: (term: number): string => `term ${term}`,
     snapshot: 'snapshot',
+    voteAndEntries: 'vote, entries',
     lostEntry: 'lost',
   },
   clock: { fast: 'fast clock', slow: 'slow clock' },

@@ -49,6 +49,7 @@ export const messages: RunViewerMessages = {
     vote: (member) => `给 ${member} 的票`,
     term: (term) => `任期 ${term}`,
     snapshot: '快照',
+    voteAndEntries: '选票、条目',
     lostEntry: '已丢失',
   },
   clock: { fast: '时钟偏快', slow: '时钟偏慢' },

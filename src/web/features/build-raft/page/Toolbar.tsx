@@ -40,7 +40,7 @@ export function Toolbar({ session, onBrief, onRunLive, onRunTests }: ToolbarProp
                 name
               ) : (
                 <>
-                  {stage} <span>{name}</span>
+                  {stage} <span data-passed={isPassed}>{name}</span>
                 </>
               )}
             </>,

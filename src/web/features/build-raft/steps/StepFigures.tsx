@@ -79,6 +79,8 @@ const FIGURES: Readonly<Partial<Record<Stage, readonly Figure[]>>> = {
 
 /** The height of a line of entries, in px. */
 const LINE = 30;
+/** A longer log shows only its terms. */
+const LABELED_MAX = 3;
 
 function LogFigure({ caption, rows, marks = [] }: Figure): JSX.Element {
   const page = useMessages();
@@ -94,7 +96,7 @@ function LogFigure({ caption, rows, marks = [] }: Figure): JSX.Element {
         {width > 0 && (
           <FittedLog
             {...{ rows, marks, range, width, height, messages }}
-            isSquare={caption === 'conflicting'}
+            isSquare={range.last > LABELED_MAX}
           />
         )}
       </div>

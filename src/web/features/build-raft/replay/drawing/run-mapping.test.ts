@@ -348,7 +348,7 @@ describe('the manual disk', () => {
     const [view] = memberViews(elementAt(index.records, 0));
     expect(view?.log.cells.map(({ stable }) => stable)).toEqual([true, false]);
     expect(storageNotes(index, 0, text)['s1']).toEqual([
-      { kind: 'note', text: 'unsaved: vote for s2' },
+      { kind: 'note', text: 'unsaved: vote, entries' },
     ]);
   });
 

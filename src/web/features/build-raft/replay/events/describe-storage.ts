@@ -6,7 +6,7 @@ import type { MemberRecord, RunIndex } from '#web/features/build-raft/replay/dra
 import { unsavedIn } from '#web/features/build-raft/replay/drawing/unsaved.ts';
 import type { MemberNote } from '#web/features/cluster/drawing/cluster-data.ts';
 
-/** Lists the unsaved parts. The vote comes first, because no other drawing shows it. */
+/** Lists the unsaved parts, with the most important one first. */
 function unsavedParts(
   { state, disk }: MemberRecord,
   { storage }: RunViewerMessages,
@@ -36,21 +36,29 @@ export function describeUnsaved(
   return text.storage[event.type === 'crash' ? 'lost' : 'unsaved'](parts);
 }
 
-/** Returns a line for the label of each member that needs one. There is room for one part. */
+/** Returns a short line for the label of each member that needs one. */
 export function storageNotes(
   { records }: RunIndex,
   position: number,
   text: RunViewerMessages,
 ): Readonly<Record<string, readonly MemberNote[]>> {
-  const notesOf = (member: MemberRecord): readonly MemberNote[] =>
-    unsavedParts(member, text)
-      .slice(0, 1)
-      .map((part) =>
-        member.isUp
-          ? { kind: 'note', text: text.storage.unsaved([part]) }
-          : { kind: 'fault', text: text.storage.lost([part]) },
-      );
+  const notesOf = (
+    { state, disk, isUp }: MemberRecord,
+    [first]: readonly string[],
+  ): readonly MemberNote[] => {
+    if (state === undefined || first === undefined) return [];
+    const { vote, entries } = unsavedIn(state.persistent, disk);
+    const parts = [
+      vote !== undefined && entries !== undefined ? text.storage.voteAndEntries : first,
+    ];
+    return [
+      { kind: isUp ? 'note' : 'fault', text: text.storage[isUp ? 'unsaved' : 'lost'](parts) },
+    ];
+  };
   return Object.fromEntries(
-    elementAt(records, position).members.map((member) => [member.name, notesOf(member)]),
+    elementAt(records, position).members.map((member) => [
+      member.name,
+      notesOf(member, unsavedParts(member, text)),
+    ]),
   );
 }
