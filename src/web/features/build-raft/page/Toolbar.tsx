@@ -6,7 +6,6 @@ import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { Segmented } from '#web/shared/components/Segmented.tsx';
-import { downloadCode } from '#web/features/build-raft/page/Notices.tsx';
 import type { Session } from '#web/features/build-raft/saved/session.ts';
 import { STAGES } from '#web/features/build-raft/saved/saved-work.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -19,7 +18,7 @@ interface ToolbarProps {
 }
 
 export function Toolbar({ session, onBrief, onRunLive, onRunTests }: ToolbarProps): JSX.Element {
-  const { steps, file, runLive, runTests } = useMessages(englishWorkbench);
+  const { steps, runLive, runTests } = useMessages(englishWorkbench);
   const current = useStore(session.work.store, (work) => work.step);
   const passed = useStore(session.work.store, (work) => work.passed);
   const passedDisk = useStore(session.work.store, (work) => work.passedDisk === true);
@@ -53,9 +52,6 @@ export function Toolbar({ session, onBrief, onRunLive, onRunTests }: ToolbarProp
         {steps.brief}
       </Button>
       <Row wrap className="raft-actions">
-        <Button className="raft-download" onClick={() => downloadCode(session)}>
-          {file.download}
-        </Button>
         <Button onClick={onRunLive}>{runLive}</Button>
         <Button variant="primary" aria-keyshortcuts="Control+Enter Meta+Enter" onClick={onRunTests}>
           {runTests}

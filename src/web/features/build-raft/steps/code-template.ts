@@ -1,7 +1,7 @@
 /** Derives each step's code from one template, whose first lines describe its directives. */
 
 import { assertDefined } from '#base/assert.ts';
-import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
+import { STAGES, type Stage } from '#web/features/build-raft/saved/saved-work.ts';
 
 /** The skeleton or the reference solution of a stage. */
 interface Version {
@@ -51,7 +51,8 @@ function render(template: readonly string[], version: Version): string {
     const [, name, stage] = /^\/\/#(\w+) (\d|disk)$/.exec(line) ?? [];
     if (name !== undefined) {
       const isShown = assertDefined(DIRECTIVES[name], `the directive ${name}`);
-      openBlocks.push(isShown(version, stage === 'disk' ? stage : (Number(stage) as Stage)));
+      const named = STAGES.find((each) => String(each) === stage);
+      openBlocks.push(isShown(version, assertDefined(named, `the stage ${stage}`)));
     } else if (line === '//#end') openBlocks.pop();
     else if (!line.startsWith('//#') && openBlocks.every(Boolean)) lines.push(line);
   }
