@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkSolution } from '#analysis/build-raft/check.ts';
+import { DISK_TESTS } from '#analysis/build-raft/suite/disk-tests.ts';
 import { runTest } from '#analysis/build-raft/suite/raft-test.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { assertDefined } from '#base/assert.ts';
@@ -44,6 +45,27 @@ describe('the Build Raft tests', () => {
     let next = check.next();
     while (next.done !== true) next = check.next();
     expect(next.value.failure?.violation.facts.slice(1).map(({ kind }) => kind)).toEqual(causes);
+  });
+
+  it.each(
+    sampleEvery(5, [
+      ['vote-not-saved', 'write-not-started'],
+      ['leader-counts-memory', 'own-copy-unsaved'],
+      ['heartbeat-acknowledges-memory', 'answered-during-write'],
+      ['acknowledges-replaced-write', 'write-was-replaced'],
+      ['write-covers-later-entries', 'write-was-earlier'],
+    ]),
+  )('shrink and explain the disk bug %s', (name, cause) => {
+    const { program } = assertDefined(
+      BUGS.find((bug) => bug.name === `step4-disk-${name}`),
+      'bug',
+    );
+    const check = checkSolution(program, { step: 4, baseSeed: DEFAULT_BASE_SEED }, DISK_TESTS);
+    let next = check.next();
+    while (next.done !== true) next = check.next();
+    const { violation, run } = assertDefined(next.value.failure, 'failure');
+    expect(violation.facts.map(({ kind }) => kind)).toContain(cause);
+    expect(run.events.length).toBeLessThan(40);
   });
 
   it.each(sampleEvery(4, STYLES))(

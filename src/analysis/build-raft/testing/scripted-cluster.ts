@@ -79,8 +79,11 @@ export class ScriptedCluster {
   now = 0;
   #script: Script = {};
 
-  constructor(step: Step, size = 3) {
-    this.cluster = new Cluster({ call: (call) => perform(call, this.#script) }, { step, size });
+  constructor(step: Step, size = 3, manualDisk = false) {
+    this.cluster = new Cluster(
+      { call: (call) => perform(call, this.#script) },
+      { step, size, manualDisk },
+    );
     for (const member of this.cluster.ids) this.#perform({ type: 'start', member });
   }
 
@@ -107,8 +110,12 @@ export class ScriptedCluster {
     return this.#perform({ type: 'message', member, sentBy, nth: 0 }, script).id;
   }
 
-  crash(member: string): number {
-    return this.#perform({ type: 'crash', member }).id;
+  completeWrite(member: string, script: Script = {}): RunEvent {
+    return this.#perform({ type: 'persisted', member }, script);
+  }
+
+  crash(member: string, keepsUpTo?: number): number {
+    return this.#perform({ type: 'crash', member, keepsUpTo }).id;
   }
 
   restart(member: string, script: Script = {}): void {

@@ -12,7 +12,7 @@ import {
   startsWrite,
 } from '#analysis/build-raft/rules/causes/history.ts';
 import { entryText, isSameEntry } from '#analysis/build-raft/rules/entries.ts';
-import { fact } from '#analysis/build-raft/rules/fact.ts';
+import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import {
   majorityOf,
   termAfter,
@@ -20,10 +20,9 @@ import {
   type RunSoFar,
 } from '#analysis/build-raft/rules/run-so-far.ts';
 import type { HandlerRan } from '#protocol/build-raft/run.ts';
-import type { Fact } from '#protocol/build-raft/verdict.ts';
 
 /** Says why an entry that was in a member's memory after a call was not on its disk. */
-function whyUnsaved(run: RunSoFar, call: HandlerRan, index: number): Fact {
+function whyUnsaved(run: RunSoFar, call: HandlerRan, index: number): WordedFact {
   const { member, event } = call;
   const values = { member, index };
   const change = lastChange(run, call, member, index) ?? call;
@@ -57,7 +56,7 @@ export function unsavedAcknowledgment(
   last: HandlerRan,
   member: string,
   index: number,
-): readonly Fact[] {
+): WordedFact[] {
   if (last.disk === undefined || matchIndexOf(last.after, member) < index) return [];
   const { member: leader } = last;
   const raised = callsUpTo(run, last, leader).findLast(
@@ -88,7 +87,7 @@ export function unsavedCopies(
   run: RunSoFar,
   { call, index, entry }: Commit,
   holders: readonly string[],
-): readonly Fact[] {
+): WordedFact[] {
   const { member } = call;
   const unsaved = run.members
     .filter(

@@ -1,5 +1,6 @@
 /** Works out where a request is stuck in a healthy group. It has no influence on the verdict. */
 
+import { unsavedAcknowledgment } from '#analysis/build-raft/rules/causes/unsaved-entries.ts';
 import { fact, type WordedFact } from '#analysis/build-raft/rules/fact.ts';
 import type { Member } from '#analysis/build-raft/simulator/member.ts';
 import {
@@ -23,6 +24,18 @@ function agreedIndex(member: Member, leader: Member): number {
   return member.state.persistent.log.findLastIndex(({ term }, index) => log[index]?.term === term);
 }
 
+function whyBehind(
+  group: HealthyGroup,
+  member: Member,
+  leader: Member,
+  agreed: number,
+): readonly WordedFact[] {
+  const last = group.calls().findLast((call) => call.member === leader.id);
+  const unsaved =
+    last === undefined ? [] : unsavedAcknowledgment(group.cluster, last, member.id, agreed + 1);
+  return unsaved.length > 0 ? unsaved : stalledSnapshot(group, member, leader, agreed);
+}
+
 /** Describes why a member has not applied the entry at `index` of the leader's log. */
 function lagOf(group: HealthyGroup, member: Member, leader: Member, index: number): WordedFact[] {
   const agreed = agreedIndex(member, leader);
@@ -32,7 +45,7 @@ function lagOf(group: HealthyGroup, member: Member, leader: Member, index: numbe
   if (agreed < index)
     return [
       { kind: 'follower-behind', values: { ...values, agreed }, event },
-      ...stalledSnapshot(group, member, leader, agreed),
+      ...whyBehind(group, member, leader, agreed),
     ];
   if (commitIndex >= index)
     return [{ kind: 'committed-not-applied', values: { ...values, lastApplied }, event }];
