@@ -115,3 +115,18 @@ it('catches a restarted member up with a snapshot in step 6', () => {
   });
   expect(end).toBeUndefined();
 });
+
+it('completes background writes, and restarts a member from its disk', () => {
+  const send = start(readFileSync('testdata/build-raft/correct/lab-async.ts', 'utf8'));
+  const play = { type: 'play', watchMs: 10_000 } as const;
+  const first = send(
+    play,
+    { type: 'request', operation: { type: 'put', key: 'x', value: '7' } },
+    play,
+  );
+  expect(results(first)).toEqual(['7']);
+  const member = leaderOf(first);
+  const [crash, restart] = send({ type: 'kill', member }, { type: 'restart', member }).events;
+  expect(crash).toHaveProperty('disk.log.length', 3);
+  expect(restart).toHaveProperty('before.persistent.log.length', 3);
+});
