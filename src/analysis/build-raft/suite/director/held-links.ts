@@ -5,6 +5,7 @@ import type { Packet } from '#analysis/build-raft/simulator/network.ts';
 import type { Simulation } from '#analysis/build-raft/simulator/simulation.ts';
 import type { Dice } from '#analysis/build-raft/suite/dice.ts';
 import { runClocks } from '#analysis/build-raft/suite/director/run-clocks.ts';
+import type { PersistentState } from '#protocol/build-raft/handler.ts';
 
 /** A set of one-way links. */
 export type Route = (link: Pick<Packet, 'from' | 'to'>) => boolean;
@@ -31,6 +32,10 @@ const DELIVERIES_PER_RUN = 2000;
 /** The longest tick, and the most ticks per exchange, for a solution that sends from a timer. */
 const TICK_MS = 110;
 const TICKS_PER_EXCHANGE = 8;
+const GROUP_COMMIT_MS = 25;
+
+const versionOf = ({ currentTerm, votedFor, log }: PersistentState): string =>
+  [currentTerm, votedFor, log.length, log.at(-1)?.term].join();
 
 export class HeldLinks {
   /** The messages that have been delivered or set aside. Any of them may still arrive. */
@@ -118,12 +123,23 @@ export class HeldLinks {
     return senders.length > 0;
   }
 
+  /** Gives a member that saves its changes from a timer (group commit) the time to start a write. */
+  #awaitWrite(id: string): void {
+    const { cluster } = this.simulation;
+    if (!cluster.manualDisk) return;
+    const [member, disk] = [cluster.member(id), cluster.disk(id)];
+    const hasStarted = (): boolean =>
+      disk.writes.length > 0 || versionOf(disk.saved) === versionOf(member.state.persistent);
+    if (!hasStarted()) runClocks(this.simulation, [member], GROUP_COMMIT_MS, hasStarted);
+  }
+
   #hand({ to, delivery }: Packet): void {
     if (this.isExhausted) return;
     this.#deliveries++;
     this.simulation.run(1);
     const waiting = this.simulation.network.held.length;
     this.simulation.perform(delivery);
+    if (this.simulation.network.held.length === waiting) this.#awaitWrite(to);
     if (this.simulation.network.held.length > waiting) this.#silent = undefined;
     else this.#silent?.add(to);
   }
