@@ -26,7 +26,7 @@ export const chineseApiContract: Readonly<Record<string, string>> = {
 
 ## 手动落盘
 
-导出 manualDisk = true 之后，只有 persist 和 persistLater 会保存状态。写盘是原子的，并按顺序完成，所以 persist 也会完成之前的写盘，随后依次调用 onPersisted。后台写盘在健康的多数派中耗时 1 到 10 ms，其他时候可以任意长。崩溃后，磁盘上是最后完成的那次写盘，或之后已开始的任意一次，且不再调用 onPersisted。`,
+导出 manualDisk = true 之后，只有 persist 和 persistLater 会保存状态。写盘是原子的，并按顺序完成，所以 persist 也会完成之前的写盘，随后依次调用 onPersisted，其间可能穿插其他事件。后台写盘在健康的多数派中耗时 1 到 10 ms（第 7 步为 1 ms），其他时候可以任意长。崩溃后，磁盘上是最后完成的那次写盘，或之后已开始的任意一次，且不再调用 onPersisted。每个成员每秒最多从 onPersisted 发起 10000 次写盘。`,
   '// Handlers': '处理函数',
   '// State': '状态',
   '// Context': '上下文',

@@ -7,7 +7,7 @@ export const DISK_FACTS = {
     question: '靠什么防止 {member} 再次领导它已经赢得过的任期？',
   },
   'committed-unsaved': {
-    text: '{member} 提交条目 {index}（{entry}）时，{size} 块磁盘中有 {count} 块保存了它，未达到多数。',
+    text: '{member} 提交条目 {index}（{entry}）时，{size} 块磁盘中有 {count} 块保存了它，未达到多数派。',
     headline: ['{member} 提交了条目 {index}，', '但 {size} 块磁盘中有 {count} 块保存了它。'],
   },
   'saved-entry-replaced': {
@@ -24,7 +24,7 @@ export const DISK_FACTS = {
     text: '当时 {member} 正在处理写盘完成事件（标记 {tag}）。',
   },
   'voted-unsaved': {
-    text: '{member} 回复 {candidate} 时，它在任期 {term} 的投票只在内存中，还不在磁盘上。',
+    text: '{member} 响应 {candidate} 时，它在任期 {term} 的投票只在内存中，还不在磁盘上。',
   },
   'won-unsaved': {
     text: '{member} 赢得任期 {term} 时，它投给自己的那一票只在内存中，还不在磁盘上。',
@@ -58,7 +58,7 @@ export const DISK_FACTS = {
     question: '{member} 如何得知这次写盘已经完成？哪些事情必须等到那时再做？',
   },
   'answered-during-write': {
-    text: '当时 {member} 在回复一条后来的消息，而条目 {index} 仍在写盘。',
+    text: '当时 {member} 在响应一条后来的消息，而条目 {index} 仍在写盘。',
     question: '写盘期间收到心跳或重复的消息时，{member} 最多可以确认到哪个索引？',
   },
   'write-was-earlier': {
@@ -81,7 +81,7 @@ export const DISK_TITLES = {
   'unsaved-entries': '条目等待卡住的磁盘',
   'replaced-write': '条目在写盘期间被替换',
   'slow-disks': '磁盘缓慢时领导者更替',
-  'recovery-from-slow-disks': '多数成员从磁盘缓慢中恢复',
+  'recovery-from-slow-disks': '多数派从磁盘缓慢中恢复',
   'unsaved-snapshot': '跟随者在保存快照时崩溃',
   'snapshots-on-slow-disks': '磁盘缓慢时压缩日志',
 };

@@ -133,8 +133,9 @@ export function replacedWrite(director: Director): void {
   const voters = director.except(first, follower, second);
   const slow = dice.pick([follower, follower, first]);
   establish(director, first, 1);
-  if (dice.chance(0.7)) setDisks(director, [slow], STALLED_DISK);
-  for (let left = dice.between(1, 4); left > 0; left--) director.write(first);
+  if (dice.chance(0.5)) setDisks(director, [slow], STALLED_DISK);
+  // Replacing a single entry leaves the length of the log unchanged, which is easy to overlook.
+  for (let left = dice.pick([1, 1, 1, 2, 4]); left > 0; left--) director.write(first);
   offerLog(director, first, [follower]);
 
   director.elect(second, voters);
