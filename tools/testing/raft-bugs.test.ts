@@ -12,7 +12,7 @@ const STYLES = await loadStyles();
 
 describe('the Build Raft tests', () => {
   // raft-efficiency.test.ts checks the bugs that name their cause.
-  const bugs = BUGS.filter(({ cause }) => cause === undefined);
+  const bugs = BUGS.filter(({ cause, isSlow }) => cause === undefined && !isSlow);
 
   it.each(sampleEvery(20, bugs))('catch $name with the default seed', ({ program, step }) => {
     const tests = TESTS.filter((test) => test.step === step);

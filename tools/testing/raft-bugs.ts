@@ -23,6 +23,8 @@ export interface KnownBug extends Expectation {
 interface EditedBug extends KnownBug {
   readonly original: string;
   readonly source: string;
+  /** Takes seconds to catch, so it is left to `npm run raft-detection`. */
+  readonly isSlow: boolean;
 }
 
 const FOLDER = new URL('../../testdata/build-raft/', import.meta.url);
@@ -30,6 +32,7 @@ const LISTS = [
   'example-bugs.mjs',
   'bugs/library-style.mjs',
   'bugs/disk.mjs',
+  'bugs/independent.mjs',
   ...[1, 2, 3, 4, 5, 6, 7].map((step) => `bugs/step${step}.mjs`),
 ];
 
@@ -67,9 +70,9 @@ export const importFixture = <T>(path: string): Promise<T> =>
 
 async function loadList(path: string): Promise<EditedBug[]> {
   const list = await importFixture<{
-    default: (Expectation & { name: string; base?: string; edits: Edits })[];
+    default: (Expectation & { name: string; base?: string; edits: Edits; isSlow?: boolean })[];
   }>(path);
-  return list.default.map(({ name, base, edits, test, cause }) => ({
+  return list.default.map(({ name, base, edits, test, cause, isSlow = false }) => ({
     name: name.replace(/\.ts$/, ''),
     step: Number(/^step(\d)/.exec(name)?.[1]),
     original: correctSource(base),
@@ -77,6 +80,7 @@ async function loadList(path: string): Promise<EditedBug[]> {
     program: editedExample(name, edits, base),
     test,
     cause,
+    isSlow,
   }));
 }
 
