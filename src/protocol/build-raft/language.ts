@@ -1,4 +1,4 @@
-/** The editor's requests to the TypeScript language service. Positions are offsets in the source. */
+/** The editor's requests to the TypeScript language service. Positions are source offsets. */
 
 export interface Span {
   readonly from: number;

@@ -31,7 +31,7 @@ function restartUnstalled(director: Director, members: readonly Member[]): void 
   setDisks(director, members, INSTANT_DISK);
 }
 
-/** Sends a leader's log to followers. It may not arrive, since either side may wait for its disk. */
+/** Sends a leader's log to followers. It may not arrive while either side waits for its disk. */
 function offerLog(director: Director, leader: Member, followers: readonly Member[]): void {
   const index = lastIndexOf(leader);
   const hasLog = (one: Member): boolean => entryTermOf(one, index) === entryTermOf(leader, index);
@@ -126,7 +126,7 @@ export function unsavedEntries(director: Director): void {
   director.commit(successor);
 }
 
-/** A new leader replaces entries that a member has saved, or is still saving. Needs five members. */
+/** A new leader replaces entries that a member has saved or is saving. Needs five members. */
 export function replacedWrite(director: Director): void {
   const { dice, links } = director;
   const [first, follower, second] = [director.member(0), director.member(1), director.member(2)];
@@ -158,7 +158,7 @@ export function replacedWrite(director: Director): void {
   drain(director, slow, voters, [slow]);
 }
 
-/** A follower with a stalled disk receives a snapshot and restarts. The leader then depends on it. */
+/** A follower with a stalled disk receives a snapshot and restarts. The leader then needs it. */
 export function unsavedSnapshot(director: Director): Member[] {
   const { dice, links, simulation } = director;
   const [leader, behind] = [director.member(0), director.member(1)];
