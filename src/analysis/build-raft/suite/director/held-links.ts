@@ -123,7 +123,7 @@ export class HeldLinks {
     return senders.length > 0;
   }
 
-  /** Gives a member that saves from a timer (group commit) the time to start a write. */
+  /** Gives a member that saves from a timer (group commit) time to start a write. */
   #awaitWrite(id: string): void {
     const { cluster } = this.simulation;
     if (!cluster.manualDisk) return;

@@ -68,7 +68,7 @@ export function refusedVote(inTerm: readonly HandlerRan[], start: HandlerRan): W
   return [];
 }
 
-/** Finds a member that keeps its term on a vote request, if no member ever adopts a term from one. */
+/** Finds a member that keeps its term on a vote request, if no member ever adopts such a term. */
 export function ignoredTerm(calls: readonly HandlerRan[]): WordedFact[] {
   const campaigns = new Map<number | undefined, number>();
   let ignored: WordedFact[] = [];
