@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { checkSolution } from '#analysis/build-raft/check.ts';
 import { EFFICIENCY_TESTS } from '#analysis/build-raft/suite/efficiency/tests.ts';
@@ -7,7 +8,7 @@ import { nonEmpty } from '#base/testing/non-empty.ts';
 import { FULL_RUN_ONLY, sampleEvery } from '#base/testing/sampling.ts';
 import { loadLabels } from '#node/cli/check-raft/labels.ts';
 import { scoreboardLines } from '#node/cli/check-raft/scoreboard.ts';
-import { MEASURES, overBudget } from '#protocol/build-raft/efficiency.ts';
+import { amount, BUDGETS, MEASURES, overBudget } from '#protocol/build-raft/efficiency.ts';
 import { formatFailureFile, parseFailureFile } from '#protocol/build-raft/failure-file.ts';
 import type { Program } from '#protocol/build-raft/handler.ts';
 import type { CheckResult } from '#protocol/build-raft/verdict.ts';
@@ -65,6 +66,11 @@ describe('step 7', () => {
     const { metrics, tests } = check({ call: ({ state }) => ({ type: 'ok', state, effects: [] }) });
     expect(metrics).toBeUndefined();
     expect(tests.filter(({ passed }) => passed > 0)).toEqual([]);
+  });
+
+  it('has the budgets that api.d.ts states', () => {
+    const api = readFileSync('content/build-raft/api.d.ts', 'utf8');
+    for (const name of MEASURES) expect(api).toContain(`\`${name}\` <= ${amount(BUDGETS[name])}:`);
   });
 
   it('prints missed budgets, counts that were cut short and missing results', async () => {

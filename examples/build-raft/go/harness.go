@@ -8,6 +8,7 @@ import (
 	"io"
 	"math/rand"
 	"os"
+	"runtime"
 )
 
 // MemberID is an opaque name such as "s1". The empty string means no member.
@@ -247,6 +248,8 @@ func check(err error) {
 }
 
 func main() {
+	// Handlers run one at a time, so more threads would only add overhead.
+	runtime.GOMAXPROCS(1)
 	input, output := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
 	// Standard output is reserved for the protocol, so fmt.Println goes to standard error.
 	os.Stdout = os.Stderr

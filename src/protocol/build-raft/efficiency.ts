@@ -35,9 +35,9 @@ export type Metrics = Readonly<Partial<Record<Measure, number>>>;
 export const REFERENCE_METRICS: Required<Metrics> = {
   idleMessages: 400,
   writeMs: 20,
-  writeBytes: 211_976,
-  burstBytes: 103_858,
-  repairMessages: 11,
+  writeBytes: 211_220,
+  burstBytes: 102_382,
+  repairMessages: 13,
   failoverMs: 560,
   starvation: 498,
 };

@@ -8,6 +8,7 @@ import { nativeProgram } from '#analysis/build-raft/testing/native-program.ts';
 import { TESTS } from '#analysis/build-raft/suite/tests.ts';
 import { assertDefined } from '#base/assert.ts';
 import { sampleEvery, FULL_RUN_ONLY } from '#base/testing/sampling.ts';
+import { REFERENCE_METRICS } from '#protocol/build-raft/efficiency.ts';
 import type { Step } from '#protocol/build-raft/run.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
 import { codeFromTemplate } from '#web/features/build-raft/steps/code-template.ts';
@@ -56,6 +57,21 @@ describe('the code of the steps', () => {
     expect(translated.match(/\/\/ [ -~§]+$/gm)).toBeNull();
   });
 
+  it.each(['python/raft.py', 'go/raft.go'])('has its functions and TODOs in %s too', (file) => {
+    const outline = (code: string): string[] =>
+      code
+        .split(/^(?:export function|function|func|def) /m)
+        .slice(1)
+        .flatMap((body) => {
+          const name = body.slice(0, body.indexOf('('));
+          // The starters already dispatch every type of message.
+          const todos = body.match(/TODO (step \d|disk):(?! The switch)/g) ?? [];
+          return [name, ...todos.map((todo) => `${name} ${todo}`)];
+        });
+    const starter = outline(readFileSync(`examples/build-raft/${file}`, 'utf8'));
+    expect(starter).toEqual(expect.arrayContaining(outline(TEMPLATE)));
+  });
+
   it('type-checks against the API', () => {
     const folder = mkdtempSync(join(tmpdir(), 'build-raft-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -79,6 +95,14 @@ describe('referenceFor', () => {
 
   it('still passes the earlier steps after step 7', FULL_RUN_ONLY, () => {
     expect(failureOf(referenceFor(7), STEPS.slice(0, 6))?.violation).toBeUndefined();
+  });
+
+  it('has the results that the scoreboard shows for it', () => {
+    const suite = TESTS.filter(({ step }) => step === 7);
+    const check = checkSolution(nativeProgram(referenceFor(7)), { step: 7, baseSeed: 1 }, suite);
+    let next = check.next();
+    while (next.done !== true) next = check.next();
+    expect(next.value.metrics).toEqual(REFERENCE_METRICS);
   });
 
   it('solves step 5 as its final hint does', () => {
