@@ -96,7 +96,7 @@ const appendedInstead: Finder = (evidence) =>
 /** Finds the commit or the reply that relied on an unfinished write. */
 const didNotWait: Finder = (evidence) =>
   evidence.call.after.volatile.role === 'leader'
-    ? (commit(evidence) ?? role(evidence))
+    ? commit(evidence)
     : caused(({ type }) => type === 'send')(evidence);
 
 const firstTally = inLatest(
@@ -191,5 +191,4 @@ export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
   'write-unfinished': didNotWait,
   'answered-during-write': didNotWait,
   'write-was-earlier': didNotWait,
-  'write-was-replaced': didNotWait,
 };

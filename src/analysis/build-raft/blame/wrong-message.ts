@@ -23,6 +23,9 @@ function misreportsLog(message: RaftMessage, { after }: HandlerRan): boolean {
 
 function misreportsMatch({ success, matchIndex }: RaftMessage, sender: HandlerRan): boolean {
   const request = messageOf(sender);
+  // A reply to a snapshot covers only committed entries.
+  if (success === true && request?.type === 'InstallSnapshot')
+    return Number(matchIndex) > sender.after.volatile.commitIndex;
   const [previous, entries] = [request?.['prevLogIndex'], request?.['entries']];
   if (success !== true || typeof previous !== 'number' || !Array.isArray(entries)) return false;
   // Committed entries match the leader's, whatever the request covered.

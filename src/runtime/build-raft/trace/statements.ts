@@ -65,9 +65,12 @@ function functionName(node: AnyNode | undefined): string | undefined {
   return 'id' in node ? nameOf(node.id) : undefined;
 }
 
+/** Choosing one of these indexes over another is a decision that can be wrong. */
+const INDEXES = new Set<string | undefined>(['length', 'commitIndex', 'lastApplied']);
+
 const isAlias = (node: AnyNode | null | undefined): boolean =>
   node?.type === 'MemberExpression'
-    ? !node.computed && nameOf(node) !== 'length' && isAlias(node.object)
+    ? !node.computed && !INDEXES.has(nameOf(node)) && isAlias(node.object)
     : node?.type === 'Identifier' || node?.type === 'ThisExpression';
 
 function isPlumbing(node: AnyNode): boolean {
