@@ -16,6 +16,8 @@ const notes: Readonly<Record<Blame['action'], (blame: Blame) => string>> = {
 export const blame = {
   notes,
   at: (line: number, note: string): string => `Line ${line}: ${note}`,
+  alsoCheck: (note: string, lines: readonly number[]): string =>
+    `${note} Also check ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}.`,
   dependsOn: 'That depended on:',
   lines: (from: number, to: number): string =>
     from === to ? `line ${from}` : `lines ${from}–${to}`,

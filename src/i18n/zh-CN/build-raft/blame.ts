@@ -13,6 +13,7 @@ export const blame: typeof english = {
     threw: ({ member }) => `${member} 的处理函数在这里出错。`,
   },
   at: (line, note) => `第 ${line} 行：${note}`,
+  alsoCheck: (note, lines) => `${note}请同时检查第 ${lines.join('、')} 行。`,
   dependsOn: '这一步取决于：',
   lines: (from, to) => (from === to ? `第 ${from} 行` : `第 ${from}–${to} 行`),
   caution: '请先检查标出的代码。原因也可能是漏了某项检查，或之前的某个值有误。',

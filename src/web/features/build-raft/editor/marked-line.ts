@@ -65,10 +65,12 @@ export function markLines(view: EditorView, marks: LineMarks): void {
   const { from } = doc.line(marks.focus);
   view.requestMeasure({
     read: () => view.lineBlockAt(Math.min(from, view.state.doc.length)),
-    write: ({ top, bottom }, { scrollDOM }) => {
-      const { scrollTop, clientHeight } = scrollDOM;
-      if (top < scrollTop || bottom > scrollTop + clientHeight - 16)
-        scrollDOM.scrollTop = top - clientHeight / 2;
-    },
+    // A note changes the height, so CodeMirror restores its scroll position after measuring.
+    write: ({ top, bottom }, { scrollDOM }) =>
+      queueMicrotask(() => {
+        const { scrollTop, clientHeight } = scrollDOM;
+        if (top < scrollTop || bottom > scrollTop + clientHeight - 16)
+          scrollDOM.scrollTop = top - clientHeight / 2;
+      }),
   });
 }

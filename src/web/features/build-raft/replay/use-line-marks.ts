@@ -21,7 +21,7 @@ export function useLineMarks(
   blame: Blame | undefined,
   onMarks: OnMarks,
 ): (line: number) => void {
-  const { notes } = useMessages(englishWorkbench).blame;
+  const { notes, alsoCheck } = useMessages(englishWorkbench).blame;
   const marks = useMemo((): LineMarks => {
     const shaded = (event?.type === 'handler' && event.trace?.lines) || [];
     if (
@@ -29,14 +29,19 @@ export function useLineMarks(
       blame !== undefined &&
       (broken !== undefined || event.id === blame.event)
     ) {
-      const note = { line: blame.line, text: notes[blame.action](blame) };
+      const others = blame.lines.filter((line) => line !== blame.line);
+      const action = notes[blame.action](blame);
+      const note = {
+        line: blame.line,
+        text: others.length > 0 ? alsoCheck(action, others) : action,
+      };
       return { marked: blame.lines, shaded, note, focus: blame.line };
     }
     // Scrolling anywhere at a violation would suggest that the mistake is there.
     if (broken === undefined) return { marked: [], shaded, focus: shaded[shaded.length >> 1] };
     const line = broken.problem?.line;
     return { marked: line === undefined ? [] : [line], shaded, focus: line };
-  }, [event, broken, blame, notes]);
+  }, [event, broken, blame, notes, alsoCheck]);
   const report = useEffectEvent(onMarks);
   useEffect(() => {
     report(marks);
