@@ -3,6 +3,7 @@ import { assertDefined } from '#base/assert.ts';
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { formatFailureFile, parseFailureFile } from '#protocol/build-raft/failure-file.ts';
 import type { Failure } from '#protocol/build-raft/verdict.ts';
+import { BUGS } from './raft-bugs.ts';
 import { failureOf, judge, MISTAKES } from './raft-mistakes.ts';
 
 async function failureNamed(name: string): Promise<Failure> {
@@ -45,4 +46,15 @@ it('names an ignored term, and marks nothing if no code adopts terms', FULL_RUN_
   const { violation, blame } = await failureNamed('never steps down');
   expect(violation.facts.at(-1)?.kind).toBe('term-ignored');
   expect(blame).toBeUndefined();
+});
+
+it('does not mark a reply that relied on a wrong confirmation', FULL_RUN_ONLY, async () => {
+  const name = 'step5-stale-rejection-confirms-read';
+  const { source } = assertDefined(
+    BUGS.find((bug) => bug.name === name),
+    name,
+  );
+  const failure = await failureOf({ name, source, firstStep: 5, isValid: true, faulty: [] });
+  expect(failure?.violation.facts.at(-1)?.kind).toBe('read-from-old-leader');
+  expect(failure?.blame).toBeUndefined();
 });

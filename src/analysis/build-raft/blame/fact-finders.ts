@@ -111,6 +111,10 @@ const firstTally = inLatest(
 const immediateReply: Finder = (evidence) =>
   evidence.call.event.type === 'request' ? reply(evidence) : undefined;
 
+/** A leader that also asks for confirmation may have been misled by an earlier message. */
+const unconfirmedReply: Finder = (evidence) =>
+  evidence.call.effects.some(({ type }) => type === 'send') ? undefined : immediateReply(evidence);
+
 export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
   exception: (evidence) => strayNextIndex(evidence) ?? failed('threw')(evidence),
   'invalid-argument': failed('threw'),
@@ -175,7 +179,7 @@ export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
   'replied-after-overwrite': reply,
   'replied-to-repeat': reply,
   'read-from-non-leader': immediateReply,
-  'read-from-old-leader': immediateReply,
+  'read-from-old-leader': unconfirmedReply,
   'read-before-catching-up': immediateReply,
 
   'snapshot-wrong-term': wrote('persistent.snapshot.term', 'value'),
