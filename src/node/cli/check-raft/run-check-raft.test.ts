@@ -112,9 +112,8 @@ it('grades a folder into one object, whatever its files contain', FULL_RUN_ONLY,
       { status: 'error', error: expect.stringMatching(/^line 2/) as unknown },
     ],
     [file('class/d.ts', ''), { status: 'error' }],
-    [file('class/e.txt', 'x'), { status: 'error' }],
   ] as const;
-  for (const name of ['api.d.ts', 'a/notes.txt', 'node_modules/x.js']) file(`class/${name}`, 'x');
+  for (const name of ['api.d.ts', 'notes.txt', 'node_modules/x.js']) file(`class/${name}`, 'x');
   expect(await runJson(join(folder, 'class'), '--step', '1', '--seeds', '1')).toMatchObject({
     status: 2,
     json: {
@@ -272,4 +271,17 @@ it.each([
   const error: unknown = expect.stringContaining(message);
   expect(await run(...args)).toEqual({ status: 2, stdout: '', stderr: error });
   expect(await runJson(...args)).toMatchObject({ status: 2, json: { status: 'error', error } });
+});
+
+it('warns of a report beside a solution, and lists it when grading', FULL_RUN_ONLY, async () => {
+  file('reported/report.pdf', 'x');
+  const args = [dirname(file('reported/raft.ts', CORRECT)), '--step', '1', '--seeds', '1'];
+  expect(await run(...args)).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('report.pdf: skipped'),
+  });
+  expect(await runJson(...args, '--keep-going')).toMatchObject({
+    status: 2,
+    json: { results: [{ status: 'passed' }, { submission: 'report.pdf', status: 'error' }] },
+  });
 });

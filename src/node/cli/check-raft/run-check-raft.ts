@@ -15,6 +15,7 @@ import { OutputFiles } from '#node/cli/check-raft/grades/output-files.ts';
 import { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
 import {
   commandInEach,
+  isUnrelated,
   readOnlySolution,
   readSolutions,
   type Solution,
@@ -29,10 +30,16 @@ const EXIT_CODES = { passed: 0, failed: 1, error: 2 } as const;
 
 const printJson = (value: object): void => console.log(JSON.stringify(value, undefined, 2));
 
-function solutionsOf({ paths, command, each, isBatch }: CheckArguments): Solution[] {
+function solutionsOf({ paths, command, each, isBatch, options }: CheckArguments): Solution[] {
   if (each !== undefined) return commandInEach(each, command);
   if (command.length > 0) return [{ command }];
-  return isBatch ? readSolutions(paths) : paths.map(readOnlySolution);
+  if (!isBatch) return paths.map(readOnlySolution);
+  const found = readSolutions(paths);
+  if (options.keepGoing === true || found.every(isUnrelated)) return found;
+  // Outside grading, a report beside a passing solution must not change the exit code.
+  for (const { file = '' } of found.filter(isUnrelated))
+    console.error(`${printable(file)}: skipped, because it is not a .ts or .js file`);
+  return found.filter((solution) => !isUnrelated(solution));
 }
 
 async function checkAll(args: CheckArguments, files: OutputFiles): Promise<Verdict[]> {

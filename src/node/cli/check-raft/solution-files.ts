@@ -19,6 +19,8 @@ const COMPILED = /\.(?:go|rs|java|kt|c|cc|cpp|cs)$/i;
 const IGNORED_NAME =
   /^\.|\.d\.m?ts$|^(?:node_modules|__MACOSX|__pycache__|Thumbs\.db|desktop\.ini|README\.md|LICENSE|(?:package|package-lock|tsconfig)\.json)$/;
 
+const UNRELATED = 'not a .ts or .js file';
+
 export type Solution = {
   readonly file?: string;
   /** The entry of the graded folder that it belongs to, which usually names the student. */
@@ -29,6 +31,10 @@ export type Solution = {
   | { readonly command: readonly string[] }
   | { readonly error: string }
 );
+
+/** Whether it is a file that shows no sign of being a solution, such as a report. */
+export const isUnrelated = (solution: Solution): boolean =>
+  'error' in solution && solution.error === UNRELATED;
 
 export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
@@ -110,7 +116,7 @@ function readEntry(file: string, entry: Dirent): Solution[] {
   if (entry.isDirectory()) return readSubfolder(file);
   if (!entry.isFile()) return [irregular(file, entry)];
   if (SOLUTION_NAME.test(entry.name)) return [readFile(file)];
-  return [{ file, error: adviceFor(file) ?? 'not a .ts or .js file' }];
+  return [{ file, error: adviceFor(file) ?? UNRELATED }];
 }
 
 /**
