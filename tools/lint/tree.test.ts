@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 const ROOT = new URL('../../', import.meta.url);
 const FILES = [
   ...readdirSync(ROOT),
-  ...['src', 'content', 'e2e', 'tools', 'docs', 'examples'].flatMap((top) =>
+  ...['src', 'content', 'e2e', 'tools', 'docs', 'examples', 'testdata/build-raft'].flatMap((top) =>
     readdirSync(new URL(top, ROOT), { recursive: true, encoding: 'utf8' }).map(
       (path) => `${top}/${path.replaceAll('\\', '/')}`,
     ),
