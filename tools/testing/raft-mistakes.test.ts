@@ -16,7 +16,7 @@ async function failureNamed(name: string): Promise<Failure> {
 
 it(
   'points to four in five ordinary mistakes, and never only to innocent lines',
-  { ...FULL_RUN_ONLY, timeout: 240_000 },
+  FULL_RUN_ONLY,
   async () => {
     const { languageService } = await import('./raft-language.ts');
     let found = 0;

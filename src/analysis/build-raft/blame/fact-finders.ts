@@ -17,7 +17,7 @@ import {
 } from '#analysis/build-raft/blame/finders.ts';
 import type { FactKind } from '#analysis/build-raft/explain/catalog.ts';
 import { messageOf } from '#analysis/build-raft/rules/causes/history.ts';
-import { wrongMessage } from '#analysis/build-raft/blame/wrong-message.ts';
+import { wrongMessage, wrongRejection } from '#analysis/build-raft/blame/wrong-message.ts';
 
 /** These facts only add context, so the fact before them decides. */
 export const CONTEXT: ReadonlySet<string> = new Set<FactKind>([
@@ -56,6 +56,18 @@ const strayNextIndex: Finder = ({ call: last, calls }) => {
     const evidence = { call, calls, values: {} };
     const doubt = Number(write.value) < 1 ? 'decision' : 'value';
     return wrongMessage(evidence) ?? wrote(write.path, doubt)(evidence);
+  }
+  return undefined;
+};
+
+/** If a failed statement read a missing field of `extra`, its write may be the misspelled one. */
+const otherExtraField: Finder = ({ call: last, calls }) => {
+  const names = last.trace?.failed?.names ?? [];
+  const fields = Object.keys({ ...last.before.persistent.extra, ...last.before.volatile.extra });
+  if (!names.includes('extra') || fields.some((field) => names.includes(field))) return undefined;
+  for (const call of calls.filter(({ member }) => member === last.member).reverse()) {
+    const write = call.trace?.writes?.findLast(({ path }) => path.includes('.extra.'));
+    if (write !== undefined) return wrote(write.path, 'value')({ call, calls, values: {} });
   }
   return undefined;
 };
@@ -116,11 +128,13 @@ const unconfirmedReply: Finder = (evidence) =>
   evidence.call.effects.some(({ type }) => type === 'send') ? undefined : immediateReply(evidence);
 
 export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
-  exception: (evidence) => strayNextIndex(evidence) ?? failed('threw')(evidence),
+  exception: (evidence) =>
+    strayNextIndex(evidence) ?? together(failed('threw'), otherExtraField)(evidence),
   'invalid-argument': failed('threw'),
   'invalid-state': failed('invalid'),
 
   'term-decreased': wrote('persistent.currentTerm'),
+  'leader-challenged': wrongRejection,
   'term-ignored': skipped('currentTerm'),
   'vote-changed': everyWrite('persistent.votedFor'),
   'vote-cleared': vote,
@@ -162,7 +176,9 @@ export const FINDERS: Readonly<Partial<Record<FactKind, Finder>>> = {
   'counted-wrongly': wrote('volatile.matchIndex.{member}'),
   'counted-old-reply': wrote('volatile.matchIndex.{member}', 'acceptance'),
   'copy-not-recorded': (evidence) =>
-    messageOf(evidence.call)?.['success'] === true ? skipped('matchIndex')(evidence) : undefined,
+    messageOf(evidence.call)?.['success'] === true
+      ? skipped('matchIndex')(evidence)
+      : wrongRejection(evidence),
   'replicated-not-committed': inLatest(
     (call) => messageOf(call)?.['success'] === true,
     skipped('commitIndex'),

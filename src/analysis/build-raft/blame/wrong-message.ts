@@ -34,6 +34,30 @@ function misreportsMatch({ success, matchIndex }: RaftMessage, sender: HandlerRa
   );
 }
 
+function misnamesSender(message: RaftMessage, { member }: HandlerRan): boolean {
+  const name = message.type === 'AppendEntries' ? message['leaderId'] : undefined;
+  const claimed = message.type === 'RequestVote' ? message['candidateId'] : name;
+  return typeof claimed === 'string' && claimed !== member;
+}
+
+/** Finds a member's rejection of its latest AppendEntries, if the term and the log both matched. */
+export const wrongRejection: Finder = (evidence) => {
+  const call = evidence.calls.findLast(
+    (one) =>
+      one.at <= evidence.call.at &&
+      one.member === evidence.values['member'] &&
+      messageOf(one)?.type === 'AppendEntries',
+  );
+  const request = call && messageOf(call);
+  if (!call || !request || call.disk !== undefined) return undefined;
+  const { currentTerm, log, snapshot } = call.before.persistent;
+  const previous = snapshot === undefined ? log[Number(request['prevLogIndex'])] : undefined;
+  if (request['term'] !== currentTerm || !previous || previous.term !== request['prevLogTerm'])
+    return undefined;
+  const find = caused((effect) => effect.type === 'send' && effect.message['success'] === false);
+  return find({ ...evidence, call });
+};
+
 export const wrongMessage: Finder = (evidence) => {
   const message = messageOf(evidence.call);
   const sender = evidence.calls.find(({ id }) => id === evidence.call.cause);
@@ -44,7 +68,8 @@ export const wrongMessage: Finder = (evidence) => {
       ? wrongMessage({ ...evidence, call: sender })
       : undefined;
   if (request !== undefined) return request;
-  if (!misreportsLog(message, sender) && !misreportsMatch(message, sender)) return undefined;
+  if (![misreportsLog, misreportsMatch, misnamesSender].some((test) => test(message, sender)))
+    return undefined;
   const find = caused((effect) => effect.type === 'send' && effect.message === message, 'value');
   return find({ ...evidence, call: sender });
 };

@@ -75,7 +75,10 @@ const isAlias = (node: AnyNode | null | undefined): boolean =>
 
 function isPlumbing(node: AnyNode): boolean {
   if (node.type === 'VariableDeclaration')
-    return node.declarations.every(({ init }) => isAlias(init) || (init && isFunction(init)));
+    return (
+      node.kind === 'const' &&
+      node.declarations.every(({ init }) => isAlias(init) || (init && isFunction(init)))
+    );
   const test = conditionOf(node);
   return (
     nameOf(test) === 'peers' ||
