@@ -35,6 +35,8 @@ export const englishSteps = defineNamespace('build-raft-steps', {
   paper: (sections: string): string => `Raft paper, ${sections}`,
   openPaper: 'Read the Raft paper (PDF)',
   lesson: (title: string): string => `Lesson: ${title}`,
+  skeleton:
+    'For a skeleton of this step, choose File → Use the reference solution for the earlier steps.',
   stubs: 'Keeping your own code? See the functions to add or change',
   aboutStubs:
     'Copy the functions that are new. In the others, `// …` stands for the code that you already have.',

@@ -157,6 +157,8 @@ export const englishWorkbench = defineNamespace('workbench', {
     goToLine: (line: number): string => `Go to line ${line}`,
     stepPassed: (step: number): string => `Your code passes step ${step}.`,
     nextStep: (step: number, name: string): string => `Continue to step ${step}: ${name}`,
+    diskInLaterSteps:
+      'To test that you save snapshots too, export manualDisk and run step 6 again.',
     tryDisk: 'Try the manual disk',
     milestones: {
       5: 'Your code passes step 5. You have built the core of Raft.',

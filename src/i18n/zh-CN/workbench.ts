@@ -162,6 +162,7 @@ export const messages: WorkbenchMessages = {
     goToLine: (line) => `跳到第 ${line} 行`,
     stepPassed: (step) => `你的代码通过了第 ${step} 步。`,
     nextStep: (step, name) => `继续第 ${step} 步：${name}`,
+    diskInLaterSteps: '要测试快照是否也已保存，请导出 manualDisk，然后重新运行第 6 步的测试。',
     tryDisk: '试试手动落盘',
     milestones: {
       5: '你的代码通过了第 5 步。你已经实现了 Raft 的核心。',

@@ -1,6 +1,6 @@
 /** The measures of step 7, beside their budgets and the reference solution's. */
 
-import type { JSX } from 'react';
+import type { JSX, Ref } from 'react';
 import { englishScoreboard } from '#i18n/en/scoreboard.ts';
 import {
   BUDGETS,
@@ -17,12 +17,17 @@ const COLUMNS = ['yours', 'budget', 'reference'] as const;
 /** The length of every budget's bar. A bar that would not fit is cut off. */
 const BUDGET_PERCENT = 60;
 
-export function Scoreboard({ metrics }: { readonly metrics: Metrics }): JSX.Element {
+interface ScoreboardProps {
+  readonly metrics: Metrics;
+  readonly ref?: Ref<HTMLTableElement>;
+}
+
+export function Scoreboard({ metrics, ref }: ScoreboardProps): JSX.Element {
   const text = useMessages(englishScoreboard);
   const values = { yours: metrics, budget: BUDGETS, reference: REFERENCE_METRICS };
   const missed = overBudget(metrics);
   return (
-    <table className="raft-scoreboard" aria-label={text.title}>
+    <table ref={ref} className="raft-scoreboard" aria-label={text.title}>
       <thead>
         <tr>
           <th scope="col">{text.heading}</th>

@@ -1,9 +1,10 @@
 /** The progress and results of the tests. */
 
-import type { JSX } from 'react';
+import { useRef, type JSX } from 'react';
 import { useStore } from 'zustand';
 import { testTitle } from '#analysis/build-raft/explain/explain-violation.ts';
 import { englishExplanations } from '#i18n/en/explanations.ts';
+import { englishScoreboard } from '#i18n/en/scoreboard.ts';
 import { englishWorkbench } from '#i18n/en/workbench.ts';
 import { overBudget } from '#protocol/build-raft/efficiency.ts';
 import type { TestTally } from '#protocol/build-raft/verdict.ts';
@@ -113,6 +114,8 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
   const check = useStore(session.store, (state) => state.check);
   const step = useStore(session.work.store, (work) => work.step);
   const code = useStore(session.work.store, session.codeOf);
+  const scoreboardText = useMessages(englishScoreboard);
+  const scoreboard = useRef<HTMLTableElement>(null);
   const passed = passedTests(check);
   const outcome = check.type === 'finished' ? check.outcome : undefined;
   const metrics = outcome?.type === 'checked' ? outcome.result.metrics : undefined;
@@ -120,6 +123,15 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
     <Card as="section" className="raft-tests" aria-label={tests.title}>
       <header className="card-header">
         <h2>{tests.title}</h2>
+        {metrics !== undefined && (
+          <Button
+            variant="link"
+            size="inline"
+            onClick={() => scoreboard.current?.scrollIntoView({ block: 'nearest' })}
+          >
+            {scoreboardText.title}
+          </Button>
+        )}
         <p className="quiet" role="status">
           {check.type === 'finished' && check.code !== code ? (
             <span className="raft-outdated">{tests.outdated}</span>
@@ -131,7 +143,7 @@ export function TestsPanel(props: TestsPanelProps): JSX.Element {
       <div className="raft-results" tabIndex={check.type === 'finished' ? 0 : undefined}>
         {check.type === 'running' && <Progress check={check} onCancel={session.cancel} />}
         {check.type === 'finished' && <Outcome check={check} {...props} />}
-        {metrics !== undefined && <Scoreboard metrics={metrics} />}
+        {metrics !== undefined && <Scoreboard ref={scoreboard} metrics={metrics} />}
         {(check.type === 'none' || check.type === 'canceled') && (
           <p className="quiet">{step === 'disk' ? tests.emptyDisk : tests.empty(step)}</p>
         )}

@@ -89,6 +89,7 @@ function Brief({ step, onStage }: StepBriefProps): JSX.Element {
       <StepFigures stage={step} />
       {step === 1 && <MarkedList {...messages.model} />}
       <MarkedList title={messages.tasks} items={tasks} />
+      {step !== 1 && HAS_SOLUTIONS && <p className="quiet">{messages.skeleton}</p>}
       {step !== 1 && (
         <details>
           <summary>{HAS_SOLUTIONS ? messages.stubs : messages.requiredStubs}</summary>
