@@ -58,3 +58,8 @@ it('does not mark a reply that relied on a wrong confirmation', FULL_RUN_ONLY, a
   expect(failure?.violation.facts.at(-1)?.kind).toBe('read-from-old-leader');
   expect(failure?.blame).toBeUndefined();
 });
+
+it('blames the commit, not the reply, if each reply comes too late', FULL_RUN_ONLY, async () => {
+  const { violation } = await failureNamed('commit loop stops early');
+  expect(violation.facts.at(-1)?.kind).toBe('replicated-not-committed');
+});

@@ -83,6 +83,16 @@ function unrecordedCopy(group: HealthyGroup, leader: Member, index: number): Wor
 const didNothing = ({ before, after, effects }: HandlerRan): boolean =>
   effects.length === 0 && JSON.stringify(before) === JSON.stringify(after);
 
+const wasAnswered = (group: HealthyGroup, { clientId, seq }: ClientRequest): boolean =>
+  group
+    .calls()
+    .some(({ effects }) =>
+      effects.some(
+        (one) =>
+          one.type === 'reply' && one.reply.ok && one.clientId === clientId && one.seq === seq,
+      ),
+    );
+
 /** Follows a request through the leader to the first stage that it did not pass. */
 function traceRequest(
   group: HealthyGroup,
@@ -97,8 +107,11 @@ function traceRequest(
         member === leader.id && event.type === 'request' && attempts.includes(event.request),
     );
   const received = receipts.at(-1);
-  // The latest attempt may have had no time to commit, so follow the earliest.
-  const index = attempts.map((attempt) => indexOfRequest(log, attempt)).find((found) => found > 0);
+  // The latest attempt may have had no time to commit, so follow the earliest unanswered one. A
+  // leader that commits one entry behind answers each attempt after the client has given up on it.
+  const logged = attempts.filter((attempt) => indexOfRequest(log, attempt) > 0);
+  const followed = logged.find((attempt) => !wasAnswered(group, attempt)) ?? logged[0];
+  const index = followed && indexOfRequest(log, followed);
   const values = { leader: leader.id };
   if (index === undefined) {
     const isRead = attempts.some(({ operation }) => operation.type === 'get');
