@@ -34,7 +34,7 @@ export const messages: StepMessages = {
   paper: (sections) => `Raft 论文 ${sections}`,
   openPaper: '阅读 Raft 论文（英文 PDF）',
   lesson: (title) => `课程：${title}`,
-  skeleton: '如需本步骤的代码骨架，请选择“文件 → 使用之前步骤的参考实现”。',
+  skeleton: '如需本步骤的代码框架，请选择“文件 → 使用之前步骤的参考实现”。',
   stubs: '想沿用自己的代码？查看需要添加或修改的函数',
   aboutStubs: '新增的函数可以直接复制。在其余函数中，`// …` 代表你已有的代码。',
   hints: '提示',
