@@ -1,5 +1,7 @@
 /** One submission's score, in the formats of grading services. */
 
+import { basename } from 'node:path';
+
 import { printable } from '#analysis/findings/report/lines.ts';
 import { overallFeedback, testFeedback, testName } from '#node/cli/check-raft/grades/feedback.ts';
 import type { ScoredTest } from '#node/cli/check-raft/grades/score.ts';
@@ -9,13 +11,18 @@ import type { Verdict } from '#node/cli/check-raft/verdict.ts';
 const countedTests = ({ tests = [] }: Verdict): ScoredTest[] =>
   tests.filter(({ score }) => score !== undefined);
 
+const feedbackText = (verdict: Verdict, labels: Labels): string =>
+  overallFeedback(verdict, labels).split('\n').map(printable).join('\n');
+
 /** Returns `results.json`, as `docs/specs.md` in gradescope/autograder_samples defines it. */
 export function gradescopeResults(verdict: Verdict, labels: Labels): string {
   // A fast solution that is wrong must not lead the class.
   const metrics = verdict.status === 'passed' ? Object.entries(verdict.metrics ?? {}) : [];
+  // A student may have uploaded several files.
+  const file = verdict.file === undefined ? [] : [basename(verdict.file)];
   const results = {
     score: verdict.score,
-    output: overallFeedback(verdict, labels).split('\n').map(printable).join('\n'),
+    output: [...file.map(printable), feedbackText(verdict, labels)].join('\n'),
     // The output quotes the solution, so it must not be rendered as HTML.
     output_format: 'text',
     test_output_format: 'text',
@@ -38,6 +45,8 @@ const CLASSROOM_STATUS = { passed: 'pass', failed: 'fail', error: 'error' } as c
  * It both adds up the scores and counts the tests that passed, so the two must agree.
  */
 export function classroomOutput(verdict: Verdict, labels: Labels): string {
+  const firstMissed = countedTests(verdict).find(({ score }) => score === 0);
+  const error = verdict.status === 'error' ? verdict.error : undefined;
   const results = {
     version: 1,
     status: CLASSROOM_STATUS[verdict.status],
@@ -46,7 +55,8 @@ export function classroomOutput(verdict: Verdict, labels: Labels): string {
       name: testName(test, labels),
       status: test.score === 1 ? 'pass' : 'fail',
       score: test.score,
-      message: testFeedback(test, labels),
+      message:
+        test === firstMissed && error !== undefined ? printable(error) : testFeedback(test, labels),
       line_no: 0,
     })),
   };

@@ -1,7 +1,7 @@
 /** The grades of a class, as a CSV file (RFC 4180) that is safe to open in a spreadsheet. */
 
 import { printable } from '#analysis/findings/report/lines.ts';
-import { overallFeedback } from '#node/cli/check-raft/grades/feedback.ts';
+import { firstFailedTest, overallFeedback } from '#node/cli/check-raft/grades/feedback.ts';
 import { assignedTests, sumOfScores } from '#node/cli/check-raft/grades/score.ts';
 import type { Labels } from '#node/cli/check-raft/labels.ts';
 import type { Verdict } from '#node/cli/check-raft/verdict.ts';
@@ -18,7 +18,7 @@ const FORMULA_START = /^[\s"]*[=+\-@\uff1d\uff0b\uff0d\uff20]/;
 function cellText(cell: Cell): string {
   if (typeof cell !== 'string') return String(cell ?? '');
   // Students choose file names and error messages. In some regions, a semicolon starts a cell too.
-  const parts = printable(cell.replaceAll('\n', ' ')).split(';');
+  const parts = printable(cell.replaceAll('\n', ' / ')).split(';');
   const text = parts.map((part) => (FORMULA_START.test(part) ? `'${part}` : part)).join(';');
   return /[",;]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
@@ -42,9 +42,10 @@ export function gradesCsv(
       `step${step}`,
       ({ tests = [] }) => sumOfScores(tests.filter((test) => test.step === step)),
     ]),
-    ['rule', (one) => (one.status === 'failed' ? one.rule : undefined)],
+    ['rule', (one) => (one.status === 'failed' ? one.rule : firstFailedTest(one)?.rule)],
     ['feedback', (one) => overallFeedback(one, labels)],
-    ['rerun', (one) => (one.status === 'failed' ? one.rerun : undefined)],
+    ['rerun', (one) => (one.status === 'failed' ? one.rerun : firstFailedTest(one)?.rerun)],
+    ['failureFile', (one) => one.failureFile],
     ...measures.map((name): Column => [`metrics.${name}`, (one) => one.metrics?.[name]]),
     ...assigned.map(({ test }): Column => [
       test,

@@ -20,13 +20,21 @@ export const withheldNotes = ({ tests = [] }: Verdict, labels: Labels): string[]
   ...new Set(tests.flatMap(({ withheld }) => (withheld ? labels.withheld[withheld] : []))),
 ];
 
+/** A check that was cut short has no explanation, but may already have failed a test. */
+export const firstFailedTest = ({ tests = [] }: Verdict): ScoredTest | undefined =>
+  tests.find(({ status }) => status === 'failed');
+
 /** A spreadsheet's cell and an environment variable both have a limited size. */
 const CHARACTERS_MAX = 8000;
 
 export function overallFeedback(verdict: Verdict, labels: Labels): string {
   if (verdict.status === 'passed') return '';
+  const failed = firstFailedTest(verdict);
+  const found = failed ? [testName(failed, labels), testFeedback(failed, labels)] : [];
   const lines =
-    verdict.status === 'error' ? [verdict.error, ...(verdict.stderr ?? [])] : [verdict.explanation];
+    verdict.status === 'error'
+      ? [verdict.error, ...found, ...(verdict.stderr ?? [])]
+      : [verdict.explanation];
   const text = [...lines, ...withheldNotes(verdict, labels)].join('\n');
   return text.length > CHARACTERS_MAX ? `${text.slice(0, CHARACTERS_MAX)}…` : text;
 }
