@@ -34,9 +34,9 @@ export function branchControls(session: Session): BranchControls {
       }),
     undo: () =>
       session.withRun(async (run) => {
-        const undoTarget = session.earlier.undoTarget(run);
+        const undoTarget = session.runs.earlier.undoTarget(run);
         if (undoTarget !== undefined && session.guide?.endDetour === undefined)
-          return session.restoreEarlierRun(undoTarget);
+          return session.runs.restoreEarlierRun(undoTarget);
         const undone = await travel.beforeLastCommand(run);
         if (undone === undefined) return;
         session.halt(run);

@@ -151,7 +151,7 @@ class RelayedClients {
     this.#cancelWaking?.();
     this.#cancelWaking = undefined;
     if (environment.now() - this.#lastInputAt > PROMPT_MICROS) return;
-    const millis = await this.#session.playDue(run);
+    const millis = await this.#session.loop.playDue(run);
     if (millis >= SLICE_MILLIS) return;
     this.#cancelWaking = environment.after(Math.ceil(millis), () => {
       this.#cancelWaking = undefined;

@@ -16,7 +16,7 @@ import type { OpenFileError } from '#protocol/shared-run.ts';
 /** Runs all steps up to a virtual time (µs), as fast as possible. */
 async function runTo(session: Session, run: LiveRun, end: number): Promise<void> {
   while ((run.sim.nextStepAt() ?? Infinity) <= end && (await run.runNextStep()))
-    await session.stops(run);
+    await session.loop.stops(run);
   run.savePosition();
 }
 
@@ -26,7 +26,7 @@ async function openCopy(session: Session, text: string): Promise<OpenFileError |
   // Queue both tasks back to back. A command before the last put would start a branch with missing
   // keys.
   await Promise.all([
-    session.replace(() => session.keeper.startSpec(loaded.spec)),
+    session.runs.replace(() => session.keeper.startSpec(loaded.spec)),
     session.withRun((run) => runTo(session, run, loaded.end)),
   ]);
   return undefined;
@@ -43,10 +43,10 @@ export function runControls(session: Session): RunControls {
   };
 
   return {
-    newRun: (options) => session.startNew(() => keeper.newSpec(options)),
-    startOver: () => session.startOver(() => keeper.startOver()),
-    deleteStored: () => session.startOver(() => keeper.deleteAll()),
-    bringBack: (id) => session.turn(() => session.restoreEarlierRun(id)),
+    newRun: (options) => session.runs.startNew(() => keeper.newSpec(options)),
+    startOver: () => session.runs.startOver(() => keeper.startOver()),
+    deleteStored: () => session.runs.startOver(() => keeper.deleteAll()),
+    bringBack: (id) => session.turn(() => session.runs.restoreEarlierRun(id)),
     share: (view = {}) =>
       session.ask(async () => {
         requireCommandsLead();
@@ -76,7 +76,7 @@ export function runControls(session: Session): RunControls {
     openFile: async (name, file, terminal, toEnd = false, lookFor) => {
       const read = readImportedFile(name, file, environment.programs);
       if (read.type === 'error' || read.type === 'lesson') return read;
-      const opened = session.replace(() => {
+      const opened = session.runs.replace(() => {
         if (read.type === 'run') return keeper.openShared(read.run);
         session.updates.queueTerminalEvents([
           { type: 'output', terminal, stderr: false, text: read.printed },
@@ -97,11 +97,11 @@ export function runControls(session: Session): RunControls {
       return { type: 'ok' };
     },
     openCopy: (text) => openCopy(session, text),
-    isTouched: async () => session.isTouched,
+    isTouched: async () => session.runs.isTouched,
     openRun: async (text) => {
       const read = parseSharedRun(text);
       if (read.type === 'error') return read;
-      await session.replace(() => keeper.openShared(read.run));
+      await session.runs.replace(() => keeper.openShared(read.run));
       return { type: 'ok' };
     },
   };

@@ -14,7 +14,7 @@ export function terminalControls(session: Session): TerminalControls {
   /** Saves submitted commands and, if paused, runs the steps that apply them. */
   const settle = async (run: LiveRun): Promise<void> => {
     for (let n = 0; n < PAUSED_COMMANDS_MAX && run.saveCommands() > 0 && !session.isPlaying; n++) {
-      if (await run.runNextStep()) await session.stops(run);
+      if (await run.runNextStep()) await session.loop.stops(run);
       run.savePosition();
     }
   };

@@ -36,7 +36,7 @@ export function timeControls(session: Session): TimeControls {
     step: (size) =>
       session.withRun(async (run) => {
         session.halt(run);
-        await playStep(run, size, session.stops);
+        await playStep(run, size, session.loop.stops);
         run.savePosition();
         if (travel.whole.arrive(run)) session.updates.timelineChanged();
       }),

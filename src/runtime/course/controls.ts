@@ -43,14 +43,14 @@ export function lessonControls(session: Session): LessonControls {
     answerLesson: (choice) => withGuide((open) => open.choose(choice)),
     nextStep: (from) =>
       withGuide(async (open) => {
-        if (await open.next(from)) await session.returnFromLesson();
+        if (await open.next(from)) await session.runs.returnFromLesson();
       }),
     goToStep: (step) => withGuide((open) => open.begin(step)),
     skipStep: () => withGuide((open) => open.skip()),
     controlAnimation: (command) => withGuide(async (open) => open.control?.(command)),
     attemptTask: (lines) => withGuide(async (open) => open.attempt?.(lines)),
     showWay: () => withGuide((open) => open.showWay()),
-    keepLessonCluster: () => withGuide(() => session.keepLessonRun()),
+    keepLessonCluster: () => withGuide(() => session.runs.keepLessonRun()),
     toggleDetour: () =>
       session.turn(async () => {
         if (guide !== undefined && guide === session.guide) await startDetour(session, guide);
@@ -59,7 +59,7 @@ export function lessonControls(session: Session): LessonControls {
     leaveLesson: () => {
       requests++;
       return session.turn(async () => {
-        if (session.guide !== undefined) await session.returnFromLesson();
+        if (session.guide !== undefined) await session.runs.returnFromLesson();
       });
     },
   };

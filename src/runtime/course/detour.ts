@@ -3,7 +3,8 @@
  * place of the lesson's guide, which therefore sees nothing that happens in the copy.
  */
 
-import type { Guide, Session } from '#runtime/controller/session.ts';
+import type { Session } from '#runtime/controller/session.ts';
+import type { Guide } from '#runtime/controller/session-hooks.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 
@@ -18,7 +19,7 @@ function suspend(session: Session, guide: LessonGuide, run: LiveRun): () => Prom
   // A member that is taken over only shows its prompt again while time runs.
   const resumes = session.isPlaying || decider?.isAsked === true;
   return async () => {
-    const restored = await session.openAt(spec, head);
+    const restored = await session.runs.openAt(spec, head);
     if (planned.length > 0) restored.sim.scheduleTentative(planned);
     Object.assign(playback, { until, tempo, delayMicros, pace, inLesson });
     updates.overwrittenSince = overwrittenSince;
@@ -48,6 +49,9 @@ export async function startDetour(session: Session, guide: LessonGuide): Promise
   guide.leave();
   session.guide = detour;
   session.playback.pace = { type: 'adaptive' };
-  await session.openAt({ ...spec, commands: spec.commands.filter(({ at }) => at <= now) }, now);
+  await session.runs.openAt(
+    { ...spec, commands: spec.commands.filter(({ at }) => at <= now) },
+    now,
+  );
   session.updates.lesson = { ...view, isSuspended: true };
 }

@@ -6,7 +6,8 @@
  */
 
 import { elementAt } from '#base/assert.ts';
-import type { Guide, Session } from '#runtime/controller/session.ts';
+import type { Session } from '#runtime/controller/session.ts';
+import type { Guide } from '#runtime/controller/session-hooks.ts';
 import { Takeover } from '#runtime/takeover/takeover.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { LiveTask } from '#runtime/course/live-task.ts';
@@ -131,7 +132,7 @@ export abstract class LessonGuide implements Guide {
 
   async #openAtStart(): Promise<void> {
     const { spec, before, from } = this.playedStep;
-    this.#run = await this.session.openAt(
+    this.#run = await this.session.runs.openAt(
       { ...spec, commands: spec.commands.slice(0, before) },
       from,
     );
@@ -178,7 +179,7 @@ export abstract class LessonGuide implements Guide {
     if (this.#run?.sim.hasFutureCommands === true) {
       this.#isAnew = true;
       if (after === undefined) await this.#openAtStart();
-      else this.#run = await this.session.openAt(after.spec, after.to);
+      else this.#run = await this.session.runs.openAt(after.spec, after.to);
     }
     this.#run?.sim.scheduleTentative(spec.commands.slice(after?.spec.commands.length ?? before));
     playback.until = to;
@@ -190,7 +191,7 @@ export abstract class LessonGuide implements Guide {
   protected async reopenAt(time: number): Promise<LiveRun> {
     const { spec } = this.playedStep;
     const commands = spec.commands.filter(({ at }) => at <= time);
-    this.#run = await this.session.openAt({ ...spec, commands }, time);
+    this.#run = await this.session.runs.openAt({ ...spec, commands }, time);
     this.#run.sim.scheduleTentative(spec.commands.slice(commands.length));
     return this.#run;
   }
@@ -266,7 +267,7 @@ export abstract class LessonGuide implements Guide {
   /** Switches to the lesson's own cluster at the end of the step. */
   protected async showEnd(): Promise<void> {
     this.#isAnew = true;
-    this.#run = await this.session.openAt(this.playedStep.spec, this.playedStep.to);
+    this.#run = await this.session.runs.openAt(this.playedStep.spec, this.playedStep.to);
   }
 
   /** Answers the current question. */
@@ -298,7 +299,7 @@ export abstract class LessonGuide implements Guide {
     this.session.playback.delayMicros = 0;
     await run.host.gather();
     while ((run.sim.nextStepAt() ?? Infinity) <= until && (await run.runNextStep()))
-      await this.session.stops(run);
+      await this.session.loop.stops(run);
     run.playhead = Math.max(run.playhead, until);
     await this.passed();
   }

@@ -6,7 +6,8 @@
  */
 
 import { decisionPromptOf } from '#runtime/takeover/decision-prompt.ts';
-import type { ManualControl, Session } from '#runtime/controller/session.ts';
+import type { Session } from '#runtime/controller/session.ts';
+import type { ManualControl } from '#runtime/controller/session-hooks.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { ManualAction } from '#base/manual-action.ts';
 import { guaranteeAtRisk } from '#sim/takeover/consequence.ts';

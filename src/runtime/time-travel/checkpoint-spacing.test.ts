@@ -166,7 +166,7 @@ describe('checkpoints are at most 5 virtual seconds apart', () => {
     await session.withRun(async (run) => {
       session.halt(run);
       // An idle cluster never changes term, so this runs to the step's time limit.
-      await playStep(run, 'term', session.stops);
+      await playStep(run, 'term', session.loop.stops);
     });
     expect(session.run?.played).toBeGreaterThan(80 * SECOND);
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(CHECKPOINT_GAP_SOFT_MAX);

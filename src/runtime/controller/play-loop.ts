@@ -1,0 +1,142 @@
+/** Advances a session's run in slices of real time, takes its checkpoints and updates the page. */
+
+import type { SessionState } from '#runtime/controller/session-state.ts';
+import type { Breakpoints } from '#runtime/playback/breakpoints.ts';
+import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
+import { SLICE_MILLIS, type Playback } from '#runtime/playback/playback.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import { Checkpoints } from '#runtime/time-travel/checkpoints.ts';
+import { SizeGuard } from '#runtime/playback/size-guard.ts';
+
+interface PlayedSession extends SessionState {
+  readonly environment: WorkerEnvironment;
+  readonly playback: Playback;
+  readonly breakpoints: Breakpoints;
+  readonly isRunning: boolean;
+  ask(task: () => Promise<void>): Promise<void>;
+  halt(run: LiveRun): void;
+  saveNewBranches(): void;
+  fail(error: unknown, options: { readonly fatal: boolean }): void;
+}
+
+/** Mutable; owned by the session. */
+export class PlayLoop {
+  readonly #session: PlayedSession;
+  readonly #sizeGuard = new SizeGuard();
+  readonly #checkpoints: Checkpoints;
+  /** Whether steps have run since the last page update. */
+  #hasUnsentSteps = false;
+
+  constructor(session: PlayedSession) {
+    this.#session = session;
+    this.#checkpoints = new Checkpoints(session.environment.now);
+  }
+
+  /** Continues with a run that was just opened or moved to a different time. */
+  reset(run: LiveRun): void {
+    this.#session.playback.reset();
+    this.#checkpoints.reset(run, this.#session.travel.past);
+  }
+
+  /**
+   * Called after each step of the current run. Takes a checkpoint if one is due.
+   * @returns whether a breakpoint, the lesson or the run's size pauses the simulation there
+   */
+  readonly stops = async (run: LiveRun): Promise<boolean> => {
+    const session = this.#session;
+    if (run !== session.run) return false;
+    const bytes = await this.#checkpoints.played(run, session.travel.past);
+    const isTooLarge = bytes !== undefined && this.#sizeGuard.shouldPause(bytes);
+    if (isTooLarge) {
+      session.halt(run);
+      session.updates.tell({ type: 'run-too-large' });
+    }
+    if ((await session.guide?.played(run)) === true) return true;
+    if (!session.breakpoints.isOn) return isTooLarge;
+    const hit = await session.breakpoints.played(run, run.actors);
+    if (hit === undefined) return isTooLarge;
+    session.halt(run);
+    session.updates.stopped(hit);
+    return true;
+  };
+
+  /** Schedules the next slice, which schedules the one after it. */
+  schedule(): void {
+    const session = this.#session;
+    const wait = session.isRunning ? session.playback.restMillis : SLICE_MILLIS;
+    session.environment.after(
+      wait,
+      () => void session.ask(() => this.#slice()).finally(() => this.schedule()),
+    );
+  }
+
+  async #slice(): Promise<void> {
+    const session = this.#session;
+    const run = session.run;
+    if (run !== undefined) {
+      session.travel.backfillCheckpoints(run);
+      if (session.keeper.saveReplayCheck(run)) await this.push();
+    }
+    if (run === undefined || !session.isRunning) {
+      session.playback.halt();
+      if (session.updates.isLate) await this.push();
+      if (run === undefined || session.hasFailed) return;
+    }
+    await this.#play(run, { mayDraw: true });
+  }
+
+  /**
+   * Runs due steps without waiting for the next slice, which will render them. Must be called from
+   * the queue.
+   * @returns wall ms until the next step is due
+   */
+  async playDue(run: LiveRun): Promise<number> {
+    const session = this.#session;
+    if (!session.isRunning || session.playback.pace.type !== 'fixed') return Infinity;
+    await this.#play(run, { mayDraw: false });
+    return session.playback.millisUntilDue(run);
+  }
+
+  async #play(run: LiveRun, { mayDraw }: { readonly mayDraw: boolean }): Promise<void> {
+    const session = this.#session;
+    try {
+      if (!session.isRunning) {
+        await this.#checkpoints.stand(run, session.travel.past, session.keeper.storeOf(run));
+        return await session.keeper.save();
+      }
+      const played = await session.playback.slice(run, this.stops);
+      await session.guide?.passed();
+      run.savePosition();
+      this.#checkpoints.store(session.keeper.storeOf(run));
+      // The members' code is already warm in this thread, which has no time to spare.
+      if (!session.playback.isOverloaded) session.travel.warmUp(run);
+      if (session.travel.whole.arrive(run)) session.updates.timelineChanged();
+      session.saveNewBranches();
+      this.#hasUnsentSteps ||= played > 0 || session.updates.isLate || session.updates.hasStaleRate;
+      if (
+        this.#hasUnsentSteps &&
+        (!session.isRunning ||
+          (mayDraw && (session.updates.isLate || session.playback.isFrameDue())))
+      )
+        await this.push();
+    } catch (error) {
+      session.fail(error, { fatal: true });
+      await this.push();
+    }
+  }
+
+  /** Sends pending changes to the page. */
+  async push(): Promise<void> {
+    const session = this.#session;
+    const run = session.run;
+    if (run === undefined) return;
+    this.#hasUnsentSteps = false;
+    try {
+      await session.keeper.save();
+      await session.updates.push(run, { playing: session.isPlaying, running: session.isRunning });
+    } catch (error) {
+      if (session.hasFailed) throw error;
+      session.fail(error, { fatal: true });
+    }
+  }
+}
