@@ -1,9 +1,7 @@
 /** Bounds a feed so that important events outlive routine ones. */
 
+import { LOAD_CLIENT } from '#base/load-client.ts';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-
-/** The client of `play traffic`. Its requests would push everything else out of view. */
-export const TRAFFIC_CLIENT = 'load';
 
 /** The share of a full feed that goes to the newest items, whatever their importance. */
 const NEWEST_SHARE = 1 / 2;
@@ -29,7 +27,8 @@ function importanceOf(fact: FeedEvent): number {
     case 'retried':
     case 'watch-created':
     case 'watch-cancelled':
-      return fact.client === TRAFFIC_CLIENT ? ROUTINE : MINOR;
+      // Generated requests would push everything else out of view.
+      return fact.client === LOAD_CLIENT ? ROUTINE : MINOR;
     // These can repeat without end, and must not displace the fault that caused them.
     case 'election-timeout':
     case 'became-follower':

@@ -36,8 +36,6 @@ export const LOAD_DEFAULTS: LoadSettings = {
   through: undefined,
 };
 
-/** The simulated client that owns the load processes. */
-export const LOAD_CLIENT = 'load';
 export const LOAD_PROGRAM = 'traffic-client';
 
 export const LOAD_LIMITS = { clients: 32, rate: 5000, keys: 100_000, size: 65_536 } as const;

@@ -9,7 +9,7 @@ import { Reader } from '#base/codec.ts';
 import { activityOf, Labels } from '#runtime/frame/labels.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import { callLabel, externalRequestLabel } from '#sim/external-clients/labels.ts';
-import { LOAD_CLIENT } from '#terminal/load-settings.ts';
+import { LOAD_CLIENT } from '#base/load-client.ts';
 import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { traceFeedEvent, type EventMemory } from '#runtime/feed/sim-feed-events.ts';
 import { newRaftMemory, raftFeedEvent, type RaftMemory } from '#runtime/feed/raft-feed-events.ts';

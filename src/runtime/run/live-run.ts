@@ -25,7 +25,7 @@ import {
   type Shell,
 } from '#runtime/terminal/terminals.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import { LOAD_CLIENT } from '#terminal/load-settings.ts';
+import { LOAD_CLIENT } from '#base/load-client.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { BreakAction } from '#terminal/sim-command.ts';

@@ -2,7 +2,8 @@
 
 import { fromSerializable } from '#base/serializable.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
-import { LOAD_CLIENT, LOAD_PROGRAM, loadArgv, type LoadSettings } from '#terminal/load-settings.ts';
+import { LOAD_CLIENT } from '#base/load-client.ts';
+import { LOAD_PROGRAM, loadArgv, type LoadSettings } from '#terminal/load-settings.ts';
 import type { SimCommand } from '#sim/commands/sim-command.ts';
 import type { Process } from '#sim/state/client.ts';
 import type { LoadState } from '#sim/traffic/load-program.ts';

@@ -1,7 +1,7 @@
 /** Filters that hide routine events. */
 
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import { TRAFFIC_CLIENT } from '#protocol/trim-feed.ts';
+import { LOAD_CLIENT } from '#base/load-client.ts';
 
 /** Matches the cluster's internal housekeeping entries. */
 const OWN_ENTRY = /^(empty|publish|cluster-version|conf-change\b)/;
@@ -74,9 +74,9 @@ export function keyEvents(feed: readonly FeedItem[]): readonly FeedItem[] {
         return commitsWrite;
       }
       case 'request':
-        return fact.client !== TRAFFIC_CLIENT;
+        return fact.client !== LOAD_CLIENT;
       case 'answered':
-        return fact.client !== TRAFFIC_CLIENT || !fact.ok;
+        return fact.client !== LOAD_CLIENT || !fact.ok;
       case 'started':
         return fact.incarnation > 1;
       default:
