@@ -10,6 +10,7 @@ import { LessonPlanner } from '#runtime/course/plan-lesson.ts';
 import { guidedViewOf, NO_MOVES } from '#runtime/lessons/guided/guided-view.ts';
 import { tempoOf } from '#runtime/lessons/guided/tempo.ts';
 import { lessonViewOf } from '#runtime/lessons/lesson-state.ts';
+import { playedStepOf } from '#runtime/lessons/played-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 
 /** A checkpoint omits details of earlier events, so a replay starts this many virtual µs early. */
@@ -43,8 +44,8 @@ function stepScript({ name, lesson, model, stepIndex }: PlannedStep): ClipScript
     lesson.steps[index].guide === undefined &&
     model.steps[index]?.cluster === model.steps[index - 1]?.cluster;
   const firstIndex = stepIndex - Number(isSummary(stepIndex));
-  const first = elementAt(model.steps, firstIndex);
-  const last = elementAt(model.steps, firstIndex + Number(isSummary(firstIndex + 1)));
+  const first = playedStepOf(model, firstIndex);
+  const last = playedStepOf(model, firstIndex + Number(isSummary(firstIndex + 1)));
   const { spec, to, transcript = [] } = last;
   const { pace } = elementAt(lesson.steps, firstIndex);
   // The clip starts just before the first command, so that its effect can be seen.

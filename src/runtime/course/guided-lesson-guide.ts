@@ -3,14 +3,13 @@
  * own cluster. The learner's moves are simulated in advance and then played back.
  */
 
-import { elementAt } from '#base/assert.ts';
 import { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { planMove } from '#runtime/course/plan-move.ts';
 import type { Move } from '#runtime/lessons/guided/attempt.ts';
 import { guidedViewOf, NO_MOVES } from '#runtime/lessons/guided/guided-view.ts';
 import { readingMicrosOf, tempoOf } from '#runtime/lessons/guided/tempo.ts';
 import type { LessonState } from '#runtime/lessons/lesson-state.ts';
-import type { PlayedStep } from '#runtime/lessons/played-lesson.ts';
+import { playedStepOf, type PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import {
   playingMicros,
@@ -177,7 +176,7 @@ export class GuidedLessonGuide extends LessonGuide {
     const [task, progress] = [this.step, this.#progress];
     if (this.state.phase !== 'doing' || task.type !== 'do' || task.actions.length === 0) return;
     await this.#returnToEnd();
-    const model = elementAt(this.model.steps, this.state.stepIndex);
+    const model = playedStepOf(this.model, this.state.stepIndex);
     const open = { lesson: this.lesson, task, model, progress };
     this.#progress = await planMove(open, move, this.session.environment);
     if (this.#progress.moves !== progress.moves) {

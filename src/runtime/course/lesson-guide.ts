@@ -11,7 +11,7 @@ import type { Guide } from '#runtime/controller/session-hooks.ts';
 import { Takeover } from '#runtime/takeover/takeover.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { LiveTask } from '#runtime/course/live-task.ts';
-import type { LessonPlanner } from '#runtime/course/plan-lesson.ts';
+import type { Planner } from '#runtime/course/plan-lesson.ts';
 import type { Lesson, LessonStep } from '#runtime/lessons/lesson.ts';
 import {
   chooseAnswer,
@@ -20,7 +20,7 @@ import {
   lessonViewOf,
   type LessonState,
 } from '#runtime/lessons/lesson-state.ts';
-import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import { playedStepOf, type PlayedStep, type LessonPlan } from '#runtime/lessons/played-lesson.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -29,13 +29,13 @@ import type { PlaybackSpeed } from '#protocol/frame.ts';
 const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean =>
   JSON.stringify(a) === JSON.stringify(b);
 
-const NOT_PLAYED: PlayedLesson = { steps: [], problem: undefined };
+const NOT_PLAYED: LessonPlan = { steps: [], problem: undefined };
 
 /** A step of a lesson as it runs without learner actions. */
 export interface PlannedStep {
   readonly name: string;
   readonly lesson: Lesson;
-  readonly model: PlayedLesson;
+  readonly model: LessonPlan;
   readonly stepIndex: number;
 }
 
@@ -44,8 +44,8 @@ export abstract class LessonGuide implements Guide {
   protected readonly session: Session;
   readonly #name: string;
   protected readonly lesson: Lesson;
-  readonly #planner: LessonPlanner;
-  /** The lesson as it runs without learner actions, at least up to the current step. */
+  readonly #planner: Planner;
+  /** The lesson as it runs without learner actions, at least for the current step. */
   protected model = NOT_PLAYED;
   protected state: LessonState;
   /** The run being guided. A run that replaces it does not belong to the lesson. */
@@ -56,7 +56,7 @@ export abstract class LessonGuide implements Guide {
   readonly #pace: PlaybackSpeed;
 
   /** @param name the lesson's name in the course, or empty for an imported file */
-  constructor(session: Session, name: string, lesson: Lesson, planner: LessonPlanner) {
+  constructor(session: Session, name: string, lesson: Lesson, planner: Planner) {
     this.session = session;
     this.#name = name;
     this.lesson = lesson;
@@ -96,7 +96,7 @@ export abstract class LessonGuide implements Guide {
   }
 
   /** The lesson as it runs with the learner's merged actions. */
-  protected get plan(): PlayedLesson {
+  protected get plan(): LessonPlan {
     return this.model;
   }
 
@@ -105,7 +105,7 @@ export abstract class LessonGuide implements Guide {
 
   /** The current step as it is being played. */
   protected get playedStep(): PlayedStep {
-    return elementAt(this.plan.steps, this.state.stepIndex);
+    return playedStepOf(this.plan, this.state.stepIndex);
   }
 
   /** Goes to a lesson step in the lesson's own cluster. */
@@ -153,7 +153,7 @@ export abstract class LessonGuide implements Guide {
     const discussed = isSummary ? this.plan.steps[this.state.stepIndex - 1] : undefined;
     this.session.updates.overwrittenSince = (discussed ?? this.playedStep).from + 1;
     if (step.type === 'do' && step.goal && step.actions.length === 0 && run !== undefined) {
-      const model = elementAt(this.model.steps, this.state.stepIndex);
+      const model = playedStepOf(this.model, this.state.stepIndex);
       this.#liveTask = new LiveTask(step.goal, model, () => this.#run?.violations ?? []);
       if (step.keepsData) await this.#liveTask.keepData(run);
       if (step.takes !== undefined) Takeover.begin(this.session, run, step.takes);
@@ -312,7 +312,7 @@ export abstract class LessonGuide implements Guide {
     const goesOn =
       run !== undefined &&
       run === this.#run &&
-      (!this.#hasDiverged(run, elementAt(this.plan.steps, stepIndex)) ||
+      (!this.#hasDiverged(run, playedStepOf(this.plan, stepIndex)) ||
         (await this.mergeLearnerActions(run)));
     if (!goesOn) {
       // After a guided task, the change is worth a mention only if the learner found another way.
@@ -321,10 +321,7 @@ export abstract class LessonGuide implements Guide {
     }
     this.#isAnew = false;
     await this.select(stepIndex + 1);
-    const [last, { cluster, from, before }] = [
-      elementAt(this.plan.steps, stepIndex),
-      this.playedStep,
-    ];
+    const [last, { cluster, from, before }] = [playedStepOf(this.plan, stepIndex), this.playedStep];
     // Hidden setup can add commands without taking any time.
     if (cluster !== last.cluster || from !== last.to || before !== last.spec.commands.length)
       await this.#openAtStart();

@@ -4,6 +4,7 @@ import type { Session } from '#runtime/controller/session.ts';
 import { GuidedLessonGuide } from '#runtime/course/guided-lesson-guide.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { LessonPlanner, planLesson } from '#runtime/course/plan-lesson.ts';
+import { SkippingPlanner } from '#runtime/course/skipping-planner.ts';
 import { UnguidedLessonGuide } from '#runtime/course/unguided-lesson-guide.ts';
 import { isGuided, isQuiz, type Lesson, type LessonError } from '#runtime/lessons/lesson.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
@@ -20,11 +21,10 @@ export async function openLesson(
   const read = readLesson(text);
   if (read.type === 'error') return read;
   const { lesson } = read;
-  const planner = new LessonPlanner(lesson, session.environment);
   // Tests cover the course, so its lessons open as soon as the requested step is ready.
-  const played = await planner.through(
-    name !== '' && isGuided(lesson) ? Math.max(0, step) : Infinity,
-  );
+  const isLazy = name !== '' && isGuided(lesson);
+  const planner = new (isLazy ? SkippingPlanner : LessonPlanner)(lesson, session.environment);
+  const played = await planner.through(isLazy ? Math.max(0, step) : Infinity);
   return (
     played.problem ?? { type: 'ok', guide: new (guideOf(lesson))(session, name, lesson, planner) }
   );

@@ -7,7 +7,7 @@ import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import type { MoveBudget } from '#runtime/course/move-budget.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import { playLesson, type LessonSetup } from '#runtime/lessons/play-lesson.ts';
-import type { PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
+import type { LessonPlan, PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
 import type { DriverGenerator, DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { handleDriverRequest } from '#sim/scenario/driver.ts';
@@ -21,14 +21,19 @@ const TOO_LONG: PlayedLesson = {
   problem: { type: 'error', line: 1, message: 'the lesson takes too long to run' },
 };
 
-/** What the learner did in place of the lesson's own commands. */
-interface LearnerSetup extends Pick<LessonSetup, 'done' | 'attempt'> {
+/** The differences from a complete run of the lesson's own commands. */
+interface PlanSetup extends Pick<LessonSetup, 'done' | 'attempt' | 'firstProcess'> {
   /** The simulation is abandoned once this is spent. */
   readonly budget?: MoveBudget;
 }
 
+export interface Planner {
+  /** Simulates to the end of a step, or of the whole lesson. Calls must not overlap. */
+  through(step: number): Promise<LessonPlan>;
+}
+
 /** Simulates a lesson only as far as it is needed. Mutable. */
-export class LessonPlanner {
+export class LessonPlanner implements Planner {
   readonly #environment: ReplayEnvironment;
   readonly #handle: (request: DriverRequest) => DriverResponse;
   readonly #script: DriverGenerator<PlayedLesson>;
@@ -40,7 +45,7 @@ export class LessonPlanner {
   constructor(
     lesson: Lesson,
     environment: ReplayEnvironment,
-    { budget, ...setup }: LearnerSetup = {},
+    { budget, ...setup }: PlanSetup = {},
   ) {
     this.#budget = budget;
     this.#environment = environment;
@@ -55,7 +60,6 @@ export class LessonPlanner {
     this.#next = this.#script.next();
   }
 
-  /** Simulates to the end of a step, or of the whole lesson. Calls must not overlap. */
   async through(step = Infinity): Promise<PlayedLesson> {
     let turn = this.#environment.now();
     while (this.#next.done !== true) {
@@ -85,5 +89,5 @@ export class LessonPlanner {
 export const planLesson = (
   lesson: Lesson,
   environment: ReplayEnvironment,
-  setup?: LearnerSetup,
+  setup?: PlanSetup,
 ): Promise<PlayedLesson> => new LessonPlanner(lesson, environment, setup).through();

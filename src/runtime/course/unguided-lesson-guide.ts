@@ -6,12 +6,12 @@
 import type { LessonView } from '#protocol/lesson.ts';
 import { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { planLesson } from '#runtime/course/plan-lesson.ts';
-import type { LearnerSolution, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { LearnerSolution, LessonPlan } from '#runtime/lessons/played-lesson.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 
 export class UnguidedLessonGuide extends LessonGuide {
   /** The learner's actions, which replace the lesson's own, and the lesson as it runs with them. */
-  #merged: { readonly done: readonly LearnerSolution[]; readonly plan: PlayedLesson } | undefined;
+  #merged: { readonly done: readonly LearnerSolution[]; readonly plan: LessonPlan } | undefined;
 
   /** The run and its number of commands when the view was last built. */
   #shown: { readonly run: LiveRun | undefined; readonly count: number | undefined } | undefined;
@@ -39,7 +39,7 @@ export class UnguidedLessonGuide extends LessonGuide {
     return super.passed();
   }
 
-  protected override get plan(): PlayedLesson {
+  protected override get plan(): LessonPlan {
     return this.#merged?.plan ?? this.model;
   }
 
@@ -80,7 +80,7 @@ export class UnguidedLessonGuide extends LessonGuide {
    * Returns whether the correct answers still match the lesson's explanations. Click targets may
    * differ.
    */
-  #hasSameAnswers(plan: PlayedLesson): boolean {
+  #hasSameAnswers(plan: LessonPlan): boolean {
     return this.lesson.steps.every((step, i) => {
       if (step.type !== 'predict' || step.click !== undefined) return true;
       const [now, model] = [plan, this.model].map(({ steps }) =>

@@ -3,14 +3,13 @@
  * run to match.
  */
 
-import { elementAt } from '#base/assert.ts';
 import {
   isQuiz,
   type LessonAnswer,
   type LessonStep,
   type Lesson,
 } from '#runtime/lessons/lesson.ts';
-import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import { playedStepOf, type PlayedStep, type LessonPlan } from '#runtime/lessons/played-lesson.ts';
 import type {
   AnswerView,
   LessonPanel,
@@ -45,7 +44,7 @@ export const enterLessonStep = (lesson: Lesson, stepIndex: number): LessonState 
  * Records an answer. A question can be answered only once, with one of its choices. An empty name
  * reveals the answer without choosing.
  */
-export function chooseAnswer(state: LessonState, played: PlayedLesson, name: string): LessonState {
+export function chooseAnswer(state: LessonState, played: LessonPlan, name: string): LessonState {
   const isThere =
     name === '' ||
     played.steps[state.stepIndex]?.choices.some((choice) => choice.name === name) === true;
@@ -67,8 +66,8 @@ function panelsAt(lesson: Lesson, stepIndex: number): readonly LessonPanel[] {
 }
 
 /** Returns a step's client responses. A summary without any keeps those that it discusses. */
-function responsesAt(lesson: Lesson, { steps }: PlayedLesson, index: number): LessonView['heard'] {
-  const [{ heard, cluster }, previous] = [elementAt(steps, index), steps[index - 1]];
+function responsesAt(lesson: Lesson, plan: LessonPlan, index: number): LessonView['heard'] {
+  const [{ heard, cluster }, previous] = [playedStepOf(plan, index), plan.steps[index - 1]];
   const isSummary = lesson.steps[index]?.type === 'understand' && heard.length === 0;
   return isSummary && previous?.cluster === cluster ? previous.heard : heard;
 }
@@ -77,7 +76,7 @@ function responsesAt(lesson: Lesson, { steps }: PlayedLesson, index: number): Le
 export function lessonViewOf(
   name: string,
   lesson: Lesson,
-  played: PlayedLesson,
+  played: LessonPlan,
   state: LessonState,
   isAnew: boolean,
 ): LessonView {

@@ -13,7 +13,7 @@ import { LessonRecorder } from '#runtime/lessons/lesson-recorder.ts';
 import { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
 import { lessonError, type Lesson, type LessonError } from '#runtime/lessons/lesson.ts';
 import type { LearnerSolution, PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
-import { playScenario } from '#sim/scenario/scenario.ts';
+import { playScenario, type ScenarioSetup } from '#sim/scenario/scenario.ts';
 import {
   playBefore,
   playNext,
@@ -27,7 +27,7 @@ import type { AttemptLimits } from '#runtime/lessons/guided/attempt.ts';
 /** The client that runs lesson commands, representing the learner. */
 export const LESSON_CLIENT = 'you';
 
-export interface LessonSetup {
+export interface LessonSetup extends Pick<ScenarioSetup, 'firstProcess'> {
   readonly programs: ProgramRegistry;
   /** Raft rules to break deliberately in the lesson's clusters. */
   readonly broken?: readonly BrokenRule[];
@@ -61,6 +61,7 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): DriverGenerator
     programs,
     broken,
     client: LESSON_CLIENT,
+    firstProcess: setup.firstProcess,
     print,
     output: (name, stderr, data) => {
       course.hear(name, stderr, fromUtf8(data));

@@ -1,5 +1,6 @@
 /** Results of running a lesson. */
 
+import { assertDefined } from '#base/assert.ts';
 import type { LessonError } from '#runtime/lessons/lesson.ts';
 import type { LessonClientResponse } from '#protocol/lesson.ts';
 import type { GradedChoice } from '#runtime/lessons/grader.ts';
@@ -56,3 +57,12 @@ export interface PlayedLesson {
   /** The first error. It may be the result of a deliberately broken Raft rule. */
   readonly problem: LessonError | undefined;
 }
+
+/** A lesson whose steps in earlier clusters may not have been simulated. */
+export interface LessonPlan extends Pick<PlayedLesson, 'problem'> {
+  readonly steps: readonly (PlayedStep | undefined)[];
+}
+
+/** Returns a step that must have been simulated. */
+export const playedStepOf = ({ steps }: LessonPlan, index: number): PlayedStep =>
+  assertDefined(steps[index], () => `step ${index} of the plan`);

@@ -79,6 +79,8 @@ export interface ScenarioSetup {
   readonly possible?: (file: Bytes) => ReachabilityOutput;
   /** The client that runs the programs. Defaults to `client`. */
   readonly client?: string;
+  /** The number in the name of that client's first process. Defaults to 1. */
+  readonly firstProcess?: number | undefined;
   /**
    * Receives a function that reports the progress, for callers that may stop the scenario early.
    */
@@ -175,7 +177,7 @@ class Scenario {
   #start = 0;
   /** The command that the current line is waiting for. */
   #awaited = '';
-  #nextProcess = 1;
+  #nextProcess: number;
   /** The process names that the file's own lines give. Collected on first use. */
   #givenNames: ReadonlySet<string> | undefined;
   /** The simulator's refusals during the current line. */
@@ -188,6 +190,7 @@ class Scenario {
 
   constructor(setup: ScenarioSetup) {
     this.#setup = setup;
+    this.#nextProcess = setup.firstProcess ?? 1;
     this.#lines = setup.text.split(/\r?\n/);
     const { client = 'client', violations, possible } = setup;
     this.#session = new ShellSession({
