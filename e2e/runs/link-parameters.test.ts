@@ -62,13 +62,17 @@ test(
     await page.route(/\/assets\/what-is-etcd-[^/]*\.js$/, (route) =>
       released.then(() => route.continue()),
     );
-    const requests = ['what-is-etcd', 'GuidedLayout', 'LessonPanel', 'calls', 'open-lesson'].map(
-      (name) => page.waitForRequest(`**/assets/${name}-*.js`),
+    const requests = ['what-is-etcd', 'lesson-player', 'calls', 'open-lesson'].map((name) =>
+      page.waitForRequest(`**/assets/${name}-*.js`),
     );
+    const files = new Set<string>();
+    page.on('request', (request) => void files.add(request.url()));
     await page.goto('./?lesson=what-is-etcd');
     await Promise.all(requests);
     await expect(page.getByRole('main')).toHaveText('Opening the lesson…');
     expect(page.workers().filter((worker) => worker.url().includes('node-worker'))).toEqual([]);
+    // Each file delays the lesson. If this fails, add the new ones to tools/vite/chunks.ts.
+    expect([...files].filter((url) => url.includes('/assets/')).length).toBeLessThanOrEqual(32);
     release();
     await new LessonCard(page).isAt(1);
     await expect(page.getByText('Opening the lesson…')).toBeHidden();

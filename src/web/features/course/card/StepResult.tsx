@@ -1,6 +1,6 @@
 /** The response to an answer or an action, and the explanation of the step's outcome. */
 
-import type { JSX } from 'react';
+import { lazy, type JSX } from 'react';
 import { sketchFromText } from '#analysis/reachability/examples.ts';
 import { englishPlayer } from '#i18n/en/player.ts';
 import type { LessonView } from '#protocol/lesson.ts';
@@ -8,6 +8,7 @@ import type { LessonText } from '#protocol/lesson-text.ts';
 import { formatTime } from '#i18n/measure.ts';
 import { DEFAULT_LOCALE } from '#i18n/registry/language.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import {
   useActions,
   useAppState,
@@ -15,10 +16,13 @@ import {
   useMessages,
 } from '#web/shared/hooks/playground-context.ts';
 import { DrillSolutions } from '#web/features/course/card/DrillSolutions.tsx';
-import { LessonDecisionPoint } from '#web/features/course/card/LessonDecisionPoint.tsx';
 import { Prose } from '#web/features/course/card/Prose.tsx';
 import { TaskFeedback } from '#web/features/course/card/Task.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
+
+const LessonDecisionPoint = lazy(async () => ({
+  default: (await import('#web/features/course/card/LessonDecisionPoint.tsx')).LessonDecisionPoint,
+}));
 
 interface Props {
   readonly lesson: LessonView;
@@ -119,7 +123,11 @@ function Explanation({ lesson }: Props): JSX.Element {
       {draw !== undefined && (
         <Button onClick={() => openSketch(sketchFromText(draw))}>{possible}</Button>
       )}
-      {decided !== undefined && <LessonDecisionPoint about={decided} />}
+      {decided !== undefined && (
+        <LazyPart>
+          <LessonDecisionPoint about={decided} />
+        </LazyPart>
+      )}
     </>
   );
 }
