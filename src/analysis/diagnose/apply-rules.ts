@@ -13,7 +13,7 @@ import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
 import { UNEXPLAINED_RULES, withFatalLines } from '#analysis/diagnose/rules/crashes/unexplained.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
-import type { Finding, KnownMember, Values } from '#analysis/findings/diagnosis.ts';
+import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
 import type { Setup } from '#analysis/findings/setup.ts';
 
 /** Causes that concern the whole cluster, however many members report them. */
@@ -34,14 +34,14 @@ const list = (items: readonly string[]): string | undefined =>
 /** The values that every finding's sentences and harmless commands can use. */
 function commonValues(
   name: string | undefined,
-  members: readonly KnownMember[],
+  { members, platformSigns }: Facts,
   setup: Setup,
 ): Values {
   const member = findMember(members, name);
   const others = members.filter((one) => one !== member);
   return {
     ...clientFiles(member === undefined ? members : [member, ...others], setup),
-    ...logSources(setup),
+    ...logSources(setup, platformSigns.units),
     memberId: member?.id,
     dataDir: member?.flags['data-dir'],
     version: member?.version,
@@ -126,7 +126,7 @@ export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
       member,
       role,
       isCertain: isCertain && found.isMemberUncertain !== true,
-      values: { ...commonValues(member, facts.members, setup), ...Object.fromEntries(known) },
+      values: { ...commonValues(member, facts, setup), ...Object.fromEntries(known) },
       ...(found.isClientOnly === true && { isClientOnly: true }),
       targets: proveTargets(found, ranked, facts, setup),
       setup,

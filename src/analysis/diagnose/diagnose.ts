@@ -7,7 +7,7 @@ import { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurren
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { identifyMembers } from '#analysis/diagnose/facts/members.ts';
 import { readInput } from '#analysis/diagnose/read-input.ts';
-import { withEarlyStops } from '#analysis/diagnose/rules/crashes/stops.ts';
+import { withFinalStops } from '#analysis/diagnose/rules/crashes/stops.ts';
 import { RULES } from '#analysis/diagnose/rules/table.ts';
 import { readStatus } from '#analysis/diagnose/status/read-status.ts';
 import type { Diagnosis, DiagnosisResult } from '#analysis/findings/diagnosis.ts';
@@ -86,6 +86,6 @@ function* diagnoseFiles(
   const configuredCluster = configurationToScenario(configured);
   return {
     type: 'ok',
-    diagnosis: { files: withEarlyStops(facts), members, findings, timeline, configuredCluster },
+    diagnosis: { files: withFinalStops(facts), members, findings, timeline, configuredCluster },
   };
 }

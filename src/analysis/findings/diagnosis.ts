@@ -18,6 +18,8 @@ export interface Evidence {
   readonly line: number;
   /** Unix milliseconds. */
   readonly time: number | undefined;
+  /** Whether the log shows no zone, so that `time` is the written time, read as UTC. */
+  readonly isZoneUnknown?: boolean;
   /** The message and its relevant fields, without wrappers. */
   readonly text: string;
   /** How many similar lines this one stands for, itself included. */
@@ -57,8 +59,11 @@ export interface FileSummary {
   readonly notUnderstood: number;
   /** Lines that other programs wrote. */
   readonly otherPrograms: number;
-  /** The signal that ended its last run, if that run was short. One stop is not a finding. */
-  readonly earlyStop?: { readonly line: number; readonly seconds: number };
+  /**
+   * The signal that ended its last run, and that run's length if it was short.
+   * One stop is not a finding.
+   */
+  readonly finalStop?: { readonly line: number; readonly seconds: number | undefined };
 }
 
 /** What the input reveals about a member. */

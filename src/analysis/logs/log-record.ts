@@ -33,6 +33,8 @@ export interface LogRecord {
   readonly stamp: LogTimestamp | undefined;
   /** Unix milliseconds, with the year and zone taken from neighboring lines where necessary. */
   readonly time: number | undefined;
+  /** Whether nothing shows the zone, so that `time` is the written time, read as UTC. */
+  readonly isZoneUnknown: boolean;
   /** `system` is systemd or the kernel, and `other` any other program, such as k3s or etcdctl. */
   readonly speaker: 'etcd' | 'system' | 'other';
   /** Whether the speaker is `etcd` only because nothing shows who wrote the line. */

@@ -10,6 +10,7 @@ export interface LogTimestamp {
   readonly at: number;
   /** The timestamp's resolution in ms, which is how much later the true time may be. */
   readonly open: number;
+  readonly hasZone: boolean;
 }
 
 const DAY = 86_400_000;
@@ -73,6 +74,7 @@ export function parseLogTimestamp(text: string): LogTimestamp | undefined {
     return {
       at: dayOf(year, month, day) + clock(hour, minute, second) + part.at - zoneOf(zone),
       open: part.open,
+      hasZone: zone !== undefined,
     };
   }
   const syslog = SYSLOG.exec(text);
@@ -82,11 +84,15 @@ export function parseLogTimestamp(text: string): LogTimestamp | undefined {
     const part = fraction(syslog[6]);
     const day = DAY * civilDays({ year: NO_YEAR, month, day: Number(syslog[2]) });
     return Number.isInteger(month) && month > 0
-      ? { at: day + clock(syslog[3], syslog[4], syslog[5]) + part.at, open: part.open }
+      ? {
+          at: day + clock(syslog[3], syslog[4], syslog[5]) + part.at,
+          open: part.open,
+          hasZone: false,
+        }
       : undefined;
   }
   const epoch = EPOCH.exec(text);
-  return epoch === null ? undefined : { at: Number(epoch[1]) * 1000, open: 0.001 };
+  return epoch === null ? undefined : { at: Number(epoch[1]) * 1000, open: 0.001, hasZone: true };
 }
 
 /**

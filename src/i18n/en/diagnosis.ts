@@ -1,5 +1,6 @@
 /** English messages around a diagnosis. The findings' own text is in the advice catalog. */
 
+import { ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 
 const count = (amount: number, noun: string): string =>
@@ -19,8 +20,7 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
     lines: (lines: number): string => count(lines, 'line'),
     notUnderstood: (lines: number): string => `${lines.toLocaleString('en')} not understood`,
     otherPrograms: (lines: number): string => `${lines.toLocaleString('en')} from other programs`,
-    earlyStop: (line: number, seconds: number): string =>
-      `a signal stopped etcd ${seconds} s after it started (line ${line})`,
+    finalStop: ENGLISH_LABELS.finalStop,
     unrelated: 'nothing from etcd found',
   },
   empty: {
@@ -55,6 +55,7 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
     title: 'No known problem was found',
     summary: (lines: number): string =>
       `Nothing in ${count(lines, 'line')} of input points to a failure that this page knows. That does not prove that the cluster is healthy.`,
+    stopped: ENGLISH_LABELS.stopped,
     missingLogs: (members: readonly string[]): string =>
       `The input has no log from ${members.join(', ')}.`,
     notUnderstood: (lines: number): string => `${count(lines, 'line')} could not be understood.`,

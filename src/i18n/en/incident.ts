@@ -159,7 +159,7 @@ const spans: Readonly<Record<RoleSpan['role'], string>> = {
 const page = {
   title: 'Timeline',
   span: (day: string, members: number): string =>
-    `${day}, times in UTC · ${members === 1 ? '1 member' : `${members} members`}`,
+    `${day}, times in UTC if the logs have a zone · ${members === 1 ? '1 member' : `${members} members`}`,
   parts: (events: number): string => `${events} events, split into parts. This part starts at`,
   play: 'Reproduce it in the playground',
   playing: 'Searching for a run that elects the same leaders…',

@@ -18,10 +18,15 @@ export const messages: ReportLabels = {
   lineCounts: ({ lines, notUnderstood, otherPrograms }) =>
     `共 ${lines} 行，${notUnderstood} 行无法识别` +
     (otherPrograms === 0 ? '' : `，${otherPrograms} 行来自其他程序`),
-  earlyStop: (line, seconds) => `etcd 启动 ${seconds} 秒后被信号停止（第 ${line} 行）`,
+  finalStop: (line, seconds) =>
+    `etcd ${seconds === undefined ? '' : `启动 ${seconds} 秒后`}被信号停止（第 ${line} 行）`,
   nothingFound:
     '在这些输入中没有发现已知问题，但这不能证明集群是健康的。' +
     '如果确有异常，请补充每个成员在问题开始时的日志。',
+  stopped:
+    '有一份日志在 etcd 被信号停止后结束，输入中没有之后的启动记录。如果是计划内的停止，这是正常的。' +
+    '如果不是你停止的，请添加 kubelet、systemd 或 Docker 当时的日志。' +
+    '在新的 Kubernetes 节点上，请检查 containerd 和 kubelet 是否使用相同的 cgroup 驱动。',
   nothingRecognized: '在这些输入中没有识别出 etcd 日志、配置或状态输出。',
   masked: '地址、主机名、成员名和键名已替换为占位符。',
 };

@@ -1,5 +1,6 @@
 /** 诊断页面。各项结论的文字在建议目录中。 */
 
+import { messages as report } from '#i18n/zh-CN/diagnosis-report.ts';
 import type { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 
 const number = (amount: number): string => amount.toLocaleString('zh-CN');
@@ -18,7 +19,7 @@ export const messages: typeof englishDiagnosis = {
     lines: (lines) => `${number(lines)} 行`,
     notUnderstood: (lines) => `${number(lines)} 行无法识别`,
     otherPrograms: (lines) => `${number(lines)} 行来自其他程序`,
-    earlyStop: (line, seconds) => `etcd 启动 ${seconds} 秒后被信号停止（第 ${line} 行）`,
+    finalStop: report.finalStop,
     unrelated: '没有 etcd 的内容',
   },
   empty: {
@@ -50,6 +51,7 @@ export const messages: typeof englishDiagnosis = {
     title: '没有发现已知的问题',
     summary: (lines) =>
       `这 ${number(lines)} 行输入中没有本页能识别的故障迹象，但这不能证明集群是健康的。`,
+    stopped: report.stopped,
     missingLogs: (members) => `输入中没有 ${members.join('、')} 的日志。`,
     notUnderstood: (lines) => `有 ${number(lines)} 行无法识别。`,
     next: '如果确实有问题，请添加所有成员在出问题时的日志，以及这条命令的输出：',

@@ -143,7 +143,7 @@ const spans: Readonly<Record<RoleSpan['role'], string>> = {
 
 const page: typeof englishIncident.page = {
   title: '时间线',
-  span: (day, members) => `${day}，时间为 UTC · ${members} 个成员`,
+  span: (day, members) => `${day}，带时区的时间已换算为 UTC · ${members} 个成员`,
   parts: (events) => `共 ${events} 个事件，分段显示和重现。本段开始于`,
   play: '重现这次事故',
   playing: '正在寻找得到相同领导者的运行…',

@@ -24,3 +24,6 @@ export interface Facts {
   readonly configured: readonly ConfiguredMember[];
   readonly status: StatusReport;
 }
+
+export const hasEtcdLog = ({ members, incident }: Facts): boolean =>
+  incident !== undefined || members.some(({ hasLog }) => hasLog);

@@ -14,7 +14,7 @@ export const CLIENT_CALL =
 
 /** Routine lines of kube-apiserver, kubeadm, k3s, RKE2, Patroni, APISIX and Milvus. */
 const ROUTINE =
-  /external host was not specified|Adding GroupVersion |quota admission added evaluator|apiserver received an error|^\[(?:etcd|check-etcd|preflight|control-plane)\] |Starting (?:k3s|rke2) |data store connection|no action\. +[Ii] am |Lock owner: |\/apisix\/|\[lua\] |\b[Mm]ilvus|(?:[Rr]oot|[Dd]ata|[Qq]uery)[Cc]oord/;
+  /external host was not specified|Adding GroupVersion |quota admission added evaluator|apiserver received an error|^\[(?:etcd|check-etcd|preflight|control-plane)\] |\b(?:k3s|rke2) |leaderelection lost|Request to server \S{1,300} failed|communicating with DCS|data store connection|no action\. +[Ii] am |Lock owner: |\/apisix\/|\[lua\] |\b[Mm]ilvus|(?:[Rr]oot|[Dd]ata|[Qq]uery)[Cc]oord/;
 
 /** Cilium's log and status, which have no timestamps */
 const CILIUM = /"subsys":"(?:kvstore|etcd)"|\betcd: \d+\/\d+ connected/;
@@ -25,8 +25,12 @@ const HAS_CLOCK = /^(?:[^"]{0,60}|\{".{0,80})\d\d:\d\d:\d\d|^[A-Z]{4}\[\d|^\[[a-
 export const mayBeClient = ({ speaker, isGuess }: LogRecord): boolean =>
   speaker === 'other' || isGuess;
 
+/** k3s and k0s can use etcd's client for a SQL database, through Kine. */
+export const callsKine = ({ message, fields }: LogRecord): boolean =>
+  message.includes('kine.sock') || fields.includes('kine.sock');
+
 export function callsEtcd(record: LogRecord): boolean {
-  if (!mayBeClient(record)) return false;
+  if (!mayBeClient(record) || callsKine(record)) return false;
   const text = `${record.message} ${record.fields}`;
   return CLIENT_PORT.test(text) || CLIENT_CALL.test(text);
 }

@@ -7,7 +7,7 @@ import type { Match, MatchedRecord } from '#analysis/logs/occurrences/match-mess
 
 /** Lines of clients, systemd and the kernel that show that a log is about etcd. */
 const ABOUT_ETCD =
-  /^etcd[\w@-]{0,60}\.service: |\btask etcd:\d|\btask=etcd,|\betcd invoked oom-killer|\((?:etcd|k3s-server)\)|^(?:k3s|rke2-server)\.service: |etcdserver: |^rejected connection from "|^retrying of unary invoker failed/;
+  /^etcd[\w@-]{0,60}\.service:? |\btask etcd:\d|\btask=etcd,|\betcd invoked oom-killer|\((?:etcd|k3s-server|rke2|kube-apiserver|milvus)\)|^(?:k3s|rke2-server)\.service: |etcdserver: |^rejected connection from "|^retrying of unary invoker failed/;
 
 /** Bitnami's other images log in the same format. */
 const isEtcdScript = ({ format, message }: LogRecord): boolean =>

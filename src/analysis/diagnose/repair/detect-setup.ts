@@ -114,4 +114,9 @@ const LOG_SOURCES: Readonly<Record<Platform, Values>> = {
 };
 
 /** Returns where etcd's log may be. The steps for other places are left out. */
-export const logSources = ({ platform }: Setup): Values => LOG_SOURCES[platform];
+export function logSources({ platform }: Setup, units: readonly string[]): Values {
+  // Units with other names may run a tool, such as a backup.
+  const [logUnit, other] = units.filter((unit) => /^etcd(?:\d|-member|-events)?$/.test(unit));
+  const isKnown = platform === 'systemd' && logUnit !== undefined && other === undefined;
+  return { ...LOG_SOURCES[platform], ...(isKnown && { logUnit }) };
+}

@@ -1,6 +1,7 @@
 /** Helpers for messages that a healthy cluster also logs, but only briefly. */
 
 import { isAfter, latest } from '#analysis/diagnose/facts/starts.ts';
+import { countOf } from '#analysis/diagnose/rules/rule.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 
 /** Returns the milliseconds between the earliest and the latest of the lines. */
@@ -25,6 +26,13 @@ export function episodesOf(lines: readonly Occurrence[], gapMillis: number): Occ
   }
   return episodes;
 }
+
+/** Returns the episodes that have at least `least` lines. */
+export const repeatedEpisodes = (
+  lines: readonly Occurrence[],
+  gapMillis: number,
+  least: number,
+): Occurrence[][] => episodesOf(lines, gapMillis).filter((one) => countOf(one) >= least);
 
 /** Returns the failures that no success follows. */
 export function unresolved(

@@ -66,9 +66,17 @@ export function quote(
   chosen: Evidence | undefined = similar[0],
 ): Evidence[] {
   if (chosen === undefined) return [];
-  const { file, line, time, text, isFreeForm } = chosen;
+  const { file, line, time, text, isFreeForm, isZoneUnknown } = chosen;
   return [
-    { file, line, time, text, count: countOf(similar), ...(isFreeForm === true && { isFreeForm }) },
+    {
+      file,
+      line,
+      time,
+      text,
+      count: countOf(similar),
+      ...(isFreeForm === true && { isFreeForm }),
+      ...(isZoneUnknown === true && { isZoneUnknown }),
+    },
   ];
 }
 

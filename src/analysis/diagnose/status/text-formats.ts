@@ -104,7 +104,9 @@ const HTTP_HEALTH = /^\{"health": ?"?(?:true|(false)"?(?:, ?"reason": ?"([^"]*))
 
 function readLine(line: string): StatusItem | undefined {
   const [, endpoint = '', error] = HEALTH.exec(line) ?? [];
-  if (ENDPOINT.test(endpoint)) return { type: 'probe', request: 'health', endpoint, error };
+  // A missing port may be the reason for the failure.
+  if (ENDPOINT.test(endpoint) || /^\d{1,3}(?:\.\d{1,3}){3}$/.test(endpoint))
+    return { type: 'probe', request: 'health', endpoint, error };
   const failed = STATUS_FAILED.exec(line);
   if (failed !== null)
     return { type: 'probe', request: 'status', endpoint: failed[1], error: failed[2] };

@@ -29,6 +29,10 @@ export const CRASHES_STEPS = {
     fix: ['matchDrivers', 'correctProbe'],
   },
   'stopped-by-probe': { check: ['readPreviousLog', 'checkHealth'], fix: ['relaxProbe'] },
+  'stopped-by-timeout': {
+    check: ['readUnitLog', 'checkOthersHealth'],
+    fix: ['startTogether', 'correctUnit'],
+  },
   'crash-seen-by-supervisor': { check: [...GET_LOG], fix: [] },
   'crash-fatal': { check: ['checkOthersHealth', 'searchMessage'], fix: ['restartWithData'] },
   'crash-killed': {

@@ -20,8 +20,10 @@ export interface ReportLabels {
   readonly members: string;
   readonly files: string;
   readonly lineCounts: (file: FileSummary) => string;
-  readonly earlyStop: (line: number, seconds: number) => string;
+  readonly finalStop: (line: number, seconds: number | undefined) => string;
   readonly nothingFound: string;
+  /** Follows `nothingFound` if a file has a `finalStop`. */
+  readonly stopped: string;
   readonly nothingRecognized: string;
   readonly masked: string;
 }
@@ -43,11 +45,16 @@ export const ENGLISH_LABELS: ReportLabels = {
   lineCounts: ({ lines, notUnderstood, otherPrograms }) =>
     `${lines} ${lines === 1 ? 'line' : 'lines'}, ${notUnderstood} not understood` +
     (otherPrograms === 0 ? '' : `, ${otherPrograms} from other programs`),
-  earlyStop: (line, seconds) =>
-    `a signal stopped etcd ${seconds} s after it started (line ${line})`,
+  finalStop: (line, seconds) =>
+    `a signal stopped etcd${seconds === undefined ? '' : ` ${seconds} s after it started`} (line ${line})`,
   nothingFound:
     'No known problem was found in this input. That does not prove that the cluster is healthy. ' +
     "If something is wrong, add every member's log from the time when it started.",
+  stopped:
+    'A log ends after a signal stopped etcd, and the input shows no later start. That is normal ' +
+    'for a planned stop. If you did not stop it, add the log of the kubelet, systemd or Docker ' +
+    'from that minute. On a new Kubernetes node, check that containerd and the kubelet use the ' +
+    'same cgroup driver.',
   nothingRecognized:
     'Nothing in this input was recognized as an etcd log, a configuration or status output.',
   masked: 'Addresses, host names, member names and key names are replaced with placeholders.',

@@ -14,9 +14,12 @@ export const printable = (text: string): string =>
     .replaceAll('\t', ' ')
     .replaceAll(CONTROL, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
+export const evidenceClock = (time: number, isZoneUnknown = false): string =>
+  formatLogTime(time).slice(11, 19) + (isZoneUnknown ? '' : ' UTC');
+
 export function evidenceLine(evidence: Evidence, files: readonly FileSummary[]): string {
-  const { file, line, time, text, count } = evidence;
-  const clock = time === undefined ? '' : ` ${formatLogTime(time).slice(11, 19)} UTC`;
+  const { file, line, time, isZoneUnknown, text, count } = evidence;
+  const clock = time === undefined ? '' : ` ${evidenceClock(time, isZoneUnknown)}`;
   const repeats = count > 1 ? ` (× ${count})` : '';
   return `${elementAt(files, file).name}:${line}${clock} ${text}${repeats}`;
 }
@@ -26,10 +29,13 @@ export const fileDetails = (file: FileSummary, labels: ReportLabels): string =>
     ...file.formats,
     ...(file.version === undefined ? [] : [`etcd ${file.version}`]),
     labels.lineCounts(file),
-    ...(file.earlyStop === undefined
+    ...(file.finalStop === undefined
       ? []
-      : [labels.earlyStop(file.earlyStop.line, file.earlyStop.seconds)]),
+      : [labels.finalStop(file.finalStop.line, file.finalStop.seconds)]),
   ].join(' · ');
 
-export const noFindingsText = ({ files }: Diagnosis, labels: ReportLabels): string =>
-  files.some(({ kinds }) => kinds.length > 0) ? labels.nothingFound : labels.nothingRecognized;
+export function noFindingsText({ files }: Diagnosis, labels: ReportLabels): string {
+  if (files.every(({ kinds }) => kinds.length === 0)) return labels.nothingRecognized;
+  const isStopped = files.some(({ finalStop }) => finalStop !== undefined);
+  return isStopped ? labels.nothingFound + labels.space + labels.stopped : labels.nothingFound;
+}

@@ -72,7 +72,7 @@ class Source {
   private line = 0;
   /** Times of the lines just before and after the latest silence. */
   private quiet: readonly [number, number] | undefined;
-  private stamp: LogTimestamp = { at: 0, open: 0 };
+  private stamp: LogTimestamp = { at: 0, open: 0, hasZone: false };
   private year: number | undefined;
 
   constructor(

@@ -37,7 +37,10 @@ export function attributeLines(
     // The name of a single file need not be a member's.
     return logs.size > 1 ? labelOfFile(elementAt(files, file).name) : undefined;
   };
-  const labels = new Map(streams.all.map((stream) => [stream, labelOf(stream)]));
+  const labels = new Map(
+    streams.all.map((stream) => [stream, stream.mayBeMember ? labelOf(stream) : undefined]),
+  );
+  const memberLabels = new Set(labels.values());
   const statements = statementsOf(found);
   const names = nameIds(labels, statements, others);
   const writers = new Map(
@@ -62,7 +65,8 @@ export function attributeLines(
       const writer = writers.get(streams.of(origin))?.writerOf(origin);
       if (writer !== undefined) return writer;
       const label = labelOf(origin);
-      return { member: byLabel.get(label) ?? label, confidence: 'likely' };
+      const fallback = memberLabels.has(label) ? label : undefined;
+      return { member: byLabel.get(label) ?? fallback, confidence: 'likely' };
     },
   };
 }

@@ -47,6 +47,8 @@ export interface LineOrigin extends LineRef {
 export interface Occurrence extends LineRef {
   /** Unix milliseconds. */
   readonly time: number | undefined;
+  /** Whether the log shows no zone, so that `time` is the written time, read as UTC. */
+  readonly isZoneUnknown?: boolean;
   /** The message and its relevant fields, without wrappers. */
   readonly text: string;
   readonly count: number;

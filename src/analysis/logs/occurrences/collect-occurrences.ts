@@ -5,6 +5,7 @@ import { thinOut } from '#analysis/logs/occurrences/thin-out.ts';
 import type { LogRecord } from '#analysis/logs/log-record.ts';
 import { LogStreams } from '#analysis/logs/occurrences/log-streams.ts';
 import {
+  isFreeForm,
   LOG_MESSAGES,
   MessageMatcher,
   type MatchedRecord,
@@ -33,19 +34,20 @@ export class OccurrenceCollector {
     const stream = this.streams.of(origin);
     stream.add(matched);
     const silenceBefore = stream.measureSilence(record);
-    const { file, line, time, level } = record;
+    const { file, line, time, isZoneUnknown, level } = record;
     for (const { message, values, text, isAtStart } of matches)
       this.keep(message, {
         file,
         line,
         time,
+        isZoneUnknown,
         source: origin.source,
         origin,
         member: undefined,
         level,
         text,
         count: 1,
-        isFreeForm: record.speaker === 'other' || (record.isGuess && !isAtStart),
+        isFreeForm: isFreeForm(record, isAtStart),
         values,
         silenceBefore,
       });

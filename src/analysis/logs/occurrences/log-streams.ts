@@ -10,7 +10,11 @@ import {
   SELF_REMOVED,
   SLOW_SYNC,
 } from '#analysis/logs/messages/server.ts';
-import type { Match, MatchedRecord } from '#analysis/logs/occurrences/match-messages.ts';
+import {
+  isFreeForm,
+  type Match,
+  type MatchedRecord,
+} from '#analysis/logs/occurrences/match-messages.ts';
 import { elementAt } from '#base/assert.ts';
 
 /** A timestamp that jumps back by more than this many milliseconds starts another log. */
@@ -51,6 +55,20 @@ interface Segment {
 const isSigned = ({ writerId, writerName }: LineOrigin): boolean =>
   writerId !== undefined || writerName !== undefined;
 
+const RUNS_ETCD = /etcd(?!ctl)|k3s|rke2|k0s|kubelet|milvus/;
+
+/** Returns whether a line suggests that its file or source is named after a member. */
+function suggestsMember({ record, matches, origin }: MatchedRecord): boolean {
+  const { speaker, isGuess, source, program, format } = record;
+  if (isSigned(origin) || (speaker === 'etcd' && !isGuess) || format === 'Bitnami script')
+    return true;
+  if (RUNS_ETCD.test(`${source} ${program}`)) return true;
+  if (speaker === 'system') return source !== '';
+  return matches.some(
+    (one) => one.message.isGeneric !== true && !isFreeForm(record, one.isAtStart),
+  );
+}
+
 /** The lines of one file that have the same source. They may still come from several members. */
 export class LogStream {
   /** Whether any line is clearly etcd's, or has a known message. */
@@ -59,6 +77,8 @@ export class LogStream {
   isEtcd = false;
   /** Whether the format or the wrapper of any line shows that etcd wrote it. */
   hasEtcdLine = false;
+  /** False for the log of a client, whose file or host is not a member. */
+  mayBeMember = false;
   /** In line order. Unlike occurrences, they are never sampled. */
   readonly clues: Clue[] = [];
   /** The later line of each jump back in time, when reading downward and upward. */
@@ -75,7 +95,9 @@ export class LogStream {
     readonly source: string,
   ) {}
 
-  add({ record, matches, origin }: MatchedRecord): void {
+  add(matched: MatchedRecord): void {
+    const { record, matches, origin } = matched;
+    this.mayBeMember ||= suggestsMember(matched);
     this.isLog ||= !record.isGuess || matches.length > 0;
     this.hasEtcdLine ||= record.speaker === 'etcd' && !record.isGuess;
     this.trackTime(record);

@@ -35,6 +35,10 @@ export interface MatchedRecord {
   readonly origin: LineOrigin;
 }
 
+/** Returns whether a program other than etcd may have worded a matched line. */
+export const isFreeForm = ({ speaker, isGuess }: LogRecord, isAtStart: boolean): boolean =>
+  speaker === 'other' || (isGuess && !isAtStart);
+
 /** Limits on the characters of a quoted message, and of each field after it. */
 const MESSAGE_MAX = 500;
 const FIELD_MAX = 120;

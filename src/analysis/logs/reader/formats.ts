@@ -133,7 +133,7 @@ function readBracketed(rest: string, parts: Parts, program: string): Entry {
 
 /** The first line that the Go runtime prints when a program crashes. */
 const CRASH =
-  /^(?=panic: |fatal error: |unexpected fault address |SIG(?:BUS|SEGV|ILL|ABRT): |runtime: out of memory)/;
+  /^(?=panic: |fatal error: |unexpected fault address |SIG(?:BUS|SEGV|ILL|ABRT|QUIT|TRAP|FPE|SYS): |runtime: out of memory)/;
 
 /** The first header that matches decides. */
 const FORMATS: readonly Format[] = [

@@ -3,6 +3,7 @@
 import { detach, partialField } from '#analysis/logs/fields.ts';
 import type { LogRecord } from '#analysis/logs/log-record.ts';
 import { BLOCK_LINES_MAX, joinBlocks, startsBlock } from '#analysis/logs/reader/blocks.ts';
+import { CommandOutput } from '#analysis/logs/reader/command-output.ts';
 import { sourceBelow } from '#analysis/logs/reader/headings.ts';
 import { removeNoise } from '#analysis/logs/reader/layers.ts';
 import {
@@ -19,9 +20,6 @@ import { readLine } from '#analysis/logs/reader/log-line.ts';
 
 /** Characters that are parsed together. Small batches are cheaper for the garbage collector. */
 const BATCH = 64 * 1024;
-
-const CURL_REQUEST =
-  /\bcurl .{0,500}?(?<=[ '"])([\w.:/[\]-]{1,300}\/v[23](?:alpha|beta)?\/[\w/]{0,100})/;
 
 /** Returns the index of the last entry, which the next batch may continue. */
 function lastEntryOf(texts: readonly string[]): number {
@@ -47,8 +45,7 @@ export class RecordReader {
   private readonly etcdSources = new Set<string>();
   /** The source that the latest heading or command names. */
   private heading = '';
-  /** The latest curl command. Its response means little without the URL. */
-  private request: { readonly line: number; readonly fields: string } | undefined;
+  private readonly commands = new CommandOutput();
   private readonly stacks: StackCollector;
   private readonly clock: RecordClock;
 
@@ -97,19 +94,26 @@ export class RecordReader {
     for (const { parsed } of rows)
       if (parsed.entry.writer === 'etcd' && !this.etcdSources.has(parsed.source))
         this.etcdSources.add(detach(parsed.source));
-    for (const row of rows) {
-      const { format, message } = row.parsed.entry;
-      const url =
-        format === 'plain text' && message.includes('curl ')
-          ? CURL_REQUEST.exec(message)?.[1]
-          : undefined;
-      if (url !== undefined) this.request = { line: row.line, fields: `"url":"${url}"` };
-      const below = format === 'plain text' ? sourceBelow(message) : undefined;
-      if (below !== undefined) this.heading = detach(below);
-      else if (format !== 'plain text') this.stacks.addRecord(this.recordOf(row));
-      else if (isStackLine(message)) this.stacks.addStackLine(this.recordOf(row));
-      else if (!isFraming(message)) this.stacks.addRecord(this.recordOf(row));
-    }
+    for (const row of rows)
+      if (row.parsed.entry.format === 'plain text') this.readPlainText(row);
+      else this.stacks.addRecord(this.recordOf(row));
+  }
+
+  private readPlainText(row: ParsedRow): void {
+    const { message } = row.parsed.entry;
+    this.commands.add(row.line, message);
+    const failure = this.commands.unitFailure(row.line, message);
+    const below = sourceBelow(message);
+    if (below !== undefined) this.heading = detach(below);
+    else if (failure !== undefined)
+      this.stacks.addRecord({
+        ...this.recordOf(row),
+        message: failure,
+        speaker: 'system',
+        isGuess: false,
+      });
+    else if (isStackLine(message)) this.stacks.addStackLine(this.recordOf(row));
+    else if (!isFraming(message)) this.stacks.addRecord(this.recordOf(row));
   }
 
   /** Attributes a bare line to another program if it comes from a container next to etcd's. */
@@ -124,7 +128,7 @@ export class RecordReader {
   private recordOf(row: ParsedRow): LogRecord {
     const { line, lines, parsed } = row;
     const { format, level, message, fields, isCut, logger } = parsed.entry;
-    const { stamp, time } = this.clock.read(parsed);
+    const { stamp, time, isZoneUnknown } = this.clock.read(parsed);
     const writer = this.writerOf(row);
     const isSevere = level !== 'info' && level !== 'warn' && level !== 'debug';
     return {
@@ -137,6 +141,7 @@ export class RecordReader {
       format,
       stamp,
       time,
+      isZoneUnknown,
       speaker: writer === 'unknown' ? 'etcd' : writer,
       isGuess: writer === 'unknown',
       level: format === 'Go panic' ? 'fatal' : level,
@@ -144,7 +149,7 @@ export class RecordReader {
       message,
       isCut,
       isUnterminated: line + lines - 1 === this.unterminatedLine,
-      fields: fields === '' && this.request?.line === line - 1 ? this.request.fields : fields,
+      fields: fields || this.commands.requestFields(line),
       otherReading: row.otherReading?.entry,
       stack: isSevere ? (partialField(fields, 'stacktrace') ?? '') : '',
     };

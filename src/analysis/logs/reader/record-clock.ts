@@ -1,5 +1,6 @@
 /** Puts the times of a file's entries on one scale. */
 
+import type { LogRecord } from '#analysis/logs/log-record.ts';
 import type { ParsedLine } from '#analysis/logs/reader/log-line.ts';
 import {
   inYear,
@@ -9,6 +10,8 @@ import {
   yearOf,
   type LogTimestamp,
 } from '#analysis/logs/time.ts';
+
+type Reading = Pick<LogRecord, 'stamp' | 'time' | 'isZoneUnknown'>;
 
 /** Time zones differ by multiples of this many milliseconds. */
 const ZONE_STEP = 15 * 60_000;
@@ -34,14 +37,16 @@ export class RecordClock {
     )?.parsed.entry.time;
   }
 
-  read(line: ParsedLine): { stamp: LogTimestamp | undefined; time: number | undefined } {
+  read(line: ParsedLine): Reading {
     const own = this.ownStamp(line);
     if (own !== undefined) {
       if (line.time !== '' && line.entry.writer === 'etcd') this.reference = line;
-      return { stamp: own, time: own.at };
+      return { stamp: own, time: own.at, isZoneUnknown: !own.hasZone };
     }
     const stamp = line.time === '' ? undefined : parseLogTimestamp(line.time);
-    return { stamp, time: stamp === undefined ? undefined : this.convert(stamp.at) };
+    return stamp === undefined
+      ? { stamp, time: undefined, isZoneUnknown: false }
+      : this.convert(stamp);
   }
 
   private ownStamp({ entry, time }: ParsedLine): LogTimestamp | undefined {
@@ -50,12 +55,14 @@ export class RecordClock {
     return time === '' ? parseKlogTimestamp(entry.time, this.fullDate ?? '', this.year) : undefined;
   }
 
-  private convert(at: number): number {
-    const inner = parseLogTimestamp(this.reference?.entry.time ?? '')?.at;
-    const outer = parseLogTimestamp(this.reference?.time ?? '')?.at;
-    if (inner === undefined || outer === undefined) return this.dated(at);
-    this.year = yearOf(inner);
-    return this.dated(at) + ZONE_STEP * Math.round((inner - this.dated(outer)) / ZONE_STEP);
+  private convert(stamp: LogTimestamp): Reading {
+    const inner = parseLogTimestamp(this.reference?.entry.time ?? '');
+    const outer = parseLogTimestamp(this.reference?.time ?? '');
+    if (inner === undefined || outer === undefined)
+      return { stamp, time: this.dated(stamp.at), isZoneUnknown: !stamp.hasZone };
+    this.year = yearOf(inner.at);
+    const offset = ZONE_STEP * Math.round((inner.at - this.dated(outer.at)) / ZONE_STEP);
+    return { stamp, time: this.dated(stamp.at) + offset, isZoneUnknown: !inner.hasZone };
   }
 
   private dated(at: number): number {

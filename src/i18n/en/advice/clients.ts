@@ -4,7 +4,7 @@ import type { AreaText } from '#analysis/findings/advice.ts';
 
 const ADDRESSES = 'In total, {addresses} addresses failed.';
 
-const CONNECTED = 'The client reached etcd at {connectedAt} UTC, so this may already be fixed.';
+const CONNECTED = 'The client reached etcd at {connectedAt}, so this may already be fixed.';
 
 const CLIENT_DOUBT =
   'A client’s log does not show whether etcd, the network or the client’s settings are at ' +
@@ -48,9 +48,10 @@ export const clients: AreaText<'clients'> = {
     },
   },
   'client-handshake-closed': {
-    title: ['A client’s connections to etcd are closed during the handshake.'],
+    title: ['A client’s connections to etcd are closed without a response.'],
     what: [
-      'Only one side may be using TLS, or a proxy may have no running member behind it.',
+      'The TLS settings of the two sides may not match, etcd may be restarting, or a proxy may ' +
+        'have no running member behind it.',
       ADDRESSES,
       CONNECTED,
     ],

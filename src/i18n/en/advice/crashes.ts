@@ -84,6 +84,24 @@ export const crashes: AreaText<'crashes'> = {
         'Keep the data directory.',
     },
   },
+  'stopped-by-timeout': {
+    title: titles('systemd stopped {member} because its start timed out.'),
+    what: [
+      'With `Type=notify`, systemd waits until etcd has loaded its data and joined a quorum.',
+      ...RECOVERED,
+    ],
+    doubt:
+      'The other members may be unreachable, the start may be slow, or the notification may not ' +
+      'reach systemd. The logs of all members would narrow it down.',
+    steps: {
+      startTogether:
+        'If there is no quorum, start the other members at the same time, and open the peer ' +
+        'port between them. Keep the data directory.',
+      correctUnit:
+        'If etcd was still loading its data, raise `TimeoutStartSec`. If it was already serving ' +
+        'clients and a shell starts it, use `exec` in that shell.',
+    },
+  },
   'crash-seen-by-supervisor': {
     title: titles('{member} exited, and the input does not show why.'),
     what: ['The program that runs etcd reports a failure.', ...RECOVERED],

@@ -286,7 +286,7 @@ export const peers: AreaText<'peers'> = {
     what: [
       'It started without data while its `--initial-cluster` listed only itself, so it created ' +
         'a new cluster instead of joining the others.',
-      'This start was at {emptyAt} UTC.',
+      'This start was at {emptyAt}.',
       'It looks healthy, accepts writes and can even have its old cluster ID, but its clients ' +
         'see none of the old keys.',
     ],
@@ -301,7 +301,7 @@ export const peers: AreaText<'peers'> = {
     what: [
       'It found no data and bootstrapped again. It may look healthy, but it has none of the ' +
         'old keys.',
-      'This start was at {emptyAt} UTC.',
+      'This start was at {emptyAt}.',
     ],
     doubt:
       'If other members kept their data, it may have received a copy from them. Their logs would ' +

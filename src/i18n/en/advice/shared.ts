@@ -4,7 +4,7 @@ import type { AdviceCatalog } from '#analysis/findings/advice.ts';
 
 /** At most one of these has its value. */
 export const RECOVERED = [
-  'A later start succeeded at {recoveredAt} UTC, so this may already be fixed.',
+  'A later start succeeded at {recoveredAt}, so this may already be fixed.',
   'A later start succeeded (line {recoveredLine}), so this may already be fixed.',
   'It later started without its data (line {emptyLine}), which does not repair anything.',
 ];

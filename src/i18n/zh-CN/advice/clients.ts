@@ -4,7 +4,7 @@ import type { AreaText } from '#analysis/findings/advice.ts';
 
 const ADDRESSES = '共有 {addresses} 个地址出错。';
 
-const CONNECTED = '客户端已在 {connectedAt} UTC 连上 etcd，因此问题可能已经解决。';
+const CONNECTED = '客户端已在 {connectedAt} 连上 etcd，因此问题可能已经解决。';
 
 const CLIENT_DOUBT =
   '客户端的日志无法说明问题出在 etcd、网络还是客户端的配置。' +
@@ -37,8 +37,12 @@ export const clients: AreaText<'clients'> = {
     },
   },
   'client-handshake-closed': {
-    title: ['客户端到 etcd 的连接在握手期间被关闭。'],
-    what: ['可能只有一端使用 TLS，也可能是代理后面没有正在运行的成员。', ADDRESSES, CONNECTED],
+    title: ['客户端到 etcd 的连接未得到响应就被关闭。'],
+    what: [
+      '可能是两端的 TLS 配置不匹配或 etcd 正在重启，也可能是代理后面没有正在运行的成员。',
+      ADDRESSES,
+      CONNECTED,
+    ],
     doubt: CLIENT_DOUBT,
     steps: {
       matchScheme:

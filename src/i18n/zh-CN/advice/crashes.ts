@@ -73,6 +73,17 @@ export const crashes: AreaText<'crashes'> = {
       relaxProbe: '如果 etcd 当时健康或仍在启动，修正探针的端口、协议或时限。保留数据目录。',
     },
   },
+  'stopped-by-timeout': {
+    title: titles('{member} 因启动超时被 systemd 停止。'),
+    what: ['使用 `Type=notify` 时，systemd 会等待 etcd 加载数据并加入多数派。', ...RECOVERED],
+    doubt: '可能是其他成员不可达、启动过慢，或通知没有送达 systemd。所有成员的日志有助于判断。',
+    steps: {
+      startTogether: '如果缺少多数派，同时启动其他成员，并开放成员之间的 peer 端口。保留数据目录。',
+      correctUnit:
+        '如果 etcd 当时仍在加载数据，调大 `TimeoutStartSec`。' +
+        '如果它已在服务客户端，并且由 shell 启动，在该 shell 中使用 `exec`。',
+    },
+  },
   'crash-seen-by-supervisor': {
     title: titles('{member} 已退出，输入中看不出原因。'),
     what: ['运行 etcd 的程序报告了失败。', ...RECOVERED],

@@ -210,7 +210,7 @@ export const peers: AreaText<'peers'> = {
     what: [
       '它启动时没有数据，而 `--initial-cluster` 只列出了它自己，因此它新建了一个集群，' +
         '没有加入其他成员。',
-      '这次启动发生在 {emptyAt} UTC。',
+      '这次启动发生在 {emptyAt}。',
       '它看起来很健康，也接受写入，甚至可能沿用原来的集群 ID，但它的客户端看不到任何旧的键。',
     ],
     steps: {
@@ -223,7 +223,7 @@ export const peers: AreaText<'peers'> = {
     title: titles('{member} 在数据损坏或丢失后启动了一个新的空集群。'),
     what: [
       '它没有找到数据，于是重新引导了集群。它可能看起来很健康，但没有任何旧的键。',
-      '这次启动发生在 {emptyAt} UTC。',
+      '这次启动发生在 {emptyAt}。',
     ],
     doubt: '如果其他成员保留了数据，它可能已经从它们那里获得了副本。查看它们的日志即可确定。',
     steps: {

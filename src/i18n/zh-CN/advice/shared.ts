@@ -4,7 +4,7 @@ import type { AdviceCatalog } from '#analysis/findings/advice.ts';
 
 /** At most one of these has its value. */
 export const RECOVERED = [
-  '之后在 {recoveredAt} UTC 启动成功，问题可能已经解决。',
+  '之后在 {recoveredAt} 启动成功，问题可能已经解决。',
   '之后有一次启动成功（第 {recoveredLine} 行），问题可能已经解决。',
   '它后来在没有数据的情况下启动过（第 {emptyLine} 行），这并不是修复。',
 ];

@@ -34,10 +34,11 @@ function findingJson(finding: Finding, { files }: Diagnosis, advice: AdviceCatal
     title: toPlainText(title),
     explanation: what.map(toPlainText),
     doubt: doubt === undefined ? null : toPlainText(doubt),
-    evidence: finding.evidence.map(({ file, line, time, text, count }) => ({
+    evidence: finding.evidence.map(({ file, line, time, isZoneUnknown, text, count }) => ({
       file: elementAt(files, file).name,
       line,
       time: time === undefined ? null : new Date(time).toISOString(),
+      ...(isZoneUnknown === true && { zoneUnknown: true }),
       text,
       count,
     })),
@@ -72,6 +73,7 @@ export function jsonOutput(diagnosis: Diagnosis, advice: AdviceCatalog): string 
       lines: file.lines,
       notUnderstood: file.notUnderstood,
       otherPrograms: file.otherPrograms,
+      ...(file.finalStop !== undefined && { finalStopLine: file.finalStop.line }),
     })),
   };
   // JSON.stringify leaves the control characters from U+007F upward unescaped.

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { diagnoseText, rulesOf } from '#analysis/diagnose/testing/diagnose-text.ts';
+import { causesOf, diagnoseText, rulesOf } from '#analysis/diagnose/testing/diagnose-text.ts';
 import {
+  capnslog,
   clientv3,
   journal,
   k3s,
@@ -41,6 +42,26 @@ describe.each([
     'client-not-connected',
     undefined,
     k3s(1, 'Failed to test etcd connection: context deadline exceeded'),
+  ],
+  [
+    'client-handshake-closed',
+    'larch:2379',
+    patroni("/v3: ProtocolError('Connection aborted.', RemoteDisconnected())\n").repeat(2),
+  ],
+  [
+    'client-path-missing',
+    undefined,
+    'curl http://larch:2379/v3/kv/put\n  % Total  % Received\n  Dload  Upload\n100 9 --:--:-- 7\n404 page not found',
+  ],
+  [
+    'client-handshake-closed',
+    undefined,
+    `${apisix('failed to fetch data from etcd: closed')}\n`.repeat(2),
+  ],
+  [
+    'client-not-connected',
+    undefined,
+    'error syncing endpoints with etcd: context deadline exceeded',
   ],
   ['auth-password', undefined, WRONG_PASSWORD],
   ['crash-of-program', undefined, 'panic: no reply from tcp(larch:5432)'],
@@ -216,6 +237,14 @@ it.each([
   [zap(1, 'received signal; shutting down'), klog(2, REFUSED)],
   [`WARNING: 2025/05/06 10:00:01 [core] grpc: addrConn.createTransport failed: ${REFUSED}`],
   [klog(1, CLOSED)],
+  [clientv3(1, 'context canceled while waiting for connections to become ready')],
+  [clientv3(1, 'dial tcp db:5432: connection refused').replace('larch:7001', 'kine.sock')],
+  ['2025-05-06 10:00:01,120 DEBUG: http://oak:2379 "GET /v2/keys/app/v3/a HTTP/1.1" 404 90'],
+  ['{"@timestamp": "2025-05-06 10:00:01,120", "message": "Error communicating with DCS"}'],
+  [
+    k3s(1, 'Failed to test etcd connection: failed to defragment etcd database: timeout'),
+    k3s(30, 'Connection to etcd is ready'),
+  ],
   [cilium(false), cilium(true)],
   ['level=info msg="Watching a prefix" subsys=kvstore'],
   [...routine(), clientv3(5, 'context deadline exceeded')],
@@ -251,5 +280,33 @@ it.each([
   const { findings } = diagnoseText(line);
   expect(findings.map((one) => describeFinding(one, englishAdvice).procedures.length)).toEqual([
     count,
+  ]);
+});
+
+it.each([
+  ['requests-slow -', klog(1, 'etcdserver: request timed out')],
+  ['requests-slow -', journal(1, 'patroni[4]', 'etcdserver: request timed out')],
+  ['requests-slow oak', k3s(1, 'etcdserver: request timed out')],
+  ['tls -', 'transport: authentication handshake failed: x509: certificate has expired'],
+])('names a file or host only if it runs etcd: %s (%#)', (cause, line) => {
+  expect(
+    causesOf({ 'shop.log': `${line}\n`.repeat(3), 'elm.log': zap(0, 'compact tree index') }),
+  ).toEqual([cause]);
+});
+
+it.each([
+  ['10:00:01 UTC dial', k3s(1, REFUSED)],
+  ['10:00:01 dial', klog(1, REFUSED)],
+  ['10:00:01 dial', journal(1, 'shop[4]', REFUSED)],
+  ['10:00:01 UTC dial', `${journal(0, 'etcd[3]', zap(0, 'a'))}\n${journal(1, 'shop[4]', REFUSED)}`],
+  ['10:00:01 open', capnslog(1, 'etcdserver: open wal error: no space left on device')],
+])('labels a time as UTC only if the log shows its zone: %s (%#)', (quoted, text) => {
+  expect(markdownReport(diagnoseText(text), englishAdvice, { mask: false })).toContain(quoted);
+});
+
+it('reports an unhealthy endpoint that has no port', () => {
+  const healthy = '10.0.0.1:2379 is healthy: successfully committed proposal: took = 2ms';
+  expect(causesOf(`${healthy}\n10.0.0.2 is unhealthy: context deadline exceeded`)).toEqual([
+    'network 10.0.0.2',
   ]);
 });

@@ -1,11 +1,12 @@
 /** Clients that get no connection or no response. Their logs do not show why. */
 
-import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { hasEtcdLog, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import { isAfter, latest, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import {
   CLIENT_CALL,
   CLIENT_PORT,
   callsEtcd,
+  callsKine,
   mayBeClient,
 } from '#analysis/diagnose/input/client-signs.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
@@ -15,9 +16,13 @@ import {
   MINUTE,
   SECOND,
 } from '#analysis/diagnose/rules/performance/timing.ts';
-import { episodesOf, spanOf, unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import {
-  countOf,
+  episodesOf,
+  repeatedEpisodes,
+  spanOf,
+  unresolved,
+} from '#analysis/diagnose/rules/recurring.ts';
+import {
   groupBy,
   quote,
   quoteKinds,
@@ -34,7 +39,7 @@ const ETCD_NAME = /(?:UnknownHostException:|resolve host|ENOTFOUND|EAI_AGAIN) [\
 
 /** A line may mention etcd's address while the connection to another one failed. */
 function dialsEtcd(record: LogRecord): boolean {
-  if (!mayBeClient(record)) return false;
+  if (!mayBeClient(record) || callsKine(record)) return false;
   const text = `${record.message} ${record.fields}`;
   const dialed = DIALED.exec(text)?.[1];
   return CLIENT_CALL.test(text) || CLIENT_PORT.test(dialed ?? text) || ETCD_NAME.test(text);
@@ -62,12 +67,12 @@ const UNREACHABLE = dialError(
 const NOT_CONNECTED: readonly LogMessage[] = [
   {
     pattern:
-      /no healthy etcd endpoint|etcd: 0\/[1-9]\d? connected|all etcd nodes are unavailable|No more machines in the cluster|etcd connection failed|etcd3\.exceptions\.Connection(?:Failed|Timeout)|etcdclient: no available endpoints|etcd cluster is unavailable or misconfigured|(?:test (?:data store|etcd) connection|error creating storage factory|Unable to create storage backend|etcd cluster is not healthy|(?:connect(?:ing)? to|connect|create|init) etcd\b).{0,1500}deadline exceeded/i,
+      /no healthy etcd endpoint|etcd: 0\/[1-9]\d? connected|all etcd nodes are unavailable|No more machines in the cluster|etcd connection failed|etcd3\.exceptions\.Connection(?:Failed|Timeout)|etcdclient: no available endpoints|etcd cluster is unavailable or misconfigured|(?:test (?:data store|etcd) connection|error creating storage factory|Unable to create storage backend|etcd cluster is not healthy|error syncing endpoints with etc|(?:connect(?:ing)? to|connect|create|init) etcd\b).{0,1500}deadline exceeded/i,
     when: mayBeClient,
     speakers,
   },
   dialError(
-    /MaxRetryError\((?!.{0,600}(?:SSL|ReadTimeout|ProtocolError))|io exception|failed to connect to all addresses|while waiting for connections to become ready|timed out when dialing/,
+    /MaxRetryError\((?!.{0,600}(?:SSL|ReadTimeout|ProtocolError))|io exception|failed to connect to all addresses|exceeded while waiting for connections to become ready|timed out when dialing/,
   ),
 ];
 
@@ -79,7 +84,7 @@ const RETRY: LogMessage = {
 };
 
 const CLOSED = dialError(
-  /(?:authentication handshake failed|error reading server preface): (?:EOF|read tcp .{0,200}reset by peer)/,
+  /(?:authentication handshake failed|error reading server preface): (?:EOF|read tcp .{0,200}reset by peer)|Connection aborted\.', (?:RemoteDisconnected|ConnectionResetError)|data from etcd: (?:closed|connection reset by peer)/,
 );
 
 const TIMED_OUT: LogMessage = {
@@ -93,7 +98,7 @@ const TIMED_OUT: LogMessage = {
 /** k3s, RKE2, kube-apiserver, kubeadm and Patroni log these only after etcd has responded. */
 export const CONNECTED: LogMessage = {
   pattern:
-    /etcd data store connection OK|ETCD server is now running|Connected to etcd|Connection to etcd is ready|(?:k3s|rke2) is up and running|Serving securely on \S{1,50}:6443|node has joined the cluster|no action\. +[Ii] am /,
+    /etcd data store connection OK|ETCD server is now running|Connection to etcd is ready|(?:k3s|rke2) is up and running|Serving securely on \S{1,50}:6443|node has joined the cluster|no action\. +[Ii] am /,
   speakers,
   isGeneric: true,
 };
@@ -147,9 +152,6 @@ function addressIn({
     port,
   };
 }
-
-export const hasEtcdLog = ({ members, incident }: Facts): boolean =>
-  incident !== undefined || members.some(({ hasLog }) => hasLog);
 
 /** The status rules say more if etcdctl also asked members to which it could connect. */
 function isPartOfStatus(
@@ -219,9 +221,7 @@ const dialRule = (id: string, message: LogMessage): Rule => ({
 
 /** Returns the lasting failures that occur at least `least` times in a row. */
 const repeated = (facts: Facts, message: LogMessage, least: number): Occurrence[] =>
-  episodesOf(lasting(facts, facts.occurrences(message)), RESTART)
-    .filter((lines) => countOf(lines) >= least)
-    .flat();
+  repeatedEpisodes(lasting(facts, facts.occurrences(message)), RESTART, least).flat();
 
 export const CONNECTION_RULES: readonly Rule[] = [
   dialRule('client-name-unresolved', UNRESOLVED),

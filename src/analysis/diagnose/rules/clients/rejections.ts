@@ -47,10 +47,10 @@ export const REJECTION_RULES: readonly Rule[] = [
     cause: 'client-api-missing',
     messages: [
       fromClient(
-        /(?<=\/v3(?:alpha|beta)?[/:].{0,300})(?:404 page not found|404 Not Found|HTTP\/1\.1" 404|error: 'Not Found)/,
+        /(?<=\/v3(?:alpha|beta)?[/:].{0,300})(?:404 page not found|404 Not Found|HTTP\/1\.1" 404|error: 'Not Found)(?<!\/v2\/keys\/.{0,300})/,
       ),
       fromClient(/404 Client Error.{0,300}\/v3(?:alpha|beta)?\//),
-      fromClient(/(?:failed to watch data,|invalid) response code: 404/),
+      fromClient(/failed to watch data, response code: 404/),
       { pattern: /gRPC gateway is not enabled in etcd/, speakers },
     ],
   }),

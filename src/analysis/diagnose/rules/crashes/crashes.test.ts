@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { diagnoseText, rulesOf } from '#analysis/diagnose/testing/diagnose-text.ts';
 import { capnslog, journal, klog, zap } from '#analysis/diagnose/testing/timed-lines.ts';
+import { ENGLISH_LABELS } from '#analysis/findings/report/labels.ts';
+import { noFindingsText } from '#analysis/findings/report/lines.ts';
 
 const fatal = (message: string, error?: string, at = 9) =>
   zap(at, message, { level: 'fatal', error });
@@ -10,6 +12,15 @@ const KILL = systemd('etcd.service: Main process exited, code=killed, status=9/K
 const OOM = 'Out of memory: Killed process 71 (etcd) total-vm:11738180kB';
 const described = (image: string) =>
   `Containers:\n  main:\n    Image:  ${image}\n    Command:\n      etcd\n      --name=a\n    Last State:  Terminated\n      Reason:    OOMKilled`;
+const exited = (image: string, code: number) => `    Image:  ${image}\n      Exit Code:    ${code}`;
+const unitStatus = (unit: string, line: string) => `× ${unit}.service - Store\n   ${line}`;
+const TIMED_OUT = systemd('etcd.service: start operation timed out. Terminating.');
+const nilPointer = (caller: string) => [
+  'panic: runtime error: invalid memory address or nil pointer dereference',
+  'goroutine 7 [running]:',
+  'go.etcd.io/bbolt.(*Tx).Bucket(0x0)',
+  `go.etcd.io/etcd/server/v3/mvcc/backend.${caller}(0x1)`,
+];
 
 it.each([
   ['memory-killed', journal(9, 'kernel', OOM), KILL],
@@ -62,6 +73,31 @@ it.each([
   ],
   ['stopped-by-probe', '3m Normal Killing pod/kv-1 Container etcd failed liveness probe'],
   ['stopped-by-probe', 'Normal Killing 9s kubelet Container etcd failed startup probe'],
+  ['stopped-by-probe', 'Killing container with id docker://etcd:Container failed liveness probe.'],
+  ['stopped-by-timeout', TIMED_OUT],
+  ['stopped-by-timeout', 'Job for etcd.service failed because a timeout was exceeded.'],
+  ['crash-seen-by-supervisor', 'Job for etcd.service failed because the control process exited'],
+  [
+    'crash-seen-by-supervisor',
+    unitStatus('etcd', 'Process: 7 ExecStart=/opt/run (code=exited, status=1/FAILURE)'),
+  ],
+  ['stopped-by-timeout', TIMED_OUT.replace('service:', 'service')],
+  ['stopped-by-timeout', unitStatus('etcd', 'Active: activating (auto-restart) (Result: timeout)')],
+  ['crash-fatal', ...nilPointer('(*readTx).UnsafeRange')],
+  ['db-crash', ...nilPointer('newBackend')],
+  ['crash-fatal', READY, 'SIGQUIT: quit'],
+  ['crash-of-program', klog(1, '"leaderelection lost"', 'E')],
+  ['crash-of-program', journal(9, 'kernel', OOM.replace('etcd', 'kube-apiserver'))],
+  ['crash-of-program', 'panic: boom', 'goroutine 1 [running]:', 'github.com/k3s-io/k3s/pkg/a.B()'],
+  ['crash-seen-by-supervisor', exited('acme/etcd:3', 1)],
+  ['crash-seen-by-supervisor', unitStatus('etcd', 'Main PID: 7 (code=exited, status=203/EXEC)')],
+  ['memory-killed', described('acme/etcd:3'), '      Exit Code:    137'],
+  ['crash-killed', exited('acme/etcd:3', 137)],
+  ['crash-killed', unitStatus('etcd', 'Main PID: 7 (code=killed, signal=KILL)')],
+  ['crash-killed', unitStatus('etcd', 'Main PID: 7 (code=killed, signal=KILL)'), KILL],
+  ['crash-killed', KILL.replace('etcd', 'snap.etcd.etcd')],
+  ['crash-killed', systemd("etcd.service: State 'stop-sigterm' timed out. Killing.")],
+  ['crash-killed', journal(9, 'kernel', 'traps: etcd[7] trap invalid opcode ip:1')],
   ['crash-killed', KILL],
   ['crash-killed', 'Process: 71 ExecStart=/usr/bin/etcd $ARGS (code=killed, signal=KILL)'],
   ['crash-of-program', READY, 'panic: rpc error: code = Unknown'],
@@ -90,12 +126,22 @@ it.each([
   ],
   [systemd('etcd.service: Main process exited, code=killed, status=15/TERM')],
   [KILL.replace('etcd', 'etcd-backup')],
+  [KILL.replace('etcd', 'etcd-exporter')],
+  ['etcd-druid-7c9   0/1   CrashLoopBackOff   5   3m'],
+  [exited('acme/shop:1', 137)],
+  [unitStatus('nginx', 'Main PID: 7 (code=killed, signal=KILL)')],
+  [unitStatus('etcd', 'Main PID: 7 (code=killed, signal=TERM)')],
   [journal(9, 'containerd[4]', 'fatal error: runtime: out of memory')],
   [journal(9, 'kubelet[4]', klog(9, 'inotify: too many open files', 'F'))],
   [described('acme/etcd-exporter:1')],
   [zap(2, 'failed to send database snapshot'), zap(3, 'sent database snapshot')],
 ])('does not blame etcd (%#)', (...lines) => {
   expect(rulesOf(READY, ...lines)).toEqual([]);
+});
+
+it('suggests the journal of the unit that the input names', () => {
+  const { findings } = diagnoseText(TIMED_OUT.replace('etcd', 'etcd3'));
+  expect(findings).toMatchObject([{ values: { logUnit: 'etcd3' } }]);
 });
 
 it('quotes every different fatal line, also beside a known cause', () => {
@@ -165,9 +211,22 @@ describe('stops by a signal', () => {
   });
 
   it('are noted in the summary if one ends the log', () => {
-    const noteOf = (...lines: string[]) => diagnoseText(lines.join('\n')).files[0]?.earlyStop;
+    const noteOf = (...lines: string[]) => diagnoseText(lines.join('\n')).files[0]?.finalStop;
     expect(noteOf(...run(0, 4))).toEqual({ line: 2, seconds: 4 });
     expect(noteOf(...run(0, 4), zap(9, 'ready to serve client requests'))).toBeUndefined();
+  });
+
+  it('are explained in place of a finding, unless the member starts again', () => {
+    const textOf = (...lines: string[]) =>
+      noFindingsText(diagnoseText(lines.join('\n')), ENGLISH_LABELS);
+    expect(textOf(...run(0).slice(1))).toContain(ENGLISH_LABELS.stopped);
+    expect(textOf(...run(0), zap(40, 'starting etcd server'))).toBe(ENGLISH_LABELS.nothingFound);
+  });
+
+  it('are not blamed on the kubelet if systemd timed out', () => {
+    expect(rulesOf(...run(0, 9), TIMED_OUT, ...run(60), ...run(120))).toEqual([
+      'stopped-by-timeout',
+    ]);
   });
 
   it.each([
@@ -178,6 +237,8 @@ describe('stops by a signal', () => {
       [...run(0), ...run(60)].map((line) => `${name} | ${line}`),
     ),
     onKubeadm(900_000),
+    [0, 60, 120].flatMap((at) => run(at, 30, 'interrupt').slice(1)),
+    ['  Normal  Killing  2m (x3 over 40d)  kubelet  Stopping container etcd'],
     [...run(0), ...run(32), zap(64, 'ready to serve client requests')],
   ])('are routine otherwise (%#)', (...lines) => {
     expect(rulesOf(...lines)).toEqual([]);

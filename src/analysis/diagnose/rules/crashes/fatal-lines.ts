@@ -2,6 +2,13 @@
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { CLIENT_PROGRAM, callsEtcd } from '#analysis/diagnose/input/client-signs.ts';
+import {
+  aboutUnit,
+  describedStates,
+  either,
+  IMAGE,
+  withHost,
+} from '#analysis/diagnose/rules/crashes/supervisors.ts';
 import { ANY_PROGRAM as speakers } from '#analysis/diagnose/rules/startup/failed-start.ts';
 import type { LogRecord } from '#analysis/logs/log-record.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
@@ -35,7 +42,7 @@ function crashedProgram(record: LogRecord): 'etcd' | 'other' | 'unknown' {
 function isFatal({ level, format, message, fields }: LogRecord): boolean {
   if (level === 'fatal') return true;
   // The last line of a Kubernetes component
-  if (format === 'klog') return message.startsWith('"command failed"');
+  if (format === 'klog') return /^"(?:command failed|leaderelection lost)"/.test(message);
   // logrus, which k3s and RKE2 use
   return (
     format === 'plain text' &&
@@ -52,7 +59,7 @@ function concernsEtcd(record: LogRecord): boolean {
     /\betcd(?:server)?\b(?!\.io\/)|creating storage factory|create storage backend/i.test(
       message + fields,
     ) ||
-    /\/etcd\/(?:client|etcd[cu]tl)/.test(stack)
+    /\/etcd\/(?:client|etcd[cu]tl)|\/(?:k3s|rke2|k0s|milvus|kube-apiserver)\//.test(stack)
   );
 }
 
@@ -82,16 +89,28 @@ const OF_OTHER: LogMessage = {
 export const namesEtcd = ({ message }: LogRecord): boolean => message.includes('etcd');
 
 /** etcd ends a clean shutdown by raising SIGTERM or SIGINT again, so those do not count. */
-export const ETCD_KILLED: LogMessage = {
-  pattern:
-    /^etcd(?!-?(?:backup|defrag|snapshot))[\w.@-]{0,60}: (?:[Mm]ain process exited, code=(?:killed|dumped), status=(?!15\/|2\/)|Killing process \d+ \(etcd\))|Kill(?:ed)? process \d+ \(etcd\)|ExecStart=\S{0,200}\/etcd .{0,2000}signal=(?:KILL|SEGV|ABRT|BUS)|\(etcd\) of user \d+ dumped core|etcd[\d_-]{0,9} exited with code 13[479]|\betcd\[\d+\]: segfault|\d Killed {2,}\S{0,100}\betcd\b/,
+const ETCD_KILLED: LogMessage = {
+  pattern: either([
+    aboutUnit(/[Mm]ain process exited, code=(?:killed|dumped), status=(?!15\/|2\/)/),
+    aboutUnit(/Main PID: \d+ \(code=(?:killed|dumped), signal=(?!TERM|INT)/),
+    aboutUnit(/Killing process \d+ \(etcd\)|.{0,30} timed out\. Killing/),
+    /ExecStart=\S{0,200}\/etcd .{0,2000}signal=(?:KILL|SEGV|ABRT|BUS)/,
+    /Kill(?:ed)? process \d+ \(etcd\)|\(etcd\) of user \d+ dumped core/,
+    /\betcd\[\d+\]: segfault|\btraps: etcd\[/,
+    /etcd[\d_-]{0,9} exited with code 13[479]|\d Killed {2,}\S{0,100}\betcd\b/,
+  ]),
   when: namesEtcd,
   speakers: ANY_SPEAKER,
 };
 
+const CONTAINER_KILLED: LogMessage = { pattern: /^Exit Code: +13[24579]$/, speakers };
+
+export const killsOfEtcd = (facts: Facts): Occurrence[] =>
+  withHost([...facts.occurrences(ETCD_KILLED), ...describedStates(facts, CONTAINER_KILLED)]);
+
 const HOST_KILLED: LogMessage = {
   pattern:
-    /Killed process \d+ \((?:k3s-server|k3s|rke2)\)|^(?:k3s|rke2-server)\.service: Main process exited, code=(?:killed|dumped), status=(?!15\/|2\/)/,
+    /Killed process \d+ \((?:k3s-server|k3s|rke2|kube-apiserver|milvus)\)|^(?:k3s|rke2-server)\.service: Main process exited, code=(?:killed|dumped), status=(?!15\/|2\/)/,
   speakers: ANY_SPEAKER,
 };
 
@@ -109,6 +128,8 @@ export const FATAL_MESSAGES: readonly LogMessage[] = [
   OF_CLIENT,
   OF_OTHER,
   ETCD_KILLED,
+  CONTAINER_KILLED,
+  IMAGE,
   HOST_KILLED,
 ];
 

@@ -8,6 +8,14 @@ import {
   fatalLinesOfEtcd,
   namesEtcd,
 } from '#analysis/diagnose/rules/crashes/fatal-lines.ts';
+import {
+  aboutPod,
+  aboutUnit,
+  describedStates,
+  either,
+  IMAGE,
+  withHost,
+} from '#analysis/diagnose/rules/crashes/supervisors.ts';
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import { groupBy, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
@@ -20,8 +28,14 @@ import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message
 
 /** The kernel, systemd and `kubectl get pods`. "etcd invoked oom-killer" is not a kill. */
 const OOM_KILL: LogMessage = {
-  pattern:
-    /ut of memory[^:]{0,40}: Kill(?:ed)? process \d+ \(etcd\)|Killed process \d+ \(etcd\).{0,20} total-vm|oom-kill:.{0,2000}task=etcd,|reaped process \d+ \(etcd\)|^etcd(?!-?(?:backup|defrag|snapshot))[\w.@-]{0,60}: (?:Failed with result 'oom-kill'|.{0,60}killed by the OOM killer|systemd-oomd killed)|\betcd-(?!backup|defrag|snapshot|operator)[\w.-]{1,100} +\d\/\d +OOMKilled|victim process: etcd,/,
+  pattern: either([
+    /ut of memory[^:]{0,40}: Kill(?:ed)? process \d+ \(etcd\)/,
+    /Killed process \d+ \(etcd\).{0,20} total-vm|oom-kill:.{0,2000}task=etcd,/,
+    /reaped process \d+ \(etcd\)|victim process: etcd,/,
+    aboutUnit(/Failed with result 'oom-kill'|Active: .{0,50}oom-kill/),
+    aboutUnit(/.{0,60}killed by the OOM killer|systemd-oomd killed/),
+    aboutPod(/\d\/\d +OOMKilled/),
+  ]),
   when: namesEtcd,
   speakers: ANY_SPEAKER,
 };
@@ -39,18 +53,10 @@ const allocationErrors = (facts: Facts): Occurrence[] => [
   ...fatalLinesOfEtcd(facts).filter(({ text }) => NO_HEAP.test(text)),
 ];
 
-// `kubectl describe pod` lists each container's image before its state.
-const IMAGE: LogMessage = { pattern: /^Image: +(?<image>\S+)$/, speakers, isGeneric: true };
 const CONTAINER_KILLED: LogMessage = { pattern: /^Reason: +OOMKilled$/, speakers };
 
-function kills(facts: Facts): Occurrence[] {
-  const images = facts.occurrences(IMAGE);
-  const isEtcd = ({ file, line }: Occurrence): boolean =>
-    /\betcd(?:[:@]|$)/.test(
-      images.findLast((one) => one.file === file && one.line < line)?.values['image'] ?? '',
-    );
-  return [...facts.occurrences(OOM_KILL), ...facts.occurrences(CONTAINER_KILLED).filter(isEtcd)];
-}
+const kills = (facts: Facts): Occurrence[] =>
+  withHost([...facts.occurrences(OOM_KILL), ...describedStates(facts, CONTAINER_KILLED)]);
 
 const OOM_INVOKED: LogMessage = {
   pattern: /(?:^|\s)etcd invoked oom-killer/,

@@ -1,17 +1,31 @@
 /** Members that a supervisor keeps stopping or restarting. */
 
-import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
+import { hasEtcdLog, type Facts } from '#analysis/diagnose/facts/facts.ts';
+import { latest, SERVING, STARTED_ALONE } from '#analysis/diagnose/facts/starts.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
-import { hasEtcdLog } from '#analysis/diagnose/rules/clients/connection.ts';
 import { ANY_SPEAKER as speakers } from '#analysis/diagnose/rules/crashes/fatal-lines.ts';
+import {
+  aboutJob,
+  aboutPod,
+  aboutUnit,
+  describedStates,
+  either,
+  IMAGE,
+  withHost,
+} from '#analysis/diagnose/rules/crashes/supervisors.ts';
 import {
   fillsExcerpt,
   MINUTE,
   roundedDuration,
   SECOND,
 } from '#analysis/diagnose/rules/performance/timing.ts';
-import { episodesOf, oldestFirst, spanOf, unresolved } from '#analysis/diagnose/rules/recurring.ts';
+import {
+  episodesOf,
+  oldestFirst,
+  repeatedEpisodes,
+  spanOf,
+  unresolved,
+} from '#analysis/diagnose/rules/recurring.ts';
 import {
   countOf,
   groupBy,
@@ -20,11 +34,14 @@ import {
   type Detection,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
-import { byMember, failure } from '#analysis/diagnose/rules/startup/failed-start.ts';
+import { byMember, reportErrors } from '#analysis/diagnose/rules/startup/failed-start.ts';
+import type { Cause } from '#analysis/findings/cause.ts';
 import type { FileSummary } from '#analysis/findings/diagnosis.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { BECAME_LEADER } from '#analysis/logs/messages/raft.ts';
 import { SIGNAL_RECEIVED } from '#analysis/logs/messages/server.ts';
+import { goMillis } from '#analysis/logs/time.ts';
+import { elementAt } from '#base/assert.ts';
 
 /** embed/serve.go */
 const LISTENING: LogMessage = { pattern: /^serving (?:insecure )?client (?:traffic|requests)/ };
@@ -39,22 +56,51 @@ const RAFT_STATE: LogMessage = {
 /** The kubelet's log and events */
 const KUBELET_STOP: LogMessage = {
   pattern:
-    /(?:\(x(?<times>\d+) over .{1,120})?(?:Stopping container etcd$|Container etcd failed (?:liveness|startup) probe)|Killing container with a grace period.{0,400}containerName="etcd"/,
+    /(?:\(x(?<times>\d+) over (?:(?<days>\d{1,4})d)?(?<span>[\dhms]{0,9})\).{1,120})?(?:Stopping container etcd$|Container etcd failed (?:liveness|startup) probe)|Killing container with a grace period.{0,400}containerName="etcd"/,
   speakers,
 };
 const PROBE_KILL: LogMessage = {
-  pattern: /Container etcd failed (?:liveness|startup) probe/,
+  pattern: /(?:Container etcd|:\/\/etcd:Container) failed (?:liveness|startup) probe/,
   speakers,
 };
 const BACK_OFF: LogMessage = {
-  pattern:
-    /restarting failed container[= ]etcd(?![\w-])|(?:^|[ -])etcd-(?!backup|defrag|snapshot|operator)[\w.-]{1,100} +0\/1 +CrashLoopBackOff/,
+  pattern: either([
+    /restarting failed container[= ]etcd(?![\w-])/,
+    aboutPod(/0\/1 +CrashLoopBackOff/),
+  ]),
+  speakers,
+};
+const CONTAINER_FAILED: LogMessage = { pattern: /^Exit Code: +[12]$/, speakers };
+
+const UNIT_TIMED_OUT: LogMessage = {
+  pattern: either([
+    aboutUnit(/[Ss]tart operation timed out|Active: activating.{0,30}timeout/),
+    aboutJob(/a timeout was exceeded/),
+  ]),
+  speakers,
+};
+/** systemd, Docker Compose and Talos */
+const EXITED: LogMessage = {
+  pattern: either([
+    aboutUnit(/(?:[Mm]ain process exited, |Main PID: \d+ \()code=exited, status=(?!0|143|130)/),
+    aboutUnit(/Process: .{0,2000}code=exited, status=(?!0|143|130)/),
+    aboutJob(/the control process exited|a fatal signal/),
+    /etcd[\d_-]{0,9} exited with code [12]\b|task "etcd" failed: exit code/,
+  ]),
   speakers,
 };
 
 const SHORT_RUN = 10 * MINUTE;
 /** The kubelet waits up to five minutes before the next start. */
 const STOPS_APART = SHORT_RUN + 5 * MINUTE;
+
+const isFromKeyboard = ({ values }: Occurrence): boolean => values['signal'] === 'interrupt';
+
+/** Returns whether one Kubernetes event stands for several stops in quick succession. */
+function isFrequentEvent({ values: { times, days = '0', span = '' } }: Occurrence): boolean {
+  const millis = Number(days) * 24 * 60 * MINUTE + goMillis(span);
+  return Number(times) >= 3 && millis <= Number(times) * 60 * MINUTE;
+}
 
 /** Returns the signals that came soon after a successful start, each with the run's length. */
 function earlyStops(facts: Facts, stops: readonly Occurrence[]): Map<Occurrence, number> {
@@ -76,8 +122,7 @@ function earlyStops(facts: Facts, stops: readonly Occurrence[]): Map<Occurrence,
     else if (elections.has(one)) up ??= start;
     else if (signals.has(one)) {
       const length = up === undefined ? Infinity : spanOf([up, one]);
-      // An interrupt comes from the keyboard.
-      if (length <= SHORT_RUN && one.values['signal'] !== 'interrupt') early.set(one, length);
+      if (length <= SHORT_RUN && !isFromKeyboard(one)) early.set(one, length);
       [start, up] = [undefined, undefined];
     } else up ??= one;
   }
@@ -113,9 +158,7 @@ function detectSignals(facts: Facts): Detection[] {
     const support = [...(stopped.length === 1 ? backOffs : []), ...shortTerms(facts, member)];
     const least =
       support.length > 0 ? 1 : stopped.length > 1 || mayBeMaintenance(facts, stops) ? 3 : 2;
-    const lines = episodesOf([...early.keys()], STOPS_APART).findLast(
-      (one) => countOf(one) >= least,
-    );
+    const lines = repeatedEpisodes([...early.keys()], STOPS_APART, least).at(-1);
     if (lines === undefined) return [];
     const longest = Math.max(...lines.map((one) => early.get(one) ?? 0));
     return {
@@ -140,8 +183,13 @@ function detectListedStops(facts: Facts): Detection[] {
   const lines = byMember(facts, isList ? SIGNAL_RECEIVED : KUBELET_STOP)
     // `kubectl get events` lists the stops of all pods.
     .flatMap((own) => [...groupBy(own, ({ text }) => /\bpod[/=]\S+/.exec(text)?.[0]).values()])
-    .flatMap((own) => episodesOf(own, STOPS_APART))
-    .findLast((own) => countOf(own) >= 3 || own.some(({ values }) => Number(values['times']) >= 3));
+    .flatMap((own) =>
+      episodesOf(
+        own.filter((one) => !isFromKeyboard(one)),
+        STOPS_APART,
+      ),
+    )
+    .findLast((own) => countOf(own) >= 3 || own.some(isFrequentEvent));
   if (lines === undefined) return [];
   return [
     {
@@ -160,19 +208,29 @@ function detectProbeKills(facts: Facts): Detection[] {
   return [{ member: undefined, isCertain: false, isSymptom: hasEtcdLog(facts), evidence }];
 }
 
-/** Notes in each summary whether the file's last run ended with a signal soon after its start. */
-export function withEarlyStops(facts: Facts): FileSummary[] {
-  const early = byMember(facts, SIGNAL_RECEIVED).flatMap((stops) => [...earlyStops(facts, stops)]);
-  const starts = facts.occurrences(STARTING, SERVING, LISTENING);
-  const final = early.filter(
-    ([stop]) => !starts.some((one) => one.member === stop.member && isAfter(one, stop)),
-  );
-  return facts.files.map((summary, file) => {
-    const [stop, length = 0] = final.findLast(([one]) => one.file === file) ?? [];
-    if (stop?.time === undefined) return summary;
-    return { ...summary, earlyStop: { line: stop.line, seconds: Math.round(length / SECOND) } };
-  });
+/** Notes in each summary whether a signal stopped a member that did not start again. */
+export function withFinalStops(facts: Facts): FileSummary[] {
+  const starts = groupBy(facts.occurrences(STARTING, SERVING, LISTENING), ({ member }) => member);
+  const summaries = [...facts.files];
+  for (const stops of byMember(facts, SIGNAL_RECEIVED)) {
+    const stop = latest(unresolved(stops, starts.get(stops[0]?.member) ?? []));
+    if (stop === undefined) continue;
+    const length = stop.time === undefined ? undefined : earlyStops(facts, stops).get(stop);
+    const seconds = length === undefined ? undefined : Math.round(length / SECOND);
+    summaries[stop.file] = {
+      ...elementAt(facts.files, stop.file),
+      finalStop: { line: stop.line, seconds },
+    };
+  }
+  return summaries;
 }
+
+/** Reports each member's failures as a supervisor saw them, which is without their reason. */
+const reportSupervised = (facts: Facts, lines: readonly Occurrence[], cause: Cause): Detection[] =>
+  [...groupBy(withHost(lines), ({ member }) => member).values()].map((own) => ({
+    ...reportErrors(facts, own, cause),
+    isCertain: false,
+  }));
 
 export const STOP_RULES: readonly Rule[] = [
   {
@@ -187,8 +245,11 @@ export const STOP_RULES: readonly Rule[] = [
       KUBELET_STOP,
       PROBE_KILL,
       BACK_OFF,
+      UNIT_TIMED_OUT,
     ],
     detect: (facts) => {
+      // systemd's timeout accounts for the signals.
+      if (facts.occurrences(UNIT_TIMED_OUT).length > 0) return [];
       const found = detectSignals(facts);
       return found.length > 0 ? found : detectListedStops(facts);
     },
@@ -199,18 +260,26 @@ export const STOP_RULES: readonly Rule[] = [
     messages: [PROBE_KILL],
     detect: detectProbeKills,
   },
-  failure({
+  {
+    id: 'stopped-by-timeout',
+    cause: 'stopped-from-outside',
+    messages: [UNIT_TIMED_OUT, SERVING, STARTED_ALONE],
+    detect: (facts) =>
+      reportSupervised(facts, facts.occurrences(UNIT_TIMED_OUT), 'stopped-from-outside').map(
+        (one) => ({ ...one, isSymptom: true }),
+      ),
+  },
+  {
     id: 'crash-seen-by-supervisor',
     cause: 'crashed',
     isLastResort: true,
-    isCertain: false,
-    messages: [
-      BACK_OFF,
-      {
-        pattern:
-          /^etcd(?!-?(?:backup|defrag|snapshot))[\w.@-]{0,60}: [Mm]ain process exited, code=exited, status=(?!0|143|130)|etcd[\d_-]{0,9} exited with code [12]\b|task "etcd" failed: exit code/,
-        speakers,
-      },
-    ],
-  }),
+    messages: [BACK_OFF, EXITED, CONTAINER_FAILED, IMAGE, SERVING, STARTED_ALONE],
+    detect: (facts) => {
+      const lines = [
+        ...facts.occurrences(BACK_OFF, EXITED),
+        ...describedStates(facts, CONTAINER_FAILED),
+      ];
+      return reportSupervised(facts, lines, 'crashed');
+    },
+  },
 ];

@@ -4,10 +4,10 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { SERVING, STARTED_ALONE } from '#analysis/diagnose/facts/starts.ts';
 import { MEMBER_FAILURES, type Candidate } from '#analysis/diagnose/rank-findings.ts';
 import {
-  ETCD_KILLED,
   FATAL_MESSAGES,
   fatalLinesOfEtcd,
   fatalLinesOfOthers,
+  killsOfEtcd,
 } from '#analysis/diagnose/rules/crashes/fatal-lines.ts';
 import { isNear, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
 import {
@@ -52,7 +52,7 @@ export const UNEXPLAINED_RULES: readonly Rule[] = [
     id: 'crash-killed',
     cause: 'crashed',
     messages,
-    detect: (facts) => perMember(facts, facts.occurrences(ETCD_KILLED)),
+    detect: (facts) => perMember(facts, killsOfEtcd(facts)),
   },
   {
     id: 'crash-of-program',
@@ -81,11 +81,7 @@ function isPartOf(
 
 /** Adds each fatal line to the finding that it belongs to, or else to a new one. */
 export function withFatalLines(found: readonly Candidate[], facts: Facts): Candidate[] {
-  const all = [
-    ...fatalLinesOfEtcd(facts),
-    ...facts.occurrences(ETCD_KILLED),
-    ...fatalLinesOfOthers(facts),
-  ];
+  const all = [...fatalLinesOfEtcd(facts), ...killsOfEtcd(facts), ...fatalLinesOfOthers(facts)];
   const lines = [...new Map(all.map((one) => [one.origin, one])).values()];
   const quoted = new Set(found.flatMap(({ evidence }) => evidence.map(placeOf)));
   const logged = lines.filter(({ text }) => !text.startsWith('panic: '));

@@ -7,7 +7,6 @@ import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-messag
 import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { groupBy } from '#analysis/diagnose/rules/rule.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import { formatLogTime } from '#analysis/logs/time.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 
@@ -25,9 +24,6 @@ export const elapsed = (from: Entry | undefined, to: Entry | undefined): number 
 
 export const isStart = ({ message }: Entry): boolean =>
   message === MEMBER_START || message === SERVER_SETTINGS;
-
-export const clockTime = (time: number | undefined): string | undefined =>
-  time === undefined ? undefined : formatLogTime(time).slice(11, 19);
 
 /** Formats milliseconds in whole seconds. Less than a second is not worth a mention. */
 export const roundedDuration = (millis: number): string | undefined =>

@@ -12,7 +12,6 @@ import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/message
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import {
   activityOf,
-  clockTime,
   elapsed,
   isStart,
   roundedDuration,
@@ -24,6 +23,7 @@ import {
   type Symptom,
 } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
+import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import {
   countOf,
   groupBy,

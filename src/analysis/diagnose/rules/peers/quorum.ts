@@ -5,7 +5,6 @@ import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.t
 import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import {
   activityOf,
-  clockTime,
   elapsed,
   isStart,
   roundedDuration,
@@ -22,7 +21,7 @@ import {
   PUBLISH_FAILED,
   SHUTDOWN,
 } from '#analysis/diagnose/rules/peers/messages.ts';
-import { fillsExcerpt } from '#analysis/diagnose/rules/performance/timing.ts';
+import { clockTime, fillsExcerpt } from '#analysis/diagnose/rules/performance/timing.ts';
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import { countOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { parseInitialCluster } from '#analysis/logs/messages/identity.ts';

@@ -1,5 +1,6 @@
 /** Damage to the bbolt file, `member/snap/db`. */
 
+import type { LogRecord } from '#analysis/logs/log-record.ts';
 import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
@@ -14,6 +15,11 @@ const BBOLT_ON_TOP =
 
 /** A bus error, or a memory fault whose stack trace is cut off. */
 const BUS = /^(?:[^]*SIGBUS|(?![^]*\.(?:io|com)\/))/;
+
+/** Once the file is open, a nil pointer suggests a bug, such as the use of a closed transaction. */
+const mayBeDamage = ({ message, stack }: LogRecord): boolean =>
+  !message.includes('nil pointer') ||
+  /bolt\.Open|freepages|[nN]ewBackend|NewServer|[rR]estore/.test(stack);
 
 const bboltPanic = (pattern: RegExp): LogMessage => ({ pattern, speakers });
 
@@ -84,7 +90,11 @@ export const DATABASE_RULES: readonly Rule[] = firstThatApplies([
     cause: 'db-damaged',
     isCertain: false,
     messages: [
-      { pattern: /^panic: runtime error|^fatal error: (?:unexpected|stack)/, stack: BBOLT_ON_TOP },
+      {
+        pattern: /^panic: runtime error|^fatal error: (?:unexpected|stack)/,
+        stack: BBOLT_ON_TOP,
+        when: mayBeDamage,
+      },
       // A stack trace that was pasted without its panic
       { pattern: /^goroutine \d+ .{0,60}\[running\]/, stack: /bolt\.\(\*DB\)\.freepages/ },
       { pattern: /^unexpected fault address|^fatal error: fault|^\[signal SIGBUS/, stack: BUS },

@@ -1,6 +1,7 @@
 /** Failures while etcd replaces a database file, with the leader's or with a defragmented copy. */
 
 import { nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
+import { CONNECTED, connectionsBeside } from '#analysis/diagnose/rules/clients/connection.ts';
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import { groupBy, quoteKinds, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
@@ -96,14 +97,18 @@ export const snapshotRules = (damageRules: readonly Rule[]): Rule[] => [
   {
     id: 'defrag-failed',
     cause: 'defrag-failed',
-    messages: [NOT_DEFRAGMENTED, DEFRAGMENTED],
+    messages: [NOT_DEFRAGMENTED, DEFRAGMENTED, CONNECTED],
     detect: (facts) =>
       byMember(facts, NOT_DEFRAGMENTED).flatMap((all) => {
         const writer = all[0]?.member;
-        const lines = unresolved(
-          all,
-          facts.occurrences(DEFRAGMENTED).filter(({ member }) => member === writer),
-        );
+        const lines = unresolved(all, [
+          ...facts.occurrences(DEFRAGMENTED).filter(({ member }) => member === writer),
+          // k3s and RKE2 defragment as part of their connection test.
+          ...connectionsBeside(
+            facts,
+            all.filter(({ text }) => text.startsWith('Failed to test')),
+          ),
+        ]);
         if (lines.length === 0) return [];
         const member = lines.every((one) => facts.isInEtcdLog(one)) ? writer : undefined;
         return { member, isSymptom: true, evidence: quoteKinds(lines) };

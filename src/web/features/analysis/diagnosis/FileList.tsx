@@ -10,7 +10,7 @@ import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 
 function Summary({ file }: { readonly file: FileSummary }): JSX.Element {
   const messages = useMessages(englishDiagnosis).files;
-  const { kinds, formats, version, lines, notUnderstood, otherPrograms, earlyStop } = file;
+  const { kinds, formats, version, lines, notUnderstood, otherPrograms, finalStop } = file;
   const parts =
     kinds.length === 0
       ? [messages.lines(lines), messages.unrelated]
@@ -20,9 +20,9 @@ function Summary({ file }: { readonly file: FileSummary }): JSX.Element {
           messages.lines(lines),
           ...(notUnderstood > 0 ? [messages.notUnderstood(notUnderstood)] : []),
           ...(otherPrograms > 0 ? [messages.otherPrograms(otherPrograms)] : []),
-          ...(earlyStop === undefined
+          ...(finalStop === undefined
             ? []
-            : [messages.earlyStop(earlyStop.line, earlyStop.seconds)]),
+            : [messages.finalStop(finalStop.line, finalStop.seconds)]),
         ];
   return (
     <span className={kinds.length === 0 ? 'diagnosis-unrelated' : 'quiet'}>

@@ -8,7 +8,7 @@ import type {
   Description,
 } from '#analysis/findings/describe.ts';
 import type { Diagnosis, Finding } from '#analysis/findings/diagnosis.ts';
-import { formatLogTime } from '#analysis/logs/time.ts';
+import { evidenceClock } from '#analysis/findings/report/lines.ts';
 import { elementAt } from '#base/assert.ts';
 import { Command } from '#web/features/analysis/diagnosis/Command.tsx';
 import type { RichText } from '#base/text/text-span.ts';
@@ -51,13 +51,13 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
       {what.length > 0 && <Paragraph sentences={what} className="finding-what" />}
       {finding.evidence.length > 0 && (
         <ul className="finding-evidence" aria-label={messages.evidence}>
-          {finding.evidence.map(({ file, line, time, text, count }, at) => (
+          {finding.evidence.map(({ file, line, time, isZoneUnknown, text, count }, at) => (
             <li key={at}>
               <code>
                 <b>
                   {elementAt(diagnosis.files, file).name}:{line}
                 </b>{' '}
-                {time !== undefined && <time>{formatLogTime(time).slice(11, 19)} UTC </time>}
+                {time !== undefined && <time>{evidenceClock(time, isZoneUnknown)} </time>}
                 {text} {count > 1 && <small>{messages.times(count)}</small>}
               </code>
             </li>

@@ -30,6 +30,11 @@ function NoFindings({ diagnosis }: FindingsProps): JSX.Element {
     <Card as="section" padding="normal" gap={8} className="tool-card finding finding-none">
       <h2>{healthy.title}</h2>
       <p className="finding-what">{healthy.summary(lines)}</p>
+      {files.some(({ finalStop }) => finalStop !== undefined) && (
+        <Card as="p" padding="compact" tone="warning">
+          {healthy.stopped}
+        </Card>
+      )}
       {withoutLog.length > 0 && <p>{healthy.missingLogs(withoutLog)}</p>}
       {notUnderstood > 0 && <p>{healthy.notUnderstood(notUnderstood)}</p>}
       <p>{healthy.next}</p>
