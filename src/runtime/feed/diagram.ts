@@ -26,6 +26,8 @@ import type {
 const HEARTBEATS_MAX = 2_000;
 const FLIGHTS_MAX = 6_000;
 const SPANS_MAX = 3_000;
+/** Saves that take this long outlive the others, of which traffic adds thousands per second. */
+const STALL_MICROS = 100_000;
 /** Maximum flights per response. The newest are kept. */
 export const RESPONSE_FLIGHTS_MAX = 1_500;
 /** Maximum send times to track for messages that have not arrived yet. */
@@ -42,9 +44,11 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 const isHeartbeat = (kind: MessageView['kind']): boolean =>
   kind === 'heartbeat' || kind === 'heartbeat-ack';
 
-/** Drops the oldest tenth of a list that exceeds the limit. */
-function bound<T>(list: T[], limit: number): void {
-  if (list.length > limit) list.splice(0, Math.ceil(limit / 10));
+const saveKey = (actor: number, op: number): number => op * FIRST_CLIENT + actor;
+
+/** Removes and returns the oldest tenth of a list that exceeds the limit. */
+function bound<T>(list: T[], limit: number): readonly T[] {
+  return list.length > limit ? list.splice(0, Math.ceil(limit / 10)) : [];
 }
 
 /** Mutable; owned by a run. */
@@ -55,8 +59,10 @@ export class HistoryBuilder {
   readonly #open = new Map<EventId, Mutable<FlightRecord>>();
   readonly #roles: RoleRecord[] = [];
   readonly #lives: LifeRecord[] = [];
-  #saves: Mutable<OpenSave>[] = [];
-  readonly #saving = new Map<string, Mutable<OpenSave>>();
+  readonly #saves: OpenSave[] = [];
+  /** Long saves that are older than all of the above. */
+  readonly #stalls: OpenSave[] = [];
+  readonly #saving = new Map<number, Mutable<OpenSave>>();
   readonly #applied: AppliedRecord[] = [];
   /** Send times of messages between clients and members, by event ID. */
   readonly #sent = new Map<EventId, number>();
@@ -92,12 +98,12 @@ export class HistoryBuilder {
         return this.#call(event, label);
       case 'save-submitted':
         // Only fsynced writes take time.
-        return event.sync ? this.#save(event.id, event.op, event.at) : undefined;
+        return event.sync ? this.saveStarted(eventActor(event.id), event.op, event.at) : undefined;
       case 'save-completed':
-        return this.#saved(event.id, event.op, event.at);
+        return this.saveEnded(eventActor(event.id), event.op, event.at);
       case 'applied':
         this.#applied.push({ lane: this.#laneOf(event.id), at: event.at, index: event.index });
-        return bound(this.#applied, SPANS_MAX);
+        return void bound(this.#applied, SPANS_MAX);
       case 'member-started':
         return this.#live(event.member, event.at, 'up');
       case 'member-killed':
@@ -114,16 +120,14 @@ export class HistoryBuilder {
     }
   }
 
-  /** Drops the flights and saves in progress, which would otherwise seem never to end. */
+  /** Drops the flights in progress, which would otherwise seem never to end. */
   skipped(at: number): void {
     this.#gaps.from = Math.min(this.#gaps.from, at);
     this.#gaps.to = at;
-    if (this.#open.size + this.#saving.size === 0) return;
+    if (this.#open.size === 0) return;
     this.#flights = this.#flights.filter(({ endedAt }) => endedAt !== undefined);
     this.#heartbeats = this.#heartbeats.filter(({ endedAt }) => endedAt !== undefined);
-    this.#saves = this.#saves.filter(({ to }) => to !== undefined);
     this.#open.clear();
-    this.#saving.clear();
   }
 
   /** Returns whether events in a time range may have been skipped. */
@@ -164,7 +168,7 @@ export class HistoryBuilder {
       flights: flights.slice(-RESPONSE_FLIGHTS_MAX),
       roles: this.#roles.filter((record) => record.at <= to),
       lives: this.#lives.filter((record) => record.at <= to),
-      saves: this.#saves
+      saves: [...this.#stalls, ...this.#saves]
         .filter((save) => save.from <= to && (save.to ?? to) >= from)
         .map(({ lane, from: began, to: ended }) => ({ lane, from: began, to: ended })),
       applied: this.#applied.filter((record) => record.at >= from && record.at <= to),
@@ -193,11 +197,11 @@ export class HistoryBuilder {
     this.#roles.unshift(...earlier.#roles.filter((record) => record.at <= at));
     this.#lives.unshift(...earlier.#lives.filter((record) => record.at <= at));
     this.#applied.unshift(...earlier.#applied.filter((record) => record.at <= at));
-    for (const save of earlier.#saves) {
+    for (const save of [...earlier.#stalls, ...earlier.#saves]) {
       if (save.from > at) continue;
       const own = (save.to ?? Infinity) <= at ? save : { ...save, to: undefined };
       this.#saves.push(own);
-      if (own.to === undefined) this.#saving.set(`${own.actor}/${own.op}`, own);
+      if (own.to === undefined) this.#saving.set(saveKey(own.actor, own.op), own);
     }
     for (const [event, sent] of earlier.#sent) if (sent <= at) this.#sent.set(event, sent);
     for (const client of earlier.#clients) this.#clients.add(client);
@@ -270,16 +274,18 @@ export class HistoryBuilder {
     bound(this.#flights, FLIGHTS_MAX);
   }
 
-  #save(id: EventId, op: number, at: number): void {
-    const actor = eventActor(id);
-    const save: Mutable<OpenSave> = { lane: this.#laneOf(id), from: at, to: undefined, actor, op };
+  saveStarted(actor: number, op: number, at: number): void {
+    const lane = this.#actorNames.actorName(actor);
+    const save: Mutable<OpenSave> = { lane, from: at, to: undefined, actor, op };
     this.#saves.push(save);
-    bound(this.#saves, SPANS_MAX);
-    this.#saving.set(`${actor}/${op}`, save);
+    for (const old of bound(this.#saves, SPANS_MAX))
+      if ((old.to ?? Infinity) - old.from >= STALL_MICROS) this.#stalls.push(old);
+    bound(this.#stalls, SPANS_MAX);
+    this.#saving.set(saveKey(actor, op), save);
   }
 
-  #saved(id: EventId, op: number, at: number): void {
-    const key = `${eventActor(id)}/${op}`;
+  saveEnded(actor: number, op: number, at: number): void {
+    const key = saveKey(actor, op);
     const save = this.#saving.get(key);
     if (save !== undefined) save.to = at;
     this.#saving.delete(key);

@@ -47,6 +47,9 @@ export interface EventListener {
   addRaft(id: EventId, at: number, event: RaftEvent, cause: EventId, label: string): void;
   /** Called when routine events at this time (µs) were not decoded. */
   skipped?(at: number): void;
+  /** Called for the fsyncs among those events, because any of them may turn out to be a stall. */
+  saveStarted?(actor: number, op: number, at: number): void;
+  saveEnded?(actor: number, op: number, at: number): void;
 }
 
 /** Mutable. Owned by the simulation worker. */
@@ -134,6 +137,11 @@ export class FeedBuilder {
         kind === TRACE_SCHEMA['save-completed'].kind && this.#memory.lostTicks.has(actor);
       if (endsStall || !isRoutineEvent(kind, r))
         this.#addRecord(block.subarray(start, start + length));
+      else if (kind === TRACE_SCHEMA['save-completed'].kind)
+        this.#listener?.saveEnded?.(actor, r.varint(), this.#now ?? at);
+      // The first field of this record is `op`, and the last is `sync`.
+      else if (kind === TRACE_SCHEMA['save-submitted'].kind && block[start + length - 1] === 1)
+        this.#listener?.saveStarted?.(actor, r.varint(), this.#now ?? at);
       r.skip(start + length - r.offset);
     }
     this.#listener?.skipped?.(this.#now ?? 0);

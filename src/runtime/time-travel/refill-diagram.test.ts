@@ -37,6 +37,11 @@ describe('a hurried feed', () => {
     ]);
   });
 
+  it('records every fsync', () => {
+    const query = { from: 0, to: hurried.run.played, heartbeats: false };
+    expect(hurried.run.history.history(query).saves).toEqual(full.run.history.history(query).saves);
+  });
+
   it('leaves no message in flight forever, and the trace fills the gaps in the diagram', () => {
     const { history, window, actorNames, played } = hurried.run;
     const query = { from: played - 50_000, to: played, heartbeats: true };
