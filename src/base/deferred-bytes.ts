@@ -5,31 +5,38 @@
 
 import { assert } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { encodeWith, VARINT_BYTES_MAX, Writer } from '#base/codec.ts';
+import { encodeWith, Writer } from '#base/codec.ts';
 
 export interface DeferredBytes {
   readonly length: number;
-  /** Writes the same `length` bytes whenever it is called, so it may read only immutable data. */
-  writeTo(w: Writer): void;
+  /**
+   * Yields the same `length` bytes whenever it is called, so it may read only immutable data. The
+   * caller can pause between chunks, and must not modify them. A chunk may be empty.
+   */
+  chunks(): Iterable<Bytes>;
 }
 
 /** Wraps bytes that are already encoded. They must not change afterward. */
 export const asDeferred = (bytes: Bytes): DeferredBytes => ({
   length: bytes.length,
-  writeTo: (w) => void w.raw(bytes),
+  chunks: () => [bytes],
 });
 
 export const concatDeferred = (parts: readonly DeferredBytes[]): DeferredBytes => ({
   length: parts.reduce((sum, { length }) => sum + length, 0),
-  writeTo: (w) => {
-    for (const part of parts) part.writeTo(w);
+  *chunks() {
+    for (const part of parts) yield* part.chunks();
   },
 });
 
+export function writeDeferred(w: Writer, bytes: DeferredBytes): void {
+  for (const chunk of bytes.chunks()) w.raw(chunk);
+}
+
 /** Encodes the bytes into a new array. */
 export function encodeDeferred(bytes: DeferredBytes): Bytes {
-  const w = new Writer(bytes.length + VARINT_BYTES_MAX);
-  bytes.writeTo(w);
+  const w = new Writer(bytes.length);
+  writeDeferred(w, bytes);
   assert(w.length === bytes.length, () => `wrote ${w.length} of ${bytes.length} deferred bytes`);
   return w.view();
 }

@@ -1,7 +1,7 @@
 /** The keys that are attached to one lease. */
 
 import { compareBytes, fromLatin1, type Bytes } from '#base/bytes.ts';
-import { varintSize, type Reader, type Writer } from '#base/codec.ts';
+import { encodeWith, varintSize, type Reader, type Writer } from '#base/codec.ts';
 import type { DeferredBytes } from '#base/deferred-bytes.ts';
 
 const nameOf = (key: Bytes): string => fromLatin1(key, 0, key.length);
@@ -43,7 +43,7 @@ export class LeaseKeys {
     const keys = [...this.#keys.values()];
     return (this.#captured = {
       length: varintSize(keys.length) + this.#encodedBytes,
-      writeTo: (w) => writeKeys(w, keys.toSorted(compareBytes)),
+      chunks: () => [encodeWith(writeKeys, keys.toSorted(compareBytes))],
     });
   }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { leaseId, simTime } from '#base/brand.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
-import { encodeDeferred } from '#base/deferred-bytes.ts';
+import { encodeDeferred, writeDeferred } from '#base/deferred-bytes.ts';
 import { LEASE_TTL_MAX_SECONDS, Lessor, REVOKE_RETRY_MICROS } from '#etcd/lease/lessor.ts';
 
 const SECOND = 1_000_000;
@@ -102,7 +102,7 @@ describe('Lessor', () => {
     lessor.attach(A, utf8('k'));
     const copy = (what: 'replicated' | 'all'): Lessor => {
       const w = new Writer();
-      lessor.capture(what).writeTo(w);
+      writeDeferred(w, lessor.capture(what));
       return Lessor.restore(new Reader(w.finish()), SECOND);
     };
     expect(copy('all').list()).toEqual(lessor.list());

@@ -11,7 +11,7 @@
 import { leaseId, simTime, MICROS_PER_SECOND, type LeaseId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { varintSize, type Reader, type Writer } from '#base/codec.ts';
-import { encodeNow, type DeferredBytes } from '#base/deferred-bytes.ts';
+import { encodeNow, writeDeferred, type DeferredBytes } from '#base/deferred-bytes.ts';
 import { LeaseKeys } from '#etcd/lease/lease-keys.ts';
 
 export const LEASE_TTL_MAX_SECONDS = 9_000_000_000n;
@@ -316,10 +316,12 @@ export class Lessor {
     const headBytes = 2 + varintSize(leases.length);
     return {
       length: leases.reduce((sum, { keys }) => sum + GRANT_BYTES + keys.length, headBytes),
-      writeTo: (w) => {
-        w.bool(false).bool(false).varint(leases.length);
-        for (const lease of leases.toSorted(byId)) lease.keys.writeTo(writeGrant(w, lease));
-      },
+      chunks: () =>
+        encodeNow((w) => {
+          w.bool(false).bool(false).varint(leases.length);
+          for (const lease of leases.toSorted(byId))
+            writeDeferred(writeGrant(w, lease), lease.keys);
+        }).chunks(),
     };
   }
 

@@ -72,7 +72,7 @@ export class MemoryDisk implements Disk {
     this.#throwIfFull(name);
     this.#remember(name, true);
     this.#rewrites++;
-    this.#files.set(name, 'writeTo' in bytes ? MemoryFile.deferred(bytes) : new MemoryFile(bytes));
+    this.#files.set(name, 'chunks' in bytes ? MemoryFile.deferred(bytes) : new MemoryFile(bytes));
     this.#pending.push({ type: 'replace', name, bytes: 0 });
   }
 
@@ -174,6 +174,15 @@ export class MemoryDisk implements Disk {
       const content = this.read(name) ?? EMPTY_BYTES;
       return { name, size: content.length, crc: crc32c(content) };
     });
+  }
+
+  /** Does a little of the work of the next {@link save}. See {@link MemoryFile.encodeAhead}. */
+  encodeAhead(): readonly Bytes[] | undefined {
+    for (const file of this.#files.values()) {
+      const blocks = file.encodeAhead();
+      if (blocks !== undefined) return blocks;
+    }
+    return undefined;
   }
 
   /**

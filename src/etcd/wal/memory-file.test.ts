@@ -2,13 +2,16 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { elementAt } from '#base/assert.ts';
 import { concatBytes, equalBytes, type Bytes } from '#base/bytes.ts';
-import { asDeferred } from '#base/deferred-bytes.ts';
+import { asDeferred, concatDeferred } from '#base/deferred-bytes.ts';
 import { sampleSize } from '#base/testing/sampling.ts';
 import { MemoryFile } from '#etcd/wal/memory-file.ts';
 
 const SOURCE = Uint8Array.from({ length: 40_000 }, (_, i) => i % 251);
 const size = fc.oneof(fc.nat(SOURCE.length), fc.constantFrom(0, 1, 16_383, 16_384, 32_768));
-const action = fc.tuple(fc.constantFrom('append', 'defer', 'truncate', 'flip', 'read'), size);
+const action = fc.tuple(
+  fc.constantFrom('append', 'defer', 'ahead', 'truncate', 'flip', 'read'),
+  size,
+);
 
 test('a file matches a plain array, and never changes its earlier copies', () => {
   fc.assert(
@@ -21,8 +24,10 @@ test('a file matches a plain array, and never changes its earlier copies', () =>
         if (type === 'append') {
           file.append(bytes);
           model = concatBytes([model, bytes]);
-        } else if (type === 'defer')
-          [file, model] = [MemoryFile.deferred(asDeferred(bytes)), bytes];
+        } else if (type === 'defer') {
+          const halves = [bytes.subarray(0, n >> 1), bytes.subarray(n >> 1)];
+          [file, model] = [MemoryFile.deferred(concatDeferred(halves.map(asDeferred))), bytes];
+        } else if (type === 'ahead') file.encodeAhead();
         else if (type === 'read' || n >= model.length)
           expect(equalBytes(file.read(n, n), model.subarray(n, 2 * n))).toBe(true);
         else if (type === 'truncate') [file, model] = [file.prefix(n), model.subarray(0, n)];

@@ -3,9 +3,9 @@
  * growing, copying or checkpointing a file never copies its older bytes.
  */
 
-import { elementAt } from '#base/assert.ts';
+import { assert, elementAt } from '#base/assert.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { encodeDeferred, type DeferredBytes } from '#base/deferred-bytes.ts';
+import type { DeferredBytes } from '#base/deferred-bytes.ts';
 
 /** Checkpoints store blocks of this size. */
 const BLOCK_BYTES = 16 * 1024;
@@ -16,8 +16,9 @@ export class MemoryFile {
   /** The bytes after the last full block, followed by unused space. */
   #tail = EMPTY_BYTES;
   #length: number;
-  /** The whole content, until it is first needed. */
+  /** The whole content, until all of it is encoded. */
   #deferred: DeferredBytes | undefined;
+  #unencoded: Iterator<Bytes> | undefined;
 
   /** Creates a file that shares some full blocks, followed by a copy of `rest`. */
   constructor(rest = EMPTY_BYTES, blocks: readonly Bytes[] = []) {
@@ -38,6 +39,10 @@ export class MemoryFile {
 
   append(bytes: Bytes): void {
     this.#encode();
+    this.#write(bytes);
+  }
+
+  #write(bytes: Bytes): void {
     for (let from = 0; from < bytes.length;) {
       const used = this.#length % BLOCK_BYTES;
       const count = Math.min(bytes.length - from, BLOCK_BYTES - used);
@@ -97,10 +102,30 @@ export class MemoryFile {
     if (shared !== undefined) this.#blocks[index] = block;
   }
 
-  #encode(): void {
-    if (this.#deferred === undefined) return;
-    const bytes = encodeDeferred(this.#deferred);
+  /**
+   * Does about one block's worth of the work of encoding deferred content.
+   * @returns the blocks that it completed, or undefined if no work was left
+   */
+  encodeAhead(): readonly Bytes[] | undefined {
+    const content = this.#deferred;
+    if (content === undefined) return undefined;
+    const chunks = (this.#unencoded ??= content.chunks()[Symbol.iterator]());
+    const before = this.#blocks.length;
+    for (let next = chunks.next(); next.done !== true; next = chunks.next()) {
+      this.#write(next.value);
+      if (next.value.length === 0 || this.#blocks.length > before)
+        return this.#blocks.slice(before);
+    }
+    assert(
+      this.#length === content.length,
+      () => `encoded ${this.#length} of ${content.length} deferred bytes`,
+    );
     this.#deferred = undefined;
-    this.append(bytes);
+    this.#unencoded = undefined;
+    return [];
+  }
+
+  #encode(): void {
+    while (this.#deferred !== undefined) this.encodeAhead();
   }
 }

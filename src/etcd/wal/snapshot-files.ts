@@ -6,8 +6,8 @@
 
 import { assertDefined } from '#base/assert.ts';
 import { logIndex, term } from '#base/brand.ts';
-import type { Bytes } from '#base/bytes.ts';
-import { DecodeError, Reader } from '#base/codec.ts';
+import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { crc32c } from '#base/crc32c.ts';
 import { asDeferred, type DeferredBytes } from '#base/deferred-bytes.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
@@ -17,6 +17,8 @@ import { parseSnapshotName, snapshotName } from '#etcd/wal/segment-name.ts';
 /** Number of snapshots retained (`--max-snapshots`). */
 export const SNAPSHOTS_KEPT = 5;
 const CRC_BYTES = 4;
+/** The checksum comes first, so the reader gets an empty chunk for this many checksummed bytes. */
+const PAUSE_BYTES = 64 * 1024;
 
 /** A stored snapshot. `data` uses the member's own encoding. */
 export interface SnapshotFile {
@@ -33,14 +35,21 @@ export function saveSnapshotFile(
   disk: Disk,
   { mark, data }: { readonly mark: SnapshotMark; readonly data: Bytes | DeferredBytes },
 ): number {
-  const content = 'writeTo' in data ? data : asDeferred(data);
+  const content = 'chunks' in data ? data : asDeferred(data);
   const length = CRC_BYTES + content.length;
   disk.replace(snapshotName(mark.term, mark.index), {
     length,
-    writeTo: (w) => {
-      const start = w.length;
-      content.writeTo(w.u32(0));
-      w.setU32(start, w.crc(0, start + CRC_BYTES));
+    *chunks() {
+      const chunks: Bytes[] = [];
+      let [crc, unpaused] = [0, 0];
+      for (const chunk of content.chunks()) {
+        chunks.push(chunk);
+        crc = crc32c(chunk, crc);
+        for (unpaused += chunk.length; unpaused >= PAUSE_BYTES; unpaused -= PAUSE_BYTES)
+          yield EMPTY_BYTES;
+      }
+      yield new Writer(CRC_BYTES).u32(crc).finish();
+      yield* chunks;
     },
   });
   return length;

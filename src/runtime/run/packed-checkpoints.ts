@@ -7,10 +7,10 @@
  */
 
 import { assertDefined } from '#base/assert.ts';
-import { readBlocks, writeBlocks } from '#base/blocks.ts';
+import { readBlocks } from '#base/blocks.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { DecodeError, Reader, VARINT_BYTES_MAX, Writer } from '#base/codec.ts';
-import { seal, unseal } from '#runtime/run/checksummed.ts';
+import { DecodeError, Reader, Writer } from '#base/codec.ts';
+import { seal, sealBlocks, unseal } from '#runtime/run/checksummed.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { joinView, splitView } from '#runtime/run/view-parts.ts';
 import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts';
@@ -137,9 +137,7 @@ export class PackedCheckpoints {
       (used.get(pack) ?? 0) >= pack.size * USED_SHARE_MIN;
     const fresh = blocks.filter((block) => !isKept(this.#places.get(block)?.pack));
     if (fresh.length === 0) return;
-    const w = new Writer(sizeOf(fresh) + (fresh.length + 1) * VARINT_BYTES_MAX);
-    writeBlocks(w, fresh);
-    changes.set(`${PACK}${this.#next}`, seal(w.view()));
+    changes.set(`${PACK}${this.#next}`, sealBlocks(fresh));
     this.#place(this.#next++, fresh);
   }
 

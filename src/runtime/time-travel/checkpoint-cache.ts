@@ -15,6 +15,7 @@
 
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import type { ChunkPool, PooledBytes } from '#runtime/time-travel/chunk-pool.ts';
+import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { TraceMarks } from '#runtime/time-travel/trace-marks.ts';
 import { splitView, joinView } from '#runtime/run/view-parts.ts';
@@ -54,6 +55,8 @@ export class CheckpointCache {
   readonly #limit: number;
   #kept: CacheEntry[];
   #floor: number;
+  /** Blocks that are waiting for the next checkpoint. */
+  readonly #reserved: PooledBytes[] = [];
   /** Times of the checkpoints that have been checked against a replay. */
   readonly #proved = new Set<number>();
   /** Trace hashes recorded as the run played. */
@@ -125,6 +128,15 @@ export class CheckpointCache {
     return { from, to };
   }
 
+  /** Deduplicates some blocks of the next checkpoint now, so that adding it takes less time. */
+  reserve(blocks: readonly Bytes[]): void {
+    if (blocks.length > 0) this.#reserved.push(this.#pool.keepWhole(blocks));
+  }
+
+  #releaseReserved(): void {
+    for (const each of this.#reserved.splice(0)) this.#pool.release(each);
+  }
+
   /** Adds a checkpoint, replacing any with the same time. */
   add({ at, checkpoint, view }: StoredCheckpoint): void {
     const { world, members } = checkpoint;
@@ -137,6 +149,7 @@ export class CheckpointCache {
       this.#pool.keepWhole(stateBlocks),
       this.#pool.keepWhole(diskBlocks),
     ]);
+    this.#releaseReserved();
     this.#drop((kept) => kept.at === at);
     this.#kept.push({
       at,
@@ -212,6 +225,7 @@ export class CheckpointCache {
   }
 
   clear(): void {
+    this.#releaseReserved();
     this.#drop(() => true);
   }
 

@@ -23,6 +23,10 @@ const BURST_TRACE_BYTES = 8 * 1024 * 1024;
 /** Minimum interval between checkpoints, except in such a burst, in virtual µs. */
 const LEAST_MICROS = 250_000;
 
+/** Snapshot files are encoded at this many blocks at first, and then one per this many virtual µs. */
+const BLOCKS_AT_ONCE = 256;
+const MICROS_PER_BLOCK = 200;
+
 const COST_SHARE = 20;
 /** Minimum wall time before an optional checkpoint, in µs. */
 const WALL_LEAST = 60_000;
@@ -42,6 +46,8 @@ export class CheckpointSpacing {
   #traceBytes: number;
   /** Earliest wall time for an optional checkpoint, in µs. */
   #nextWall: number;
+  /** Virtual time up to which {@link prepare} has done its share of the work. */
+  #preparedTo: number | undefined;
 
   /** @param now returns the wall time in µs */
   constructor(now: () => number, { played, sim }: RunProgress, past: CheckpointCache) {
@@ -72,6 +78,25 @@ export class CheckpointSpacing {
     return sim.traceBytes - this.#traceBytes >= BURST_TRACE_BYTES;
   }
 
+  /**
+   * Does this step's share of the work for a checkpoint that is due. Each new etcd snapshot holds
+   * all of a member's data, and encoding them in one go would stall playback for seconds.
+   * @returns whether to take the checkpoint now, because it is ready or cannot wait any longer
+   */
+  prepare({ played, host, sim }: LiveRun, past: CheckpointCache): boolean {
+    this.#preparedTo ??= played - BLOCKS_AT_ONCE * MICROS_PER_BLOCK;
+    while (this.#preparedTo < played) {
+      const blocks = host.encodeAhead();
+      if (blocks === undefined) return true;
+      past.reserve(blocks);
+      this.#preparedTo += Math.max(1, blocks.length) * MICROS_PER_BLOCK;
+    }
+    return (
+      (sim.nextStepAt() ?? Infinity) - this.#at > CHECKPOINT_GAP_SOFT_MAX ||
+      sim.traceBytes - this.#traceBytes >= 2 * BURST_TRACE_BYTES
+    );
+  }
+
   /** Takes a checkpoint. The simulator must be between steps. */
   async take(run: LiveRun, past: CheckpointCache): Promise<StoredCheckpoint> {
     const before = this.#now();
@@ -85,6 +110,7 @@ export class CheckpointSpacing {
 
   #passed({ played, sim }: RunProgress): void {
     this.#at = played;
+    this.#preparedTo = undefined;
     this.#traceBytes = sim.traceBytes;
   }
 }

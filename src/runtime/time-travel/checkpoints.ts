@@ -46,6 +46,7 @@ export class Checkpoints {
     const spacing = this.#spacing;
     if (spacing === undefined || !(spacing.isDue(run, past) || spacing.isInBurst(run)))
       return undefined;
+    if (!spacing.prepare(run, past)) return undefined;
     this.#unstored = past.deduplicated(await spacing.take(run, past));
     return checkpointSize(this.#unstored.checkpoint);
   }

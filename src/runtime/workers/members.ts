@@ -148,6 +148,15 @@ export class WorkerMemberHost implements MemberHost {
       : fromSerializable<InspectResult<Query>>(reply.answer);
   }
 
+  /** Calls {@link MemoryDisk.encodeAhead} for the members in this thread, until one has work. */
+  encodeAhead(): readonly Bytes[] | undefined {
+    for (const { actor, here, known } of this.#places.values()) {
+      const blocks = known === undefined ? here.disk(actor).encodeAhead() : undefined;
+      if (blocks !== undefined) return blocks;
+    }
+    return undefined;
+  }
+
   async checkpoint(actor: number): Promise<MemberCheckpoint> {
     const place = this.#place(actor);
     const { how, known } = place;

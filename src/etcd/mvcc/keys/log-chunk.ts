@@ -5,7 +5,6 @@
 
 import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Writer } from '#base/codec.ts';
 import { countWhile } from '#etcd/mvcc/keys/count-while.ts';
 import { REF_STEP, type ChangeRef } from '#etcd/mvcc/keys/record.ts';
 import { StoredRevision } from '#etcd/mvcc/keys/stored-revision.ts';
@@ -62,15 +61,15 @@ export class LogChunk {
     return chunk;
   }
 
-  /** Writes the rows in [from, to). Changes that are adjacent in memory are copied together. */
-  write(w: Writer, from: number, to: number): void {
+  /** Yields the encoded rows in [from, to). Changes that are adjacent in memory come together. */
+  *encoded(from: number, to: number): Iterable<Bytes> {
     for (let row = from; row < to;) {
       const buffer = assertDefined(this.#buffers[row], 'buffer of a change');
       const start = this.#cell(row, COLUMN.start);
       let end = start;
       while (row < to && this.#buffers[row] === buffer && this.#cell(row, COLUMN.start) === end)
         end = this.#cell(row++, COLUMN.end);
-      w.raw(buffer.subarray(start, end));
+      yield buffer.subarray(start, end);
     }
   }
 

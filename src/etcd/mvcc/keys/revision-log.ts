@@ -6,7 +6,7 @@
 
 import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { encodeWith, varintSize, type Writer } from '#base/codec.ts';
+import { encodeWith, type Writer } from '#base/codec.ts';
 import type { DeferredBytes } from '#base/deferred-bytes.ts';
 import { countWhile } from '#etcd/mvcc/keys/count-while.ts';
 import { LogChunk } from '#etcd/mvcc/keys/log-chunk.ts';
@@ -31,7 +31,8 @@ interface Span {
 
 function writeSpans(w: Writer, spans: readonly Span[]): void {
   w.varint(spans.reduce((sum, { from, to }) => sum + to - from, 0));
-  for (const { chunk, from, to } of spans) chunk.write(w, from, to);
+  for (const { chunk, from, to } of spans)
+    for (const bytes of chunk.encoded(from, to)) w.raw(bytes);
 }
 
 export class RevisionLog {
@@ -167,9 +168,13 @@ export class RevisionLog {
   /** Returns the encoding of the current changes and their number, without visiting them. */
   capture(): DeferredBytes {
     const spans = this.#spans(0, Infinity);
+    const count = encodeWith((w, length) => void w.varint(length), this.#length);
     return {
-      length: this.#chunks.reduce((sum, { bytes }) => sum + bytes, varintSize(this.#length)),
-      writeTo: (w) => writeSpans(w, spans),
+      length: this.#chunks.reduce((sum, { bytes }) => sum + bytes, count.length),
+      *chunks() {
+        yield count;
+        for (const { chunk, from, to } of spans) yield* chunk.encoded(from, to);
+      },
     };
   }
 

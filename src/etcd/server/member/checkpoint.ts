@@ -18,6 +18,7 @@ import {
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { BlockSource } from '#base/blocks.ts';
 import { DecodeError, readFormatVersion, Reader, Writer } from '#base/codec.ts';
+import { writeDeferred } from '#base/deferred-bytes.ts';
 import { decodeAs, decodePlain, encodePlain } from '#base/serializable.ts';
 import { decodeWatches, encodeWatches } from '#etcd/mvcc/watch/watch-codec.ts';
 import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
@@ -74,7 +75,7 @@ export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
     .u64(server.ids.save());
   encodeWalPosition(w, server.wal.position);
   w.bytes(saveState(server.raft, server.log, blocks));
-  captureMachine(server.machine, 'all', blocks).writeTo(w);
+  writeDeferred(w, captureMachine(server.machine, 'all', blocks));
   w.bytes(encodeWatches(server.machine.kv));
   writeLoop(w, server.loop);
   server.proposals.save(w);
