@@ -25,7 +25,6 @@ import {
   type Shell,
 } from '#runtime/terminal/terminals.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import { LOAD_CLIENT } from '#base/load-client.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { BreakAction } from '#terminal/sim-command.ts';
@@ -37,7 +36,6 @@ import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
 import type { BreakCommandResult } from '#sim/conditions/waits.ts';
 import type { MemberResult } from '#sim/state/member-host.ts';
 import type { RunSpec, TimedCommand } from '#sim/commands/spec.ts';
-import { findClient } from '#sim/state/sim-state.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import { trimFeed } from '#protocol/trim-feed.ts';
@@ -362,12 +360,9 @@ export class LiveRun {
     return accepted;
   }
 
-  /** The most recent feed items, oldest first, for display when the user returns to this run. */
+  /** Recent and important feed items, oldest first, for display when the user returns to this run. */
   get recentFacts(): readonly FeedItem[] {
-    // Without traffic, an unbroken account of the last requests is worth more than older events.
-    return findClient(this.sim.core, LOAD_CLIENT) === undefined
-      ? this.#recent.slice(-RECENT_MAX)
-      : trimFeed(this.#recent, RECENT_MAX);
+    return trimFeed(this.#recent, RECENT_MAX);
   }
 
   /** Queries a member. Resolves to undefined if it is not running. */
