@@ -48,6 +48,33 @@ test.describe('error handling', () => {
     },
   );
 
+  test(
+    'a write that fails halfway leaves the stored run intact',
+    FRESH_BROWSER,
+    async ({ playground, page }) => {
+      await playground.open();
+      await playground.type('play new --nodes 3 --seed 7');
+      await expect(playground.runLine).toHaveText(/3 members · seed 7/);
+      await playground.waitForLeader();
+      // Fail the record after `spec`, so that only the replacement of the run is affected.
+      for (const worker of page.workers().filter((each) => each.url().includes('simulation')))
+        await worker.evaluate(() => {
+          let hasSpec = false;
+          IDBObjectStore.prototype.put = new Proxy(Reflect.get(IDBObjectStore.prototype, 'put'), {
+            apply: (put, store, args: [unknown, string]) => {
+              if (hasSpec) throw new DOMException('out of memory', 'DataCloneError');
+              hasSpec = args[1] === 'spec';
+              return put.apply(store, args);
+            },
+          });
+        });
+      await playground.type('play new --nodes 5 --seed 8');
+      await expect(page.getByText('Browser storage is blocked')).toBeVisible();
+      await page.reload();
+      await expect(playground.runLine).toHaveText(/3 members · seed 7/);
+    },
+  );
+
   test("an oversized value is rejected with etcd's error, and the next write succeeds", async ({
     playground,
   }) => {

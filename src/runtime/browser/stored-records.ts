@@ -61,10 +61,17 @@ export async function openRecords(
     write: async (changes) => {
       const transaction = database.transaction(STORE, 'readwrite', { durability: 'relaxed' });
       const { store, done } = transaction;
-      for (const [key, bytes] of changes)
-        void (bytes === undefined ? store.delete(key) : store.put(whole(bytes), key)).catch(
-          () => undefined,
-        ); // `done` reports the same error.
+      try {
+        for (const [key, bytes] of changes)
+          void (bytes === undefined ? store.delete(key) : store.put(whole(bytes), key)).catch(
+            () => undefined,
+          ); // `done` reports the same error.
+      } catch (error) {
+        // A large value may fail to copy. The browser would still commit the changes before it.
+        void done.catch(() => undefined);
+        transaction.abort();
+        throw error;
+      }
       // From here on, the browser completes the transaction even if the tab closes.
       if (!endsWithTab) transaction.commit();
       await done;
