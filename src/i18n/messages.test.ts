@@ -136,6 +136,7 @@ const NOTICES: readonly Notice[] = [
   { type: 'no-storage', detail: 'd' },
   { type: 'second-tab' },
   { type: 'run-too-large' },
+  { type: 'replay-too-large', at: 1000 },
   { type: 'restored', now: 1000 },
   { type: 'restored', now: 1000, older: 'goes-on' },
   { type: 'restored', now: 1000, older: 'played-again' },

@@ -81,6 +81,8 @@ export type Notice =
   | { readonly type: 'second-tab' }
   /** Playback paused because the tab may run out of memory. */
   | { readonly type: 'run-too-large' }
+  /** A replay ended at `at` (virtual µs) for the same reason. */
+  | { readonly type: 'replay-too-large'; readonly at: number }
   /** What to look for in the scenario that was just opened, in the user's language. */
   | { readonly type: 'look-for'; readonly text: string }
   /**

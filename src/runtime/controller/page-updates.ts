@@ -150,8 +150,8 @@ export class PageUpdates {
     const [news, timeline] = [shown.feed.take(), run.timeline.take()];
     const isWhole = this.#travel.whole.recordedHead < 0;
     if (!isWhole) run.terminals.adoptWatches();
-    const forgotten = this.#travel.takeEvictionNotice();
-    if (forgotten !== undefined) this.tell(forgotten);
+    for (const notice of [this.#travel.takeEvictionNotice(), this.#travel.takeSizeNotice()])
+      if (notice !== undefined) this.tell(notice);
     const update: Update = {
       frame: this.#frame(run, shown, time),
       feed: this.#feedReset ? shown.recentFacts : news,

@@ -22,10 +22,12 @@ interface PlayedSession extends SessionState {
 /** Mutable; owned by the session. */
 export class PlayLoop {
   readonly #session: PlayedSession;
-  readonly #sizeGuard = new SizeGuard();
+  #sizeGuard = new SizeGuard();
   readonly #checkpoints: Checkpoints;
   /** Whether steps have run since the last page update. */
   #hasUnsentSteps = false;
+  /** Whether the run's size paused it at the last step. */
+  #isTooLarge = false;
 
   constructor(session: PlayedSession) {
     this.#session = session;
@@ -34,8 +36,11 @@ export class PlayLoop {
 
   /** Continues with a run that was just opened or moved to a different time. */
   reset(run: LiveRun): void {
-    this.#session.playback.reset();
-    this.#checkpoints.reset(run, this.#session.travel.past);
+    const { playback, travel } = this.#session;
+    playback.reset();
+    this.#checkpoints.reset(run, travel.past);
+    // If the run is already too large here, the user was warned on the way.
+    this.#sizeGuard = new SizeGuard(travel.past.sizeAt(run.played));
   }
 
   /**
@@ -46,19 +51,29 @@ export class PlayLoop {
     const session = this.#session;
     if (run !== session.run) return false;
     const bytes = await this.#checkpoints.played(run, session.travel.past);
-    const isTooLarge = bytes !== undefined && this.#sizeGuard.shouldPause(bytes);
-    if (isTooLarge) {
+    this.#isTooLarge = bytes !== undefined && this.#sizeGuard.shouldPause(bytes);
+    if (this.#isTooLarge) {
       session.halt(run);
       session.updates.tell({ type: 'run-too-large' });
     }
     if ((await session.guide?.played(run)) === true) return true;
-    if (!session.breakpoints.isOn) return isTooLarge;
+    if (!session.breakpoints.isOn) return this.#isTooLarge;
     const hit = await session.breakpoints.played(run, run.actors);
-    if (hit === undefined) return isTooLarge;
+    if (hit === undefined) return this.#isTooLarge;
     session.halt(run);
     session.updates.stopped(hit);
     return true;
   };
+
+  /**
+   * Runs all steps up to a virtual time (µs) as fast as possible, unless the run grows too large.
+   * Must be called from the queue.
+   */
+  async runTo(run: LiveRun, end: number): Promise<void> {
+    while ((run.sim.nextStepAt() ?? Infinity) <= end && (await run.runNextStep()))
+      if ((await this.stops(run)) && this.#isTooLarge) break;
+    run.savePosition();
+  }
 
   /** Schedules the next slice, which schedules the one after it. */
   schedule(): void {

@@ -1,6 +1,5 @@
 /** Controller methods for creating, saving, sharing and restoring runs. */
 
-import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { Session } from '#runtime/controller/session.ts';
 import { stateToText } from '#runtime/share/shared-state.ts';
 import { readImportedFile } from '#runtime/controller/open-file.ts';
@@ -13,13 +12,6 @@ import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunControls } from '#protocol/controller.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 
-/** Runs all steps up to a virtual time (µs), as fast as possible. */
-async function runTo(session: Session, run: LiveRun, end: number): Promise<void> {
-  while ((run.sim.nextStepAt() ?? Infinity) <= end && (await run.runNextStep()))
-    await session.loop.stops(run);
-  run.savePosition();
-}
-
 async function openCopy(session: Session, text: string): Promise<OpenFileError | undefined> {
   const loaded = loadScenario('copy.play', text, session.environment.programs);
   if (loaded.type === 'error') return { type: 'script', message: loaded.message };
@@ -27,7 +19,7 @@ async function openCopy(session: Session, text: string): Promise<OpenFileError |
   // keys.
   await Promise.all([
     session.runs.replace(() => session.keeper.startSpec(loaded.spec)),
-    session.withRun((run) => runTo(session, run, loaded.end)),
+    session.withRun((run) => session.loop.runTo(run, loaded.end)),
   ]);
   return undefined;
 }
@@ -88,7 +80,7 @@ export function runControls(session: Session): RunControls {
         read.type === 'script' && toEnd
           ? session.withRun((run) => {
               session.halt(run);
-              return runTo(session, run, read.end);
+              return session.loop.runTo(run, read.end);
             })
           : undefined;
       await Promise.all([opened, ended]);

@@ -153,7 +153,7 @@ export class Session {
 
   /** Replays a shared run in the background and reports whether its trace matches the original. */
   async #verifySharedRun(given: RunExport, run: LiveRun): Promise<void> {
-    const notice = await verifySharedTrace(given, (at) => this.travel.replaySharedRun(run, at));
+    const notice = await verifySharedTrace(given, (head) => this.travel.replaySharedRun(run, head));
     await this.turn(() => {
       this.updates.timelineChanged();
       if (notice !== undefined) this.updates.tell(notice);

@@ -9,14 +9,22 @@ const STATE_BYTES_MAX = 384 * MIB;
 /** How much more the state may grow each time the user resumes. */
 const GRACE_BYTES = 64 * MIB;
 
-/** Mutable. Owned by the session. */
+const limitAfter = (bytes: number): number =>
+  bytes > STATE_BYTES_MAX ? bytes + GRACE_BYTES : STATE_BYTES_MAX;
+
+/** Mutable. One for live playback, and one for each replay into unknown times. */
 export class SizeGuard {
-  #limit = STATE_BYTES_MAX;
+  #limit: number;
+
+  /** @param bytes the size that the run already has */
+  constructor(bytes = 0) {
+    this.#limit = limitAfter(bytes);
+  }
 
   /** @param bytes the size of the checkpoint that was just taken */
   shouldPause(bytes: number): boolean {
     const isOver = bytes > this.#limit;
-    const next = bytes > STATE_BYTES_MAX ? bytes + GRACE_BYTES : STATE_BYTES_MAX;
+    const next = limitAfter(bytes);
     this.#limit = isOver ? next : Math.min(this.#limit, next);
     return isOver;
   }

@@ -360,7 +360,7 @@ export class LiveRun {
     return accepted;
   }
 
-  /** Recent and important feed items, oldest first, for display when the user returns to this run. */
+  /** Recent and important feed items, oldest first, shown when the user returns to this run. */
   get recentFacts(): readonly FeedItem[] {
     return trimFeed(this.#recent, RECENT_MAX);
   }

@@ -3,6 +3,7 @@
 import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
 import { HeadlessRun, type HeadlessRunSetup } from '#runtime/time-travel/replay/headless-run.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import type { RunHead } from '#runtime/run/run-head.ts';
 import type { RunExport } from '#runtime/share/export-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
@@ -23,17 +24,16 @@ export async function traceHashAt(
 
 /**
  * Compares a shared run's trace hash with that of a local replay.
- * @param replay returns the trace hash up to and including a time, or undefined if the user left
- * the run
+ * @param replay returns the trace hash at the head, or undefined if it did not get there
  * @returns a notice if the hashes differ, or if they match for a run from another engine version;
  * otherwise undefined
  */
 export async function verifySharedTrace(
   { head, spec: { engine: made } }: RunExport,
-  replay: (at: number) => Promise<string | undefined>,
+  replay: (head: RunHead) => Promise<string | undefined>,
 ): Promise<Notice | undefined> {
   if (head === undefined) return undefined;
-  const hash = await replay(head.at).catch(() => 'failed');
+  const hash = await replay(head).catch(() => 'failed');
   if (hash === undefined) return undefined;
   const same = hash === head.trace;
   return same && made === ENGINE_VERSION

@@ -114,6 +114,11 @@ export class CheckpointCache {
     return this.next(at - 1) === at;
   }
 
+  /** Returns the size in bytes of the checkpoint at exactly this time, if there is one. */
+  sizeAt(at: number): number | undefined {
+    return this.has(at) ? this.#kept.find((kept) => kept.at === at)?.size : undefined;
+  }
+
   /**
    * Returns the checkpoint interval around `at` for verification by replay, and marks it as
    * verified. `from` is -1 for the start of the run. Returns undefined if there is no such interval

@@ -23,7 +23,7 @@ const BURST_TRACE_BYTES = 8 * 1024 * 1024;
 /** Minimum interval between checkpoints, except in such a burst, in virtual µs. */
 const LEAST_MICROS = 250_000;
 
-/** Snapshot files are encoded at this many blocks at first, and then one per this many virtual µs. */
+/** The number of snapshot blocks to encode at first, and the virtual µs per further block. */
 const BLOCKS_AT_ONCE = 256;
 const MICROS_PER_BLOCK = 200;
 

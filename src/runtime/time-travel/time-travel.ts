@@ -39,6 +39,7 @@ import {
   type ReplayToOptions,
 } from '#runtime/time-travel/replay/replica.ts';
 import { WholeBranch } from '#runtime/time-travel/whole-branch.ts';
+import type { RunHead } from '#runtime/run/run-head.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { playStep } from '#runtime/playback/playback.ts';
 import type { TimedCommand } from '#sim/commands/spec.ts';
@@ -81,6 +82,8 @@ export class TimeTravel {
   #origin = 0;
   /** Whether the UI has been notified that early times are unreachable. */
   #isEvictionReported = false;
+  /** Where a replay ended because the run grew too large, until the UI is notified. */
+  #stoppedAt: number | undefined;
   /**
    * Seek counter, used to cancel the replays of superseded seeks. Dragging the timeline requests
    * times faster than they can be replayed, and only the last one matters.
@@ -115,6 +118,7 @@ export class TimeTravel {
     this.#origin = origin?.at ?? 0;
     this.#isEvictionReported = takenOver !== undefined;
     this.#isMismatchReported = false;
+    this.#stoppedAt = undefined;
     this.leave();
     this.#older = takenOver && new OlderPast({ ...takenOver, origin, pool: this.branches.pool });
     for (const branch of this.branches.all) {
@@ -150,6 +154,13 @@ export class TimeTravel {
     const since = this.#earliest;
     if (since !== this.#older?.from.at) return { type: 'past-forgotten', since };
     return { type: 'older-past', since, isLost: this.#older.isLost };
+  }
+
+  /** Returns a notice if a replay has just ended early because the run grew too large. */
+  takeSizeNotice(): Notice | undefined {
+    const at = this.#stoppedAt;
+    this.#stoppedAt = undefined;
+    return at === undefined ? undefined : { type: 'replay-too-large', at };
   }
 
   /**
@@ -192,18 +203,21 @@ export class TimeTravel {
 
   /**
    * Replays a shared run to its head in the background, so that its full timeline is available.
-   * @returns the trace hash at the head, or undefined if the run was replaced in the meantime
+   * @returns the trace hash at the head, or undefined if the run was replaced or is too large
    */
-  async replaySharedRun(run: LiveRun, head: number): Promise<string | undefined> {
+  async replaySharedRun(run: LiveRun, head: RunHead): Promise<string | undefined> {
     const { past, branches } = this;
     this.#unseenPast = past;
     const whole = await replayTo(
-      head,
-      this.#replay(run, { isStale: () => branches !== this.branches }),
+      head.at,
+      this.#replay(run, { guardAfter: -1, isStale: () => branches !== this.branches }),
     );
     if (whole === undefined) return undefined;
-    const trace = whole.sim.traceHash().hash;
-    if (past === this.past && this.whole.recordedHead === head) this.whole.learn(whole, trace);
+    const trace = whole.playhead < head.at ? undefined : whole.sim.traceHash().hash;
+    if (past !== this.past || this.whole.recordedHead !== head.at) return trace;
+    if (trace === undefined) this.#stoppedAt = whole.playhead;
+    // With the original hash, sharing the run again still includes the part that was not replayed.
+    this.whole.learn(whole, trace ?? head.trace);
     return trace;
   }
 
@@ -286,15 +300,18 @@ export class TimeTravel {
     // page on fast and slow machines.
     const isFirstLook = this.#unseenPast === this.past && this.whole.recordedHead >= 0;
     this.#unseenPast = undefined;
+    const measuredTo = isFirstLook ? run.played : (this.past.times.at(-1) ?? -1);
     const found = await replayTo(until, {
       ...replay,
       startBy: isFirstLook ? this.#earliest : undefined,
+      guardAfter: until > run.played ? measuredTo : undefined,
     });
     if (found === undefined) return;
     this.#replica = found;
     this.#isRewound = true;
     this.whole.recordTimeline(run);
-    this.#verifyWhenIdle(until, replay);
+    if (found.playhead < until) this.#stoppedAt = found.playhead;
+    else this.#verifyWhenIdle(until, replay);
   }
 
   /**

@@ -171,25 +171,29 @@ function isThere(selection: Selection | undefined, frame: Frame): boolean {
 const isOfBranches = ({ type }: Notice): boolean =>
   type === 'branched' || type === 'undone' || type === 'replaced';
 
+const isOfSize = ({ type }: Notice): boolean =>
+  type === 'run-too-large' || type === 'replay-too-large';
+
 /** Returns true for notices that become obsolete when the run changes. */
 const isOfRun = (notice: Notice): boolean =>
   notice.type === 'restored' ||
   notice.type === 'look-for' ||
-  notice.type === 'run-too-large' ||
+  isOfSize(notice) ||
   isOfBranches(notice);
 
 /**
- * Appends notices, keeping only the newest branch notices. Older ones are redundant because the
- * branch list shows every branch.
+ * Appends notices, keeping only the newest about branches and about the run's size. Older ones are
+ * redundant, and the branch list shows every branch.
  */
 function withNotices(
   before: readonly NoticeState[],
   noticed: readonly NoticeState[],
 ): readonly NoticeState[] {
   if (noticed.length === 0) return before;
-  const kept = noticed.some(({ notice }) => isOfBranches(notice))
-    ? before.filter(({ notice }) => !isOfBranches(notice))
-    : before;
+  const renewed = [isOfBranches, isOfSize].filter((isOf) =>
+    noticed.some(({ notice }) => isOf(notice)),
+  );
+  const kept = before.filter(({ notice }) => !renewed.some((isOf) => isOf(notice)));
   return [...kept, ...noticed];
 }
 

@@ -4,6 +4,7 @@
  */
 
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
+import { SizeGuard } from '#runtime/playback/size-guard.ts';
 import { LiveRun, type ResumedRunState } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
@@ -88,6 +89,11 @@ export interface ReplayToOptions {
   readonly known: LiveRun | undefined;
   /** Ignores checkpoints after this time (virtual µs). */
   readonly startBy?: number | undefined;
+  /**
+   * After this time (virtual µs), the replay ends early if the run grows too large. The replica's
+   * playhead shows how far it got.
+   */
+  readonly guardAfter?: number | undefined;
   /** Returns whether the request has been superseded. Checked after each turn. */
   readonly isStale: () => boolean;
   /** Defaults to the speed for a waiting user. */
@@ -149,9 +155,17 @@ export async function replayTo(at: number, replay: ReplayToOptions): Promise<Liv
 async function advanceReplica(
   run: LiveRun,
   at: number,
-  { environment, past, isStale, onDiffers, pace = FOREGROUND_SPEED }: ReplayToOptions,
+  {
+    environment,
+    past,
+    isStale,
+    onDiffers,
+    guardAfter = Infinity,
+    pace = FOREGROUND_SPEED,
+  }: ReplayToOptions,
 ): Promise<LiveRun | undefined> {
   const spacing = new CheckpointSpacing(environment.now, run, past);
+  const guard = new SizeGuard(past.sizeAt(guardAfter));
   let turn = environment.now();
   for (
     let next = run.sim.nextStepAt();
@@ -166,7 +180,12 @@ async function advanceReplica(
     const missed = past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
     if (missed !== undefined)
       onDiffers?.(`replay to ${missed.at} µs: the trace differs from the original`);
-    if (spacing.isDue(run, past)) await spacing.take(run, past);
+    const isGuarded = run.played > guardAfter;
+    if (spacing.isDue(run, past) || (isGuarded && spacing.isInBurst(run)))
+      await spacing.take(run, past);
+    // A concurrent replay may have taken the checkpoint.
+    const bytes = isGuarded ? past.sizeAt(run.played) : undefined;
+    if (bytes !== undefined && guard.shouldPause(bytes)) return run;
     if (environment.now() - turn > pace.turnMicros) {
       await new Promise<void>((resolve) => environment.after(pace.restMillis, resolve));
       if (isStale()) return undefined;
