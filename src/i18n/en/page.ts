@@ -504,7 +504,7 @@ export const english = defineNamespace('page', {
         case 'run-too-large':
           return 'Paused because the cluster holds so much data that this tab may run out of memory. Save the run and stop any traffic before you continue.';
         case 'replay-too-large':
-          return `The replay stopped at ${formatTime(notice.at)} s, where the cluster holds so much data that this tab may run out of memory. Nothing is lost. To continue anyway, resume the run or drag the timeline past that time.`;
+          return `The replay stopped at ${formatTime(notice.at)} s because memory may run out. You can still run the rest.`;
         case 'past-forgotten':
           return `Only the recent part of a long run is kept in memory: ${formatTime(notice.since)} s is now the earliest time you can rewind to. Saved runs and links include the full history.`;
         case 'older-past':

@@ -433,7 +433,7 @@ export const messages: LocaleMessages = {
         case 'run-too-large':
           return '集群数据过多，此标签页可能耗尽内存，因此已暂停。请先保存运行并停止负载，再继续。';
         case 'replay-too-large':
-          return `重放已在 ${formatTime(notice.at)} s 处停止：此时集群数据过多，此标签页可能耗尽内存。后续内容没有丢失。如仍要继续，请恢复运行，或将时间线拖到该时刻之后。`;
+          return `重放已在 ${formatTime(notice.at)} s 处停止，以免耗尽内存。后续内容没有丢失，仍可继续运行。`;
         case 'past-forgotten':
           return `内存中只保留最近的一段，现在最早只能回到 ${formatTime(notice.since)} s。保存的运行文件或链接仍包含从头开始的全部内容。`;
         case 'older-past':
