@@ -25,6 +25,8 @@ export const CHROMIUM = {
 /** Serves a built site. */
 export async function serve(config: InlineConfig): Promise<PreviewServer> {
   const server = await preview({
+    // Vite's remark on a busy port would end up in the output of `--json`.
+    logLevel: 'warn',
     ...config,
     preview: { host: '127.0.0.1', port: 4300, strictPort: false },
   });
