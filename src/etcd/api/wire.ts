@@ -174,7 +174,7 @@ export class BinaryWriter {
 /** Bounds-checked reader. */
 export class BinaryReader {
   readonly #bytes: Bytes;
-  readonly #longFields: 'copy' | 'view';
+  readonly #byteFields: 'copy' | 'view';
   /** Length of the input in bytes. */
   readonly len: number;
   /** Offset of the next byte. */
@@ -183,11 +183,11 @@ export class BinaryReader {
   depth = 0;
 
   /**
-   * @param longFields how to return long byte fields. A view saves an allocation, but retains the
-   * whole input.
+   * @param byteFields how to return the byte fields of long input. A view saves an allocation,
+   * but retains the whole input.
    */
-  constructor(bytes: Bytes, longFields: 'copy' | 'view' = 'copy') {
-    this.#longFields = longFields;
+  constructor(bytes: Bytes, byteFields: 'copy' | 'view' = 'copy') {
+    this.#byteFields = byteFields;
     this.#bytes = bytes;
     this.len = bytes.length;
   }
@@ -255,7 +255,7 @@ export class BinaryReader {
   bytes(): Uint8Array {
     const size = this.uint32();
     const at = this.#take(size);
-    return size > IN_HEAP_BYTES_MAX && this.#longFields === 'view'
+    return this.len > IN_HEAP_BYTES_MAX && this.#byteFields === 'view'
       ? this.#bytes.subarray(at, at + size)
       : this.#bytes.slice(at, at + size);
   }

@@ -3,6 +3,8 @@
  * the step in which it outgrows its table.
  */
 
+import { assertDefined } from '#base/assert.ts';
+
 const SHARD_BITS = 6;
 /** The golden ratio, which spreads similar keys over the high bits. */
 const MULTIPLIER = 0x9e3779b1;
@@ -13,10 +15,11 @@ function shardOf(key: string): number {
   return hash >>> (32 - SHARD_BITS);
 }
 
-const NO_SHARDS = Array.from({ length: 2 ** SHARD_BITS }, () => undefined);
+/** A smaller map is not divided, because one table stays in the processor's cache. */
+const UNDIVIDED_MAX = 1024;
 
 export class ShardedMap<V> {
-  readonly #shards: (Map<string, V> | undefined)[] = [...NO_SHARDS];
+  #shards = [new Map<string, V>()];
   #size = 0;
 
   get size(): number {
@@ -24,16 +27,23 @@ export class ShardedMap<V> {
   }
 
   get(key: string): V | undefined {
-    return this.#shards[shardOf(key)]?.get(key);
+    return this.#shard(key).get(key);
   }
 
   set(key: string, value: V): void {
-    const shard = (this.#shards[shardOf(key)] ??= new Map<string, V>());
+    const shard = this.#shard(key);
     const before = shard.size;
     this.#size += shard.set(key, value).size - before;
+    if (this.#shards.length > 1 || this.#size <= UNDIVIDED_MAX) return;
+    this.#shards = Array.from({ length: 2 ** SHARD_BITS }, () => new Map<string, V>());
+    for (const [moved, its] of shard) this.#shard(moved).set(moved, its);
   }
 
   delete(key: string): void {
-    if (this.#shards[shardOf(key)]?.delete(key) === true) this.#size--;
+    if (this.#shard(key).delete(key)) this.#size--;
+  }
+
+  #shard(key: string): Map<string, V> {
+    return assertDefined(this.#shards[this.#shards.length === 1 ? 0 : shardOf(key)], 'shard');
   }
 }

@@ -259,8 +259,8 @@ export class Metrics {
   /** Records the duration of an apply or range read. Only waiting consumes virtual time. */
   worked(operation: string, isOk: boolean, micros: number): void {
     const all = isOk ? this.succeeded : this.failed;
-    const times = all.get(operation) ?? fresh(WORK_BUCKETS_MICROS);
-    all.set(operation, times);
+    let times = all.get(operation);
+    if (times === undefined) all.set(operation, (times = fresh(WORK_BUCKETS_MICROS)));
     observeIn(times, WORK_BUCKETS_MICROS, micros);
   }
 
