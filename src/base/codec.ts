@@ -7,6 +7,7 @@
 import {
   EMPTY_BYTES,
   fromUtf8Between,
+  IN_HEAP_BYTES_MAX,
   UTF8_BYTES_PER_UNIT,
   writeUtf8,
   type Bytes,
@@ -58,13 +59,19 @@ export function varintSize(value: number): number {
 /** The smallest number whose varint has more than four bytes. */
 const FOUR_GROUPS = 0x10_00_00_00;
 
+/** A platform's own {@link writeUtf8}, which is faster for all but short text. */
+export type NativeUtf8 = (text: string, out: Uint8Array, from: number) => number;
+const NATIVE_UNITS_MIN = 64;
+
 /** Appends values to a growing buffer. */
 export class Writer {
   #buffer: Uint8Array<ArrayBuffer>;
   #capacity = 0;
   #length = 0;
+  readonly #nativeUtf8: NativeUtf8 | undefined;
 
-  constructor(capacity = 256) {
+  constructor(capacity = 256, nativeUtf8?: NativeUtf8) {
+    this.#nativeUtf8 = nativeUtf8;
     this.#buffer = new Uint8Array(capacity);
     this.#capacity = capacity;
   }
@@ -202,6 +209,8 @@ export class Writer {
 
   text(value: string): this {
     const n = value.length;
+    if (n >= NATIVE_UNITS_MIN && this.#nativeUtf8 !== undefined)
+      return this.#textWith(this.#nativeUtf8, value);
     const before = this.#length;
     // ASCII strings, by far the most common, need no intermediate array.
     this.varint(n).#reserve(n);
@@ -211,7 +220,7 @@ export class Writer {
       const code = value.charCodeAt(i);
       if (code >= 0x80) {
         this.#length = before;
-        return this.#textBeyondAscii(value);
+        return this.#textWith(writeUtf8, value);
       }
       buffer[start + i] = code;
     }
@@ -219,10 +228,10 @@ export class Writer {
     return this;
   }
 
-  #textBeyondAscii(value: string): this {
+  #textWith(encode: NativeUtf8, value: string): this {
     const start = this.beginBytes();
     this.#reserve(UTF8_BYTES_PER_UNIT * value.length);
-    this.#length = writeUtf8(value, this.#buffer, start);
+    this.#length = encode(value, this.#buffer, start);
     this.endBytes(start);
     return this;
   }
@@ -270,6 +279,8 @@ export function encodeWith<T>(
   if (w.length <= IDLE_BYTES_MAX) idle = w;
   return w.finish();
 }
+
+const KEPT_SHARE_MIN = 7 / 8;
 
 /** Reads values written by {@link Writer}. */
 export class Reader {
@@ -373,9 +384,16 @@ export class Reader {
     return n === 0 ? EMPTY_BYTES : this.#bytes.slice(this.skip(n), this.#at);
   }
 
-  /** Returns a copy of the bytes that were read since an earlier offset. */
-  copySince(offset: number): Bytes {
-    return this.#bytes.slice(offset, this.#at);
+  /**
+   * Returns the bytes that were read since an earlier offset, for keeping. They are copied unless
+   * they nearly fill the source's buffer, so that buffer must never be overwritten.
+   */
+  keepSince(offset: number): Bytes {
+    const bytes = this.#bytes;
+    const size = this.#at - offset;
+    return size > IN_HEAP_BYTES_MAX && size >= KEPT_SHARE_MIN * bytes.buffer.byteLength
+      ? bytes.subarray(offset, this.#at)
+      : bytes.slice(offset, this.#at);
   }
 
   raw(n: number): Bytes {

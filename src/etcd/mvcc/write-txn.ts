@@ -4,6 +4,7 @@
  * Reads see the transaction's own writes.
  */
 
+import { appended } from '#base/appended.ts';
 import { assert } from '#base/assert.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { leaseId, revision, type LeaseId, type Revision } from '#base/brand.ts';
@@ -30,7 +31,7 @@ export class WriteTxn {
   readonly #state: StoreState;
   readonly #main: Revision;
   readonly #onEnd: ((committed: WriteTxnResult) => void) | undefined;
-  readonly #changes: StoredRevision[] = [];
+  #changes: StoredRevision[] = [];
   #ended = false;
 
   /**
@@ -125,7 +126,7 @@ export class WriteTxn {
   }
 
   #add(engineKey: string, change: Change, history: KeyHistory | undefined): void {
-    this.#changes.push(storeChange(this.#state, change, engineKey, history));
+    this.#changes = appended(this.#changes, storeChange(this.#state, change, engineKey, history));
   }
 
   #tombstone(key: Bytes): Change {

@@ -11,10 +11,12 @@
  * displays.
  */
 
+import { appended } from '#base/appended.ts';
 import { assertDefined } from '#base/assert.ts';
-import { DecodeError, Reader, Writer } from '#base/codec.ts';
+import { DecodeError, Reader, type Writer } from '#base/codec.ts';
 import { eventIdFromNumber, eventId, simTime, type EventId, type SimTime } from '#base/brand.ts';
-import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { TraceBuffer, type BlockOwner } from '#etcd/trace/buffer.ts';
 
 /** Field encoding: u = varint, id = unsigned 64-bit, t = text, b = bytes, f = flag. */
 type FieldType = 'u' | 'id' | 't' | 'b' | 'f';
@@ -205,20 +207,19 @@ const LAYOUTS = Object.entries(TRACE_SCHEMA).map(([type, { kind, fields }]): Lay
 const LAYOUT_BY_KIND = new Map(LAYOUTS.map((layout) => [layout.kind, layout]));
 const LAYOUT_BY_TYPE = new Map(LAYOUTS.map((layout) => [layout.type, layout]));
 
-/**
- * Blocks are slices of a shared buffer of about this size. Most are under 100 bytes, and allocating
- * a buffer for each is expensive.
- */
-const BUFFER_BYTES = 4096;
-const ROOM_BYTES_MIN = 512;
-/** After a long block, the next buffer has room for several more, up to this size. */
-const BUFFER_BYTES_MAX = 64 * 1024;
+function writeField(w: Writer, fieldType: FieldType, value: unknown): void {
+  if (fieldType === 'u') w.varint(value as number); // The schema declares a number.
+  else if (fieldType === 't') w.text(value as string); // The schema declares text.
+  else if (fieldType === 'b') w.bytes(value as Bytes); // The schema declares bytes.
+  else if (fieldType === 'id') w.u64(value as bigint); // The schema declares an ID.
+  else w.bool(value as boolean); // The schema declares a flag.
+}
 
 /** Writes and numbers one actor's events. Mutable and owned by the actor. */
-export class TraceWriter {
-  #out = new Writer(BUFFER_BYTES);
-  /** Offset of the first event not yet taken. */
-  #from = 0;
+export class TraceWriter implements BlockOwner {
+  readonly #buffer: TraceBuffer;
+  /** The blocks that have ended, but have not been taken. */
+  #blocks: Bytes[] | undefined;
   readonly #actor: number;
   #next: number;
 
@@ -227,7 +228,8 @@ export class TraceWriter {
    * @param next the 1-based number of the next event, continuing from the actor's previous
    * incarnation
    */
-  constructor(actor: number, next: number) {
+  constructor(actor: number, next: number, buffer = new TraceBuffer()) {
+    this.#buffer = buffer;
     this.#actor = actor;
     this.#next = next;
   }
@@ -241,37 +243,37 @@ export class TraceWriter {
   emit<K extends TraceKind>(type: K, at: SimTime, cause: EventId, fields: TraceFields<K>): EventId {
     const id = eventId(this.#actor, this.#next++);
     const layout = assertDefined(LAYOUT_BY_TYPE.get(type), type);
-    const w = this.#out;
+    const w = this.#buffer.writerFor(this);
     const start = w.beginBytes();
     w.varint(id).varint(cause).varint(at).varint(layout.kind);
     // Only keys from the schema are read.
     const values = fields as Readonly<Record<string, FieldValue<FieldType>>>;
-    for (const { name, fieldType } of layout.fields) {
-      const value = values[name];
-      if (fieldType === 'u') w.varint(value as number); // The schema determines each value's type.
-      else if (fieldType === 'id') w.u64(value as bigint); // The schema declares a string.
-      else if (fieldType === 't') w.text(value as string); // The schema declares bytes.
-      else if (fieldType === 'b') w.bytes(value as Bytes); // The schema determines the type.
-      else w.bool(value as boolean); // The schema declares a flag.
+    let written = 0;
+    // Reading properties in their own order needs no lookup, and callers usually follow the schema.
+    for (const name in values) {
+      const field = layout.fields[written];
+      if (field?.name !== name) break;
+      writeField(w, field.fieldType, values[name]);
+      written++;
     }
+    if (written < layout.fields.length)
+      for (const { name, fieldType } of layout.fields.slice(written))
+        writeField(w, fieldType, values[name]);
     w.endBytes(start);
     return id;
   }
 
-  /** Whether any events have not been taken yet. */
-  get hasEvents(): boolean {
-    return this.#out.length > this.#from;
+  addBlock(block: Bytes): void {
+    this.#blocks = appended(this.#blocks, block);
   }
 
   /** Returns the events written since the last call. The returned bytes are never overwritten. */
   take(): Bytes {
-    if (!this.hasEvents) return EMPTY_BYTES;
-    const bytes = this.#out.view(this.#from);
-    const { room } = this.#out;
-    if (room < Math.max(ROOM_BYTES_MIN, bytes.length) || this.#out.length > BUFFER_BYTES_MAX)
-      this.#out = new Writer(Math.min(BUFFER_BYTES + 8 * bytes.length, BUFFER_BYTES_MAX));
-    this.#from = this.#out.length;
-    return bytes;
+    this.#buffer.endBlock();
+    const blocks = this.#blocks;
+    if (blocks === undefined) return EMPTY_BYTES;
+    this.#blocks = undefined;
+    return blocks.length === 1 ? (blocks[0] ?? EMPTY_BYTES) : concatBytes(blocks);
   }
 }
 

@@ -9,6 +9,7 @@ import {
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Backend, BackendListener } from '#node/server/connection.ts';
+import { nativeBase64 } from '#node/server/native-encoders.ts';
 import { withHostAddresses } from '#node/server/ports/host-addresses.ts';
 import { MemberPorts } from '#node/server/ports/member-ports.ts';
 import type { ServerTls } from '#node/server/tls/load.ts';
@@ -22,9 +23,6 @@ export interface ClientBridgeSetup {
   /** Called when a port cannot be opened. */
   readonly failed: (port: number, error: Error) => void;
 }
-
-const nativeBase64 = ({ buffer, byteOffset, length }: Uint8Array): string =>
-  Buffer.from(buffer, byteOffset, length).toString('base64');
 
 /** Mutable; outlives resets, so that ports and connections do too. */
 export class ClientBridge {

@@ -3,7 +3,7 @@
  * and relays the responses.
  */
 
-import { withoutKey } from '#base/without-key.ts';
+import { PendingMap } from '#base/pending-map.ts';
 import { Code } from '#etcd/api/errors.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -26,7 +26,7 @@ export interface BackendConnection {
   send(input: ExternalInput): void;
   close(): void;
   /** Whether responses are withheld because the client is frozen or partitioned. */
-  readonly isSilent: () => boolean;
+  isSilent(): boolean;
 }
 
 type WithoutCall<T> = T extends unknown ? Omit<T, 'call'> : never;
@@ -68,8 +68,38 @@ const RESET_EVENT: CallEvent = {
   message: 'etcd-playground: the cluster was reset',
 };
 
+class OpenCall implements CallHandle {
+  readonly #connection: Connection;
+  readonly #call: number;
+  #taken = 0;
+
+  constructor(connection: Connection, call: number) {
+    this.#connection = connection;
+    this.#call = call;
+  }
+
+  message(body: Bytes): void {
+    this.#connection.send({ do: 'message', call: this.#call, body });
+  }
+
+  halfClose(): void {
+    this.#connection.send({ do: 'half-close', call: this.#call });
+  }
+
+  take(bytes: number): void {
+    this.#taken += bytes;
+    if (this.#taken < WINDOW_UPDATE_BYTES) return;
+    this.#connection.send({ do: 'take', call: this.#call, bytes: this.#taken });
+    this.#taken = 0;
+  }
+
+  cancel(): void {
+    this.#connection.send({ do: 'cancel', call: this.#call });
+  }
+}
+
 /** Mutable; lives as long as its TCP connection. */
-export class Connection {
+export class Connection implements BackendListener {
   /** The member's `--max-request-bytes`, which its port keeps up to date. */
   requestBytesMax = 0;
   readonly #backend: Backend;
@@ -80,7 +110,7 @@ export class Connection {
   #closeTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
   #next = 1;
-  #calls = new Map<number, (event: CallEvent) => void>();
+  #calls = new PendingMap<number, (event: CallEvent) => void>();
 
   /** @param disconnect closes the TCP connection */
   constructor(backend: Backend, about: Omit<ExternalConnection, 'agent'>, disconnect: () => void) {
@@ -114,31 +144,18 @@ export class Connection {
       if (this.#refusal !== undefined) this.#closeSoon();
       return REFUSED_CALL;
     }
-    const upstream = (this.#upstream ??= this.#backend.connect(
-      { ...this.#about, agent },
-      this.#listener,
-    ));
+    const upstream = (this.#upstream ??= this.#backend.connect({ ...this.#about, agent }, this));
     const call = this.#next++;
     this.#calls.set(call, receive);
     upstream.send(Object.assign(input, { call }));
-    const send = (more: ExternalInput): void => {
-      if (this.#calls.has(call)) upstream.send(more);
-    };
-    let taken = 0;
-    return {
-      message: (body) => send({ do: 'message', call, body }),
-      halfClose: () => send({ do: 'half-close', call }),
-      take: (bytes) => {
-        taken += bytes;
-        if (taken < WINDOW_UPDATE_BYTES) return;
-        send({ do: 'take', call, bytes: taken });
-        taken = 0;
-      },
-      cancel: () => {
-        send({ do: 'cancel', call });
-        this.#calls = withoutKey(this.#calls, call);
-      },
-    };
+    return new OpenCall(this, call);
+  }
+
+  /** Sends further input on a call, unless it has ended. */
+  send(input: ExternalInput): void {
+    if (!this.#calls.has(input.call)) return;
+    this.#upstream?.send(input);
+    if (input.do === 'cancel') this.#calls.delete(input.call);
   }
 
   /**
@@ -153,7 +170,7 @@ export class Connection {
 
   #endCalls(event: CallEvent): void {
     const open = [...this.#calls.values()];
-    this.#calls.clear();
+    this.#calls = new PendingMap();
     for (const receive of open) receive(event);
   }
 
@@ -161,28 +178,31 @@ export class Connection {
     this.#closeTimer ??= setTimeout(this.#disconnect, CLOSE_REFUSED_MILLIS);
   }
 
-  readonly #listener: BackendListener = {
-    call: (call, event) => {
-      const receive = this.#calls.get(call);
-      if (receive === undefined) return;
-      // The member's process has exited.
-      if (event.type === 'refused' || event.type === 'broken') return this.#disconnect();
-      if (event.type === 'end' || (event.type === 'http-body' && event.last))
-        this.#calls = withoutKey(this.#calls, call);
-      receive(event);
-    },
-    ended: (refusal) => (refusal === undefined ? this.#disconnect() : this.refuse(refusal)),
-    reset: () => {
-      this.#upstream = undefined;
-      this.#endCalls(RESET_EVENT);
-    },
-  };
+  call(call: number, event: CallEvent): void {
+    const receive = this.#calls.get(call);
+    if (receive === undefined) return;
+    // The member's process has exited.
+    if (event.type === 'refused' || event.type === 'broken') return this.#disconnect();
+    if (event.type === 'end' || (event.type === 'http-body' && event.last))
+      this.#calls.delete(call);
+    receive(event);
+  }
+
+  ended(refusal?: string): void {
+    if (refusal === undefined) this.#disconnect();
+    else this.refuse(refusal);
+  }
+
+  reset(): void {
+    this.#upstream = undefined;
+    this.#endCalls(RESET_EVENT);
+  }
 
   /** Abandons the open calls and ignores new ones, because the TCP connection is closing. */
   close(): void {
     this.#isClosed = true;
     clearTimeout(this.#closeTimer);
-    this.#calls.clear();
+    this.#calls = new PendingMap();
     this.#upstream?.close();
     this.#upstream = undefined;
   }

@@ -22,6 +22,7 @@ import { skipUntilServing } from '#node/server/control/skip.ts';
 import { ControlTasks, type ControlTask } from '#node/server/control/tasks.ts';
 import type { HeadlessResult, HeadlessServerSetup } from '#node/server/headless-setup.ts';
 import { latenciesOf } from '#node/server/latencies.ts';
+import { nativeUtf8 } from '#node/server/native-encoders.ts';
 import { WallClock, type ClockMode } from '#node/server/wall-clock.ts';
 
 const IDLE_MICROS = 1_000_000;
@@ -215,6 +216,7 @@ export class HeadlessRun {
 
   #begin(sim: Simulator): void {
     sim.core.trace.hashWith(createHash('sha256'));
+    sim.encodeTextWith(nativeUtf8);
     this.#trimCheckedAtBytes = 0;
     // A run that was loaded from a file has its commands from the start.
     for (const { command } of sim.spec().commands) this.#setup.onCommand?.(command);

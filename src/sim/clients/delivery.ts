@@ -3,7 +3,6 @@
  * message.
  */
 
-import { withoutKey } from '#base/without-key.ts';
 import { CERTIFICATE_MARK, certificateToken, type InboxItem } from '#etcd/server/contract/step.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import { methodByPath } from '#etcd/api/rpc.ts';
@@ -394,9 +393,8 @@ function markOutcomeUnknown(client: ClientActor, call: ClientCall): void {
 }
 
 function closeCall(client: ClientActor, call: ClientCall): void {
-  client.calls = withoutKey(client.calls, call.call);
-  const process = client.processes.get(call.process);
-  if (process !== undefined) process.calls = withoutKey(process.calls, call.programCall);
+  client.calls.delete(call.call);
+  client.processes.get(call.process)?.calls.delete(call.programCall);
 }
 
 function callEventOf(reply: Reply): CallEvent {

@@ -5,6 +5,7 @@ import type { SystemCommand } from '#terminal/sim-command.ts';
 import { assertDefined, unreachable } from '#base/assert.ts';
 import { millis, type EventId } from '#base/brand.ts';
 import { encodeLossless, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { PendingMap } from '#base/pending-map.ts';
 import { encodePlain } from '#base/serializable.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { sendToChild, spawnChild } from '#sim/clients/child-requests.ts';
@@ -88,7 +89,7 @@ export function launchProcess(
     timers: new Map(),
     nextGeneration: 1,
     doubt: false,
-    calls: new Map(),
+    calls: new PendingMap(),
   });
   client.processes.set(process.name, process);
   core.owners.delete(process.name);

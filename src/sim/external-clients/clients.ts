@@ -5,7 +5,8 @@
  * its name, so a program keeps its name and its faults when it reconnects.
  */
 
-import { withoutKey } from '#base/without-key.ts';
+import { appended } from '#base/appended.ts';
+import { PendingMap } from '#base/pending-map.ts';
 import { base64 } from '#base/text/base64.ts';
 import { callKey } from '#etcd/server/state/calls.ts';
 import type { CallEvent } from '#terminal/program.ts';
@@ -92,7 +93,7 @@ export class ExternalClients {
   /** Connections by process name. */
   readonly #byProcess = new Map<string, Connection>();
   /** Keyed by the simulator's client and call numbers. */
-  #calls = new Map<number, OpenCall>();
+  readonly #calls = new PendingMap<number, OpenCall>();
   #begun = 0;
   /** Processes whose connection is gone. */
   #abandoned: readonly string[] = [];
@@ -121,7 +122,7 @@ export class ExternalClients {
         event.type !== 'message' &&
         event.type !== 'http-head' &&
         !(event.type === 'http-body' && !event.last);
-      if (isOver) this.#calls = withoutKey(this.#calls, key);
+      if (isOver) this.#calls.delete(key);
       if (event.type !== 'cancel') open.connection.listener.call(open.call, event);
     },
     exited: (process) => {
@@ -179,7 +180,7 @@ export class ExternalClients {
           );
           return;
         }
-        connection.inputs.push(withPlainBody(input));
+        connection.inputs = appended(connection.inputs, withPlainBody(input));
         connection.text += encodeExternalInputWith(this.#toBase64, input);
       },
       close: () => {
@@ -291,10 +292,8 @@ function clientOf(core: SimState, connection: Connection): ClientActor | undefin
 function isCut(core: SimState, connection: Connection): boolean {
   const client = clientOf(core, connection);
   if (client === undefined) return false;
-  const member = routeTo(core, connection.endpoint);
   const { links } = core;
-  return (
-    client.frozen ||
-    (member !== 0 && (links.isCut(member, client.actor) || links.isCut(client.actor, member)))
-  );
+  if (client.frozen || !links.mayBlock) return client.frozen;
+  const member = routeTo(core, connection.endpoint);
+  return member !== 0 && (links.isCut(member, client.actor) || links.isCut(client.actor, member));
 }

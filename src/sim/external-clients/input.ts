@@ -5,6 +5,7 @@
 
 import * as v from 'valibot';
 
+import { methodByPath } from '#etcd/api/rpc.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { extended } from '#base/serializable.ts';
@@ -83,13 +84,18 @@ export function encodeExternalInputWith(toBase64: Base64Encoder, input: External
     (open === true ? ',"open":true' : '') +
     (token === undefined ? '' : `,"token":${JSON.stringify(token)}`) +
     (requireLeader === true ? ',"requireLeader":true' : '');
+  const quoted = methodByPath(method) === undefined ? JSON.stringify(method) : `"${method}"`;
   // Joining makes a flat string, which is faster to read.
   return [
     '{"do":"call","method":',
-    JSON.stringify(method),
+    quoted,
     ',"body":"',
     toBase64(input.body),
-    `"${options},"call":${call}}\n`,
+    '"',
+    options,
+    ',"call":',
+    call,
+    '}\n',
   ].join('');
 }
 

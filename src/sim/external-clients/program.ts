@@ -64,6 +64,9 @@ export function stepOnInputs(
 ): ProgramStep | undefined {
   const { endpoint, begun } = fromSerializable<State>(state);
   if (begun !== '') return undefined;
+  const [first] = inputs;
+  if (first !== undefined && inputs.length === 1)
+    return { state, effects: effectsOf(endpoint, first) };
   const effects: ProgramEffect[] = [];
   for (const input of inputs) for (const effect of effectsOf(endpoint, input)) effects.push(effect);
   return { state, effects };

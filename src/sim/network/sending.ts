@@ -46,7 +46,8 @@ const arrivalAfter = (core: SimState, micros: number): number =>
   core.options.timeGrid === false ? core.now + micros : toGrid(core.now + micros);
 
 /** Reports whether a kind of peer message is a forwarded call or its response. */
-export const isPeerHttp = (kind: string): boolean => /^(?:Lease|Promote)/.test(kind);
+export const isPeerHttp = (kind: string): boolean =>
+  kind.startsWith('Lease') || kind.startsWith('Promote');
 
 /** Sends a message from a member to a peer. */
 export function sendPeerMessage(core: SimState, from: SimMember, out: OutMessage): void {

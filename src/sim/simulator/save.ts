@@ -81,7 +81,8 @@ export function loadSim(core: SimState, bytes: Bytes): SimPosition {
     );
   core.now = state.now;
   core.events = new TraceWriter(0, state.nextEvent);
-  for (const saved of state.clients) core.clients.set(saved.actor, restoreClient(saved));
+  for (const saved of state.clients)
+    core.clients.set(saved.actor, restoreClient(saved, core.clientEvents));
   core.agenda.restore(state.agenda);
   core.links.restore(state.links);
   for (const [i, saved] of state.seats.entries()) {

@@ -17,7 +17,7 @@ import type { StepOutput } from '#etcd/server/contract/step.ts';
 import { assert, elementAt } from '#base/assert.ts';
 import { NO_EVENT, NO_NODE, simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { Writer } from '#base/codec.ts';
+import { Writer, type NativeUtf8 } from '#base/codec.ts';
 import { asSerializable, encodePlain, writePlain } from '#base/serializable.ts';
 import { checkCommand, planCommand, type StdinShortcut } from '#sim/simulator/apply-command.ts';
 import { deliver } from '#sim/clients/delivery.ts';
@@ -95,6 +95,13 @@ interface Submission {
   readonly shortcut: StdinShortcut | undefined;
 }
 
+/**
+ * Commands are copies of these, not literals. V8 learns that a literal's objects are long-lived
+ * while the run is recorded, and would keep allocating them in the old generation afterward.
+ */
+const NO_INPUT = { type: 'stdin', process: '', data: '', end: false } as const;
+const NO_COMMAND: TimedCommand = { at: 0, command: NO_INPUT };
+
 function canonicalTimed({ at, command }: TimedCommand): TimedCommand {
   const canonical = canonicalCommand(command);
   assert(canonical.type === 'ok', () => `the command at ${at} µs must be valid`);
@@ -127,7 +134,7 @@ export class Simulator {
   #tentative: readonly TimedCommand[] = [];
   /** The commands that were submitted but have not been applied, in order. */
   #submissions: Submission[] = [];
-  readonly #commandWriter = new Writer();
+  #commandWriter = new Writer();
   /** Time of the last step, or -1 before the first. */
   #playedAt = -1;
   #awaiting: readonly MemberWork[] | undefined;
@@ -226,6 +233,11 @@ export class Simulator {
     };
   }
 
+  /** Encodes the text of commands with `native`. The trace stays the same. */
+  encodeTextWith(native: NativeUtf8): void {
+    this.#commandWriter = new Writer(undefined, native);
+  }
+
   /** Whether {@link Simulator.spec} contains every command of the run. */
   get isRecorded(): boolean {
     return this.#recorded;
@@ -295,7 +307,7 @@ export class Simulator {
    * must keep the data within the schema's limit.
    */
   submitInput(process: string, data: string, end: boolean, shortcut: StdinShortcut): SubmitResult {
-    return this.#submit({ type: 'stdin', process, data, end }, undefined, shortcut);
+    return this.#submit({ ...NO_INPUT, process, data, end }, undefined, shortcut);
   }
 
   #submit(
@@ -325,7 +337,7 @@ export class Simulator {
     }
     this.#tentative = [];
     const at = this.#commandTime();
-    const timed = { at, command };
+    const timed = { ...NO_COMMAND, at, command };
     this.#commands.push(timed);
     this.#submissions.push({ timed, onRefused, shortcut });
     this.#listener.submitted?.(command);

@@ -7,7 +7,9 @@ import type { RetryPolicy } from '#terminal/sim-command.ts';
 import type { MemberClock } from '#sim/state/sim-member.ts';
 import type { Connection, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 import type { EventId } from '#base/brand.ts';
+import { PendingMap } from '#base/pending-map.ts';
 import type { Serializable } from '#base/serializable.ts';
+import type { TraceBuffer } from '#etcd/trace/buffer.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
 import type { SimEvent, CallItem } from '#sim/state/event-queue.ts';
 
@@ -94,7 +96,7 @@ export interface Process {
    */
   doubt: boolean;
   /** Maps the program's call numbers to the simulator's. */
-  calls: Map<number, number>;
+  readonly calls: PendingMap<number, number>;
 }
 
 /**
@@ -127,7 +129,7 @@ export interface ClientActor {
   clock: MemberClock;
   retry: RetryPolicy;
   nextCall: number;
-  calls: Map<number, ClientCall>;
+  readonly calls: PendingMap<number, ClientCall>;
   /** Running processes in start order. */
   readonly processes: Map<string, Process>;
   /**
@@ -162,7 +164,7 @@ const clientFrom = (from: ClientActor): ClientActor => ({
   events: from.events,
 });
 
-export function createClient(actor: number, name: string): ClientActor {
+export function createClient(actor: number, name: string, buffer: TraceBuffer): ClientActor {
   return clientFrom({
     actor,
     name,
@@ -170,11 +172,11 @@ export function createClient(actor: number, name: string): ClientActor {
     clock: { since: 0, base: 0, rate: 1, offset: 0 },
     retry: 'none',
     nextCall: 1,
-    calls: new Map(),
+    calls: new PendingMap(),
     processes: new Map(),
     backlog: [],
     between: [],
-    events: new TraceWriter(actor, 1),
+    events: new TraceWriter(actor, 1, buffer),
   });
 }
 
@@ -214,24 +216,24 @@ export function saveClient(client: ClientActor): ClientState {
   };
 }
 
-export function restoreClient(state: ClientState): ClientActor {
+export function restoreClient(state: ClientState, buffer: TraceBuffer): ClientActor {
   const { nextEvent, calls, processes, ...rest } = state;
   return clientFrom({
     ...rest,
     backlog: [...state.backlog],
-    calls: new Map(calls.map((c) => [c.call, callFrom(c)])),
+    calls: new PendingMap(calls.map((c) => [c.call, callFrom(c)])),
     processes: new Map(
       processes.map((p) => [
         p.name,
         processFrom({
           ...p,
           timers: new Map(p.timers),
-          calls: new Map(p.calls),
+          calls: new PendingMap(p.calls),
           children: new Map(copies(p.children)),
         }),
       ]),
     ),
     between: [],
-    events: new TraceWriter(state.actor, nextEvent),
+    events: new TraceWriter(state.actor, nextEvent, buffer),
   });
 }

@@ -83,6 +83,8 @@ export class Links {
   readonly #nameOf: (actor: number) => string;
   readonly #links = new Map<number, Link>();
   #sides: readonly (readonly number[])[] = [];
+  /** False while no link has been cut since the last heal. */
+  #mayHaveCuts = false;
 
   constructor(seed: number, nameOf: (actor: number) => string) {
     this.#seed = seed;
@@ -140,6 +142,11 @@ export class Links {
     this.#sides = sides;
   }
 
+  /** If this is false, no link is blocked. */
+  get mayBlock(): boolean {
+    return this.#mayHaveCuts || this.#sides.length > 0;
+  }
+
   /** Returns whether the link is cut or crosses the partition. */
   isBlocked(link: Pick<Link, 'from' | 'to' | 'cut'>): boolean {
     if (link.cut) return true;
@@ -166,6 +173,7 @@ export class Links {
   /** Applies the given settings and keeps the others. */
   change(link: Link, settings: Partial<Link>): void {
     link.cut = settings.cut ?? link.cut;
+    this.#mayHaveCuts ||= link.cut;
     link.latency = settings.latency ?? link.latency;
     link.loss = settings.loss ?? link.loss;
     link.duplicate = settings.duplicate ?? link.duplicate;
@@ -176,6 +184,7 @@ export class Links {
   /** Resets every link and removes the partition. */
   heal(): void {
     this.#sides = [];
+    this.#mayHaveCuts = false;
     for (const link of this.#links.values()) {
       link.cut = false;
       link.latency = undefined;
@@ -201,6 +210,7 @@ export class Links {
         linkFrom({ ...saved, held: [...saved.held], random: restorePrng(saved.random) }),
       );
     this.#sides = state.sides;
+    this.#mayHaveCuts = state.links.some(({ cut }) => cut);
   }
 }
 

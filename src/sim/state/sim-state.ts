@@ -7,6 +7,7 @@ import type { CallEvent, ProgramRegistry } from '#terminal/program.ts';
 import { assertDefined } from '#base/assert.ts';
 import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
+import { TraceBuffer } from '#etcd/trace/buffer.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
 import { EventQueue } from '#sim/state/event-queue.ts';
 import { createClient, type ClientActor } from '#sim/state/client.ts';
@@ -52,6 +53,7 @@ export interface SimListener {
 /** Maximum number of exit codes kept. The oldest is evicted first. */
 const EXITS_MAX = 4096;
 const ROUTES_MAX = 1000;
+const CLIENT_BUFFER_BYTES = 32 * 1024;
 /** Maximum number of named clients in a run. */
 export const CLIENTS_MAX = 1000;
 
@@ -84,6 +86,8 @@ export interface SimState {
   readonly trace: TraceLog;
   /** The simulator's own events. */
   events: TraceWriter;
+  /** The buffer that all clients write their events to. */
+  readonly clientEvents: TraceBuffer;
   /** µs. */
   now: number;
   listener: SimListener;
@@ -110,6 +114,7 @@ export function createCore(seed: number, options: RunOptions, programs: ProgramR
     files: new Files(),
     trace: new TraceLog(),
     events: new TraceWriter(0, 1),
+    clientEvents: new TraceBuffer(CLIENT_BUFFER_BYTES),
     now: 0,
     listener: {},
   };
@@ -150,7 +155,7 @@ export function routeTo(core: SimState, endpoint: string): number {
 export function getOrCreateClient(core: SimState, name: string): ClientActor {
   const known = findClient(core, name);
   if (known !== undefined) return known;
-  const client = createClient(FIRST_CLIENT + core.clients.size, name);
+  const client = createClient(FIRST_CLIENT + core.clients.size, name, core.clientEvents);
   core.clients.set(client.actor, client);
   return client;
 }
@@ -187,8 +192,8 @@ export function rememberExit(core: SimState, process: string, end: ProcessEnd): 
 
 /** Appends the simulator's pending events to the trace. */
 export function flushSimulatorEvents(core: SimState): void {
-  if (!core.events.hasEvents) return;
   const trace = core.events.take();
+  if (trace.length === 0) return;
   core.trace.append(trace, nowOf(core));
   core.listener.simulator?.(trace);
 }
@@ -197,6 +202,6 @@ export function flushSimulatorEvents(core: SimState): void {
 export function flushEvents(core: SimState): void {
   const at = nowOf(core);
   flushSimulatorEvents(core);
-  for (const { events } of core.clients.values())
-    if (events.hasEvents) core.trace.append(events.take(), at);
+  if (!core.clientEvents.isOpen) return;
+  for (const { events } of core.clients.values()) core.trace.append(events.take(), at);
 }

@@ -31,6 +31,7 @@ import type {
   Request,
   KeyVersion,
 } from '#analysis/checker/history/operations.ts';
+import { shortenedBytes } from '#analysis/checker/history/short-value.ts';
 
 export const toVersion = ({
   key,
@@ -70,15 +71,13 @@ function rangeAction(r: RangeRequest): TxnAction | undefined {
   };
 }
 
-function putAction(r: PutRequest): TxnAction | undefined {
+function putAction(r: PutRequest, shortens = false): TxnAction | undefined {
   if (r.ignoreValue || r.ignoreLease) return undefined;
-  return {
-    type: 'put',
-    key: bytesToKey(r.key),
-    value: bytesToKey(r.value),
-    lease: r.lease,
-    prevKv: r.prevKv,
-  };
+  const { lease, prevKv } = r;
+  const key = bytesToKey(r.key);
+  return shortens
+    ? { type: 'put', key, value: shortenedBytes(r.value), lease, prevKv, isShortened: true }
+    : { type: 'put', key, value: bytesToKey(r.value), lease, prevKv };
 }
 
 const deleteAction = (r: DeleteRangeRequest): TxnAction => ({
@@ -162,10 +161,17 @@ const READ_ONLY =
 /**
  * Decodes a request. External clients can send anything, but a malformed body changes nothing
  * because the member rejects it.
+ * @param shortens whether to shorten the value of a single put
  */
-export function toRequest(method: string, body: Bytes): Request {
+export function toRequest(method: string, body: Bytes, shortens = false): Request {
   try {
-    return knownRequest(method, body) ?? { type: 'other', method, writes: !READ_ONLY.test(method) };
+    return (
+      knownRequest(method, body, shortens) ?? {
+        type: 'other',
+        method,
+        writes: !READ_ONLY.test(method),
+      }
+    );
   } catch (error) {
     if (error instanceof WireError) return { type: 'other', method, writes: false };
     throw error;
@@ -182,14 +188,16 @@ export function toWatchRequest(body: Bytes): WatchRequest['requestUnion'] {
   }
 }
 
-function knownRequest(method: string, body: Bytes): Request | undefined {
+function knownRequest(method: string, body: Bytes, shortens: boolean): Request | undefined {
   switch (method) {
     case KVService.Range.path: {
       const request = KVService.Range.request.decode(body);
       return single(rangeAction(request), request.serializable);
     }
     case KVService.Put.path:
-      return single(putAction(KVService.Put.request.decode(new BinaryReader(body, 'view'))));
+      return single(
+        putAction(KVService.Put.request.decode(new BinaryReader(body, 'view')), shortens),
+      );
     case KVService.DeleteRange.path:
       return single(deleteAction(KVService.DeleteRange.request.decode(body)));
     case KVService.Txn.path:

@@ -34,6 +34,8 @@ export interface PutAction {
   readonly value: string;
   readonly lease: bigint;
   readonly prevKv: boolean;
+  /** Set if `value` has the form of short-value.ts. Only the live checks accept that. */
+  readonly isShortened?: true;
 }
 export interface DeleteAction {
   readonly type: 'delete';

@@ -4,7 +4,7 @@
  * {@link HistoryRecorder.isFull}, after which new calls are ignored.
  */
 
-import { withoutKey } from '#base/without-key.ts';
+import { PendingMap } from '#base/pending-map.ts';
 import {
   WatchCreateRequest_FilterType,
   WatchResponse,
@@ -83,6 +83,8 @@ export type WatchEnd = 'closed' | 'disconnected' | 'canceled' | 'compacted';
 
 /** Callbacks invoked as operations and watch responses are recorded. */
 export interface HistoryHooks {
+  /** Whether the hooks can do without the whole value of a put. */
+  readonly acceptsShortValues?: boolean;
   opened(operation: Omit<Operation, 'outcome' | 'returnedAt'>): void;
   closed(operation: Operation): void;
   /** Called when a watcher is created or receives a response. */
@@ -97,10 +99,10 @@ export class HistoryRecorder {
   readonly #holds: (term: number, member: number) => boolean;
   readonly #operations: (Operation | undefined)[] = [];
   readonly #keys = new CallKeys();
-  #calls = new Map<number, OpenCall>();
-  readonly #streams = new Map<number, OpenStream>();
+  readonly #calls = new PendingMap<number, OpenCall>();
+  readonly #streams = new PendingMap<number, OpenStream>();
   /** Keep-alive streams that have not yet sent a lease ID. */
-  readonly #silent = new Map<number, Extract<ClientCallEvent, { readonly type: 'open' }>>();
+  readonly #silent = new PendingMap<number, Extract<ClientCallEvent, { readonly type: 'open' }>>();
   readonly #watches: OpenWatch[] = [];
   #records = 0;
 
@@ -205,7 +207,11 @@ export class HistoryRecorder {
       return;
     }
     this.#records++;
-    const request: Request = toRequest(method, body);
+    const request: Request = toRequest(
+      method,
+      body,
+      !this.#keeps && this.#hooks.acceptsShortValues === true,
+    );
     const operation = { client, call, member, request, invokedAt: at };
     this.#calls.set(key, { index: this.#operations.length, operation, method, answer: undefined });
     if (this.#keeps) this.#operations.push(undefined);
@@ -263,7 +269,7 @@ export class HistoryRecorder {
     };
     if (this.#keeps) this.#operations[index] = closed;
     this.#hooks.closed(closed);
-    this.#calls = withoutKey(this.#calls, key);
+    this.#calls.delete(key);
   }
 
   #onStream(key: number, stream: OpenStream, event: ClientCallEvent, at: number): void {

@@ -96,6 +96,7 @@ export class LiveChecks {
     this.#watches = new WatchChecks(this.tracker, forProfile(SERVER_RULES, profile));
     this.#recorder = new HistoryRecorder(
       {
+        acceptsShortValues: also === undefined,
         opened: (operation) => {
           this.#clusterOf(operation.member)?.clients.opened(operation);
           also?.opened(operation);

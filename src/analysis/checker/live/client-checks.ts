@@ -5,7 +5,7 @@
  * checks, which know everything that was applied, are in analysis/checker/guarantees/all.ts.
  */
 
-import { withoutKey } from '#base/without-key.ts';
+import { PendingMap } from '#base/pending-map.ts';
 import { simTime, MICROS_PER_SECOND } from '#base/brand.ts';
 import {
   mayWrite,
@@ -77,11 +77,12 @@ export class ClientChecks {
   readonly #clockRateMax: number;
   #newest = NO_FLOOR;
   /** The latest known revision at the start of each pending operation. */
-  #floors = new Map<number, Floor>();
+  readonly #floors = new PendingMap<number, Floor>();
   readonly #keys = new CallKeys();
   readonly #writers = new BoundedMap<number, Pick<Witness, 'name' | 'text'>>(REMEMBERED_MAX);
   /** The last response in each client-member session. */
   readonly #sessions = new BoundedMap<string, Witness>(REMEMBERED_MAX);
+  readonly #sessionNames = new Map<number, string>();
   readonly #leases = new BoundedMap<bigint, Lease>(REMEMBERED_MAX);
   /** Leases for which a revocation was requested. */
   readonly #revoked = new BoundedMap<bigint, true>(REMEMBERED_MAX);
@@ -102,7 +103,7 @@ export class ClientChecks {
     this.#writers.clear();
     this.#sessions.clear();
     this.#leases.clear();
-    for (const key of this.#floors.keys()) this.#floors.set(key, this.#newest);
+    for (const [key] of this.#floors) this.#floors.set(key, this.#newest);
   }
 
   save(blocks: SavedBlock[]): SavedClientChecks {
@@ -139,7 +140,7 @@ export class ClientChecks {
     const key = this.#keys.of(op.client, op.call);
     // A request that was sent before its member joined this cluster has no floor.
     const floor = this.#floors.get(key) ?? NO_FLOOR;
-    this.#floors = withoutKey(this.#floors, key);
+    this.#floors.delete(key);
     const { outcome, request } = op;
     if (outcome.type === 'failed' && outcome.code === 5) this.#checkLease(op);
     if (outcome.type !== 'ok') return;
@@ -227,7 +228,8 @@ export class ClientChecks {
       );
     for (const [i, action] of actions.entries()) {
       const result = results[i];
-      if (action.type === 'put') this.#learn(op, action.key, revision, action.value, undefined, by);
+      if (action.type === 'put')
+        this.#learn(op, action.key, revision, action.value, undefined, by, action.isShortened);
       else if (
         action.type === 'delete' &&
         action.range.end === undefined &&
@@ -245,8 +247,9 @@ export class ClientChecks {
     value: string | undefined,
     whole: KeyVersion | undefined,
     by: Description,
+    isShortened = false,
   ): void {
-    const known = this.known.learn({ key, revision, value, whole, by });
+    const known = this.known.learn({ key, revision, value, whole, by }, isShortened);
     if (known !== undefined)
       this.#reportOperation(
         'linearizability',
@@ -302,7 +305,7 @@ export class ClientChecks {
   #checkSession(op: Operation, seen: Witness): void {
     if (op.member === 0) return;
     this.#tracker.checked('monotone-revision', op.returnedAt);
-    const session = `${op.client} ${op.member}`;
+    const session = this.#sessionName(op);
     const before = this.#sessions.get(session);
     const isBack = before !== undefined && seen.revision < before.revision;
     if (!isBack) this.#sessions.set(session, seen);
@@ -313,6 +316,14 @@ export class ClientChecks {
         { kind: 'revisionDecreased', values: { revision: seen.revision, before: before.revision } },
         before.text,
       );
+  }
+
+  /** Reuses the string, because a new one would have to be hashed. */
+  #sessionName({ client, member }: Operation): string {
+    const key = this.#keys.of(client, member);
+    let name = this.#sessionNames.get(key);
+    if (name === undefined) this.#sessionNames.set(key, (name = `${client} ${member}`));
+    return name;
   }
 
   /**

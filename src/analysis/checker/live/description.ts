@@ -25,7 +25,7 @@ class DeferredPut {
     this.#invokedAt = invokedAt;
     this.#returnedAt = returnedAt;
     this.#key = shownPart(put.key);
-    this.#value = shownPart(put.value);
+    this.#value = put.isShortened === true ? put.value : shownPart(put.value);
     this.#revision = revision;
   }
 

@@ -6,6 +6,7 @@
 import { assertDefined } from '#base/assert.ts';
 import { fromSerializable } from '#base/serializable.ts';
 import type { KeyVersion } from '#analysis/checker/history/operations.ts';
+import { shortened } from '#analysis/checker/history/short-value.ts';
 import type { Description } from '#analysis/checker/live/description.ts';
 import {
   BlockQueue,
@@ -15,8 +16,6 @@ import {
 
 /** Maximum number of changes to remember. The oldest are evicted. */
 const CHANGES_MAX = 10_000;
-/** Longer values are remembered as a prefix and a hash, to keep checkpoints small. */
-const VALUE_MAX = 32;
 /** Changes of longer keys are not remembered, so that the limit on changes also limits bytes. */
 const KEY_MAX = 1024;
 
@@ -56,11 +55,16 @@ export class KnownChanges {
   /**
    * Records a change. Returns the earlier record of the same change if the two contradict each
    * other.
+   * @param isShortened whether the value has been {@link shortened} already
    */
-  learn(change: KnownChange & { readonly key: string }): KnownChange | undefined {
+  learn(
+    change: KnownChange & { readonly key: string },
+    isShortened = false,
+  ): KnownChange | undefined {
     const { key, revision, by } = change;
     if (key.length > KEY_MAX) return undefined;
-    const value = change.value === undefined ? undefined : shortened(change.value);
+    const value =
+      change.value === undefined || isShortened ? change.value : shortened(change.value);
     const whole = change.whole && {
       create: change.whole.create,
       version: change.whole.version,
@@ -128,16 +132,6 @@ export class KnownChanges {
     else if (older === undefined) this.#newest.delete(key);
     else this.#newest.set(key, older);
   }
-}
-
-/** Returns a short value as it is, and a long one as its prefix, its length and its FNV-1a hash. */
-function shortened(value: string): string {
-  if (value.length <= VALUE_MAX) return value;
-  let hash = 0x811c9dc5;
-  for (let i = VALUE_MAX; i < value.length; i++)
-    hash = Math.imul(hash ^ value.charCodeAt(i), 0x01000193);
-  // Joining copies the prefix. In V8, a concatenated slice would keep the whole value alive.
-  return [value.slice(0, VALUE_MAX), value.length, hash].join(' ');
 }
 
 const isSameWhole = (a: KnownChange['whole'], b: KnownChange['whole']): boolean =>

@@ -111,7 +111,7 @@ export class V2Checks {
    * @param at virtual time in µs
    */
   hear(client: string, call: number, event: ClientCallEvent, at: number): void {
-    if (event.type !== 'open' && this.#open.size === 0) return;
+    if (event.type === 'open' ? event.target === undefined : this.#open.size === 0) return;
     const name = `${client}#${call}`;
     if (event.type === 'open') {
       const { target } = event;

@@ -90,7 +90,7 @@ export const readEntry = (r: Reader): Entry => readEntryWith(r, true);
 export const readEntryInPlace = (r: Reader): Entry => readEntryWith(r, false);
 
 /**
- * Reads a list whose items' data shares one copy, which costs less than one for each.
+ * Reads a list whose items' data shares one buffer, which costs less than one for each.
  * @param varints the number of varints that precede each item's data
  */
 export function readListWithData<T>(
@@ -105,7 +105,7 @@ export function readListWithData<T>(
     r.skipVarints(varints);
     r.skip(r.varint());
   }
-  return readList(new Reader(r.copySince(start)), (copy) => read(copy, false));
+  return readList(new Reader(r.keepSince(start)), (copy) => read(copy, false));
 }
 
 export const readEntries = (r: Reader): Entry[] => readListWithData(r, 3, readEntryWith);

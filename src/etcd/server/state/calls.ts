@@ -3,7 +3,7 @@
  * bounds this state.
  */
 
-import { withoutKey } from '#base/without-key.ts';
+import { PendingMap } from '#base/pending-map.ts';
 import { eventIdFromNumber, simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -61,7 +61,7 @@ export const callOfKey = (key: number): CallId => ({
 
 /** Mutable and owned by the member. */
 export class Calls {
-  #open = new Map<number, OpenCall>();
+  readonly #open = new PendingMap<number, OpenCall>();
   readonly #requiringLeader = new Set<number>();
   /** Bytes sent on each stream that the client has not read yet. */
   readonly #unreadBytes = new Map<number, number>();
@@ -97,7 +97,7 @@ export class Calls {
 
   close(id: CallId): void {
     const key = callKey(id);
-    this.#open = withoutKey(this.#open, key);
+    this.#open.delete(key);
     this.#requiringLeader.delete(key);
     this.#unreadBytes.delete(key);
     this.#deadlines.delete(key);

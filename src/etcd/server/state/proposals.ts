@@ -7,7 +7,7 @@
  * one proposal.
  */
 
-import { withoutKey } from '#base/without-key.ts';
+import { PendingMap } from '#base/pending-map.ts';
 import {
   eventIdFromNumber,
   nodeId,
@@ -73,7 +73,7 @@ export class Proposals {
    * In registration order, which is also deadline order because all proposals have the same
    * timeout or none.
    */
-  #byId = new Map<bigint, PendingProposal>();
+  readonly #byId = new PendingMap<bigint, PendingProposal>();
   /** Proposals not yet submitted to the core, oldest first. */
   #queue: PendingProposal[] = [];
   readonly #slabs = new Slabs();
@@ -112,7 +112,7 @@ export class Proposals {
   /** Removes and returns a pending proposal. */
   take(id: bigint): PendingProposal | undefined {
     const proposal = this.#byId.get(id);
-    if (proposal !== undefined) this.#byId = withoutKey(this.#byId, id);
+    if (proposal !== undefined) this.#byId.delete(id);
     return proposal;
   }
 

@@ -4,21 +4,14 @@ import { goQuote } from '#base/text/go-quote.ts';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
 import { Code } from '#etcd/api/errors.ts';
-import { methodByPath } from '#etcd/api/rpc.ts';
 import type { Draft } from '#etcd/api/wire.ts';
 import type { ExternalInput } from '#sim/external-clients/input.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import type { CallHandle, Connection } from '#node/server/connection.ts';
 import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
-import {
-  contentTypeOf,
-  headerText,
-  validateGrpcHeaders,
-  timeoutMillis,
-} from '#node/server/grpc/headers.ts';
+import { GRPC_TYPE, type GrpcHeaders } from '#node/server/grpc/headers.ts';
 import { encodeHeaders } from '#node/server/http2/hpack.ts';
-import type { Headers } from '#node/server/http2/request-headers.ts';
 import type { Http2Stream, StreamListener } from '#node/server/http2/stream.ts';
 
 /** Number of bytes by which etcd lets a gRPC message exceed `--max-request-bytes`. */
@@ -26,9 +19,8 @@ const OVERHEAD_BYTES = 512 * 1024;
 /** Maximum `setTimeout` delay, about 24 days. */
 const TIMER_MILLIS_MAX = 2 ** 31 - 1;
 const GZIP = 'gzip';
-const USUAL_CONTENT_TYPE = 'application/grpc';
 /** Nearly every response has these headers and trailers, so they are encoded only once. */
-const USUAL_HEADERS = encodeHeaders({ ':status': 200, 'content-type': USUAL_CONTENT_TYPE });
+const USUAL_HEADERS = encodeHeaders({ ':status': 200, 'content-type': GRPC_TYPE });
 const OK_TRAILERS = encodeHeaders({ 'grpc-status': Code.OK, 'grpc-message': '' });
 
 /** Percent-encodes a status message for `grpc-message`. */
@@ -42,9 +34,8 @@ export const encodeStatusMessage = (message: string): string =>
 /** Mutable; lives as long as its stream. */
 export class GrpcCall implements StreamListener {
   readonly #stream: Http2Stream;
-  readonly #headers: Headers;
+  readonly #headers: GrpcHeaders;
   readonly #connection: Connection;
-  readonly #method: string;
   readonly #isUnary: boolean;
   /** Whether the member waits for its responses to be written before it sends more. */
   readonly #isPaced: boolean;
@@ -61,26 +52,20 @@ export class GrpcCall implements StreamListener {
   #hasResponded = false;
   #isOver = false;
 
-  constructor(stream: Http2Stream, headers: Headers, connection: Connection) {
+  constructor(stream: Http2Stream, headers: GrpcHeaders, connection: Connection) {
     this.#stream = stream;
     this.#headers = headers;
     this.#connection = connection;
-    const path = headerText(headers, ':path');
-    const known = methodByPath(path);
-    // The table's own string compares faster than an equal one.
-    this.#method = known?.path ?? path;
-    this.#isUnary = known?.kind !== 'bidi';
-    this.#isPaced = known?.kind !== 'unary';
+    this.#isUnary = headers.kind !== 'bidi';
+    this.#isPaced = headers.kind !== 'unary';
     this.#bytesMax = connection.requestBytesMax + OVERHEAD_BYTES;
     this.#frames = new FrameReader(this.#bytesMax);
     this.#start();
   }
 
   #start(): void {
-    const refusal = validateGrpcHeaders(this.#headers);
+    const { refusal, timeoutMillis: millis, encoding } = this.#headers;
     if (refusal !== undefined) return this.#end(refusal.code, refusal.message, refusal.status);
-    const timeout = headerText(this.#headers, 'grpc-timeout');
-    const millis = timeout === '' ? undefined : timeoutMillis(timeout);
     // A deadline below a millisecond has already passed.
     if (millis !== undefined && millis < 1)
       return this.#end(Code.DeadlineExceeded, 'context deadline exceeded');
@@ -89,7 +74,6 @@ export class GrpcCall implements StreamListener {
         () => this.#end(Code.DeadlineExceeded, 'context deadline exceeded'),
         Math.min(millis, TIMER_MILLIS_MAX),
       );
-    const encoding = headerText(this.#headers, 'grpc-encoding');
     if (encoding !== '' && encoding !== 'identity' && encoding !== GZIP)
       return this.#end(
         Code.Unimplemented,
@@ -125,8 +109,7 @@ export class GrpcCall implements StreamListener {
     if (this.#frames.hasPartialMessage) this.#end(Code.Unknown, 'unexpected EOF');
     else if (this.#call !== undefined) this.#call.halfClose();
     // The handler of an existing method fails to read its request.
-    else if (this.#isUnary && methodByPath(this.#method) !== undefined)
-      this.#end(Code.Unknown, 'EOF');
+    else if (this.#isUnary && this.#headers.kind !== undefined) this.#end(Code.Unknown, 'EOF');
     else this.#open(EMPTY_BYTES, false);
   }
 
@@ -162,21 +145,17 @@ export class GrpcCall implements StreamListener {
   }
 
   #open(body: Uint8Array, isOpen: boolean): CallHandle {
-    const token = headerText(this.#headers, 'token') || headerText(this.#headers, 'authorization');
+    const { method, token, requiresLeader, agent } = this.#headers;
     const input: Draft<Omit<Extract<ExternalInput, { do: 'call' }>, 'call'>> = {
       do: 'call',
-      method: this.#method,
+      method,
       // A Buffer would have to be copied.
       body: new Uint8Array(body.buffer, body.byteOffset, body.length),
     };
     if (isOpen) input.open = true;
     if (token !== '') input.token = token;
-    if (headerText(this.#headers, 'hasleader') === 'true') input.requireLeader = true;
-    return (this.#call = this.#connection.open(
-      headerText(this.#headers, 'user-agent'),
-      input,
-      (event) => this.#receive(event),
-    ));
+    if (requiresLeader) input.requireLeader = true;
+    return (this.#call = this.#connection.open(agent, input, (event) => this.#receive(event)));
   }
 
   #receive(event: CallEvent): void {
@@ -196,8 +175,8 @@ export class GrpcCall implements StreamListener {
   }
 
   #responseHeaders(): Buffer {
-    const type = contentTypeOf(this.#headers);
-    if (type === USUAL_CONTENT_TYPE && !this.#isGzip) return USUAL_HEADERS;
+    const type = this.#headers.contentType;
+    if (type === GRPC_TYPE && !this.#isGzip) return USUAL_HEADERS;
     const encoding = this.#isGzip ? { 'grpc-encoding': GZIP } : {};
     return encodeHeaders({ ':status': 200, 'content-type': type, ...encoding });
   }
@@ -210,7 +189,7 @@ export class GrpcCall implements StreamListener {
       return this.#stream.end(OK_TRAILERS);
     const head = this.#hasResponded
       ? {}
-      : { ':status': httpStatus, 'content-type': contentTypeOf(this.#headers) };
+      : { ':status': httpStatus, 'content-type': this.#headers.contentType };
     const status = { 'grpc-status': code, 'grpc-message': encodeStatusMessage(message) };
     this.#stream.end(encodeHeaders({ ...head, ...status }));
   }

@@ -2,6 +2,7 @@
 
 import { goQuote } from '#base/text/go-quote.ts';
 import { Code } from '#etcd/api/errors.ts';
+import { methodByPath } from '#etcd/api/rpc.ts';
 import { CERTIFICATE_MARK } from '#etcd/server/contract/step.ts';
 import type { Headers } from '#node/server/http2/request-headers.ts';
 
@@ -34,20 +35,22 @@ function timeoutErrorMessage(text: string): string {
 
 export const headerText = (headers: Headers, name: string): string => headers.get(name) ?? '';
 
-export interface HeaderError {
+interface HeaderError {
   /** HTTP status code. */
   readonly status: number;
   readonly code: Code;
   readonly message: string;
 }
 
+export const GRPC_TYPE = 'application/grpc';
+
 const isGrpcType = (type: string): boolean =>
-  type === 'application/grpc' || /^application\/grpc[+;]/.test(type);
+  type === GRPC_TYPE || /^application\/grpc[+;]/.test(type);
 
 /** Returns the response content type, which echoes the request's if that is a gRPC type. */
-export const contentTypeOf = (headers: Headers): string => {
+const contentTypeOf = (headers: Headers): string => {
   const type = headerText(headers, 'content-type');
-  return isGrpcType(type) ? type : 'application/grpc';
+  return type !== GRPC_TYPE && isGrpcType(type) ? type : GRPC_TYPE;
 };
 
 /** Returns why the headers are invalid, or undefined if they are valid. */
@@ -72,4 +75,47 @@ export function validateGrpcHeaders(headers: Headers): HeaderError | undefined {
   const timeout = headerText(headers, 'grpc-timeout');
   if (timeout === '' || timeoutMillis(timeout) !== undefined) return undefined;
   return { status: 400, code: Code.Internal, message: timeoutErrorMessage(timeout) };
+}
+
+/** What the headers of a request mean for its call. */
+export interface GrpcHeaders {
+  readonly refusal: HeaderError | undefined;
+  readonly method: string;
+  /** Undefined for an unknown method. */
+  readonly kind: NonNullable<ReturnType<typeof methodByPath>>['kind'] | undefined;
+  readonly timeoutMillis: number | undefined;
+  readonly encoding: string;
+  readonly token: string;
+  readonly requiresLeader: boolean;
+  readonly agent: string;
+  /** The response's content type. */
+  readonly contentType: string;
+}
+
+function readGrpcHeaders(headers: Headers): GrpcHeaders {
+  const path = headerText(headers, ':path');
+  const known = methodByPath(path);
+  return {
+    refusal: validateGrpcHeaders(headers),
+    // The table's own string compares faster than an equal one.
+    method: known?.path ?? path,
+    kind: known?.kind,
+    timeoutMillis: timeoutMillis(headerText(headers, 'grpc-timeout')),
+    encoding: headerText(headers, 'grpc-encoding'),
+    token: headerText(headers, 'token') || headerText(headers, 'authorization'),
+    requiresLeader: headerText(headers, 'hasleader') === 'true',
+    agent: headerText(headers, 'user-agent'),
+    contentType: contentTypeOf(headers),
+  };
+}
+
+/** Returns a reader for one connection, whose requests often repeat the previous one's headers. */
+export function grpcHeaderReader(): (headers: Headers) => GrpcHeaders {
+  let previous: Headers | undefined;
+  let read: GrpcHeaders | undefined;
+  return (headers) => {
+    if (read === undefined || headers !== previous) read = readGrpcHeaders(headers);
+    previous = headers;
+    return read;
+  };
 }

@@ -13,6 +13,8 @@ const UNSENT_BYTES_MAX = 64 * 1024 * 1024;
  * more than encoding a response. Holds them back while the connection is silent.
  */
 export class Output {
+  /** Connections with new frames. */
+  static #due: Output[] = [];
   readonly #socket: Socket;
   readonly #gate: Gate;
   #frames: OutgoingFrame[] = [];
@@ -30,19 +32,41 @@ export class Output {
     if (written !== undefined) this.#callbacks.push(written);
     this.#frameBytes += FRAME_HEAD_BYTES + frame.payload.length;
     if (this.#frameBytes + this.#socket.writableLength > UNSENT_BYTES_MAX) this.#socket.pause();
-    if (this.#frames.push(frame) === 1) void Promise.resolve().then(() => this.flush());
+    if (this.#frames.push(frame) === 1 && Output.#due.push(this) === 1)
+      void Promise.resolve().then(() => Output.#flushDue());
+  }
+
+  /** Encodes everything first, because each write evicts the rest from the processor's cache. */
+  static #flushDue(): void {
+    const due = Output.#due;
+    Output.#due = [];
+    const encoded = due.map((output) => output.#take());
+    due.forEach((output, i) => output.#write(encoded[i]));
   }
 
   /** Sends the collected frames, or holds them if the connection is silent. */
   flush(): void {
-    const socket = this.#socket;
-    if (this.#frames.length === 0 || !socket.writable) return;
-    if (this.#gate.isSilent()) return this.#gate.onHold();
+    this.#write(this.#take());
+  }
+
+  /** Removes and encodes the frames, if they can be sent. */
+  #take(): Buffer | undefined {
+    if (this.#frames.length === 0 || !this.#socket.writable) return undefined;
+    if (this.#gate.isSilent()) {
+      this.#gate.onHold();
+      return undefined;
+    }
     const data = Buffer.allocUnsafe(this.#frameBytes);
     let at = 0;
     for (const frame of this.#frames) at = writeFrame(data, at, frame);
     this.#frames = [];
     this.#frameBytes = 0;
+    return data;
+  }
+
+  #write(data: Buffer | undefined): void {
+    if (data === undefined) return;
+    const socket = this.#socket;
     const hasRoom = socket.write(data, this.#takeCallbacks());
     // Otherwise, a `drain` event follows.
     if (hasRoom && socket.isPaused()) socket.resume();

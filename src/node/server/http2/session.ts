@@ -10,7 +10,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 
-import { withoutKey } from '#base/without-key.ts';
+import { PendingMap } from '#base/pending-map.ts';
 import { DEFAULT_PORT_LIMITS } from '#sim/external-clients/port-limits.ts';
 import {
   ConnectionError,
@@ -88,7 +88,7 @@ export class Http2Session implements StreamOwner {
   readonly #pings: PingLimit | undefined;
   readonly #probe: IdleProbe | undefined;
   readonly #streamsMax: number;
-  #streams = new Map<number, Http2Stream>();
+  readonly #streams = new PendingMap<number, Http2Stream>();
   #lastStreamId = 0;
   #lastRequest:
     | { readonly fields: readonly Field[]; readonly headers: Headers | undefined }
@@ -185,7 +185,7 @@ export class Http2Session implements StreamOwner {
   }
 
   forget(stream: Http2Stream): void {
-    this.#streams = withoutKey(this.#streams, stream.id);
+    this.#streams.delete(stream.id);
     if (this.blocked.size > 0) this.blocked.delete(stream);
   }
 

@@ -1,5 +1,6 @@
 /** One HTTP/2 stream: a request, and its response under flow control (RFC 9113, section 5). */
 
+import { appended } from '#base/appended.ts';
 import {
   ErrorCode,
   Flag,
@@ -50,7 +51,7 @@ export class Http2Stream {
   /** Bytes received since the last WINDOW_UPDATE. */
   receivedBytes = 0;
   isRequestComplete = false;
-  readonly #unsent: Unsent[] = [];
+  #unsent: Unsent[] = [];
   #trailers: Buffer | undefined;
   #hasResponded = false;
 
@@ -68,7 +69,7 @@ export class Http2Stream {
 
   /** @param written called when all of the data has been written to the socket */
   write(data: Buffer, written?: () => void): void {
-    this.#unsent.push({ data, written });
+    this.#unsent = appended(this.#unsent, { data, written });
     this.resume();
   }
 

@@ -9,11 +9,11 @@ import type * as rpc from '#etcd/api/gen/rpc.ts';
 import { methodByPath } from '#etcd/api/rpc.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import { extended } from '#base/serializable.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
+import type { ExternalConnection } from '#sim/external-clients/clients.ts';
 import type { ExternalInput } from '#sim/external-clients/input.ts';
 import type { MemberAddress } from '#sim/external-clients/member-ports.ts';
-import type { Backend } from '#node/server/connection.ts';
+import type { Backend, BackendConnection, BackendListener } from '#node/server/connection.ts';
 
 type MapUrls = (urls: readonly string[]) => readonly string[];
 type Rewrite = (body: Bytes, map: MapUrls) => Bytes;
@@ -108,6 +108,74 @@ function withHostHeader(input: ExternalInput, from: number, to: number): Externa
   return { ...input, headers };
 }
 
+/** Translates one connection's requests and responses. Mutable. */
+class MappedConnection implements BackendConnection, BackendListener {
+  readonly #listener: BackendListener;
+  readonly #upstream: BackendConnection;
+  readonly #hostPort: number;
+  readonly #port: number;
+  readonly #map: MapUrls;
+  /** The calls whose responses have client URLs. Most connections never make one. */
+  #calls: Map<number, { readonly rewrite: Rewrite; head?: HttpHead }> | undefined;
+
+  constructor(
+    backend: Backend,
+    about: ExternalConnection,
+    listener: BackendListener,
+    hostPort: number,
+    map: MapUrls,
+  ) {
+    this.#listener = listener;
+    this.#hostPort = hostPort;
+    this.#port = portOf(about.endpoint);
+    this.#map = map;
+    this.#upstream = backend.connect(about, this);
+  }
+
+  send(input: ExternalInput): void {
+    const rewrite = rewriteFor(input);
+    if (rewrite !== undefined) (this.#calls ??= new Map()).set(input.call, { rewrite });
+    else if (input.do === 'cancel') this.#calls?.delete(input.call);
+    this.#upstream.send(withHostHeader(input, this.#hostPort, this.#port));
+  }
+
+  call(call: number, event: CallEvent): void {
+    const listener = this.#listener;
+    const open = this.#calls?.get(call);
+    if (open === undefined) return listener.call(call, event);
+    // The head waits for the body, whose length changes. These responses have a single message or
+    // body.
+    if (event.type === 'http-head') return void (open.head = event);
+    this.#calls?.delete(call);
+    const mapped =
+      'body' in event && event.body.length > 0
+        ? { ...event, body: open.rewrite(event.body, this.#map) }
+        : undefined;
+    if (open.head !== undefined)
+      listener.call(
+        call,
+        mapped === undefined ? open.head : withLength(open.head, mapped.body.length),
+      );
+    listener.call(call, mapped ?? event);
+  }
+
+  close(): void {
+    this.#upstream.close();
+  }
+
+  isSilent(): boolean {
+    return this.#upstream.isSilent();
+  }
+
+  ended(refusal?: string): void {
+    this.#listener.ended(refusal);
+  }
+
+  reset(): void {
+    this.#listener.reset?.();
+  }
+}
+
 /**
  * Wraps a backend, which then sees only simulated addresses.
  * @param addresses returns the current mapping
@@ -130,39 +198,7 @@ export function withHostAddresses(
       )?.url;
       const endpoint =
         url === undefined ? about.endpoint : endpointOf(url).replace(/^localhost:/, '127.0.0.1:');
-      const calls = new Map<number, { readonly rewrite: Rewrite; head?: HttpHead }>();
-      const receive = (call: number, event: CallEvent): void => {
-        const open = calls.get(call);
-        if (open === undefined) return listener.call(call, event);
-        // The head waits for the body, whose length changes. These responses have a single message
-        // or body.
-        if (event.type === 'http-head') return void (open.head = event);
-        calls.delete(call);
-        const mapped =
-          'body' in event && event.body.length > 0
-            ? { ...event, body: open.rewrite(event.body, map) }
-            : undefined;
-        if (open.head !== undefined)
-          listener.call(
-            call,
-            mapped === undefined ? open.head : withLength(open.head, mapped.body.length),
-          );
-        listener.call(call, mapped ?? event);
-      };
-      const connection = backend.connect(
-        { ...about, endpoint },
-        extended(listener, { call: receive }),
-      );
-      return {
-        close: () => connection.close(),
-        isSilent: connection.isSilent,
-        send: (input) => {
-          const rewrite = rewriteFor(input);
-          if (rewrite !== undefined) calls.set(input.call, { rewrite });
-          else if (input.do === 'cancel') calls.delete(input.call);
-          connection.send(withHostHeader(input, hostPort, portOf(endpoint)));
-        },
-      };
+      return new MappedConnection(backend, { ...about, endpoint }, listener, hostPort, map);
     },
   };
 }

@@ -16,11 +16,13 @@ import { DEFAULT_PORT_LIMITS } from '#sim/external-clients/port-limits.ts';
 import { Connection, type Backend } from '#node/server/connection.ts';
 import { GatedStream } from '#node/server/ports/gated-stream.ts';
 import { GrpcCall } from '#node/server/grpc/calls.ts';
+import { grpcHeaderReader } from '#node/server/grpc/headers.ts';
 import { Http2Session } from '#node/server/http2/session.ts';
 import type { Headers } from '#node/server/http2/request-headers.ts';
 import type { Http2Stream, StreamListener } from '#node/server/http2/stream.ts';
 import { HttpCall } from '#node/server/ports/http-calls.ts';
 import { http1Exchange, http2Exchange } from '#node/server/ports/http-exchanges.ts';
+import { withSharedReads } from '#node/server/ports/shared-reads.ts';
 import { TlsAcceptor } from '#node/server/tls/acceptor.ts';
 import type { ServerTls } from '#node/server/tls/load.ts';
 
@@ -147,7 +149,7 @@ export class MemberPort {
 
   /** Stops listening and closes all open connections. */
   close(): Promise<void> {
-    for (const socket of this.#sockets) socket.destroy();
+    for (const socket of [...this.#sockets, ...this.#served.keys()]) socket.destroy();
     return this.#stopListening();
   }
 
@@ -158,7 +160,7 @@ export class MemberPort {
   async shutDown(gateway: GatewayRelease): Promise<void> {
     const closed = this.#stopListening();
     const isSecure = this.#tls !== undefined;
-    // With TLS, a served socket wraps an accepted one.
+    // A served socket may wrap or replace an accepted one.
     const served = new Set(Array.from(this.#served.keys(), ({ remotePort }) => remotePort));
     for (const socket of this.#sockets) if (!served.has(socket.remotePort)) socket.destroy();
     for (const [socket, { connection, stream, httpCalls, response }] of this.#served) {
@@ -210,12 +212,16 @@ export class MemberPort {
     });
   }
 
-  #serve(socket: Socket, prefix: Buffer, backend: Backend): void {
+  #serve(accepted: Socket, prefix: Buffer, backend: Backend): void {
     const isHttp2 = prefix.toString('latin1', 0, HTTP2_PREFIX.length) === HTTP2_PREFIX;
     const about = {
       endpoint: `${HOST}:${this.port}`,
-      address: `${socket.remoteAddress ?? HOST}:${socket.remotePort ?? 0}`,
+      address: `${accepted.remoteAddress ?? HOST}:${accepted.remotePort ?? 0}`,
     };
+    const socket =
+      isHttp2 && this.#tls === undefined
+        ? withSharedReads(accepted, (data) => session?.read(data))
+        : accepted;
     const connection = new Connection(backend, about, () => socket.destroy());
     connection.requestBytesMax = this.#limits.maxRequestBytes;
     if (this.#served.size >= this.#connectionsMax)
@@ -225,14 +231,16 @@ export class MemberPort {
       onHold: () => this.#holding.add(stream),
     };
     const httpCalls = new Set<HttpCall>();
+    const readGrpcHeaders = grpcHeaderReader();
     // Without TLS, etcd hands every HTTP/2 connection to its gRPC server.
     const accept = (call: Http2Stream, headers: Headers): StreamListener =>
       this.#tls === undefined || headers.get('content-type')?.includes('application/grpc') === true
-        ? new GrpcCall(call, headers, connection)
+        ? new GrpcCall(call, readGrpcHeaders(headers), connection)
         : new HttpCall(http2Exchange(call, headers), connection, httpCalls);
-    const stream: GatedStream | Http2Session = isHttp2
+    const session: Http2Session | undefined = isHttp2
       ? new Http2Session(socket, gate, accept, this.#limits)
-      : new GatedStream(socket, prefix, gate);
+      : undefined;
+    const stream: GatedStream | Http2Session = session ?? new GatedStream(socket, prefix, gate);
     const served: Served = { connection, stream, httpCalls };
     this.#served.set(socket, served);
     // This runs before the session aborts its streams, so that they send no input after the close.

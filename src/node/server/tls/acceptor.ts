@@ -30,7 +30,11 @@ const withClientName = (backend: Backend, name: string): Backend => ({
   ...backend,
   connect: (about, listener) => {
     const connection = backend.connect(about, listener);
-    return { ...connection, send: (input) => connection.send(withName(input, name)) };
+    return {
+      send: (input) => connection.send(withName(input, name)),
+      close: () => connection.close(),
+      isSilent: () => connection.isSilent(),
+    };
   },
 });
 

@@ -1,0 +1,29 @@
+/** The live checks compare long values by their prefix, length and FNV-1a hash. */
+
+import { fromLatin1, type Bytes } from '#base/bytes.ts';
+
+const PREFIX_MAX = 32;
+const FNV_OFFSET = 0x811c9dc5 | 0;
+const FNV_PRIME = 0x01000193;
+
+/** Joining copies the prefix. In V8, a concatenated slice would keep the whole value alive. */
+const joined = (prefix: string, length: number, hash: number): string =>
+  [prefix, length, hash].join(' ');
+
+/** Shortens a value in the engine's string form. A short value stays as it is. */
+export function shortened(value: string): string {
+  if (value.length <= PREFIX_MAX) return value;
+  let hash = FNV_OFFSET;
+  for (let i = PREFIX_MAX; i < value.length; i++)
+    hash = Math.imul(hash ^ value.charCodeAt(i), FNV_PRIME);
+  return joined(value.slice(0, PREFIX_MAX), value.length, hash);
+}
+
+/** Like {@link shortened}, without first converting the whole value to a string. */
+export function shortenedBytes(value: Bytes): string {
+  const { length } = value;
+  if (length <= PREFIX_MAX) return fromLatin1(value, 0, length);
+  let hash = FNV_OFFSET;
+  for (let i = PREFIX_MAX; i < length; i++) hash = Math.imul(hash ^ (value[i] ?? 0), FNV_PRIME);
+  return joined(fromLatin1(value, 0, PREFIX_MAX), length, hash);
+}
