@@ -7,10 +7,17 @@ export interface Size {
   readonly height: number;
 }
 
-/** Returns a ref and the observed element's content size, which is zero before the first layout. */
-export function useSize<T extends HTMLElement>(): readonly [RefObject<T | null>, Size] {
+/**
+ * Returns a ref and the observed element's content size, which is zero before the first layout.
+ * @param measuresTwice repeats the first measurement before painting, for an element whose
+ * neighbors only take up their space once they have measured themselves
+ */
+export function useSize<T extends HTMLElement>(
+  measuresTwice = false,
+): readonly [RefObject<T | null>, Size] {
   const ref = useRef<T>(null);
   const [size, setSize] = useState<Size>({ width: 0, height: 0 });
+  const isSecondPass = measuresTwice && size.width > 0;
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return undefined;
@@ -29,6 +36,6 @@ export function useSize<T extends HTMLElement>(): readonly [RefObject<T | null>,
     return () => {
       observer.disconnect();
     };
-  }, []);
+  }, [isSecondPass]);
   return [ref, size];
 }

@@ -5,6 +5,8 @@ import type { Frame, MemberView } from '#protocol/frame.ts';
 import { viewerOf, type LessonView } from '#protocol/lesson.ts';
 import type { GuidedView, LessonPicture } from '#protocol/lesson-picture.ts';
 import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useMedia } from '#web/shared/hooks/use-media.ts';
+import { NARROW } from '#web/shared/styles/breakpoints.ts';
 import { useSize, type Size } from '#web/shared/hooks/use-size.ts';
 import { highlightProps, isPartOf } from '#web/shared/drawing/highlight.ts';
 import { clientTexts } from '#web/features/course/picture/drawing/client-text.ts';
@@ -214,7 +216,8 @@ function QuorumCount({ guided, frame }: Pick<StageProps, 'guided' | 'frame'>): J
 
 export function ClusterPicture({ lesson, guided }: PictureProps): JSX.Element {
   const frame = useAppState((state) => state.frame);
-  const [area, size] = useSize<HTMLDivElement>();
+  // On a phone, the log takes its height from the cluster.
+  const [area, size] = useSize<HTMLDivElement>(useMedia(NARROW));
   return (
     <>
       {frame !== undefined && guided.picture.details.includes('quorum') && (
