@@ -4,7 +4,7 @@ const CURL_REQUEST =
   /\bcurl .{0,500}?(?<=[ '"])([\w.:/[\]-]{1,300}\/v[23](?:alpha|beta)?\/[\w/]{0,100})/;
 const CURL_PROGRESS = /^% Total |^Dload |--:--:--/;
 
-const UNIT_HEADING = /^(?:[●○×*] )?([\w.@-]{1,100}\.service)(?: - |$)/;
+const UNIT_HEADING = /^(?:[●○×↻*x] )?([\w.@:\\-]{1,255}\.(?:service|socket|mount|scope))(?: - |$)/;
 const UNIT_FAILURE =
   /^Active: .{0,40}\(Result: (?:timeout|oom-kill)\)|^Main PID: \d+ \(code=(?!exited, status=0)|^Process: \d+ ExecStart=.{0,2000}code=exited, status=[1-9]/;
 /** The header of `systemctl status` has at most this many lines. */

@@ -245,6 +245,7 @@ it.each([
     k3s(1, 'Failed to test etcd connection: failed to defragment etcd database: timeout'),
     k3s(30, 'Connection to etcd is ready'),
   ],
+  [k3s(1, REFUSED), k3s(6, 'Connected to etcd v3.5.21')],
   [cilium(false), cilium(true)],
   ['level=info msg="Watching a prefix" subsys=kvstore'],
   [...routine(), clientv3(5, 'context deadline exceeded')],

@@ -103,9 +103,12 @@ export const CONNECTED: LogMessage = {
   isGeneric: true,
 };
 
+/** k3s logs this before the rest of its connection test, which can still fail. */
+const REACHED: LogMessage = { pattern: /Connected to etcd/, speakers, isGeneric: true };
+
 /** Clients fail for up to this long while etcd starts or restarts. */
 const RESTART = 2 * MINUTE;
-const CONTEXT = [CONNECTED, SERVING, SIGNAL_RECEIVED];
+const CONTEXT = [CONNECTED, REACHED, SERVING, SIGNAL_RECEIVED];
 
 /** Leaves out the failures around a routine start or stop. */
 function lasting(facts: Facts, failures: readonly Occurrence[]): Occurrence[] {
@@ -113,7 +116,7 @@ function lasting(facts: Facts, failures: readonly Occurrence[]): Occurrence[] {
   const [stops, serving] = [facts.occurrences(SIGNAL_RECEIVED), facts.occurrences(SERVING)];
   return [...groupBy(failures, ({ file, source }) => `${file} ${source}`).values()].flatMap(
     (own) => {
-      const successes = [...serving, ...connectionsBeside(facts, own)];
+      const successes = [...serving, ...connectionsBeside(facts, own, REACHED)];
       return episodesOf(own, RESTART).flatMap((episode) => {
         const last = latest(episode);
         const isShutdown = stops.some(
@@ -127,9 +130,15 @@ function lasting(facts: Facts, failures: readonly Occurrence[]): Occurrence[] {
 }
 
 /** Returns the successful connections in the logs that the lines come from. */
-export function connectionsBeside(facts: Facts, lines: readonly Occurrence[]): Occurrence[] {
+export function connectionsBeside(
+  facts: Facts,
+  lines: readonly Occurrence[],
+  ...also: readonly LogMessage[]
+): Occurrence[] {
   const logs = new Set(lines.map(({ file, source }) => `${file} ${source}`));
-  return facts.occurrences(CONNECTED).filter(({ file, source }) => logs.has(`${file} ${source}`));
+  return facts
+    .occurrences(CONNECTED, ...also)
+    .filter(({ file, source }) => logs.has(`${file} ${source}`));
 }
 
 const HOST = String.raw`(?<host>\[[\da-f:]{2,45}\]|\w[\w.-]{0,252})`;

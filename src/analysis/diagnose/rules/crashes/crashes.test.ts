@@ -129,6 +129,9 @@ it.each([
   [KILL.replace('etcd', 'etcd-exporter')],
   ['etcd-druid-7c9   0/1   CrashLoopBackOff   5   3m'],
   [exited('acme/shop:1', 137)],
+  [KILL.replace('etcd', 'etcdctl-health')],
+  ['● etcd.service', '↻ nginx.service - Web', 'Main PID: 7 (code=killed, signal=KILL)'],
+  ['● etcd.service', '× data.mount - /data', 'Active: failed (Result: oom-kill)'],
   [unitStatus('nginx', 'Main PID: 7 (code=killed, signal=KILL)')],
   [unitStatus('etcd', 'Main PID: 7 (code=killed, signal=TERM)')],
   [journal(9, 'containerd[4]', 'fatal error: runtime: out of memory')],
@@ -221,6 +224,12 @@ describe('stops by a signal', () => {
       noFindingsText(diagnoseText(lines.join('\n')), ENGLISH_LABELS);
     expect(textOf(...run(0).slice(1))).toContain(ENGLISH_LABELS.stopped);
     expect(textOf(...run(0), zap(40, 'starting etcd server'))).toBe(ENGLISH_LABELS.nothingFound);
+  });
+
+  it('are reported long after a start timeout', () => {
+    expect(rulesOf(TIMED_OUT, ...run(3000), ...run(3060), ...run(3120))).toContain(
+      'stopped-repeatedly',
+    );
   });
 
   it('are not blamed on the kubelet if systemd timed out', () => {

@@ -201,6 +201,15 @@ function detectListedStops(facts: Facts): Detection[] {
   ];
 }
 
+/** Returns whether systemd's timeout may account for the stops. Other files may use other zones. */
+const mayBeStartTimeout = (facts: Facts, { evidence: [first] }: Detection): boolean =>
+  facts
+    .occurrences(UNIT_TIMED_OUT)
+    .some(
+      ({ file, time = Infinity }) =>
+        file !== first?.file || (first.time ?? 0) - time <= STOPS_APART,
+    );
+
 /** Unlike other stops, even one of these is never routine. */
 function detectProbeKills(facts: Facts): Detection[] {
   const evidence = quoteKinds(facts.occurrences(PROBE_KILL));
@@ -248,10 +257,10 @@ export const STOP_RULES: readonly Rule[] = [
       UNIT_TIMED_OUT,
     ],
     detect: (facts) => {
-      // systemd's timeout accounts for the signals.
-      if (facts.occurrences(UNIT_TIMED_OUT).length > 0) return [];
       const found = detectSignals(facts);
-      return found.length > 0 ? found : detectListedStops(facts);
+      return (found.length > 0 ? found : detectListedStops(facts)).filter(
+        (one) => !mayBeStartTimeout(facts, one),
+      );
     },
   },
   {

@@ -10,7 +10,8 @@ export const either = (patterns: readonly RegExp[]): RegExp =>
   new RegExp(patterns.map(({ source }) => source).join('|'));
 
 /** Many tools are named after etcd. */
-const ETCD = 'etcd(?![-_]?(?:backup|defrag|snapshot|operator|exporter|druid|keeper|grpc-proxy))';
+const ETCD =
+  'etcd(?![-_]?(?:ctl|backup|defrag|snapshot|operator|exporter|druid|keeper|grpc-proxy))';
 
 /** Matches a message of systemd about etcd's unit. Old releases often omit the colon. */
 export const aboutUnit = ({ source }: RegExp): RegExp =>
