@@ -1,6 +1,7 @@
 /** Looks up members by the different ways in which log lines refer to them. */
 
 import type { KnownMember } from '#analysis/findings/diagnosis.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 
 /** Removes the scheme and path of a URL. */
 const addressOf = (url: string): string => url.replace(/^\w+:\/\//, '').replace(/\/[^/]*$/, '');
@@ -39,4 +40,19 @@ export function findMemberAt(
   };
   const isLoopback = /^(?:127\.0\.0\.1|::1|localhost)$/.test(hostOf(url));
   return only(addressOf) ?? (isLoopback ? undefined : only(hostOf));
+}
+
+/** Returns false only if the lines' hosts, IDs or configured names differ. */
+export function mayShareWriter(
+  members: readonly KnownMember[],
+  a: Occurrence,
+  b: Occurrence,
+): boolean {
+  if (a.member !== undefined && a.member === b.member) return true;
+  const [one, other] = [findMember(members, a.member), findMember(members, b.member)];
+  return [
+    [a.source, b.source],
+    [one?.id, other?.id],
+    [one?.flags['name'], other?.flags['name']],
+  ].every(([own = '', theirs = '']) => own === '' || theirs === '' || own === theirs);
 }

@@ -5,8 +5,15 @@ import type { LogRecord } from '#analysis/logs/log-record.ts';
 /** Names in the journal. */
 export const CLIENT_PROGRAM = /^(?:k3s|rke2|k0s|kube-apiserver|kubeadm|patroni|apisix|milvus)\b/;
 
-/** etcd's client port and its usual variants, but not a source port or a line number. */
-export const CLIENT_PORT = /(?:(?<!\.go|\.py|\.java|\.lua):|port[= ])(?:[1-3]?2379|2379\d)\b(?!->)/;
+const BEFORE_PORT = /(?<!\.(?:go|py|java|lua|[cm]?js|ts|rb|php|cpp)):|(?<![a-z])port[= ]/;
+/** etcd's own examples use these ports. Another service may too, as the path of its URL shows. */
+const PORT_VARIANT =
+  /(?:[1-3]2379|2379\d)(?!\/(?!v[23]|etcd|health|livez|readyz|version|metrics|members)\w)/;
+
+/** etcd's client port, but not a source port, a line number or part of an IPv6 address. */
+export const CLIENT_PORT = new RegExp(
+  String.raw`(?:${BEFORE_PORT.source})(?:2379|${PORT_VARIANT.source})\b(?!->|[\da-f:]{0,35}\]:\d)`,
+);
 
 /** Text that only a call to etcd produces, whichever port it uses. */
 export const CLIENT_CALL =

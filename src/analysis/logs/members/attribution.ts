@@ -6,9 +6,11 @@ import {
   type OtherSources,
   type Statement,
 } from '#analysis/logs/members/name-ids.ts';
+import { findRotatedLogs } from '#analysis/logs/members/rotated-logs.ts';
 import { StreamWriters, type Writer } from '#analysis/logs/members/stream-writers.ts';
 import type { LineOrigin } from '#analysis/logs/messages/log-message.ts';
 import type { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurrences.ts';
+import type { LogStream } from '#analysis/logs/occurrences/log-streams.ts';
 import { labelOfFile } from '#analysis/logs/reader/headings.ts';
 import { elementAt } from '#base/assert.ts';
 
@@ -32,10 +34,13 @@ export function attributeLines(
   others: OtherSources = { configured: [], listed: [] },
 ): Attribution {
   const logs = new Set(streams.all.filter(({ isLog }) => isLog).map(({ file }) => file));
-  const labelOf = ({ file, source }: Pick<LineOrigin, 'file' | 'source'>): string | undefined => {
+  const rotated = findRotatedLogs(streams.all, files);
+  const labelOf = (stream: LogStream): string | undefined => {
+    const { file, source } = stream;
     if (source !== '') return source;
+    const { name } = rotated.get(stream) ?? elementAt(files, file);
     // The name of a single file need not be a member's.
-    return logs.size > 1 ? labelOfFile(elementAt(files, file).name) : undefined;
+    return logs.size > 1 ? labelOfFile(name) : undefined;
   };
   const labels = new Map(
     streams.all.map((stream) => [stream, stream.mayBeMember ? labelOf(stream) : undefined]),
@@ -56,17 +61,26 @@ export function attributeLines(
         byLabel.set(label, member);
     }
 
+  const byRotation = new Map<LogStream, string>();
+  for (const { stream, members } of writers.values())
+    for (const part of rotated.get(stream)?.parts ?? [])
+      for (const member of members) byRotation.set(part, member);
+
   return {
     streams: [...writers.values()],
     statements,
     nameOf: (id, origin) =>
       (origin && writers.get(streams.of(origin))?.nameOf(id)) ?? names.get(id) ?? id,
     writerOf: (origin) => {
-      const writer = writers.get(streams.of(origin))?.writerOf(origin);
+      const stream = streams.of(origin);
+      const writer = writers.get(stream)?.writerOf(origin);
       if (writer !== undefined) return writer;
-      const label = labelOf(origin);
+      const label = labelOf(stream);
       const fallback = memberLabels.has(label) ? label : undefined;
-      return { member: byLabel.get(label) ?? fallback, confidence: 'likely' };
+      return {
+        member: byRotation.get(stream) ?? byLabel.get(label) ?? fallback,
+        confidence: 'likely',
+      };
     },
   };
 }

@@ -79,6 +79,8 @@ export class LogStream {
   hasEtcdLine = false;
   /** False for the log of a client, whose file or host is not a member. */
   mayBeMember = false;
+  /** The earliest and latest times of etcd's lines. */
+  period: { from: number; to: number } | undefined;
   /** In line order. Unlike occurrences, they are never sampled. */
   readonly clues: Clue[] = [];
   /** The later line of each jump back in time, when reading downward and upward. */
@@ -126,6 +128,9 @@ export class LogStream {
     // A panic has only its wrapper's time, which may be in another zone than etcd's own.
     if (time === undefined || stamp === undefined || speaker !== 'etcd' || format === 'Go panic')
       return;
+    const period = (this.period ??= { from: time, to: time });
+    period.from = Math.min(period.from, time);
+    period.to = Math.max(period.to, time);
     const { previous } = this;
     const to = time + stamp.open;
     this.previous = { line, from: time, to };

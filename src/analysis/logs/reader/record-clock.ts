@@ -14,7 +14,7 @@ import {
 type Reading = Pick<LogRecord, 'stamp' | 'time' | 'isZoneUnknown'>;
 
 /** Time zones differ by multiples of this many milliseconds. */
-const ZONE_STEP = 15 * 60_000;
+export const ZONE_STEP = 15 * 60_000;
 
 /**
  * The journal prints local time without a year, while zap usually prints UTC. A line that has both

@@ -258,7 +258,7 @@ it('reports a long outage even if the client connects later', () => {
   const { findings } = diagnoseText(
     [...lines, k3s(210, 'etcd data store connection OK')].join('\n'),
   );
-  expect(findings).toMatchObject([{ values: { connectedAt: '10:03:30', logUnit: 'k3s' } }]);
+  expect(findings).toMatchObject([{ values: { connectedAt: '10:03:30 UTC', logUnit: 'k3s' } }]);
 });
 
 it('prefers the cause in the log of etcd', () => {
@@ -310,4 +310,19 @@ it('reports an unhealthy endpoint that has no port', () => {
   expect(causesOf(`${healthy}\n10.0.0.2 is unhealthy: context deadline exceeded`)).toEqual([
     'network 10.0.0.2',
   ]);
+});
+
+it.each([
+  ['dial tcp 10.0.0.1:32379', true],
+  ['upstream: "http://10.0.0.1:32379/v3/kv/range"', true],
+  ['dial tcp [fd00::1]:2379', true],
+  ['connecting to [larch:2379]', true],
+  ['upstream: "http://10.0.0.1:32379/x"', false],
+  ['dial tcp 10.0.0.1:42379', false],
+  ['dial tcp [fd00:2379::1]:5432', false],
+  ['dial tcp [fd00::2379]:5432', false],
+  ['sending report 2379', false],
+  ['at pool.js:2379', false],
+])('decides whether %s names a port of etcd', (text, isEtcd) => {
+  expect(rulesOf(klog(1, `${text}: connection refused`))).toEqual(isEtcd ? ['client-refused'] : []);
 });

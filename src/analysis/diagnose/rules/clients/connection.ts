@@ -184,7 +184,7 @@ function report(facts: Facts, failures: readonly Occurrence[]): Detection[] {
   const [first, last] = [named[0]?.[0] ?? failures[0], latest(failures)];
   if (first === undefined || last === undefined) return [];
   if (isPartOfStatus(facts, failures, named.length)) return [];
-  const endedAt = connectionsBeside(facts, [last]).find((one) => isAfter(one, last))?.time;
+  const connected = connectionsBeside(facts, [last]).find((one) => isAfter(one, last));
   return [
     {
       member: undefined,
@@ -197,11 +197,11 @@ function report(facts: Facts, failures: readonly Occurrence[]): Detection[] {
       values: {
         ...addressIn(first),
         addresses: named.length > 1 ? named.length : undefined,
-        connectedAt: clockTime(endedAt),
+        connectedAt: clockTime(connected),
       },
       errors: [...failures, ...facts.occurrences(NOT_CONNECTED)],
       until: last.time,
-      endedAt,
+      endedAt: connected?.time,
       unlessAnywhere: [...MEMBER_FAILURES, 'stopped-from-outside'],
     },
   ];

@@ -1,9 +1,14 @@
 /** Members that a supervisor keeps stopping or restarting. */
 
 import { hasEtcdLog, type Facts } from '#analysis/diagnose/facts/facts.ts';
-import { latest, SERVING, STARTED_ALONE } from '#analysis/diagnose/facts/starts.ts';
+import { mayShareWriter } from '#analysis/diagnose/facts/find-member.ts';
+import { isAfter, latest, SERVING, STARTED_ALONE } from '#analysis/diagnose/facts/starts.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import { ANY_SPEAKER as speakers } from '#analysis/diagnose/rules/crashes/fatal-lines.ts';
+import {
+  mayBeStartTimeout,
+  UNIT_TIMED_OUT,
+} from '#analysis/diagnose/rules/crashes/start-timeout.ts';
 import {
   aboutJob,
   aboutPod,
@@ -72,13 +77,6 @@ const BACK_OFF: LogMessage = {
 };
 const CONTAINER_FAILED: LogMessage = { pattern: /^Exit Code: +[12]$/, speakers };
 
-const UNIT_TIMED_OUT: LogMessage = {
-  pattern: either([
-    aboutUnit(/[Ss]tart operation timed out|Active: activating.{0,30}timeout/),
-    aboutJob(/a timeout was exceeded/),
-  ]),
-  speakers,
-};
 /** systemd, Docker Compose and Talos */
 const EXITED: LogMessage = {
   pattern: either([
@@ -158,7 +156,9 @@ function detectSignals(facts: Facts): Detection[] {
     const support = [...(stopped.length === 1 ? backOffs : []), ...shortTerms(facts, member)];
     const least =
       support.length > 0 ? 1 : stopped.length > 1 || mayBeMaintenance(facts, stops) ? 3 : 2;
-    const lines = repeatedEpisodes([...early.keys()], STOPS_APART, least).at(-1);
+    const lines = repeatedEpisodes([...early.keys()], STOPS_APART, least).findLast(
+      (own) => !mayBeStartTimeout(facts, own),
+    );
     if (lines === undefined) return [];
     const longest = Math.max(...lines.map((one) => early.get(one) ?? 0));
     return {
@@ -189,7 +189,8 @@ function detectListedStops(facts: Facts): Detection[] {
         STOPS_APART,
       ),
     )
-    .findLast((own) => countOf(own) >= 3 || own.some(isFrequentEvent));
+    .filter((own) => countOf(own) >= 3 || own.some(isFrequentEvent))
+    .findLast((own) => !isList || !mayBeStartTimeout(facts, own));
   if (lines === undefined) return [];
   return [
     {
@@ -201,15 +202,6 @@ function detectListedStops(facts: Facts): Detection[] {
   ];
 }
 
-/** Returns whether systemd's timeout may account for the stops. Other files may use other zones. */
-const mayBeStartTimeout = (facts: Facts, { evidence: [first] }: Detection): boolean =>
-  facts
-    .occurrences(UNIT_TIMED_OUT)
-    .some(
-      ({ file, time = Infinity }) =>
-        file !== first?.file || (first.time ?? 0) - time <= STOPS_APART,
-    );
-
 /** Unlike other stops, even one of these is never routine. */
 function detectProbeKills(facts: Facts): Detection[] {
   const evidence = quoteKinds(facts.occurrences(PROBE_KILL));
@@ -217,13 +209,24 @@ function detectProbeKills(facts: Facts): Detection[] {
   return [{ member: undefined, isCertain: false, isSymptom: hasEtcdLog(facts), evidence }];
 }
 
+/** Returns the first start of each file, unless a stop precedes it. */
+function openingStarts(facts: Facts): Occurrence[] {
+  const stops = facts.occurrences(SIGNAL_RECEIVED);
+  return [...groupBy(facts.occurrences(STARTING, SERVING, LISTENING), ({ file }) => file).values()]
+    .flatMap((own) => oldestFirst(own).slice(0, 1))
+    .filter((start) => !stops.some((stop) => stop.file === start.file && isAfter(start, stop)));
+}
+
 /** Notes in each summary whether a signal stopped a member that did not start again. */
 export function withFinalStops(facts: Facts): FileSummary[] {
   const starts = groupBy(facts.occurrences(STARTING, SERVING, LISTENING), ({ member }) => member);
+  const openings = openingStarts(facts);
   const summaries = [...facts.files];
   for (const stops of byMember(facts, SIGNAL_RECEIVED)) {
     const stop = latest(unresolved(stops, starts.get(stops[0]?.member) ?? []));
     if (stop === undefined) continue;
+    if (openings.some((one) => isAfter(one, stop) && mayShareWriter(facts.members, one, stop)))
+      continue;
     const length = stop.time === undefined ? undefined : earlyStops(facts, stops).get(stop);
     const seconds = length === undefined ? undefined : Math.round(length / SECOND);
     summaries[stop.file] = {
@@ -258,9 +261,7 @@ export const STOP_RULES: readonly Rule[] = [
     ],
     detect: (facts) => {
       const found = detectSignals(facts);
-      return (found.length > 0 ? found : detectListedStops(facts)).filter(
-        (one) => !mayBeStartTimeout(facts, one),
-      );
+      return found.length > 0 ? found : detectListedStops(facts);
     },
   },
   {

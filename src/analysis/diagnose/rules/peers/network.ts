@@ -114,7 +114,7 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
       [toMember.length > 0 ? 'reporters' : 'peers']: names,
       peer: [...others][0],
       count: countOf(links.flatMap((link) => link.failures)),
-      since: clockTime(failures[0]?.time),
+      since: clockTime(failures[0]),
       duration: roundedDuration(duration),
       host: address && hostOf(address),
       port: /:(\d+)$/.exec(address ?? '')?.[1],
@@ -160,7 +160,7 @@ function detectPartitions(facts: Facts): Detection[] {
     if (own.some(isStart) && elections.length < 5) return [];
     const evidence = [...quote(stepDowns), ...quote(elections)];
     const values = {
-      since: clockTime(evidence[0]?.time),
+      since: clockTime(evidence[0]),
       count: elections.length === 0 ? undefined : countOf(elections),
       duration: healed === undefined ? undefined : roundedDuration(healed - at),
     };

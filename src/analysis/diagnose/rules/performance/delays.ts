@@ -228,7 +228,7 @@ export function leadershipCost(
   const long = during.filter((one) => tookMillis(one) >= SECOND / 2);
   const losses = stepDowns.filter(overlapsAny(long, 2 * SECOND));
   if (losses.length === 0) return { values: {}, evidence: [] };
-  const times = losses.flatMap(({ time }) => clockTime(time) ?? []);
+  const times = losses.flatMap((one) => clockTime(one) ?? []);
   const listed =
     times.length > LISTED_LOSSES_MAX ? [...times.slice(0, LISTED_LOSSES_MAX), '…'] : times;
   return {

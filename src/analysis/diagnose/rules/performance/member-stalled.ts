@@ -32,7 +32,7 @@ const PAUSED_LEADER: Rule = {
             ...cost.values,
             count: count > 1 ? count : undefined,
             worst: roundedDuration(longestMillis(pauses)),
-            resumedAt: isSilenceShown ? clockTime(longest(pauses)?.time) : undefined,
+            resumedAt: isSilenceShown ? clockTime(longest(pauses)) : undefined,
             machinePause: roundedDuration(longestMillis(machinePauses)),
           },
           evidence: [
@@ -71,7 +71,7 @@ const REPLACED_LEADER: Rule = {
         isCertain: wakeUps.length > 0,
         values: {
           worst: roundedDuration(longestMillis(missedElections)),
-          resumedAt: clockTime(longest(missedElections)?.time),
+          resumedAt: clockTime(longest(missedElections)),
         },
         evidence: [...quoteLongest(missedElections), ...quote(wakeUps)],
       })),
@@ -89,7 +89,7 @@ const PAUSED_FOLLOWER: Rule = {
       .map(({ member, wakeUps }) => ({
         member,
         isCertain: false,
-        values: { resumedAt: clockTime(wakeUps[0]?.time) },
+        values: { resumedAt: clockTime(wakeUps[0]) },
         evidence: quote(wakeUps),
       })),
 };

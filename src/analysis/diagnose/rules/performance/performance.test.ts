@@ -171,7 +171,7 @@ describe('slow disks and pauses', () => {
       count: 2,
       worst: '2.4s',
       losses: 2,
-      lostAt: '10:00:09, 10:01:11',
+      lostAt: '10:00:09 UTC, 10:01:11 UTC',
     });
   });
 });

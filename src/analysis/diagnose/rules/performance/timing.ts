@@ -4,6 +4,7 @@ import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { quote } from '#analysis/diagnose/rules/rule.ts';
 import type { Evidence } from '#analysis/findings/diagnosis.ts';
+import { evidenceClock } from '#analysis/findings/report/lines.ts';
 import { tookMillis } from '#analysis/logs/messages/server.ts';
 import { goMillis } from '#analysis/logs/time.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
@@ -84,9 +85,6 @@ export const isExcerpt = (facts: Facts): boolean => facts.logEntries <= EXCERPT_
 export const fillsExcerpt = (facts: Facts, lines: number): boolean =>
   isExcerpt(facts) && lines > 0.6 * (facts.logEntries - 1);
 
-/** Formats Unix milliseconds as HH:MM:SS. */
-export function clockTime(time: number | undefined): string | undefined {
-  if (time === undefined) return undefined;
-  const parts = [(time / (60 * MINUTE)) % 24, (time / MINUTE) % 60, (time / SECOND) % 60];
-  return parts.map((part) => String(Math.floor(part)).padStart(2, '0')).join(':');
-}
+/** Formats a line's time for a sentence, in the same way as for a quotation. */
+export const clockTime = (line: Evidence | undefined): string | undefined =>
+  line?.time === undefined ? undefined : evidenceClock(line.time, line.isZoneUnknown);

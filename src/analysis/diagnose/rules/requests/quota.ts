@@ -56,11 +56,11 @@ function detect(facts: Facts): Detection[] {
       values: {
         quota: firstValues([...exceeded, ...facts.occurrences(QUOTA_SETTING)])['quota'],
         count: rejected.length === 0 ? undefined : countOf(rejected),
-        raisedAt: clockTime(raised[0]?.time),
+        raisedAt: clockTime(raised[0]),
         silentVersion: facts.members.find(
           ({ version }) => releaseOrder(version) >= releaseOrder('3.6'),
         )?.version,
-        clearedAt: isCleared ? clockTime(clearedAt) : undefined,
+        clearedAt: isCleared ? clockTime(disarmed) : undefined,
       },
       evidence: [
         ...clues.flatMap((lines) => quote(lines)),

@@ -136,7 +136,7 @@ describe('the quota', () => {
   });
 
   it('says that the alarm was disarmed only if it stayed so', () => {
-    expect(findingsOf([raised, disarmed])[0]?.values['clearedAt']).toBe('10:00:09');
+    expect(findingsOf([raised, disarmed])[0]?.values['clearedAt']).toBe('10:00:09 UTC');
     const again = zap(20, 'alarm raised', { alarm: 'NOSPACE' });
     expect(findingsOf([raised, disarmed, again])[0]?.values).not.toHaveProperty('clearedAt');
   });

@@ -11,6 +11,7 @@ import {
   STARTED_ALONE,
 } from '#analysis/diagnose/facts/starts.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
+import { oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
 import {
   firstValues,
   groupBy,
@@ -40,9 +41,9 @@ function recovery(
   cause: Cause,
 ): Pick<Detection, 'endedAt' | 'values' | 'isMinor'> {
   const last = assertDefined(latest(errors), 'an error');
-  const serving = facts
-    .occurrences(SERVING)
-    .find((one) => one.member === last.member && isAfter(one, last));
+  const [serving] = oldestFirst(
+    facts.occurrences(SERVING).filter((one) => one.member === last.member && isAfter(one, last)),
+  );
   if (serving === undefined) return {};
   const empty = emptyStartOf(facts, last.member)?.line;
   // After a failed first start, a start without data is the recovery.
@@ -56,7 +57,7 @@ function recovery(
     values:
       serving.time === undefined
         ? { recoveredLine: serving.line }
-        : { recoveredAt: clockTime(serving.time) },
+        : { recoveredAt: clockTime(serving) },
   };
 }
 

@@ -55,7 +55,7 @@ function emptyStarts(facts: Facts): Start[] {
 const report = ({ line }: Start, clues: readonly Occurrence[]): Detection => ({
   member: line.member,
   evidence: [...quote([line]), ...quote(clues)],
-  values: { emptyAt: clockTime(line.time) },
+  values: { emptyAt: clockTime(line) },
   until: Infinity,
 });
 

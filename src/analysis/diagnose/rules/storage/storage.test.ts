@@ -177,7 +177,7 @@ it('says when a member started after its last error', () => {
   const full = (seconds: number) => zap(seconds, 'failed to commit tx: no space left on device');
   const ready = zap(5, 'ready to serve client requests');
   const recoveredAt = (...lines: string[]) => findingsOf(...lines)[0]?.values.recoveredAt;
-  expect(recoveredAt(full(1), ready)).toBe('10:00:05');
+  expect(recoveredAt(full(1), ready)).toBe('10:00:05 UTC');
   expect(recoveredAt(full(1), ready, full(9))).toBeUndefined();
   expect(recoveredAt(full(9), ready)).toBeUndefined();
 });
@@ -191,4 +191,24 @@ it('reports damage after an I/O error as its consequence', () => {
     'disk-failing cause',
     'wal-damaged consequence',
   ]);
+});
+
+it.each([
+  ['+08:00', '02:00:05 UTC'],
+  ['', '10:00:05'],
+])('labels the time in an explanation only if the zone is known: "%s"', (zone, expected) => {
+  const line = (second: number, level: string, msg: string, error?: string) =>
+    JSON.stringify({
+      level,
+      ts: `2025-05-06T10:00:0${second}.000${zone}`,
+      caller: 'etcdserver/raft.go:1',
+      msg,
+      error,
+    });
+  expect(
+    findingsOf(
+      line(1, 'fatal', 'failed to save Raft hard state and entries', 'no space left on device'),
+      line(5, 'info', 'ready to serve client requests'),
+    ),
+  ).toMatchObject([{ values: { recoveredAt: expected } }]);
 });
