@@ -84,7 +84,8 @@ export function* checkSolution(
     // Data outside the state is the likely cause of any other failure, so it is reported instead.
     const impure = isRepeated || hasFailed ? checkPurity(run.cluster) : undefined;
     const rule = (impure?.report ?? run.cluster).violation?.rule;
-    if (rule !== undefined && failure === undefined) {
+    const isFirstFailure = rule !== undefined && failure === undefined;
+    if (isFirstFailure) {
       const shrunk =
         impure?.report ?? (yield* shrinkFailure(run, seed, { phase: 'shrinking', tests } as const));
       const eventsBeforeShrinking = impure?.length ?? run.cluster.events.length;
@@ -102,7 +103,11 @@ export function* checkSolution(
     gradebook?.record(test, seed, run.cluster, reported);
     if (isCounted && rule === undefined)
       tests = tests.map((one) => (one.test === test.id ? { ...one, passed: one.passed + 1 } : one));
-    yield { phase: 'testing', tests: gradebook?.marked(tests) ?? tests };
+    yield {
+      phase: 'testing',
+      tests: gradebook?.marked(tests) ?? tests,
+      ...(isFirstFailure && failure && { failure }),
+    };
   }
   return { tests: gradebook?.marked(tests) ?? tests, failure, ...(metrics && { metrics }) };
 }

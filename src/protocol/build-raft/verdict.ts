@@ -84,6 +84,8 @@ export interface TestTally {
 export interface CheckProgress {
   readonly phase: 'testing' | 'shrinking';
   readonly tests: readonly TestTally[];
+  /** The first failure, if the check continues after it. It is large, so it is reported once. */
+  readonly failure?: Failure;
 }
 
 export interface Failure {

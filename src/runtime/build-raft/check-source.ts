@@ -34,7 +34,8 @@ export async function checkSource(
       const changedVariables = isWanted ? loaded.changedVariables() : [];
       return { type: 'checked', result: next.value, changedVariables };
     }
-    if (performance.now() - reportedAt < PROGRESS_MILLIS) continue;
+    if (next.value.failure === undefined && performance.now() - reportedAt < PROGRESS_MILLIS)
+      continue;
     reportedAt = performance.now();
     onProgress(next.value);
   }

@@ -20,7 +20,7 @@ import { invocationOf } from '#node/cli/subcommand.ts';
 import type { SavedFailure } from '#protocol/build-raft/failure-file.ts';
 import type { CheckOutcome } from '#protocol/build-raft/job.ts';
 import { LIMIT_DETAILS } from '#protocol/build-raft/limits.ts';
-import type { CheckProgress, TestTally } from '#protocol/build-raft/verdict.ts';
+import type { CheckProgress, Failure, TestTally } from '#protocol/build-raft/verdict.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
 
@@ -80,9 +80,13 @@ class Check {
       return this.#stopped(LIMIT_DETAILS.deadline);
     }
     const { result, changedVariables } = outcome;
-    const source = 'source' in solution ? solution.source : undefined;
-    this.saved = result.failure && { failure: result.failure, source, changedVariables };
+    this.#save(result.failure, changedVariables);
     return checkedVerdict(result, changedVariables, this.#setting);
+  }
+
+  #save(failure: Failure | undefined, changedVariables?: readonly string[]): void {
+    const source = 'source' in this.solution ? this.solution.source : undefined;
+    this.saved = failure && { failure, source, changedVariables };
   }
 
   async #runCommand(command: readonly string[]): Promise<CheckOutcome> {
@@ -110,6 +114,7 @@ class Check {
   }
 
   readonly #onProgress = (progress: CheckProgress): void => {
+    if (progress.failure !== undefined) this.#save(progress.failure);
     // After a hang, the sandbox starts again from the first test.
     if (endedTests(progress.tests) >= endedTests(this.#tests)) this.#tests = progress.tests;
     showProgress(progressLine(progress, this.args.labels));

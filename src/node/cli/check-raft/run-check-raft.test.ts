@@ -5,6 +5,7 @@ import { afterAll, afterEach, expect, it, vi } from 'vitest';
 
 import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { runCheckRaft } from '#node/cli/check-raft/run-check-raft.ts';
+import { SandboxThread } from '#node/cli/check-raft/sandbox-thread.ts';
 import type { Failed } from '#node/cli/check-raft/verdict.ts';
 import { parseFailureFile } from '#protocol/build-raft/failure-file.ts';
 
@@ -283,5 +284,47 @@ it('warns of a report beside a solution, and lists it when grading', FULL_RUN_ON
   expect(await runJson(...args, '--keep-going')).toMatchObject({
     status: 2,
     json: { results: [{ status: 'passed' }, { submission: 'report.pdf', status: 'error' }] },
+  });
+});
+
+it('gives a misnamed solution in a section a row, and names the skipped files', async () => {
+  file('course/monday/ann.ts', new Uint8Array([0, 1, 2]));
+  file('course/monday/bob.txt', USURPER);
+  file('course/monday/cy', Buffer.from(`\ufeff${CORRECT}`, 'utf16le'));
+  file('course/monday/dee.docx', 'x');
+  file('course/monday/report.md', USURPER);
+  const { stdout, stderr } = await run(join(folder, 'course'), '--keep-going', '--json');
+  expect(JSON.parse(stdout)).toMatchObject({
+    results: [
+      { file: join(folder, 'course/monday/ann.ts') },
+      { status: 'error', error: 'rename bob.txt to end in .ts or .js' },
+      { status: 'error', error: 'rename cy to end in .ts or .js' },
+    ],
+  });
+  expect(stderr).toMatch(/dee\.docx: skipped.*\n.*report\.md: skipped/);
+  expect((await runJson(join(folder, 'course'))).json).toHaveProperty('results.length', 1);
+});
+
+it('saves a failure that was found before the time limit', FULL_RUN_ONLY, async () => {
+  // The time runs out right after the first failed test, however fast the machine is.
+  vi.spyOn(SandboxThread.prototype, 'check').mockImplementationOnce(
+    (code, options, limit, onProgress) =>
+      new SandboxThread().check(code, options, limit, (progress) => {
+        onProgress(progress);
+        if (progress.tests.some(({ status }) => status === 'failed'))
+          vi.spyOn(limit, 'isExceeded', 'get').mockReturnValue(true);
+      }),
+  );
+  const source = CORRECT.replace(
+    /function becomeLeader.*/,
+    '$& if (raft.persistent.currentTerm > 2) throw new Error();',
+  );
+  const failureFile = join(folder, 'slow.json');
+  const args = ['--keep-going', '--seed', '1', '--seeds', '1000000', '--save-failure', failureFile];
+  const { json } = await runJson(file('slow.ts', source), ...args);
+  expect(json).toMatchObject({ status: 'error', stopped: true, failureFile });
+  expect(parseFailureFile(readFileSync(failureFile, 'utf8'))).toMatchObject({
+    source,
+    failure: { step: 1 },
   });
 });

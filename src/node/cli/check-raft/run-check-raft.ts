@@ -30,24 +30,27 @@ const EXIT_CODES = { passed: 0, failed: 1, error: 2 } as const;
 
 const printJson = (value: object): void => console.log(JSON.stringify(value, undefined, 2));
 
-function solutionsOf({ paths, command, each, isBatch, options }: CheckArguments): Solution[] {
+function solutionsOf(
+  { paths, command, each, isBatch, options }: CheckArguments,
+  onSkip: (file: string) => void,
+): Solution[] {
   if (each !== undefined) return commandInEach(each, command);
   if (command.length > 0) return [{ command }];
   if (!isBatch) return paths.map(readOnlySolution);
-  const found = readSolutions(paths);
+  const found = readSolutions(paths, onSkip);
   if (options.keepGoing === true || found.every(isUnrelated)) return found;
   // Outside grading, a report beside a passing solution must not change the exit code.
-  for (const { file = '' } of found.filter(isUnrelated))
-    console.error(`${printable(file)}: skipped, because it is not a .ts or .js file`);
+  for (const { file = '' } of found.filter(isUnrelated)) onSkip(file);
   return found.filter((solution) => !isUnrelated(solution));
 }
 
 async function checkAll(args: CheckArguments, files: OutputFiles): Promise<Verdict[]> {
   const { isBatch, isJson, saveFailure, labels } = args;
   const results: Verdict[] = [];
+  const skipped: string[] = [];
   const sandbox = new SandboxThread();
   try {
-    for (const solution of solutionsOf(args)) {
+    for (const solution of solutionsOf(args, (file) => skipped.push(file))) {
       const { file = '', submission = file } = solution;
       const checked = await checkOne(solution, sandbox, args);
       let { verdict } = checked;
@@ -62,6 +65,9 @@ async function checkAll(args: CheckArguments, files: OutputFiles): Promise<Verdi
   } finally {
     sandbox.close();
   }
+  // Before the results, these would scroll away.
+  for (const file of skipped)
+    console.error(`${printable(file)}: skipped, because it is not a .ts or .js file`);
   return results;
 }
 

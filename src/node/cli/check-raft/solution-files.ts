@@ -15,6 +15,9 @@ const SOLUTION_NAME = /(?<!\.d)\.m?[jt]s$/i;
 const MISNAMED = /\.m?[jt]s[. ].{0,20}$|\.(?:c[jt]s|[jt]sx)$/i;
 const ARCHIVE = /\.(?:zip|tar|t?gz|bz2|xz|rar|7z)$/i;
 const COMPILED = /\.(?:go|rs|java|kt|c|cc|cpp|cs)$/i;
+const HANDLER = /\bexport (?:function |const )?(?:\{[\w\s,]{0,200})?on(?:Start|Timer|Message)\b/;
+/** Reports and the files of tools, which may quote a solution without being one. */
+const QUOTES_CODE = /\.(?:md|tex|html?|pdf|map|diff|patch)$|~$/i;
 /** Hidden files, and the files that tools and operating systems add. */
 const IGNORED_NAME =
   /^\.|\.d\.m?ts$|^(?:node_modules|__MACOSX|__pycache__|Thumbs\.db|desktop\.ini|README\.md|LICENSE|(?:package|package-lock|tsconfig)\.json)$/;
@@ -30,7 +33,9 @@ export type Solution = {
   | { readonly error: string; readonly isUnrelated?: true }
 );
 
-/** Whether it is a file that shows no sign of being a solution, such as a report. */
+type OnSkip = (file: string) => void;
+
+/** Whether it is a file whose name shows no sign of a solution, such as a report. */
 export const isUnrelated = (solution: Solution): boolean =>
   'error' in solution && solution.isUnrelated === true;
 
@@ -59,9 +64,10 @@ function foreignAdvice(file: string): string | undefined {
     : undefined;
 }
 
+const renameAdvice = (file: string): string => `rename ${basename(file)} to end in .ts or .js`;
+
 const adviceFor = (file: string): string | undefined =>
-  foreignAdvice(file) ??
-  (MISNAMED.test(basename(file)) ? `rename ${basename(file)} to end in .ts or .js` : undefined);
+  foreignAdvice(file) ?? (MISNAMED.test(basename(file)) ? renameAdvice(file) : undefined);
 
 function readFile(file: string): Solution {
   try {
@@ -76,6 +82,12 @@ function readFile(file: string): Solution {
   } catch (error) {
     return { file, error: reasonOf(error) };
   }
+}
+
+function containsSolution(file: string): boolean {
+  if (QUOTES_CODE.test(file)) return false;
+  const read = readFile(file);
+  return 'source' in read && HANDLER.test(read.source);
 }
 
 /** Passes a folder's entries to `read`, unless there are none or they cannot be listed. */
@@ -110,8 +122,8 @@ function irregular(file: string, entry: Dirent): Solution {
   return { file, error };
 }
 
-function readEntry(file: string, entry: Dirent): Solution[] {
-  if (entry.isDirectory()) return readSubfolder(file);
+function readEntry(file: string, entry: Dirent, onSkip?: OnSkip): Solution[] {
+  if (entry.isDirectory()) return readSubfolder(file, onSkip);
   if (!entry.isFile()) return [irregular(file, entry)];
   if (SOLUTION_NAME.test(entry.name)) return [readFile(file)];
   const advice = adviceFor(file);
@@ -123,14 +135,19 @@ function readEntry(file: string, entry: Dirent): Solution[] {
  * A subfolder may belong to one student or to a whole section. Only ordinary files, such as a
  * report, are therefore skipped: an extra row does less harm than a missing student.
  */
-const readSubfolder = (folder: string): Solution[] =>
+const readSubfolder = (folder: string, onSkip?: OnSkip): Solution[] =>
   inFolder(folder, (entries) => {
     const isCandidate = (entry: Dirent): boolean =>
       !entry.isFile() || SOLUTION_NAME.test(entry.name);
     if (!entries.some(isCandidate)) return [unusable(folder, entries)];
-    return entries
-      .filter((entry) => isCandidate(entry) || adviceFor(entry.name) !== undefined)
-      .flatMap((entry) => readEntry(join(folder, entry.name), entry));
+    return entries.flatMap((entry): Solution[] => {
+      const file = join(folder, entry.name);
+      if (isCandidate(entry) || adviceFor(file) !== undefined)
+        return readEntry(file, entry, onSkip);
+      if (containsSolution(file)) return [{ file, error: renameAdvice(file), isUnrelated: true }];
+      onSkip?.(file);
+      return [];
+    });
   });
 
 /** Returns at least one result for every entry of the folder. */
@@ -141,9 +158,11 @@ const readClass = (folder: string, read: typeof readEntry): Solution[] =>
     ),
   );
 
-export const readSolutions = (paths: readonly string[]): Solution[] =>
+export const readSolutions = (paths: readonly string[], onSkip?: OnSkip): Solution[] =>
   [...new Set(paths)].flatMap((path) =>
-    isFolder(path) ? readClass(path, readEntry) : readFile(path),
+    isFolder(path)
+      ? readClass(path, (file, entry) => readEntry(file, entry, onSkip))
+      : readFile(path),
   );
 
 export const commandInEach = (folder: string, command: readonly string[]): Solution[] =>
