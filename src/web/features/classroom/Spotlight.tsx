@@ -3,7 +3,7 @@
  * drawings, so it works in every layout, and lets clicks through.
  */
 
-import { useEffect, useRef, type JSX } from 'react';
+import { useEffect, useLayoutEffect, useRef, type JSX } from 'react';
 import { englishClassroom } from '#i18n/en/classroom.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
@@ -57,7 +57,7 @@ export function Spotlight(): JSX.Element {
   const { store, actions } = usePage().playground;
   const light = useRef<HTMLDivElement>(null);
   const id = useAppState((state) => state.spotlit);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const onPointer = ({ clientX: x, clientY: y }: PointerEvent): void =>
       actions.moveSpotlight(nearest({ x, y }));
     const onKey = (event: KeyboardEvent): void => {

@@ -1,6 +1,6 @@
 /** The gallery of examples. `npm run docs` generates their pictures and lengths. */
 
-import { useEffect, useId, useRef, type JSX } from 'react';
+import { useId, useLayoutEffect, useRef, type JSX } from 'react';
 import { buttonClass } from '#web/shared/components/Button.tsx';
 import {
   EXAMPLE_SECTIONS,
@@ -24,7 +24,7 @@ function Section({ id, examples }: ExampleSection): JSX.Element {
   const route = useAppState((state) => state.route);
   const heading = useRef<HTMLHeadingElement>(null);
   const headingId = useId();
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (route.section !== id) return;
     heading.current?.scrollIntoView();
     heading.current?.focus({ preventScroll: true });

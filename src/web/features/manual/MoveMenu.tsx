@@ -1,6 +1,6 @@
 /** The facts about a message, a member or a link, and the moves that are possible there. */
 
-import { useEffect, useLayoutEffect, useRef, type JSX, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, type JSX, type ReactNode } from 'react';
 import type { ManualView, Move, WaitingMessage } from '#protocol/manual-run.ts';
 import {
   boxAt,
@@ -208,7 +208,7 @@ export function MoveMenu({
     menu.style.top = `${box.top - origin.top}px`;
   }, [opener, subject, cluster]);
   useLayoutEffect(() => ref.current?.querySelector('button')?.focus({ preventScroll: true }), []);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const listening = new AbortController();
     const { signal } = listening;
     const closeIfOutside = ({ target }: Event): void => {

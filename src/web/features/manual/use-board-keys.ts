@@ -1,8 +1,8 @@
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 
 /** Lets a key press the board's button that names it in `aria-keyshortcuts`. */
 export function useBoardKeys(): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     const press = (event: KeyboardEvent): void => {
       const { key, target, ctrlKey, metaKey, altKey, shiftKey, repeat } = event;
       const hasControl = ctrlKey || metaKey;

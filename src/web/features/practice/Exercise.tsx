@@ -1,6 +1,6 @@
 /** One problem, from the question to the verdict. */
 
-import { useEffect, useRef, useState, type JSX } from 'react';
+import { useLayoutEffect, useRef, useState, type JSX } from 'react';
 import { englishPractice } from '#i18n/en/practice.ts';
 import type { ProvenProblem } from '#protocol/practice.ts';
 import { BLANK, isComplete, solutionOf } from '#web/features/practice/answer.ts';
@@ -37,7 +37,7 @@ export function Exercise(props: ExerciseProps): JSX.Element {
   const [proof, setProof] = useState<string>();
   const [box, { width }] = useSize<HTMLDivElement>();
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // The button that asked for this problem has gone with the previous one.
     if (document.activeElement?.contains(heading.current))
       heading.current?.focus({ preventScroll: true });

@@ -1,4 +1,4 @@
-import { useEffect, useRef, type JSX } from 'react';
+import { useLayoutEffect, useRef, type JSX } from 'react';
 import { englishPuzzles } from '#i18n/en/puzzles.ts';
 import type { Attempt } from '#protocol/puzzle.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
@@ -33,7 +33,7 @@ export function Outcome({
   const words = useMessages(englishPuzzles);
   const box = useRef<HTMLDivElement>(null);
   const isFreshWin = onBack === undefined;
-  useEffect(() => {
+  useLayoutEffect(() => {
     // The control that was pressed is gone, unless the learner is stepping through a replay.
     if (phase === 'defending' || document.activeElement?.closest('.manual-position ~ *')) return;
     const forward = box.current?.querySelector<HTMLElement>('[data-forward]');

@@ -1,6 +1,6 @@
 /** Opens a file from the file picker or from a drop anywhere on the page. */
 
-import { useEffect, useRef, useState, type JSX } from 'react';
+import { useLayoutEffect, useRef, useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
@@ -24,7 +24,7 @@ export function FileDropZone(): JSX.Element | undefined {
   const messages = useMessages();
   const { openFile } = useActions();
   const [over, setOver] = useState(false);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const onDragOver = (event: DragEvent): void => {
       if (!holdsFile(event)) return;
       event.preventDefault();

@@ -126,7 +126,8 @@ function PromptLine({ name, focused, label, typing, input }: PromptLineInput): J
     screenOf(state.terminals, name).goesOn ? '>' : screenOf(state.terminals, name).prompt,
   );
   const split = useAppState((state) => state.terminals.split);
-  useEffect(() => {
+  // After a lazy load, a passive effect would run too late for the first keys.
+  useLayoutEffect(() => {
     // Leave the focus in the tab list while the user moves through it with the arrow keys.
     if (document.activeElement?.matches('[data-tab="terminal"]:focus-visible') === true) return;
     // On a phone, focusing would open the keyboard and cover the content.

@@ -4,6 +4,7 @@
  * same keys.
  */
 
+import { flushSync } from 'react-dom';
 import { shownMessages } from '#web/store/shown-language.ts';
 import { toolRoute } from '#web/store/navigation/analyze-route.ts';
 import type { Playground } from '#web/store/playground.ts';
@@ -82,7 +83,7 @@ const page = (route: Route): CommandDefinition => ({
 /** Scrolls a panel into view when the page does not fit on screen, and focuses its form. */
 function revealPanel(panel: Panel): void {
   const card = document.querySelector(panel === 'log' ? '.log-card' : `[data-panel~="${panel}"]`);
-  card?.scrollIntoView({ block: 'nearest' });
+  requestAnimationFrame(() => card?.scrollIntoView({ block: 'nearest' }));
   // On a touch screen, focusing a field would cover the cluster with the keyboard.
   if (panel === 'client' && !matchMedia('(pointer: coarse)').matches)
     card?.querySelector<HTMLElement>('input[name="key"]')?.focus();
@@ -95,8 +96,9 @@ function togglePanel({ store, actions }: Playground, panel: Panel): void {
   const staysOpen =
     layoutOptionsOf(state).fixedPanels && (panel === 'client' || panel === 'details');
   const opens = staysOpen || !isPanelShown(state, panel);
-  actions.setPanelOpen(panel, opens);
-  if (opens) requestAnimationFrame(() => revealPanel(panel));
+  // The form must have the focus before the next key, which would otherwise be a shortcut.
+  flushSync(() => actions.setPanelOpen(panel, opens));
+  if (opens) revealPanel(panel);
 }
 
 const panel = (name: Panel, key: string): CommandDefinition => ({

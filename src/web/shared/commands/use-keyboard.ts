@@ -3,7 +3,7 @@
  * and Enter. A control that a presenter has clicked does not keep the presenter's keys.
  */
 
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { expectedClickTarget } from '#web/store/actions/lesson-actions.ts';
 import { pendingPrompt } from '#web/store/actions/takeover-actions.ts';
 import { selectedMember } from '#protocol/selection.ts';
@@ -139,7 +139,7 @@ function withModifier(event: KeyboardEvent, playground: Playground): boolean {
 /** Listens for global shortcuts while a cluster is shown. */
 export function useKeyboard(): void {
   const { playground } = usePage();
-  useEffect(() => {
+  useLayoutEffect(() => {
     const { store, actions } = playground;
     const isDoublePress = createDoublePressDetector();
     let isFocusFromPointer = false;

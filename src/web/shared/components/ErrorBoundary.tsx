@@ -2,7 +2,8 @@
  * Error boundary that keeps one component's load or render failure from blanking the whole page.
  */
 
-import { Component, Suspense, type JSX, type ReactNode } from 'react';
+import { Component, type JSX, type ReactNode } from 'react';
+import { Loadable } from '#web/shared/components/Loadable.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import type { LocaleMessages } from '#i18n/en/page.ts';
@@ -79,7 +80,7 @@ export function LazyPart({
 }: BoundaryProps & { readonly fallback?: ReactNode }): JSX.Element {
   return (
     <ErrorBoundary {...boundary}>
-      <Suspense fallback={fallback}>{children}</Suspense>
+      <Loadable fallback={fallback}>{children}</Loadable>
     </ErrorBoundary>
   );
 }

@@ -1,6 +1,7 @@
 /** Dialogs, menus, tooltips and other parts that have no place in a layout. */
 
-import { lazy, Suspense, useEffect, type JSX } from 'react';
+import { lazy, useEffect, type JSX } from 'react';
+import { Loadable } from '#web/shared/components/Loadable.tsx';
 import { ConfirmDialog } from '#web/shared/components/ConfirmDialog.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
@@ -116,7 +117,7 @@ function Dialogs(): JSX.Element {
   const snapshot = useAppState((state) => state.snapshot);
   const compared = useAppState((state) => state.compared);
   return (
-    <Suspense>
+    <Loadable>
       {dialog === 'help' && <HelpDialog />}
       {dialog === 'new' && <NewClusterDialog />}
       {dialog === 'preset' && <PresetDialog />}
@@ -132,6 +133,6 @@ function Dialogs(): JSX.Element {
       {dialog === 'snapshot' && snapshot !== undefined && <SnapshotDialog snapshot={snapshot} />}
       {dialog === 'qr' && <MomentQr />}
       {dialog === 'sheet' && <SheetDialog />}
-    </Suspense>
+    </Loadable>
   );
 }

@@ -1,6 +1,6 @@
 /** The layout of the pages other than the playground. Each is loaded on demand. */
 
-import { lazy, useEffect, useRef, type ComponentType, type JSX } from 'react';
+import { lazy, useLayoutEffect, useRef, type ComponentType, type JSX } from 'react';
 import type { PageId } from '#web/store/navigation/route.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -31,7 +31,7 @@ export function ContentLayout({ page }: { readonly page: ContentPage }): JSX.Ele
   const path = useAppState((state) => state.route.path);
   const { loadingPage } = useMessages().navigation;
   const main = useRef<HTMLElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // A setting that is part of the address does not lead to a new page.
     if (document.activeElement?.closest('[data-keeps-focus]')) return;
     // As after a page load, the keyboard and screen readers start at the top of the new page.

@@ -1,6 +1,6 @@
 /** The content of each tab. Tabs that are hidden at first are loaded on demand. */
 
-import { lazy, useEffect, type ComponentType, type JSX } from 'react';
+import { lazy, useLayoutEffect, type ComponentType, type JSX } from 'react';
 import { assert, assertDefined } from '#base/assert.ts';
 import type { PanelTab } from '#web/store/navigation/panel.ts';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
@@ -29,15 +29,25 @@ const TABS: Readonly<Record<string, ComponentType>> = {
   })),
 };
 
-/** Swallows characters typed while the terminal loads, so that they do not trigger shortcuts. */
+/**
+ * Swallows characters typed while the terminal loads, so that they do not trigger shortcuts. Escape
+ * returns to the shortcuts, as it does in the terminal.
+ */
 function TerminalPlaceholder(): undefined {
-  useEffect(() => {
+  useLayoutEffect(() => {
     const swallow = (event: KeyboardEvent): void => {
-      if (event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey)
+      if (event.key === 'Escape') {
+        stop();
+        // The terminal does not take the focus from its tab.
+        document
+          .querySelector<HTMLElement>('[data-tab="terminal"]')
+          ?.focus({ preventScroll: true });
+      } else if (event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey)
         event.stopImmediatePropagation();
     };
+    const stop = (): void => window.removeEventListener('keydown', swallow, { capture: true });
     window.addEventListener('keydown', swallow, { capture: true });
-    return () => window.removeEventListener('keydown', swallow, { capture: true });
+    return stop;
   }, []);
 }
 

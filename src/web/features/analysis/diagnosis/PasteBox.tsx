@@ -1,6 +1,6 @@
 /** Takes pasted, dropped or typed text, and offers the file picker. The whole page takes files. */
 
-import { useEffect, useRef, useState, type JSX } from 'react';
+import { useLayoutEffect, useRef, useState, type JSX } from 'react';
 import { englishDiagnosis } from '#i18n/en/diagnosis.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
@@ -23,7 +23,7 @@ export function PasteBox(): JSX.Element {
   const [draft, setDraft] = useState('');
   const box = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     /** Adds text at once, unless it is a short addition to text that the user is typing. */
     const take = (event: Event, text: string): void => {
       const isTyping = event.target === box.current && !isBlank(box.current?.value ?? '');

@@ -1,6 +1,6 @@
 /** The editor, the tests and the view beside them, for one session. */
 
-import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { JSX, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { CheckOutcome } from '#protocol/build-raft/job.ts';
@@ -49,7 +49,7 @@ function useRunKey(run: () => void): void {
     event.preventDefault();
     if (!event.repeat) run();
   });
-  useEffect(() => {
+  useLayoutEffect(() => {
     window.addEventListener('keydown', onKeyDown);
     return () => window.removeEventListener('keydown', onKeyDown);
   }, []);

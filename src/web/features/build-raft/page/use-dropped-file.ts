@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent } from 'react';
+import { useEffectEvent, useLayoutEffect } from 'react';
 
 function intercept(event: DragEvent): void {
   if (event.dataTransfer?.types.includes('Files') !== true) return;
@@ -14,7 +14,7 @@ export function useDroppedFile(onFile: (file: File) => void): void {
     intercept(event);
     onFile(file);
   });
-  useEffect(() => {
+  useLayoutEffect(() => {
     const listening = new AbortController();
     const options = { capture: true, signal: listening.signal };
     window.addEventListener('dragover', intercept, options);

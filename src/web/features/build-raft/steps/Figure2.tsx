@@ -1,9 +1,10 @@
 /** The part of the rule card that a solution implements, with the names of the API. */
 
-import { Suspense, type JSX } from 'react';
+import { type JSX } from 'react';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
 import { englishRules } from '#i18n/en/rules.ts';
 import { RULE_SECTIONS } from '#protocol/raft-rules.ts';
+import { Loadable } from '#web/shared/components/Loadable.tsx';
 import { RuleLinks } from '#web/features/course/rules/RuleLinks.tsx';
 import { RuleCard } from '#web/features/rules/RuleCard.tsx';
 import { Stack } from '#web/shared/components/Flex.tsx';
@@ -34,8 +35,8 @@ function Summary(): JSX.Element {
 
 export function Figure2(): JSX.Element {
   return (
-    <Suspense>
+    <Loadable>
       <Summary />
-    </Suspense>
+    </Loadable>
   );
 }

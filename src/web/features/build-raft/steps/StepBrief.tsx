@@ -1,7 +1,8 @@
 /** A step's goal, tasks, tests, background reading and hints. */
 
-import { Suspense, type JSX } from 'react';
+import { type JSX } from 'react';
 import { englishSteps } from '#i18n/en/build-raft-steps.ts';
+import { Loadable } from '#web/shared/components/Loadable.tsx';
 import type { Stage } from '#web/features/build-raft/saved/saved-work.ts';
 import { FINAL_HINTS } from '#web/features/build-raft/steps/final-hints.ts';
 import { StepFigures } from '#web/features/build-raft/steps/StepFigures.tsx';
@@ -122,8 +123,8 @@ function Brief({ step, onStage }: StepBriefProps): JSX.Element {
 
 export function StepBrief(props: StepBriefProps): JSX.Element {
   return (
-    <Suspense>
+    <Loadable>
       <Brief {...props} />
-    </Suspense>
+    </Loadable>
   );
 }

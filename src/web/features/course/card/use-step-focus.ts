@@ -1,12 +1,17 @@
 /** Manages the step card's focus and scroll position. */
 
-import { useEffect, useRef, type RefObject } from 'react';
+import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
 
 type ElementRef = RefObject<HTMLElement | null>;
 
 const isOver = ({ phase }: LessonView): boolean => phase === 'standing' || phase === 'mistake';
+
+const startsStep = (before: LessonView, lesson: LessonView): boolean =>
+  before.name !== lesson.name ||
+  before.stepIndex !== lesson.stepIndex ||
+  (isOver(before) && !isOver(lesson));
 
 /** Returns false in an embed that the user is not in, in a dialog, and in the terminal. */
 const mayTakeFocus = (): boolean =>
@@ -15,7 +20,7 @@ const mayTakeFocus = (): boolean =>
 
 /** Moves the focus to the card when the focused control is removed from it. */
 function useFocusRescue(card: ElementRef): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     const element = card.current;
     if (element === null) return undefined;
     let focused: EventTarget | null = null;
@@ -55,15 +60,18 @@ export function useStepFocus(lesson: LessonView, card: ElementRef, body: Element
   const previous = useRef<LessonView>(undefined);
   useFocusRescue(card);
   useScrollToOpened(body);
+  useLayoutEffect(() => {
+    const before = previous.current;
+    if ((before === undefined || startsStep(before, lesson)) && mayTakeFocus())
+      body.current?.querySelector<HTMLElement>('.lesson-text')?.focus({ preventScroll: true });
+  }, [lesson, body]);
+  // Scrolling waits until the text has been fitted.
   useEffect(() => {
     const [before, scroller] = [previous.current, body.current];
     previous.current = lesson;
     if (scroller === null) return;
-    const isSameStep = before?.name === lesson.name && before.stepIndex === lesson.stepIndex;
-    if (!isSameStep || (isOver(before) && !isOver(lesson))) {
+    if (before === undefined || startsStep(before, lesson)) {
       scroller.scrollTo({ top: 0 });
-      if (mayTakeFocus())
-        scroller.querySelector<HTMLElement>('.lesson-text')?.focus({ preventScroll: true });
       return;
     }
     const hasNews =

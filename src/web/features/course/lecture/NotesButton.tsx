@@ -1,6 +1,6 @@
 /** Opens the speaker notes in a second window, which stays on the laptop's screen. */
 
-import { useEffect, useEffectEvent, useState, type JSX } from 'react';
+import { useEffectEvent, useLayoutEffect, useState, type JSX } from 'react';
 import { englishPlayer } from '#i18n/en/player.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
@@ -29,7 +29,7 @@ export function NotesButton(): JSX.Element | undefined {
     const isTaken = target instanceof Element && target.closest('dialog, .lesson-typed') !== null;
     if (isAvailable && key === 'n' && !(ctrlKey || metaKey || altKey || isTaken)) open();
   });
-  useEffect(() => {
+  useLayoutEffect(() => {
     const listener = (event: KeyboardEvent): void => onKeyDown(event);
     window.addEventListener('keydown', listener);
     return () => window.removeEventListener('keydown', listener);
