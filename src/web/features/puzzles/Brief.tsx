@@ -89,7 +89,7 @@ export function Hints({
     <>
       {words.solution}
       <ol>
-        <MoveItems replay={solution} count={solution.steps.length} />
+        <MoveItems replay={solution} count={solution.steps.length} isWon />
       </ol>
     </>
   ) : (

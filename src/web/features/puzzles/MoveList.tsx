@@ -12,12 +12,16 @@ import { useAppState, useMessages } from '#web/shared/hooks/playground-context.t
 interface MovesProps {
   readonly replay: ManualReplay;
   readonly count: number;
+  /** Lists every effect of the last move, because any of them may be the one that won. */
+  readonly isWon: boolean;
 }
 
-export function MoveItems({ replay, count }: MovesProps): readonly JSX.Element[] {
+export function MoveItems({ replay, count, isWon }: MovesProps): readonly JSX.Element[] {
   const words = useManualWords();
   return Array.from({ length: count }, (_, at) => (
-    <li key={at}>{stepText(replay, at + 1, words)}</li>
+    <li key={at}>
+      {stepText(replay, at + 1, words, isWon && at + 1 === count ? Infinity : undefined)}
+    </li>
   ));
 }
 
@@ -32,6 +36,7 @@ export function MoveList({
   replay,
   count,
   isReplay,
+  isWon,
 }: MoveListProps): JSX.Element {
   const words = useMessages(englishPuzzles);
   const own = useAppState(({ course }) =>
@@ -55,7 +60,7 @@ export function MoveList({
       </Row>
       {count > 0 ? (
         <ol ref={list} tabIndex={0} aria-label={title}>
-          <MoveItems replay={replay} count={count} />
+          <MoveItems replay={replay} count={count} isWon={isWon} />
         </ol>
       ) : (
         !isReplay && <p className="quiet">{words.noMoves}</p>

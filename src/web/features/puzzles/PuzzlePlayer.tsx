@@ -150,7 +150,7 @@ export function PuzzlePlayer({ open }: { readonly open: OpenPuzzle }): JSX.Eleme
             />
           )}
         </div>
-        <MoveList open={open} replay={replay} count={at} isReplay={isReplay} />
+        <MoveList open={open} replay={replay} count={at} isReplay={isReplay} isWon={isWon} />
       </div>
       <ManualBoard
         replay={replay}

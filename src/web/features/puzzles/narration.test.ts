@@ -17,7 +17,11 @@ function after(text: string, ...broken: BrokenRule[]) {
     .split(', ')
     .flatMap((move) => parseMove(move) ?? []);
   const replay = replayOf(new ManualCluster({ members: 3, broken }), moves);
-  return { text: stepText(replay, moves.length, words), view: viewAt(replay, moves.length) };
+  return {
+    replay,
+    text: stepText(replay, moves.length, words),
+    view: viewAt(replay, moves.length),
+  };
 }
 
 it.each([
@@ -50,4 +54,10 @@ it('lights the rule that holds back an old entry, even without a no-op', () => {
     'no-empty-entry',
   );
   expect(view.rules).toContainEqual({ rule: 'commit-own-term', member: 'S2' });
+});
+
+it('includes the commit index of a follower among all effects, since it can win a puzzle', () => {
+  const { replay, text } = after('write S1, deliver-all');
+  expect(text).not.toContain('S3’s commit index');
+  expect(stepText(replay, replay.steps.length, words, Infinity)).toContain('S3’s commit index');
 });

@@ -52,6 +52,7 @@ function effectsOf(
   before: ManualView,
   { move, after }: ManualStep,
   words: ManualWords,
+  isComplete: boolean,
 ): readonly string[] {
   const { effects } = words.manual;
   const changes = (
@@ -123,7 +124,7 @@ function effectsOf(
     ...changes(
       (now, old) =>
         now.commit > old.commit &&
-        (!isAll || now.role === 'leader') &&
+        (isComplete || !isAll || now.role === 'leader') &&
         effects.commits(now.name, now.commit),
     ),
     ...changes(
@@ -158,6 +159,9 @@ export function stepText(
   effectsMax = EFFECTS_MAX,
 ): string {
   const [before, step] = [viewAt(replay, number - 1), elementAt(replay.steps, number - 1)];
-  const effects = [...new Set(effectsOf(before, step, words))].slice(0, effectsMax);
+  const effects = [...new Set(effectsOf(before, step, words, effectsMax === Infinity))].slice(
+    0,
+    effectsMax,
+  );
   return words.manual.sentences([moveText(before, step, words), ...effects]);
 }
