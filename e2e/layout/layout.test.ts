@@ -61,6 +61,8 @@ async function press(page: Page, keys: string): Promise<void> {
       document.activeElement instanceof HTMLElement ? document.activeElement.blur() : undefined,
     );
     await page.keyboard.press(key);
+    // The terminal swallows shortcuts while it loads.
+    await expect(page.locator('[data-selected="terminal"]:not(:has(.terminal))')).toHaveCount(0);
   }
 }
 
@@ -68,7 +70,9 @@ async function switchLanguage(page: Page): Promise<void> {
   const menu = page.locator('.site-menu-button');
   const hasMenu = await menu.isVisible();
   if (hasMenu) await menu.click();
+  const before = (await page.locator('html').getAttribute('lang')) ?? '';
   await page.locator('.page-tools [lang]').click();
+  await expect(page.locator('html')).not.toHaveAttribute('lang', before);
   if (hasMenu) await menu.click();
 }
 
@@ -80,6 +84,16 @@ async function expectNoFaults(page: Page, what: string): Promise<void> {
   await expect
     .poll(async () => findLayoutDefects(page), { message: what, timeout: 20_000 })
     .toEqual([]);
+}
+
+/** The ring follows a change in its area's size one render later. */
+async function waitForFittedRing(page: Page): Promise<void> {
+  const misfit = (): Promise<number> =>
+    page.locator('.cluster-view-place').evaluate((place) => {
+      const ring = place.querySelector('.cluster-view-drawing')?.getBoundingClientRect();
+      return Math.abs(place.clientHeight - (ring?.height ?? Infinity));
+    });
+  await expect.poll(misfit).toBeLessThan(1);
 }
 
 for (const [width, height] of SIZES) {
@@ -103,6 +117,7 @@ for (const [width, height] of SIZES) {
         }
         await switchLanguage(page);
       }
+      await waitForFittedRing(page);
       const before = await controlBounds(page);
       await press(page, 'b');
       await page.keyboard.press('Control+z');

@@ -3,6 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { axeViolationsInBothThemes } from '../support/accessibility.ts';
 import { LESSON_PATIENCE, LessonCard } from '../support/lesson-card.ts';
 import { expect, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 const pictureOf = (page: Page): Locator => page.getByRole('region', { name: 'Picture' });
 const summaryOf = (page: Page): Locator =>
@@ -61,3 +62,24 @@ test('five members, their logs and the text fit on a phone in both languages', a
   await expect(page.locator('.member-label').first()).toContainText('领导者');
   await expectToFit();
 });
+
+test(
+  'on a phone, the cluster has its final size in the first frame',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    // Measures before the first paint, because a resize observer corrects a wrong size afterward.
+    await page.addInitScript(() => {
+      new MutationObserver((_, observer) => {
+        const stage = document.querySelector('.picture-stage');
+        if (stage === null) return;
+        observer.disconnect();
+        const excess =
+          stage.getBoundingClientRect().height - (stage.parentElement?.clientHeight ?? 0);
+        document.body.dataset['excess'] = String(Math.round(excess));
+      }).observe(document, { subtree: true, childList: true });
+    });
+    await new LessonCard(page).open('figure-8', 4);
+    await expect(page.locator('body')).toHaveAttribute('data-excess', '0');
+  },
+);
