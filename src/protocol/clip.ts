@@ -38,6 +38,9 @@ export interface ClipFrame {
   readonly lesson: LessonView | undefined;
 }
 
+/** The message with which `openClip` rejects a clip that could exhaust the tab's memory. */
+export const CLIP_TOO_LARGE = 'the cluster holds too much data';
+
 export type ClipQuery = 'data' | 'keyCopies' | 'persistentStates' | 'memberStates' | 'objects';
 
 /** The caller chooses a clip's ID, so that it can close one that is still being opened. */

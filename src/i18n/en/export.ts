@@ -37,6 +37,8 @@ export const englishExport = defineNamespace('export', {
   length: (seconds: number, minutes: number): string =>
     `Length: ${seconds} s (limit: ${minutes} minutes). The preview shows the last frame.`,
   motionless: 'Almost no time passes here, so the clip is a still picture.',
+  tooLarge:
+    'The cluster holds so much data in this range that this tab may run out of memory. Choose an earlier range.',
   tooLong: (minutes: number): string =>
     `The clip would be longer than ${minutes} minutes. Choose a shorter range or a higher speed.`,
   badRange: (first: number, last: number): string =>

@@ -35,6 +35,7 @@ export const messages: typeof englishExport = {
   length: (seconds, minutes) =>
     `时长 ${seconds} 秒（上限 ${minutes} 分钟）。预览显示的是最后一帧。`,
   motionless: '这里几乎没有时间流逝，因此导出的是静止画面。',
+  tooLarge: '此范围内的集群数据过多，此标签页可能耗尽内存。请选择更早的范围。',
   tooLong: (minutes) => `动画将超过 ${minutes} 分钟。请缩短范围或提高速度。`,
   badRange: (first, last) => `请输入 ${first} 到 ${last} 秒之间的时间，且结束晚于开始。`,
   failed: (reason) => `导出失败：${reason}`,

@@ -3,6 +3,7 @@
 import { assertDefined, elementAt } from '#base/assert.ts';
 import {
   CLIP_MINUTES_MAX,
+  CLIP_TOO_LARGE,
   FRAMES_PER_SECOND,
   type ClipFrame,
   type ClipSpeed,
@@ -33,6 +34,8 @@ export interface ClipScript {
   readonly base?: StoredCheckpoint | undefined;
   readonly from: number;
   readonly to: number;
+  /** The run's size is unknown after this time. */
+  readonly reached?: number;
   readonly pace: PlaybackSpeed;
   /** Replaces the pace in a guided step. */
   readonly tempo?: Tempo | undefined;
@@ -70,7 +73,7 @@ export class Clip {
     return this.#turns.take(ask);
   }
 
-  #replayTo(at: number): Promise<LiveRun | undefined> {
+  #replayTo(at: number, guardAfter?: number): Promise<LiveRun | undefined> {
     return replayTo(at, {
       environment: this.#environment,
       spec: this.#script.spec,
@@ -78,8 +81,15 @@ export class Clip {
       known: this.shown,
       // The times of later checkpoints depend on the machine.
       startBy: this.#script.base?.at ?? -1,
+      guardAfter,
       isStale: this.#isClosed,
     });
+  }
+
+  async #checkSize(): Promise<void> {
+    const { to, reached = to } = this.#script;
+    const run = reached < to ? await this.#replayTo(to, reached) : undefined;
+    if (run !== undefined && run.playhead < to) throw new Error(CLIP_TOO_LARGE);
   }
 
   /**
@@ -88,6 +98,7 @@ export class Clip {
    */
   async plan(speed: ClipSpeed): Promise<boolean> {
     const { from, to, pace, tempo, views } = this.#script;
+    await this.#checkSize();
     const run = await this.#replayTo(from);
     if (run === undefined) return false;
     let wall = 0;

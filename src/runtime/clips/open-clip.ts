@@ -31,6 +31,7 @@ function rangeScript(session: Session, start: number, end: number): ClipScript {
     base: past.nearest(Math.max(past.floor, from - LEAD_IN_MICROS)),
     from,
     to: Math.floor(Math.max(from, Math.min(end, head))),
+    reached: Math.max(run.playhead, session.shown?.playhead ?? 0, past.times.at(-1) ?? 0),
     pace: pace.type === 'fixed' ? pace : { type: 'adaptive' },
     overwrittenSince: session.updates.overwrittenSince,
     views: view && [view, view],

@@ -5,7 +5,7 @@ import { detectFileType, isEnvironmentFile, isStartScript } from '#base/files/fi
 import type { RunExport } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { loadScenario } from '#sim/scenario/load.ts';
+import { loadGuardedScenario } from '#runtime/run/load-guarded-scenario.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 
@@ -51,7 +51,7 @@ export function readImportedFile(
     }
     case 'script': {
       if (isEnvironmentFile(name, given.text)) return CONFIGURATION;
-      const loaded = loadScenario(name, given.text, programs);
+      const loaded = loadGuardedScenario(name, given.text, programs);
       if (loaded.type === 'ok') return { ...loaded, type: 'script' };
       return isStartScript(given.text)
         ? CONFIGURATION

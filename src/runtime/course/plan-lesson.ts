@@ -8,9 +8,10 @@ import type { MoveBudget } from '#runtime/course/move-budget.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import { playLesson, type LessonSetup } from '#runtime/lessons/play-lesson.ts';
 import type { LessonPlan, PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
+import { createFileSizeCheck } from '#runtime/playback/size-guard.ts';
 import type { DriverGenerator, DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
-import { handleDriverRequest } from '#sim/scenario/driver.ts';
+import { handleDriverRequest, type ScenarioWatcher } from '#sim/scenario/driver.ts';
 
 /** Wall µs to simulate before yielding. */
 const TURN_MICROS = 20_000;
@@ -19,6 +20,10 @@ const STEPS_MAX = 400_000;
 const TOO_LONG: PlayedLesson = {
   steps: [],
   problem: { type: 'error', line: 1, message: 'the lesson takes too long to run' },
+};
+const TOO_LARGE: PlayedLesson = {
+  steps: [],
+  problem: { type: 'error', line: 1, message: 'the lesson writes too much data for a browser tab' },
 };
 
 /** The differences from a complete run of the lesson's own commands. */
@@ -41,6 +46,7 @@ export class LessonPlanner implements Planner {
   readonly #steps: PlayedStep[] = [];
   #next: IteratorResult<DriverRequest, PlayedLesson>;
   #instants = 0;
+  #isTooLarge = false;
 
   constructor(
     lesson: Lesson,
@@ -50,7 +56,11 @@ export class LessonPlanner implements Planner {
     this.#budget = budget;
     this.#environment = environment;
     const host = new InProcessHost(environment.memberKind);
-    this.#handle = (request) => handleDriverRequest(request, host);
+    const isTooLarge = createFileSizeCheck();
+    const watcher: ScenarioWatcher = {
+      due: (sim) => void (this.#isTooLarge = isTooLarge(sim, host)),
+    };
+    this.#handle = (request) => handleDriverRequest(request, host, watcher);
     this.#script = playLesson(lesson, {
       ...setup,
       programs: environment.programs,
@@ -67,6 +77,7 @@ export class LessonPlanner implements Planner {
       const request = this.#next.value;
       if (request.type === 'work' && ++this.#instants > STEPS_MAX) return TOO_LONG;
       if (this.#budget?.isSpent === true) return TOO_LONG;
+      if (this.#isTooLarge) return TOO_LARGE;
       // A busy shell loop only lets time pass, so it can go a long way without any work request.
       const mayYield = request.type === 'work' || this.#budget !== undefined;
       if (mayYield && this.#environment.now() - turn >= TURN_MICROS) {

@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
+import { CLIP_TOO_LARGE } from '#protocol/clip.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import { SizeGuard } from '#runtime/playback/size-guard.ts';
 import { Page } from '#runtime/testing/test-page.ts';
@@ -64,7 +67,27 @@ it('stops replaying a link that is too large, shares it whole, and seeks on requ
   const notice = { type: 'replay-too-large', at: page.frame.now };
   expect(notice.at).toBeLessThan(4 * SECOND);
   expect((await page.controller.share(view)).fragment).toBe(fragment);
+  let clip: unknown;
+  void page.controller.openClip(1, { type: 'range', from: 0, to: 8 * SECOND, speed: 1 }).then(
+    (frames) => (clip = { frames }),
+    (error: unknown) => (clip = error),
+  );
+  await page.until(() => clip !== undefined, Infinity);
+  expect(clip).toEqual(new Error(CLIP_TOO_LARGE));
   await seekToEnd();
   expect(await page.keys('etcd-1', 'late')).toHaveLength(1);
   expect(page.notices).toEqual([notice, notice]);
+});
+
+it('rejects a scenario or lesson file that grows too large while it is checked', async () => {
+  const page = await new Page(new FakeStorage()).boot();
+  const trace = vi.spyOn(Simulator.prototype, 'traceBytes', 'get').mockReturnValue(2 ** 30);
+  const guard = vi.spyOn(SizeGuard.prototype, 'shouldPause').mockReturnValue(true);
+  onTestFinished(() => [trace, guard].forEach((spy) => spy.mockRestore()));
+  const opened = await page.controller.openFile('large.play', SCENARIO, 'main', true);
+  expect(JSON.stringify(opened)).toContain('large.play: the cluster would hold too much data');
+  const text = readFileSync('content/lessons/quorum.play', 'utf8');
+  await expect(
+    page.controller.openClip(1, { type: 'outcome', name: 'quorum', text, stepIndex: 0 }),
+  ).rejects.toThrow('the lesson writes too much data');
 });

@@ -3,6 +3,11 @@
  * without warning, long before the members reach etcd's storage quota.
  */
 
+import { BURST_TRACE_BYTES } from '#runtime/time-travel/checkpoint-spacing.ts';
+import { checkpointSize } from '#sim/simulator/checkpoint.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
+
 const MIB = 1024 * 1024;
 /** The tab needs several times this much, and more while it shows the past. */
 const STATE_BYTES_MAX = 384 * MIB;
@@ -28,4 +33,21 @@ export class SizeGuard {
     this.#limit = isOver ? next : Math.min(this.#limit, next);
     return isOver;
   }
+}
+
+/**
+ * Returns a check to call between steps while a scenario or lesson file is first simulated. That
+ * simulation keeps no history, so its state may be twice as large.
+ */
+export function createFileSizeCheck(): (sim: Simulator, host: SyncNodeHost) => boolean {
+  const guard = new SizeGuard();
+  let measuredAt = 0;
+  return (sim, host) => {
+    // Each cluster in the file has its own trace.
+    measuredAt = Math.min(measuredAt, sim.traceBytes);
+    if (sim.traceBytes - measuredAt < BURST_TRACE_BYTES) return false;
+    measuredAt = sim.traceBytes;
+    const members = sim.core.slots.map(({ actor }) => host.checkpoint(actor));
+    return guard.shouldPause(checkpointSize({ world: new Uint8Array(), members }) / 2);
+  };
 }

@@ -4,7 +4,7 @@
 
 import { parseShell } from '#terminal/shell/parse.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';
-import { loadScenario } from '#sim/scenario/load.ts';
+import { loadGuardedScenario } from '#runtime/run/load-guarded-scenario.ts';
 import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
 import { ShellSession } from '#sim/shell/session.ts';
 import { readsInput } from '#sim/shell/standard-input.ts';
@@ -12,6 +12,6 @@ import { readsInput } from '#sim/shell/standard-input.ts';
 export const SHELL: Shell = {
   open: (setting) => new ShellSession({ ...setting, possible: runReachabilityCommand }),
   isWhole: (text) => parseShell(text).type !== 'incomplete',
-  loadScenario,
+  loadScenario: loadGuardedScenario,
   readsInput,
 };

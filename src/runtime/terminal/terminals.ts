@@ -11,7 +11,7 @@ import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { resolveWait, type WaitSources } from '#runtime/terminal/resolve-wait.ts';
 import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
-import type { loadScenario } from '#sim/scenario/load.ts';
+import type { loadGuardedScenario } from '#runtime/run/load-guarded-scenario.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
@@ -68,7 +68,7 @@ export interface Shell {
   readonly open: (setting: Omit<ShellSessionOptions, 'possible'>) => ShellSession;
   /** Returns whether the text is a complete command, with no open quote or unfinished loop. */
   readonly isWhole: (text: string) => boolean;
-  readonly loadScenario: typeof loadScenario;
+  readonly loadScenario: typeof loadGuardedScenario;
   readonly readsInput: typeof readsInput;
 }
 

@@ -19,7 +19,7 @@ import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
  */
 const TRACE_BYTES = 24 * 1024;
 /** Trace size after which the state may be much larger, since the trace holds every request. */
-const BURST_TRACE_BYTES = 8 * 1024 * 1024;
+export const BURST_TRACE_BYTES = 8 * 1024 * 1024;
 /** Minimum interval between checkpoints, except in such a burst, in virtual µs. */
 const LEAST_MICROS = 250_000;
 

@@ -12,6 +12,8 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { explainOptions } from '#sim/commands/explain-issue.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
 
 /** `printed` is the terminal output, and `end` is the time at which the last line finished. */
 export type LoadedScenario =
@@ -23,12 +25,13 @@ export const STEPS_MAX = 100_000;
 /** Maximum output kept, in bytes. */
 const PRINTED_MAX = 256 * 1024;
 
-class TooLong extends Error {}
+class OverLimit extends Error {}
 
 /**
  * Runs a scenario file.
  * @param file file name for error messages
  * @param broken rules to break deliberately in its clusters
+ * @param isTooLarge called after each step
  */
 export function loadScenario(
   file: string,
@@ -36,6 +39,7 @@ export function loadScenario(
   programs: ProgramRegistry,
   instantsMax = STEPS_MAX,
   broken: readonly BrokenRule[] = [],
+  isTooLarge?: (sim: Simulator, host: SyncNodeHost) => boolean,
 ): LoadedScenario {
   const said: Bytes[] = [];
   let bytes = 0;
@@ -46,7 +50,17 @@ export function loadScenario(
   let instants = 0;
   const played = (): void => {
     instants++;
-    if (instants > instantsMax) throw new TooLong();
+    if (instants > instantsMax)
+      throw new OverLimit(
+        `longer than ${instantsMax} instants; etcd-playground scenario plays files of any length`,
+      );
+  };
+  const host = createEtcdHost();
+  const over = (_: unknown, sim: Simulator): void => {
+    if (isTooLarge?.(sim, host) === true)
+      throw new OverLimit(
+        'the cluster would hold too much data for a browser tab; write less data, or run the file with etcd-playground scenario',
+      );
   };
   try {
     const setup = {
@@ -56,7 +70,7 @@ export function loadScenario(
       print: (line: string) => add(utf8(line)),
       output: (_name: string, _stderr: boolean, data: Bytes) => add(data),
     };
-    const { sim, failure } = playScenarioSync(setup, createEtcdHost(), { played });
+    const { sim, failure } = playScenarioSync(setup, host, { played, over });
     if (failure !== undefined)
       return {
         type: 'error',
@@ -76,12 +90,7 @@ export function loadScenario(
       end: sim.now,
     };
   } catch (error) {
-    if (error instanceof TooLong)
-      return {
-        type: 'error',
-        message: `${file}: longer than ${instantsMax} instants; etcd-playground scenario plays files of any length`,
-      };
-    if (error instanceof AssertionError)
+    if (error instanceof OverLimit || error instanceof AssertionError)
       return { type: 'error', message: `${file}: ${error.message}` };
     throw error;
   }

@@ -2,7 +2,13 @@
 
 import { useCallback, useMemo, useState, type JSX } from 'react';
 import { englishExport } from '#i18n/en/export.ts';
-import { CLIP_MINUTES_MAX, CLIP_SPEEDS, type ClipSource, type ClipSpeed } from '#protocol/clip.ts';
+import {
+  CLIP_MINUTES_MAX,
+  CLIP_TOO_LARGE,
+  CLIP_SPEEDS,
+  type ClipSource,
+  type ClipSpeed,
+} from '#protocol/clip.ts';
 import {
   openRenderer,
   type ClipRenderer,
@@ -204,6 +210,7 @@ export function ExportDialog(): JSX.Element {
       : undefined;
   const error = [opening, preview, file, saving].find((each) => each.error !== undefined)?.error;
   const status = (): string => {
+    if (error === CLIP_TOO_LARGE) return words.tooLarge;
     if (error !== undefined) return words.failed(error);
     if (isSaving) return words.saving;
     if (saved !== undefined) return words.saved(saved);
