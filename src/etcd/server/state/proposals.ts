@@ -123,6 +123,7 @@ export class Proposals {
 
   /** Returns the earliest deadline. */
   nextDeadline(): SimTime | undefined {
+    if (this.#byId.size === 0) return undefined;
     for (const { deadline } of this.#byId.values()) if (deadline !== NO_DEADLINE) return deadline;
     return undefined;
   }
@@ -130,6 +131,7 @@ export class Proposals {
   /** Returns the expired proposals without removing them. */
   expired(now: SimTime): readonly PendingProposal[] {
     const late: PendingProposal[] = [];
+    if (this.#byId.size === 0) return late;
     for (const proposal of this.#byId.values()) {
       if (proposal.deadline > now) break;
       if (proposal.deadline !== NO_DEADLINE) late.push(proposal);
