@@ -396,6 +396,11 @@ export class Reader {
       : bytes.slice(offset, this.#at);
   }
 
+  /** Reads length-prefixed bytes for keeping, like {@link keepSince}. */
+  keep(): Bytes {
+    return this.keepSince(this.skip(this.varint()));
+  }
+
   raw(n: number): Bytes {
     if (n === 0) return EMPTY_BYTES;
     const at = this.skip(n);

@@ -6,6 +6,7 @@
 import { assert } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { encodeWith, Writer } from '#base/codec.ts';
+import { COST, finish, PIECE_BYTES, piecesOf, type Work } from '#base/work.ts';
 
 export interface DeferredBytes {
   readonly length: number;
@@ -33,13 +34,24 @@ export function writeDeferred(w: Writer, bytes: DeferredBytes): void {
   for (const chunk of bytes.chunks()) w.raw(chunk);
 }
 
-/** Encodes the bytes into a new array. */
-export function encodeDeferred(bytes: DeferredBytes): Bytes {
+/** Encodes the bytes into a new array. The total cost depends only on their length. */
+export function* copyDeferred(bytes: DeferredBytes): Work<Bytes> {
   const w = new Writer(bytes.length);
-  writeDeferred(w, bytes);
+  let left = bytes.length * COST.copyByte;
+  for (const chunk of bytes.chunks())
+    for (const piece of piecesOf(chunk)) {
+      w.raw(piece);
+      // One nanosecond per byte is set aside for the pauses that empty chunks ask for.
+      const nanos = Math.min(left, piece.length * (COST.copyByte - 1) || PIECE_BYTES);
+      left -= nanos;
+      yield nanos;
+    }
   assert(w.length === bytes.length, () => `wrote ${w.length} of ${bytes.length} deferred bytes`);
+  yield left;
   return w.view();
 }
+
+export const encodeDeferred = (bytes: DeferredBytes): Bytes => finish(copyDeferred(bytes));
 
 /** Encodes a small, mutable part of deferred bytes immediately. */
 export const encodeNow = (write: (w: Writer) => unknown): DeferredBytes =>

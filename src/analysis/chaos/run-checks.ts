@@ -16,7 +16,7 @@ import type { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import { SafetyChecker, type LogCellProbe } from '#analysis/checker/raft/safety.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import { isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
+import { isDataDirInitialized, isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 import type { SimListener } from '#sim/state/sim-state.ts';
@@ -136,7 +136,7 @@ export class RunChecks {
           detail: slot.crash ?? '',
         });
       if (slot.life === 'crashed') this.#judged.set(actor, slot.incarnation);
-      else if (slot.life !== 'dead' && slot.status !== undefined) {
+      else if (slot.life !== 'dead' && !isStartingUp(slot) && slot.status !== undefined) {
         this.#live.look(sim.now, slot);
         this.#safety.observe(sim.now, actor, slot.incarnation, slot.status, slot.name);
         this.#replay.observe(sim.now, actor, slot.name, slot.incarnation, slot.status);

@@ -28,6 +28,12 @@ export interface BoltBucket {
   readonly pairs: readonly BoltPair[];
 }
 
+/** A bucket whose pairs may be produced on demand. They can be iterated more than once. */
+export interface BucketSource {
+  readonly name: string;
+  readonly pairs: Iterable<BoltPair>;
+}
+
 /** Computes the 64-bit FNV-1a hash that protects a meta page. */
 export function checksum(bytes: Bytes): bigint {
   let hash = 0xcbf29ce484222325n;

@@ -4,6 +4,7 @@ import { compareBytes, toHex, utf8, type Bytes } from '#base/bytes.ts';
 import { BoltFile } from '#base/files/bolt.ts';
 import type { BoltBucket } from '#base/files/bolt-format.ts';
 import { writeBolt } from '#base/files/bolt-writer.ts';
+import { finish } from '#base/work.ts';
 
 const PAGE = 4096;
 
@@ -43,7 +44,7 @@ describe('writeBolt', () => {
   it('round-trips any buckets, with binary keys and values larger than a page', () => {
     fc.assert(
       fc.property(buckets, fc.nat(50 * PAGE), (written, bytesMin) => {
-        const file = writeBolt(written, bytesMin);
+        const file = finish(writeBolt(written, bytesMin));
         expect(file.length % PAGE).toBe(0);
         expect(file.length).toBeGreaterThanOrEqual(bytesMin);
         expect(printed(new BoltFile(file).buckets())).toEqual(
@@ -56,7 +57,7 @@ describe('writeBolt', () => {
 
   it('stores empty buckets inline, in a file of four pages', () => {
     const empty = ['key', 'meta'].map((name) => ({ name, pairs: [] }));
-    const file = writeBolt(empty);
+    const file = finish(writeBolt(empty));
     expect(file.length).toBe(4 * PAGE);
     expect(new BoltFile(file).buckets()).toEqual(empty);
   });
@@ -66,13 +67,13 @@ describe('writeBolt', () => {
       key: utf8(String(i).padStart(100, '0')),
       value: utf8(`value ${i}`),
     }));
-    const file = writeBolt([{ name: 'key', pairs: many }]);
+    const file = finish(writeBolt([{ name: 'key', pairs: many }]));
     expect(depthOf(file)).toBe(3);
     expect(printed(new BoltFile(file).buckets())).toEqual(printed([{ name: 'key', pairs: many }]));
   });
 
   it('lists the pages that fill up the file as free', () => {
-    const file = writeBolt([], 7 * PAGE);
+    const file = finish(writeBolt([], 7 * PAGE));
     const freelist = wordAt(file, 48) * PAGE;
     expect(file[freelist + 10]).toBe(3);
     expect([16, 24, 32].map((at) => wordAt(file, freelist + at))).toEqual([4, 5, 6]);
@@ -80,7 +81,7 @@ describe('writeBolt', () => {
 
   it.each([0, 1])('stays readable if meta page %d is damaged', (page) => {
     const written = [{ name: 'key', pairs: [{ key: utf8('a'), value: utf8('1') }] }];
-    const file = writeBolt(written).fill(9, page * PAGE + 32, page * PAGE + 40);
+    const file = finish(writeBolt(written)).fill(9, page * PAGE + 32, page * PAGE + 40);
     expect(printed(new BoltFile(file).buckets())).toEqual(printed(written));
   });
 });

@@ -13,9 +13,10 @@ import {
   META_BYTES,
   PAGE_HEAD,
   VERSION,
-  type BoltBucket,
   type BoltPair,
+  type BucketSource,
 } from '#base/files/bolt-format.ts';
+import { COST, workThrough, type Work } from '#base/work.ts';
 
 const PAGE_BYTES = 4096;
 const META = 4;
@@ -72,19 +73,19 @@ function nodePage(id: number, kind: number, elements: readonly NodeElement[]): B
 }
 
 /** Divides one level of a tree into nodes. An empty level has one empty node. */
-function split(elements: readonly NodeElement[]): readonly (readonly NodeElement[])[] {
+function* split(elements: Iterable<NodeElement>): Iterable<readonly NodeElement[]> {
   let node: NodeElement[] = [];
-  const nodes = [node];
   let bytes = PAGE_HEAD;
   for (const element of elements) {
     if (node.length >= UNSPLIT_ELEMENTS && pagesFor(bytes + sizeOf(element)) > pagesFor(bytes)) {
-      nodes.push((node = []));
+      yield node;
+      node = [];
       bytes = PAGE_HEAD;
     }
     node.push(element);
     bytes += sizeOf(element);
   }
-  return nodes;
+  yield node;
 }
 
 /** The branch and leaf pages of a file, which follow the meta pages. */
@@ -93,25 +94,30 @@ class Trees {
   nextId = META_PAGES;
 
   /** Writes a tree and returns the ID of its root page. */
-  add(elements: readonly NodeElement[], kind = LEAF): number {
-    const parents = split(elements).map((node) => {
+  *add(elements: Iterable<NodeElement>, kind = LEAF): Work<number> {
+    const parents: NodeElement[] = [];
+    yield* workThrough(split(elements), (node) => {
       const child = this.nextId;
       const page = nodePage(child, kind, node);
       this.pages.push(page);
       this.nextId += pagesFor(page.length);
-      return { key: node[0]?.key ?? EMPTY_BYTES, value: EMPTY_BYTES, child };
+      parents.push({ key: node[0]?.key ?? EMPTY_BYTES, value: EMPTY_BYTES, child });
+      return node.length * COST.copyRecord + page.length * COST.copyByte;
     });
-    return parents.length > 1 ? this.add(parents, BRANCH) : assertDefined(parents[0], 'root').child;
+    return parents.length > 1
+      ? yield* this.add(parents, BRANCH)
+      : assertDefined(parents[0]?.child, 'root');
   }
 
   /** Writes a bucket and returns its element in the root bucket. */
-  addBucket({ name, pairs }: BoltBucket): NodeElement {
+  *addBucket({ name, pairs }: BucketSource): Work<NodeElement> {
     const head = new Uint8Array(BUCKET_HEAD);
-    const bytes = nodeSize(pairs);
-    const isInline = bytes <= INLINE_BYTES_MAX;
-    if (!isInline) viewOf(head).setUint32(0, this.add(pairs), true);
+    const [first = [], second] = split(pairs);
+    const bytes = nodeSize(first);
+    const isInline = second === undefined && bytes <= INLINE_BYTES_MAX;
+    if (!isInline) viewOf(head).setUint32(0, yield* this.add(pairs), true);
     const value = isInline
-      ? concatBytes([head, nodePage(0, LEAF, pairs).subarray(0, bytes)])
+      ? concatBytes([head, nodePage(0, LEAF, first).subarray(0, bytes)])
       : head;
     return { key: utf8(name), value, flags: IS_BUCKET };
   }
@@ -144,19 +150,20 @@ function metaPage(id: number, root: number, freelist: number, end: number): Byte
  * Encodes buckets as a database file.
  * @param bytesMin the size up to which the file is filled with free pages
  */
-export function writeBolt(buckets: readonly BoltBucket[], bytesMin = 0): Bytes {
+export function* writeBolt(buckets: readonly BucketSource[], bytesMin = 0): Work<Bytes> {
   const trees = new Trees();
-  const root = trees.add(
-    buckets.map((bucket) => trees.addBucket(bucket)).sort((a, b) => compareBytes(a.key, b.key)),
-  );
+  const elements: NodeElement[] = [];
+  for (const bucket of buckets) elements.push(yield* trees.addBucket(bucket));
+  const root = yield* trees.add(elements.sort((a, b) => compareBytes(a.key, b.key)));
   const freelist = trees.nextId;
   const end = Math.max(freelist + 1, pagesFor(bytesMin));
   const metas = [0, 1].map((id) => metaPage(id, root, freelist, end));
   const file = new Uint8Array(end * PAGE_BYTES);
   let at = 0;
-  for (const page of [...metas, ...trees.pages, freelistPage(freelist, end)]) {
+  yield* workThrough([...metas, ...trees.pages, freelistPage(freelist, end)], (page) => {
     file.set(page, at);
     at += page.length;
-  }
+    return page.length * COST.copyByte;
+  });
   return file;
 }

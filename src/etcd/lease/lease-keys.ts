@@ -3,6 +3,7 @@
 import { compareBytes, fromLatin1, type Bytes } from '#base/bytes.ts';
 import { encodeWith, varintSize, type Reader, type Writer } from '#base/codec.ts';
 import type { DeferredBytes } from '#base/deferred-bytes.ts';
+import { COST, repeatWork, type Work } from '#base/work.ts';
 
 const nameOf = (key: Bytes): string => fromLatin1(key, 0, key.length);
 const encodedSize = ({ length }: Bytes): number => varintSize(length) + length;
@@ -53,9 +54,9 @@ export class LeaseKeys {
   }
 
   /** @throws DecodeError */
-  static read(r: Reader): LeaseKeys {
+  static *read(r: Reader): Work<LeaseKeys> {
     const keys = new LeaseKeys();
-    for (let n = r.varint(); n > 0; n--) keys.add(r.bytes());
+    yield* repeatWork(r.varint(), COST.indexKey, () => keys.add(r.bytes()));
     return keys;
   }
 }

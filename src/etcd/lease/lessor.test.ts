@@ -3,6 +3,7 @@ import { leaseId, simTime } from '#base/brand.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { encodeDeferred, writeDeferred } from '#base/deferred-bytes.ts';
+import { finish } from '#base/work.ts';
 import { LEASE_TTL_MAX_SECONDS, Lessor, REVOKE_RETRY_MICROS } from '#etcd/lease/lessor.ts';
 
 const SECOND = 1_000_000;
@@ -86,7 +87,7 @@ describe('Lessor', () => {
       return lessor.capture('replicated');
     });
     const keys = captures.map((capture) =>
-      Lessor.restore(new Reader(encodeDeferred(capture)), SECOND)
+      finish(Lessor.restore(new Reader(encodeDeferred(capture)), SECOND))
         .get(A)
         ?.keys.map(fromUtf8)
         .join(),
@@ -103,7 +104,7 @@ describe('Lessor', () => {
     const copy = (what: 'replicated' | 'all'): Lessor => {
       const w = new Writer();
       writeDeferred(w, lessor.capture(what));
-      return Lessor.restore(new Reader(w.finish()), SECOND);
+      return finish(Lessor.restore(new Reader(w.finish()), SECOND));
     };
     expect(copy('all').list()).toEqual(lessor.list());
     expect(copy('all').takeExpired(at(3))).toEqual([B]);

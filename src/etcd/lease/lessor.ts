@@ -12,6 +12,7 @@ import { leaseId, simTime, MICROS_PER_SECOND, type LeaseId, type SimTime } from 
 import type { Bytes } from '#base/bytes.ts';
 import { varintSize, type Reader, type Writer } from '#base/codec.ts';
 import { encodeNow, writeDeferred, type DeferredBytes } from '#base/deferred-bytes.ts';
+import { COST, type Work } from '#base/work.ts';
 import { LeaseKeys } from '#etcd/lease/lease-keys.ts';
 
 export const LEASE_TTL_MAX_SECONDS = 9_000_000_000n;
@@ -316,12 +317,11 @@ export class Lessor {
     const headBytes = 2 + varintSize(leases.length);
     return {
       length: leases.reduce((sum, { keys }) => sum + GRANT_BYTES + keys.length, headBytes),
-      chunks: () =>
-        encodeNow((w) => {
-          w.bool(false).bool(false).varint(leases.length);
-          for (const lease of leases.toSorted(byId))
-            writeDeferred(writeGrant(w, lease), lease.keys);
-        }).chunks(),
+      *chunks() {
+        yield* encodeNow((w) => w.bool(false).bool(false).varint(leases.length)).chunks();
+        for (const lease of leases.toSorted(byId))
+          yield* encodeNow((w) => writeDeferred(writeGrant(w, lease), lease.keys)).chunks();
+      },
     };
   }
 
@@ -335,7 +335,11 @@ export class Lessor {
   }
 
   /** @throws DecodeError */
-  static restore(r: Reader, electionMicros: number, checkpoints: Checkpointing = 'off'): Lessor {
+  static *restore(
+    r: Reader,
+    electionMicros: number,
+    checkpoints: Checkpointing = 'off',
+  ): Work<Lessor> {
     const lessor = new Lessor(electionMicros, checkpoints);
     const isAll = r.bool();
     lessor.#isPrimary = r.bool();
@@ -347,7 +351,7 @@ export class Lessor {
       const id = leaseId(BigInt.asIntN(64, r.u64()));
       const ttl = r.u64();
       const remaining = r.u64();
-      const keys = LeaseKeys.read(r);
+      const keys = yield* LeaseKeys.read(r);
       lessor.#leases.set(id, {
         id,
         ttl,
@@ -357,6 +361,7 @@ export class Lessor {
         revokeRequestedAt: isAll ? time() : undefined,
         checkpointAt: isAll ? time() : undefined,
       });
+      yield COST.indexKey;
     }
     return lessor;
   }

@@ -10,6 +10,7 @@
 
 import type { Reader } from '#base/codec.ts';
 import { concatDeferred, encodeNow, type DeferredBytes } from '#base/deferred-bytes.ts';
+import type { Work } from '#base/work.ts';
 import {
   elementSize,
   leafBytes,
@@ -29,6 +30,9 @@ const INLINE_BYTES_MAX = PAGE_BYTES / 4;
  * last commit.
  */
 const FRESH_PAGES = 5;
+
+/** The number of changes that {@link DbSize.prepareDefragment} covers at a time. */
+export const PREPARED_CHANGES = 65_536;
 
 const pagesFor = (bytes: number): number => Math.ceil(bytes / PAGE_BYTES);
 
@@ -109,8 +113,16 @@ export class DbSize {
 
   /** Rewrites the file without free space. */
   defragment(): void {
-    this.commit();
+    this.#changed = false;
+    this.#uncommitted = 0;
+    this.#emptiedPages = [];
+    this.#leaves = this.#leaves.repacked();
     this.#rewrite();
+  }
+
+  /** Does some of the next defragmentation's work, which never affects its result. */
+  prepareDefragment(): void {
+    this.#leaves.packAhead(PREPARED_CHANGES);
   }
 
   /**
@@ -125,12 +137,12 @@ export class DbSize {
     this.#space.growTo(pagesFor(fileBytes));
   }
 
-  /** Writes a new file with full leaves. */
+  /** Writes the leaves to a new file. */
   #rewrite(slack = 0): void {
     this.#space = new PageSpace(FRESH_PAGES, [{ start: 3, count: 2 }]);
     this.#root = { start: 2, count: 1 };
     this.#branches = [];
-    this.#leaves = this.#leaves.repacked();
+    this.#leaves.markAllDirty();
     this.#writeLeaves(slack);
     this.#writeBranches(new Set());
   }
@@ -180,7 +192,7 @@ export class DbSize {
   }
 
   /** @param sizes the element size of every change, in order */
-  static decode(r: Reader, sizes: readonly number[]): DbSize {
+  static *decode(r: Reader, sizes: readonly number[]): Work<DbSize> {
     const size = new DbSize();
     size.#space = PageSpace.decode(r);
     size.#root = { start: r.varint(), count: 1 };
@@ -189,7 +201,7 @@ export class DbSize {
     const branches = r.varint();
     for (let i = 0; i < branches; i++) size.#branches.push({ start: r.varint(), count: 1 });
     size.#emptiedPages = decodeRuns(r);
-    size.#leaves = LeafList.decode(r, sizes);
+    size.#leaves = yield* LeafList.decode(r, sizes);
     return size;
   }
 }

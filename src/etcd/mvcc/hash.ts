@@ -7,6 +7,7 @@ import { compareBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { revision, type Revision } from '#base/brand.ts';
 import { Writer } from '#base/codec.ts';
 import { crc32c } from '#base/crc32c.ts';
+import { COST, workThrough, type Work } from '#base/work.ts';
 import { compactedError, futureRevisionError, type MvccError } from '#etcd/mvcc/errors.ts';
 import {
   encodeBackendKey,
@@ -14,9 +15,9 @@ import {
   encodeRevision,
   writeHashInput,
 } from '#etcd/mvcc/keys/key-value-codec.ts';
-import { keyAt } from '#etcd/mvcc/keys/key-index.ts';
-import type { ChangeRef } from '#etcd/mvcc/keys/record.ts';
 import { MVCC_RULES, type StoreState } from '#etcd/mvcc/store-state.ts';
+import { ShardedMap } from '#etcd/mvcc/keys/sharded-map.ts';
+import type { StoredRevision } from '#etcd/mvcc/keys/stored-revision.ts';
 
 export interface HashKvResult {
   readonly type: 'hash';
@@ -29,11 +30,19 @@ export interface HashKvResult {
   readonly hashRevision: Revision;
 }
 
-/** A backend bucket, with its pairs sorted by key. */
-export interface BackendBucket {
-  readonly name: string;
-  readonly pairs: readonly { readonly key: Bytes; readonly value: Bytes }[];
+interface Pair {
+  readonly key: Bytes;
+  readonly value: Bytes;
 }
+
+/** A backend bucket, with its pairs sorted by key. */
+export interface BackendBucket<Pairs extends Iterable<Pair> = readonly Pair[]> {
+  readonly name: string;
+  readonly pairs: Pairs;
+}
+
+/** A bucket whose pairs may be encoded on demand. */
+export type BucketView = BackendBucket<Iterable<Pair>>;
 
 const KEY_BUCKET = 'key';
 const META_BUCKET = 'meta';
@@ -45,7 +54,7 @@ const META_BUCKET = 'meta';
  * @param at 0 for the latest revision. 3.4.23 rejects the compact revision itself, while 3.5
  * rejects only lower ones.
  */
-export function hashKv(state: StoreState, at: number): HashKvResult | MvccError {
+export function* hashKv(state: StoreState, at: number): Work<HashKvResult | MvccError> {
   const { compactRevision, currentRevision } = state;
   const refused = MVCC_RULES[state.profile].hashesCompactRevision
     ? at < compactRevision
@@ -53,18 +62,18 @@ export function hashKv(state: StoreState, at: number): HashKvResult | MvccError 
   if (at > 0 && refused) return compactedError(compactRevision);
   if (at > currentRevision) return futureRevisionError(currentRevision);
   const upTo = at === 0 ? currentRevision : Math.max(at, 0); // a negative revision covers nothing
-  const bound = state.log.refAfter(upTo);
-  const kept = new Set<ChangeRef>();
-  state.index.visit({ start: '', end: '' }, (history) => {
-    const live = keyAt(history, bound);
-    if (live !== undefined) kept.add(live);
-  });
+  const changes = state.log.view(0, upTo);
+  const live = yield* livePositions(compactRevision > 0 ? changes : []);
   let hash = crc32c(utf8(KEY_BUCKET));
+  let position = -1;
   const pair = new Writer();
-  state.log.visit(0, upTo, (c, ref) => {
-    if (kept.size > 0 && c.modRevision <= compactRevision && !kept.has(ref)) return;
+  yield* workThrough(changes, (c) => {
+    position++;
+    if (live.size > 0 && c.modRevision <= compactRevision && live.get(c.indexKey) !== position)
+      return COST.record;
     writeHashInput(pair, c);
     hash = pair.crc(hash);
+    return COST.record + pair.length * COST.checksumByte;
   });
   return {
     type: 'hash',
@@ -76,7 +85,23 @@ export function hashKv(state: StoreState, at: number): HashKvResult | MvccError 
 }
 
 /**
- * Returns all buckets, sorted by name.
+ * Maps each key that exists after the changes to the position of its last one. The store's index
+ * knows this too, but it changes while the hash is computed.
+ */
+function* livePositions(changes: Iterable<StoredRevision>): Work<ShardedMap<number>> {
+  const live = new ShardedMap<number>();
+  let position = 0;
+  yield* workThrough(changes, ({ indexKey, tombstone }) => {
+    if (tombstone) live.delete(indexKey);
+    else live.set(indexKey, position);
+    position++;
+    return COST.record;
+  });
+  return live;
+}
+
+/**
+ * Returns all buckets as they are now, sorted by name.
  * @param others buckets outside the store, in any order, including empty ones
  * @param meta additional pairs for the `meta` bucket
  */
@@ -84,13 +109,16 @@ export function backendBuckets(
   state: StoreState,
   others: readonly BackendBucket[],
   meta: BackendBucket['pairs'] = [],
-): readonly BackendBucket[] {
-  const own: BackendBucket[] = [
+): readonly BucketView[] {
+  const changes = state.log.view(0, Infinity);
+  const own: BucketView[] = [
     {
       name: KEY_BUCKET,
-      pairs: state.log
-        .between(0, Infinity)
-        .map((c) => ({ key: encodeBackendKey(c), value: encodeKeyValue(c) })),
+      pairs: {
+        *[Symbol.iterator]() {
+          for (const c of changes) yield { key: encodeBackendKey(c), value: encodeKeyValue(c) };
+        },
+      },
     },
     {
       name: META_BUCKET,
@@ -101,18 +129,22 @@ export function backendBuckets(
 }
 
 /** Hashes the names, keys and values of buckets, in the given order. */
-export function hashBuckets(buckets: readonly BackendBucket[]): number {
+export function* hashBuckets(buckets: readonly BucketView[]): Work<number> {
   let hash = 0;
+  const add = ({ key, value }: Pair): number => {
+    hash = crc32c(value, crc32c(key, hash));
+    return COST.copyRecord + value.length * COST.checksumByte;
+  };
   for (const { name, pairs } of buckets) {
     hash = crc32c(utf8(name), hash);
-    for (const { key, value } of pairs) hash = crc32c(value, crc32c(key, hash));
+    yield* workThrough(pairs, add);
   }
   return hash;
 }
 
 /** Returns the compaction markers. etcd excludes the consistent index from the hash. */
-function metaPairs(state: StoreState): { readonly key: Bytes; readonly value: Bytes }[] {
-  const pairs: { readonly key: Bytes; readonly value: Bytes }[] = [];
+function metaPairs(state: StoreState): Pair[] {
+  const pairs: Pair[] = [];
   if (state.finishedCompactRevision >= 0)
     pairs.push({
       key: utf8('finishedCompactRev'),

@@ -1,6 +1,8 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LeafList } from '#etcd/mvcc/leaf-list.ts';
-import { newLeaf, NO_PAGES, type Leaf } from '#etcd/mvcc/leaf.ts';
+import { newLeaf, NO_PAGES, splitLeaf, type Leaf } from '#etcd/mvcc/leaf.ts';
+import { encodeDeferred } from '#base/deferred-bytes.ts';
 
 test('compacting, committing and capturing visit only the leaves near a change', () => {
   const visited = new Set<Leaf>();
@@ -27,4 +29,23 @@ test('compacting, committing and capturing visit only the leaves near a change',
   list.writeDirty(() => NO_PAGES);
   list.capture();
   expect(visited.size).toBeLessThan(300);
+});
+
+test('repacking group by group gives the leaves of one split, whatever was packed ahead', () => {
+  const size = fc.oneof(fc.integer({ min: 40, max: 400 }), fc.integer({ min: 40, max: 6000 }));
+  const lists = fc.array(size, { minLength: 200, maxLength: 600, size: 'max' });
+  fc.assert(
+    fc.property(lists, fc.nat(700), fc.boolean(), (sizes, ahead, removes) => {
+      const list = new LeafList(
+        sizes.map((_, i) => newLeaf(sizes, i, i + 1)),
+        sizes,
+      );
+      list.packAhead(ahead);
+      if (removes) list.remove([0]);
+      const left = sizes.slice(Number(removes));
+      expect(encodeDeferred(list.repacked().capture())).toEqual(
+        encodeDeferred(new LeafList(splitLeaf(left), left).capture()),
+      );
+    }),
+  );
 });

@@ -7,6 +7,7 @@
 import { elementAt } from '#base/assert.ts';
 import { DecodeError, type Reader, type Writer } from '#base/codec.ts';
 import { concatDeferred, encodeNow, type DeferredBytes } from '#base/deferred-bytes.ts';
+import { COST, repeatWork, type Work } from '#base/work.ts';
 import { leafBytes, newLeaf, PAGE_BYTES, splitLeaf, type Leaf } from '#etcd/mvcc/leaf.ts';
 import type { PageRun } from '#etcd/mvcc/page-space.ts';
 
@@ -59,8 +60,21 @@ function growLastLeaf(group: Group, changes: number, bytes: number): void {
   markDirty(group, leaf);
 }
 
+/** Whether a leaf ends where it does can depend on this many leaves after it. */
+const UNSETTLED_LEAVES = 2;
+
+/** The first groups of a list, packed into full leaves. */
+interface Packing {
+  groupsRead: number;
+  readonly packed: Group[];
+  /** The element sizes that were read but not packed. */
+  rest: readonly number[];
+}
+
 export class LeafList {
   #groups: Group[];
+  /** Discarded when the groups change. */
+  #packing: Packing | undefined;
 
   /** @param sizes the element size of every change, in order */
   constructor(leaves: readonly Leaf[], sizes: readonly number[]) {
@@ -71,13 +85,35 @@ export class LeafList {
     return this.#groups.reduce((sum, { leaves }) => sum + leaves.length, 0);
   }
 
+  /** Does the work of {@link repacked} for at least this many more changes. */
+  packAhead(changes: number): Packing {
+    const packing = (this.#packing ??= { groupsRead: 0, packed: [], rest: [] });
+    for (let left = changes; left > 0 && packing.groupsRead < this.#groups.length;) {
+      const group = elementAt(this.#groups, packing.groupsRead++);
+      const sizes = packing.rest.concat(group.sizes);
+      const leaves = splitLeaf(sizes).slice(0, -UNSETTLED_LEAVES);
+      packing.packed.push(...groupsOf(leaves, sizes));
+      packing.rest = sizes.slice(leaves.reduce((sum, { length }) => sum + length, 0));
+      left -= group.sizes.length;
+    }
+    return packing;
+  }
+
   /** Returns a list with the same changes in full, dirty leaves. */
   repacked(): LeafList {
-    const all = this.#groups.flatMap(({ sizes }) => sizes);
-    return new LeafList(splitLeaf(all), all);
+    const { packed, rest } = this.packAhead(Infinity);
+    this.#packing = undefined;
+    const list = new LeafList(splitLeaf(rest), rest);
+    list.#groups = packed.concat(list.#groups);
+    return list;
+  }
+
+  markAllDirty(): void {
+    for (const group of this.#groups) for (const leaf of group.leaves) markDirty(group, leaf);
   }
 
   append(size: number): void {
+    this.#packing = undefined;
     const last = this.#groups.at(-1);
     if (last === undefined) this.#groups = groupsOf([newLeaf([size], 0, 1)], [size]);
     else {
@@ -88,6 +124,7 @@ export class LeafList {
 
   /** Resizes the change at a position in the log, without making its leaf dirty. */
   resize(position: number, size: number): void {
+    this.#packing = undefined;
     for (const { group, leaf, at } of this.#locate([position])) {
       leaf.elementBytes += size - elementAt(group.sizes, at);
       group.sizes[at] = size;
@@ -96,6 +133,7 @@ export class LeafList {
 
   /** Removes the changes at ascending positions, and returns the leaves that became empty. */
   remove(positions: readonly number[]): readonly Leaf[] {
+    this.#packing = undefined;
     const touched = new Set<Group>();
     const emptied: Leaf[] = [];
     for (const { group, leaf, at } of this.#locate(positions)) {
@@ -130,6 +168,7 @@ export class LeafList {
 
   /** Merges dirty leaves that became too small into their left neighbors, and returns them. */
   mergeSmall(): readonly Leaf[] {
+    this.#packing = undefined;
     const merged: Leaf[] = [];
     const kept: Group[] = [];
     for (const group of this.#groups) {
@@ -152,6 +191,7 @@ export class LeafList {
    * @param visit receives every dirty leaf before it is split, with its new position in the list
    */
   splitLarge(visit: (leaf: Leaf, position: number) => void): void {
+    this.#packing = undefined;
     const groups: Group[] = [];
     let position = 0;
     for (const group of this.#groups) {
@@ -203,10 +243,10 @@ export class LeafList {
   }
 
   /** @param sizes the element size of every change, in order */
-  static decode(r: Reader, sizes: readonly number[]): LeafList {
+  static *decode(r: Reader, sizes: readonly number[]): Work<LeafList> {
     const leaves: Leaf[] = [];
     let at = 0;
-    for (let n = r.varint(); n > 0; n--) {
+    yield* repeatWork(r.varint(), COST.record, () => {
       const end = at + r.varint();
       if (end > sizes.length)
         throw new DecodeError(`leaves hold ${end} of ${sizes.length} changes`);
@@ -216,7 +256,7 @@ export class LeafList {
       leaf.dirty = r.bool();
       leaves.push(leaf);
       at = end;
-    }
+    });
     return new LeafList(leaves, sizes);
   }
 }

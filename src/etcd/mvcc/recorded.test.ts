@@ -16,6 +16,7 @@ import type { KeyValue } from '#etcd/mvcc/keys/record.ts';
 import { MvccStore } from '#etcd/mvcc/store.ts';
 import type { WriteTxn } from '#etcd/mvcc/write-txn.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { finish } from '#base/work.ts';
 
 const FOLDER = new URL('../../../testdata/etcd/random/', import.meta.url);
 
@@ -141,7 +142,7 @@ class Replay {
       expect(this.store.compact(Number(req.revision)).type).toBe('scheduled');
       this.store.finishCompaction();
     } else if (path === '/v3/maintenance/hash')
-      expect(this.store.hashBackend(this.#otherBuckets())).toBe(resp.hash);
+      expect(finish(this.store.hashBackend(this.#otherBuckets()))).toBe(resp.hash);
     else if (path.startsWith('/v3/kv/')) {
       const txn = this.store.writeTxn();
       if (path === '/v3/kv/txn') this.#txn(txn, req, resp);

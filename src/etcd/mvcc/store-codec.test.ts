@@ -7,6 +7,7 @@ import { encodeDeferred, type DeferredBytes } from '#base/deferred-bytes.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 import { sampleSize } from '#base/testing/sampling.ts';
 import { BlockSource } from '#base/blocks.ts';
+import { finish } from '#base/work.ts';
 import { captureStore, decodeStore, encodeStore } from '#etcd/mvcc/store-codec.ts';
 import { MvccStore } from '#etcd/mvcc/store.ts';
 
@@ -67,8 +68,8 @@ test('a capture that is read later equals the immediate encoding of a restored s
         const rest = encodeDeferred(captureStore(round % 4 === 1 ? live : restored, blocks));
         const state =
           round % 2 === 0
-            ? decodeStore(image)
-            : decodeStore(rest, undefined, new BlockSource(blocks));
+            ? finish(decodeStore(image))
+            : finish(decodeStore(rest, undefined, new BlockSource(blocks)));
         restored = new MvccStore(OPTIONS, state);
       }
       return pairs.every(([capture, image]) => equalBytes(encodeDeferred(capture), image));

@@ -12,6 +12,7 @@ import {
   encodeNow,
   type DeferredBytes,
 } from '#base/deferred-bytes.ts';
+import { COST, repeatWork, type Work } from '#base/work.ts';
 import { DbSize } from '#etcd/mvcc/db-size.ts';
 import { KeyIndex } from '#etcd/mvcc/keys/key-index.ts';
 import type { LeaseLinks } from '#etcd/mvcc/keys/record.ts';
@@ -67,11 +68,11 @@ function writeHeader(w: Writer, s: StoreState): void {
  * @param leases notified of future attachments; use `leasedKeys()` for existing ones
  * @throws DecodeError
  */
-export function decodeStore(
+export function* decodeStore(
   bytes: Bytes,
   leases: LeaseLinks = NO_LEASES,
   blocks?: BlockSource,
-): StoreState {
+): Work<StoreState> {
   const r = new Reader(bytes);
   const format = r.u8();
   if (format !== (blocks === undefined ? FORMAT : FORMAT_BLOCKS))
@@ -98,8 +99,8 @@ export function decodeStore(
     for (const decoded of readBlock(block)) add(decoded);
     log.keepBlock(block);
   }
-  for (let n = r.varint(); n > 0; n--) add(readChange(r));
-  const size = DbSize.decode(r, sizes);
+  yield* repeatWork(r.varint(), COST.indexKey, () => add(readChange(r)));
+  const size = yield* DbSize.decode(r, sizes);
   if (!r.done) throw new DecodeError(`store: ${bytes.length - r.offset} bytes after its end`);
   return {
     profile,

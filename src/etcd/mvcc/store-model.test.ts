@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { leaseId, type LeaseId } from '#base/brand.ts';
 import { sampleSize } from '#base/testing/sampling.ts';
+import { finish } from '#base/work.ts';
 import { bytesToKey, keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import { COMPACTION_BATCH } from '#etcd/mvcc/compaction.ts';
 import type { RangeRequest } from '#etcd/mvcc/range.ts';
@@ -78,7 +79,7 @@ function observableState(store: MvccStore): unknown {
       store.range({ key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision: at }),
     ),
     store.hashKv(0),
-    store.hashBackend([]),
+    finish(store.hashBackend([])),
     store.size.bytes,
     store.size.bytesInUse,
     store.finishedCompactRevision,
@@ -135,7 +136,7 @@ test('every readable revision matches the model across compactions and restores'
           else if (a.type === 'commit') store.size.commit();
           else {
             const before = observableState(store);
-            store = new MvccStore({ profile: p }, decodeStore(encodeStore(store), links));
+            store = new MvccStore({ profile: p }, finish(decodeStore(encodeStore(store), links)));
             expect(observableState(store)).toEqual(before);
           }
           expect(store.currentRevision).toBe(model.revision);
@@ -212,7 +213,7 @@ test('the batched 3.5 compaction hash equals the prior HashKV at that revision, 
           store.compact(at);
           let finished = store.compactStep(batch).finished;
           while (finished === undefined) {
-            store = new MvccStore({ profile: '3.5' }, decodeStore(encodeStore(store)));
+            store = new MvccStore({ profile: '3.5' }, finish(decodeStore(encodeStore(store))));
             finished = store.compactStep(batch).finished;
           }
           expect(finished).toMatchObject({ revision: at, since, follows: true });

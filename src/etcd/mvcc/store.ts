@@ -6,6 +6,7 @@
 
 import { revision, type LeaseId, type Revision } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
+import { finish, type Work } from '#base/work.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import { compact, compactStep, type ScheduledCompaction } from '#etcd/mvcc/compaction.ts';
 import type { DbSize } from '#etcd/mvcc/db-size.ts';
@@ -151,18 +152,18 @@ export class MvccStore {
   }
 
   /**
-   * Computes etcd's HashKV.
+   * Computes etcd's HashKV at once.
    * @param at 0 for the latest revision
    */
   hashKv(at: number): HashKvResult | MvccError {
-    return hashKv(this.#state, at);
+    return finish(hashKv(this.#state, at));
   }
 
   /**
    * Computes etcd's Hash of the whole backend.
    * @param others all buckets except `key` and `meta`
    */
-  hashBackend(others: readonly BackendBucket[], meta?: BackendBucket['pairs']): number {
+  hashBackend(others: readonly BackendBucket[], meta?: BackendBucket['pairs']): Work<number> {
     return hashBuckets(backendBuckets(this.#state, others, meta));
   }
 

@@ -4,7 +4,7 @@ import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import type { DiskDamage, DiskFaults, BitFlipLocation } from '#etcd/wal/disk-faults.ts';
 import { folderDisk } from '#etcd/wal/folder-disk.ts';
-import { forEachPayload } from '#etcd/wal/open-wal.ts';
+import { forEachPayload } from '#etcd/wal/scan-wal.ts';
 import { parseSnapshotName } from '#etcd/wal/segment-name.ts';
 import { listSegments } from '#etcd/wal/wal.ts';
 

@@ -35,6 +35,11 @@ export class DiskError extends Error {
  * {@link DiskError} on failure.
  */
 export interface Disk {
+  /**
+   * Number of times existing content has changed. While it stays constant, files have only grown.
+   * It starts over when the disk is restored from a checkpoint.
+   */
+  readonly rewrites: number;
   /** Returns all file names in byte order. */
   list(): readonly string[];
   /** Returns a file's size, or undefined if it does not exist. */
@@ -44,6 +49,8 @@ export interface Disk {
    * the file does not exist.
    */
   read(name: string, from?: number, length?: number): Bytes | undefined;
+  /** Returns a file's current content without copying it. The file must exist. */
+  capture(name: string): DeferredBytes;
   /** Appends to a file, creating it if needed. */
   append(name: string, bytes: Bytes): void;
   /** Replaces a file atomically. After a crash it has either the old or the new content. */

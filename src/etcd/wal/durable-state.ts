@@ -1,9 +1,11 @@
 import { logIndex, term } from '#base/brand.ts';
+import { finish } from '#base/work.ts';
 import { folderDisk } from '#etcd/wal/folder-disk.ts';
 import { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 import { NO_DISK_FAULTS } from '#etcd/wal/disk-faults.ts';
-import { openWal, snapshotMarks } from '#etcd/wal/open-wal.ts';
+import { openWal } from '#etcd/wal/open-wal.ts';
 import { loadNewestSnapshot } from '#etcd/wal/snapshot-files.ts';
+import { scanWal, snapshotMarks } from '#etcd/wal/scan-wal.ts';
 
 /**
  * Returns the Raft state that a member would recover after a power loss, or undefined if the folder
@@ -17,9 +19,10 @@ export function readDurableState(
   copy.losePower();
   copy.faults = NO_DISK_FAULTS;
   const disk = folderDisk(copy, folder);
-  const { file } = loadNewestSnapshot(disk, snapshotMarks(disk));
+  const scans = finish(scanWal(disk));
+  const { file } = finish(loadNewestSnapshot(disk, snapshotMarks(scans)));
   const mark = file?.mark ?? { index: logIndex(0), term: term(0) };
-  const opened = openWal(disk, mark, Number.MAX_SAFE_INTEGER);
+  const opened = openWal(disk, mark, Number.MAX_SAFE_INTEGER, scans);
   if (opened.type === 'wal-failure') return undefined;
   const { state, entries } = opened;
   return { term: state.term, vote: state.vote, lastIndex: mark.index + entries.length };

@@ -15,10 +15,14 @@ export function folderDisk(disk: Disk, folder: string): Disk {
   if (folder === '') return disk;
   const full = (name: string): string => folder + name;
   return {
+    get rewrites() {
+      return disk.rewrites;
+    },
     list: () =>
       disk.list().flatMap((name) => (name.startsWith(folder) ? [name.slice(folder.length)] : [])),
     size: (name) => disk.size(full(name)),
     read: (name, from, length): Bytes | undefined => disk.read(full(name), from, length),
+    capture: (name) => disk.capture(full(name)),
     append: (name, bytes) => disk.append(full(name), bytes),
     replace: (name, bytes) => disk.replace(full(name), bytes),
     truncate: (name, size) => disk.truncate(full(name), size),

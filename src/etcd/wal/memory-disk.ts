@@ -35,10 +35,6 @@ export class MemoryDisk implements Disk {
   /** Active faults: `full` fails writes and `failFsync` fails flushes. Saved in the image. */
   faults: DiskFaults = NO_DISK_FAULTS;
 
-  /**
-   * Number of times existing content has changed. While it stays constant, files have only grown.
-   * Not saved in the image.
-   */
   get rewrites(): number {
     return this.#rewrites;
   }
@@ -53,6 +49,10 @@ export class MemoryDisk implements Disk {
 
   read(name: string, from = 0, length = Number.MAX_SAFE_INTEGER): Bytes | undefined {
     return this.#files.get(name)?.read(from, length);
+  }
+
+  capture(name: string): DeferredBytes {
+    return assertDefined(this.#files.get(name), name).capture();
   }
 
   append(name: string, bytes: Bytes): void {

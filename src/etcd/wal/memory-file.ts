@@ -86,6 +86,13 @@ export class MemoryFile {
     return { blocks, rest: this.read(from, length - from) };
   }
 
+  /** Returns the current content, which later changes to the file do not affect. */
+  capture(): DeferredBytes {
+    if (this.#deferred !== undefined) return this.#deferred;
+    const { blocks, rest } = this.parts();
+    return { length: this.#length, chunks: () => [...blocks, rest] };
+  }
+
   /** Returns a separate file with the first `length` bytes. */
   prefix(length: number): MemoryFile {
     if (this.#deferred?.length === length) return MemoryFile.deferred(this.#deferred);

@@ -6,19 +6,17 @@
  * changed, which is reported and never repaired.
  */
 
-import { EMPTY_BYTES } from '#base/bytes.ts';
-import { DecodeError } from '#base/codec.ts';
+import { finish } from '#base/work.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
-import {
-  FRAME_BYTES,
-  readRecord,
-  type SnapshotMark,
-  type WalEntry,
-  type WalHardState,
-  type WalMetadata,
-  type WalRecord,
+import type {
+  SnapshotMark,
+  WalEntry,
+  WalHardState,
+  WalMetadata,
+  WalRecord,
 } from '#etcd/wal/record.ts';
-import { EMPTY_HARD_STATE, listSegments, Wal } from '#etcd/wal/wal.ts';
+import { scanWal, type ScannedSegment } from '#etcd/wal/scan-wal.ts';
+import { EMPTY_HARD_STATE, Wal } from '#etcd/wal/wal.ts';
 
 /**
  * Reason a WAL is unreadable: a checksum mismatch, a truncated record before the end, or
@@ -111,7 +109,7 @@ function applyRecord(
           `wal: slice bounds out of range: entry ${entry.index} follows ${from.index + seen.entries.length}`,
         );
       // A rewritten entry replaces the old one and all entries after it.
-      seen.entries.length = at;
+      if (at < seen.entries.length) seen.entries.length = at;
       seen.entries.push(entry);
       return undefined;
     }
@@ -142,119 +140,86 @@ function applyRecord(
 }
 
 /**
- * Returns the WAL's snapshot marks, oldest first. Only snapshot files with a mark are used (etcd's
- * ValidSnapshotEntries). Deviation: etcd skips marks beyond the last saved commit index. Here marks
- * are only written for committed entries, even if the hard state on disk lags behind.
- */
-export function snapshotMarks(disk: Disk): readonly SnapshotMark[] {
-  const marks: SnapshotMark[] = [];
-  let crc = 0;
-  for (const { name } of listSegments(disk)) {
-    const bytes = disk.read(name) ?? EMPTY_BYTES;
-    for (let offset = 0; ;) {
-      const result = readSafely(bytes, offset, offset === 0 ? undefined : crc);
-      if (result.type !== 'record') break;
-      if (result.record.type === 'snapshot') marks.push(result.record.mark);
-      crc = result.crc;
-      offset = result.next;
-    }
-  }
-  return marks;
-}
-
-/**
- * Calls `visit` with the offset and length of each record's payload, stopping at the first
- * unreadable record.
- */
-export function forEachPayload(
-  segment: Uint8Array,
-  visit: (from: number, length: number) => void,
-): void {
-  let crc: number | undefined;
-  for (let offset = 0; ;) {
-    const result = readSafely(segment, offset, crc);
-    if (result.type !== 'record') return;
-    visit(offset + FRAME_BYTES, result.next - offset - FRAME_BYTES);
-    crc = result.crc;
-    offset = result.next;
-  }
-}
-
-/**
- * Reads a record, returning decode errors as failures. A segment starts with a CRC record, which
- * supplies the initial checksum.
- */
-function readSafely(
-  bytes: Uint8Array,
-  offset: number,
-  crc: number | undefined,
-): ReturnType<typeof readRecord> | WalFailure {
-  try {
-    if (crc !== undefined) return readRecord(bytes, offset, crc);
-    return readRecord(
-      bytes,
-      offset,
-      bytes.length >= 13
-        ? new DataView(bytes.buffer, bytes.byteOffset + 9, 4).getUint32(0, true)
-        : 0,
-    );
-  } catch (error) {
-    if (error instanceof DecodeError) return failure('malformed-record', `wal: ${error.message}`);
-    throw error;
-  }
-}
-
-/**
  * Number of header records in a segment: CRC, metadata, and a hard state (a snapshot mark in the
  * first segment).
  */
 const HEADER_RECORDS = 3;
 
 /**
- * Reports whether a segment has a complete header. One that does not was being created during a
- * power loss and never held data.
+ * Reports whether a later segment lacks part of its header. It was being created during a power
+ * loss and never held data.
  */
-function hasCompleteHeader(bytes: Uint8Array): boolean {
-  let crc: number | undefined;
-  for (let offset = 0, n = 0; n < HEADER_RECORDS; n++) {
-    const result = readSafely(bytes, offset, crc);
-    if (result.type === 'torn' || result.type === 'end') return false;
-    if (result.type !== 'record') return true;
-    crc = result.crc;
-    offset = result.next;
-  }
-  return true;
+const isIncomplete = ({ segment, records, end }: ScannedSegment): boolean =>
+  segment.sequence > 0 &&
+  records.length < HEADER_RECORDS &&
+  (end.type === 'torn' || end.type === 'end');
+
+/** Checks that a segment continues the checksum of the previous one. */
+function checkStart(
+  { segment: { name }, records: [first] }: ScannedSegment,
+  crc: number | undefined,
+): WalFailure | undefined {
+  if (first === undefined) return undefined;
+  if (first.type !== 'crc')
+    return failure('malformed-record', `wal: ${name} does not begin with a crc record`, {
+      file: name,
+      offset: 0,
+    });
+  return crc === undefined || crc === first.crc ? undefined : crcFailure(name, 0, first.crc, crc);
 }
 
-/**
- * Deletes the last segment if its header is incomplete.
- * @returns the number of bytes deleted
- */
-function dropIncompleteSegment(disk: Disk): number {
-  const last = listSegments(disk).at(-1);
-  const bytes = last === undefined ? undefined : disk.read(last.name);
-  if (last === undefined || bytes === undefined || last.sequence === 0 || hasCompleteHeader(bytes))
-    return 0;
-  disk.remove(last.name);
-  disk.flush();
-  return bytes.length;
+/** Checks that a segment is readable to its end. Only the last one may be torn. */
+function checkEnd(
+  { segment: { name }, offset, end }: ScannedSegment,
+  isLast: boolean,
+): WalFailure | undefined {
+  const place = { file: name, offset };
+  if (end.type === 'malformed')
+    return failure(
+      'malformed-record',
+      `wal: ${end.message}, in ${name} at offset ${offset}`,
+      place,
+    );
+  if (end.type === 'bad-crc') return crcFailure(name, offset, end.stored, end.computed);
+  if (end.type === 'end' || isLast) return undefined;
+  return failure(
+    'unexpected-eof',
+    `wal: unexpected EOF: ${name} ends inside the record at offset ${offset}`,
+    place,
+  );
+}
+
+function applyRecords(
+  seen: Progress,
+  { records }: ScannedSegment,
+  from: SnapshotMark,
+): WalFailure | undefined {
+  for (const record of records) {
+    const refused = applyRecord(seen, record, from);
+    if (refused !== undefined) return refused;
+  }
+  return undefined;
 }
 
 /**
  * Reads a WAL and opens it for appending.
  * @param from the snapshot that the state was restored from, or index 0 if none
+ * @param scans the disk's segments, if they have been scanned already
  */
 export function openWal(
   disk: Disk,
   from: SnapshotMark,
   segmentBytesMax: number,
+  scans = finish(scanWal(disk)),
 ): OpenedWal | WalFailure {
-  let tornBytes = dropIncompleteSegment(disk);
-  let tornFile: string | undefined;
-  const all = listSegments(disk);
-  const first = all.findLastIndex((s) => s.index <= from.index);
-  const segments = all.slice(Math.max(first, 0));
-  const last = segments.at(-1);
+  const incomplete = scans.slice(-1).find(isIncomplete);
+  if (incomplete !== undefined) {
+    disk.remove(incomplete.segment.name);
+    disk.flush();
+  }
+  const all = scans.filter((scan) => scan !== incomplete);
+  const first = all.findLastIndex(({ segment }) => segment.index <= from.index);
+  const last = all.at(-1);
   if (last === undefined || first < 0) return failure('file-not-found', 'wal: file not found');
   const seen: Progress = {
     metadata: undefined,
@@ -264,61 +229,23 @@ export function openWal(
     snapshotSeen: false,
   };
   let crc: number | undefined;
-  let segmentBytes = 0;
-  for (const segment of segments) {
-    const bytes = disk.read(segment.name) ?? EMPTY_BYTES;
-    for (let offset = 0; ;) {
-      const before = crc;
-      const result = readSafely(bytes, offset, offset === 0 ? undefined : crc);
-      if (result.type === 'wal-failure')
-        return failure(result.reason, `${result.message}, in ${segment.name} at offset ${offset}`, {
-          file: segment.name,
-          offset,
-        });
-      if (result.type === 'bad-crc') {
-        return crcFailure(segment.name, offset, result.stored, result.computed);
-      }
-      if (result.type === 'torn') {
-        if (segment !== last)
-          return failure(
-            'unexpected-eof',
-            `wal: unexpected EOF: ${segment.name} ends inside the record at offset ${offset}`,
-            {
-              file: segment.name,
-              offset,
-            },
-          );
-        tornBytes = bytes.length - offset;
-        tornFile = segment.name;
-        disk.truncate(segment.name, offset);
-        disk.flush();
-      }
-      if (result.type !== 'record') {
-        segmentBytes = offset;
-        break;
-      }
-      if (offset === 0) {
-        if (result.record.type !== 'crc')
-          return failure(
-            'malformed-record',
-            `wal: ${segment.name} does not begin with a crc record`,
-            { file: segment.name, offset },
-          );
-        if (before !== undefined && before !== result.record.crc) {
-          return crcFailure(segment.name, offset, result.record.crc, before);
-        }
-      }
-      const refused = applyRecord(seen, result.record, from);
-      if (refused !== undefined) return refused;
-      crc = result.crc;
-      offset = result.next;
-    }
+  for (const scan of all.slice(first)) {
+    const refused =
+      checkStart(scan, crc) ?? applyRecords(seen, scan, from) ?? checkEnd(scan, scan === last);
+    if (refused !== undefined) return refused;
+    crc = scan.crc ?? crc;
+  }
+  const tornFile = last.end.type === 'torn' ? last.segment.name : undefined;
+  const tornBytes = tornFile === undefined ? (incomplete?.bytes ?? 0) : last.bytes - last.offset;
+  if (tornFile !== undefined) {
+    disk.truncate(tornFile, last.offset);
+    disk.flush();
   }
   if (seen.metadata === undefined) return failure('metadata-not-found', 'wal: metadata not found');
   if (!seen.snapshotSeen) return failure('snapshot-not-found', 'wal: snapshot not found');
   const position = {
-    segment: last,
-    segmentBytes,
+    segment: last.segment,
+    segmentBytes: last.offset,
     crc: crc ?? 0,
     lastIndex: seen.lastIndex,
     state: seen.state,

@@ -7,9 +7,10 @@
 import { assertDefined } from '#base/assert.ts';
 import { logIndex, term } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { DecodeError, Reader, Writer } from '#base/codec.ts';
+import { Reader, Writer } from '#base/codec.ts';
 import { crc32c } from '#base/crc32c.ts';
-import { asDeferred, type DeferredBytes } from '#base/deferred-bytes.ts';
+import { asDeferred, copyDeferred, type DeferredBytes } from '#base/deferred-bytes.ts';
+import { COST, PIECE_BYTES, piecesOf, workThrough, type Work } from '#base/work.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import type { SnapshotMark } from '#etcd/wal/record.ts';
 import { parseSnapshotName, snapshotName } from '#etcd/wal/segment-name.ts';
@@ -17,8 +18,6 @@ import { parseSnapshotName, snapshotName } from '#etcd/wal/segment-name.ts';
 /** Number of snapshots retained (`--max-snapshots`). */
 export const SNAPSHOTS_KEPT = 5;
 const CRC_BYTES = 4;
-/** The checksum comes first, so the reader gets an empty chunk for this many checksummed bytes. */
-const PAUSE_BYTES = 64 * 1024;
 
 /** A stored snapshot. `data` uses the member's own encoding. */
 export interface SnapshotFile {
@@ -42,12 +41,14 @@ export function saveSnapshotFile(
     *chunks() {
       const chunks: Bytes[] = [];
       let [crc, unpaused] = [0, 0];
-      for (const chunk of content.chunks()) {
-        chunks.push(chunk);
-        crc = crc32c(chunk, crc);
-        for (unpaused += chunk.length; unpaused >= PAUSE_BYTES; unpaused -= PAUSE_BYTES)
-          yield EMPTY_BYTES;
-      }
+      // The checksum comes first, so the reader gets empty chunks at which it can pause.
+      for (const chunk of content.chunks())
+        for (const piece of piecesOf(chunk)) {
+          chunks.push(piece);
+          crc = crc32c(piece, crc);
+          for (unpaused += piece.length; unpaused >= PIECE_BYTES; unpaused -= PIECE_BYTES)
+            yield EMPTY_BYTES;
+        }
       yield new Writer(CRC_BYTES).u32(crc).finish();
       yield* chunks;
     },
@@ -55,31 +56,32 @@ export function saveSnapshotFile(
   return length;
 }
 
-function readVerified(disk: Disk, name: string): Bytes | undefined {
-  const bytes = disk.read(name);
-  if (bytes === undefined) return undefined;
-  try {
-    const r = new Reader(bytes);
-    const crc = r.u32();
-    const data = r.raw(bytes.length - r.offset);
-    return crc32c(data) === crc ? data : undefined;
-  } catch (error) {
-    if (error instanceof DecodeError) return undefined;
-    throw error;
-  }
+function* readVerified(disk: Disk, name: string): Work<Bytes | undefined> {
+  const bytes = yield* copyDeferred(disk.capture(name));
+  if (bytes.length < CRC_BYTES) return undefined;
+  const data = bytes.subarray(CRC_BYTES);
+  let crc = 0;
+  yield* workThrough(piecesOf(data), (piece) => {
+    crc = crc32c(piece, crc);
+    return piece.length * COST.checksumByte;
+  });
+  return crc === new Reader(bytes).u32() ? data : undefined;
 }
 
-/** Result of loading a snapshot. `broken` lists the corrupted files that were renamed. */
+/** Result of loading a snapshot. `broken` lists the corrupted files that were skipped. */
 export interface LoadedSnapshot {
   readonly file: SnapshotFile | undefined;
   readonly broken: readonly string[];
 }
 
 /**
- * Loads the newest valid snapshot recorded in the WAL.
+ * Loads the newest valid snapshot recorded in the WAL, without changing the disk.
  * @param known the WAL's snapshot marks; a file without a mark is incomplete and is ignored
  */
-export function loadNewestSnapshot(disk: Disk, known: readonly SnapshotMark[]): LoadedSnapshot {
+export function* loadNewestSnapshot(
+  disk: Disk,
+  known: readonly SnapshotMark[],
+): Work<LoadedSnapshot> {
   const broken: string[] = [];
   const candidates = disk
     .list()
@@ -90,14 +92,18 @@ export function loadNewestSnapshot(disk: Disk, known: readonly SnapshotMark[]): 
     .filter((c) => known.some((m) => m.index === c.index && m.term === c.term))
     .toSorted((a, b) => b.index - a.index);
   for (const { name, index, term: t } of candidates) {
-    const data = readVerified(disk, name);
+    const data = yield* readVerified(disk, name);
     if (data !== undefined)
       return { file: { mark: { index: logIndex(index), term: term(t) }, data }, broken };
-    disk.replace(`${name}.broken`, disk.read(name) ?? new Uint8Array(0));
-    disk.remove(name);
     broken.push(name);
   }
   return { file: undefined, broken };
+}
+
+/** Renames a corrupted file, so that it is not tried again. */
+export function markSnapshotBroken(disk: Disk, name: string): void {
+  disk.replace(`${name}.broken`, disk.capture(name));
+  disk.remove(name);
 }
 
 /**

@@ -2,11 +2,17 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { logIndex, nodeId, term } from '#base/brand.ts';
 import { Reader, Writer } from '#base/codec.ts';
+import { finish } from '#base/work.ts';
 import { MemoryDisk } from '#etcd/wal/memory-disk.ts';
-import { openWal, snapshotMarks, type OpenedWal } from '#etcd/wal/open-wal.ts';
+import { openWal, type OpenedWal } from '#etcd/wal/open-wal.ts';
 import type { WalEntry } from '#etcd/wal/record.ts';
-import { loadNewestSnapshot, saveSnapshotFile } from '#etcd/wal/snapshot-files.ts';
+import {
+  loadNewestSnapshot,
+  markSnapshotBroken,
+  saveSnapshotFile,
+} from '#etcd/wal/snapshot-files.ts';
 import { decodeWalPosition, encodeWalPosition, listSegments, Wal } from '#etcd/wal/wal.ts';
+import { scanWal, snapshotMarks } from '#etcd/wal/scan-wal.ts';
 
 const META = { nodeId: nodeId(0xabcn), clusterId: 7n };
 const ZERO = { index: logIndex(0), term: term(0) };
@@ -56,7 +62,7 @@ describe('the write-ahead log', () => {
     expect(before).toBeGreaterThan(3);
     expect(wal.release(logIndex(20), before)).toEqual([]);
     expect(wal.release(logIndex(20), 2).length).toBeGreaterThan(1);
-    const { file } = loadNewestSnapshot(disk, snapshotMarks(disk));
+    const { file } = finish(loadNewestSnapshot(disk, snapshotMarks(finish(scanWal(disk)))));
     expect(file?.mark.index).toBe(20);
     const o = opened(disk, file?.mark ?? ZERO);
     expect(ids(o)).toEqual(Array.from({ length: 10 }, (_, i) => `1/${21 + i}`));
@@ -127,9 +133,10 @@ describe('snapshot files', () => {
     for (const mark of marks) saveSnapshotFile(disk, { mark, data: Uint8Array.of(mark.index) });
     saveSnapshotFile(disk, { mark: { index: logIndex(9), term: term(1) }, data: Uint8Array.of(9) });
     disk.corrupt('snap/0000000000000001-0000000000000008.snap', 4);
-    const loaded = loadNewestSnapshot(disk, marks);
+    const loaded = finish(loadNewestSnapshot(disk, marks));
     expect(loaded.file?.mark.index).toBe(5);
     expect(loaded.broken).toEqual(['snap/0000000000000001-0000000000000008.snap']);
+    for (const name of loaded.broken) markSnapshotBroken(disk, name);
     expect(disk.list()).toContain('snap/0000000000000001-0000000000000008.snap.broken');
   });
 
@@ -146,7 +153,7 @@ describe('snapshot files', () => {
       wal.release(mark.index);
     }
     disk.corrupt('snap/0000000000000001-000000000000001e.snap', 4);
-    const { file } = loadNewestSnapshot(disk, snapshotMarks(disk));
+    const { file } = finish(loadNewestSnapshot(disk, snapshotMarks(finish(scanWal(disk)))));
     expect(file?.mark.index).toBe(20);
     expect(ids(opened(disk, file?.mark ?? ZERO))).toEqual(
       Array.from({ length: 10 }, (_, i) => `1/${21 + i}`),

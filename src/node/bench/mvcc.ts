@@ -5,6 +5,7 @@
 
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { logIndex, nodeId, term } from '#base/brand.ts';
+import { finish } from '#base/work.ts';
 import { decodeStore, encodeStore } from '#etcd/mvcc/store-codec.ts';
 import { MvccStore } from '#etcd/mvcc/store.ts';
 import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
@@ -87,7 +88,7 @@ function readRates(): Row[] {
     rowOf(
       'mvcc: decode the store',
       'changes/s',
-      repeat(() => rate(PUTS, () => void decodeStore(image))),
+      repeat(() => rate(PUTS, () => void finish(decodeStore(image)))),
     ),
   ];
 }

@@ -28,3 +28,11 @@ it('drops lag at once until an overloaded simulation has kept up for a while', (
   const verdicts = [9, 18, 28].map((at) => policy.judge(at * SECOND, (at + 1) * SECOND, 100));
   expect(verdicts).toEqual(['drop', 'drop', 'catch-up']);
 });
+
+it('makes no input wait for work on a large store, and warns once that has lost a second', () => {
+  const policy = new LagPolicy();
+  const verdicts = [1, 600_000, 600_000].map((lag) => policy.judge(0, lag, 0, true));
+  expect(verdicts).toEqual(['on-time', 'slip', 'drop']);
+  expect(policy.judge(0, 600_000, 1)).toBe('catch-up');
+  expect(policy.judge(0, 600_000, 2, true)).toBe('slip');
+});

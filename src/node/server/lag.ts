@@ -18,14 +18,18 @@ const LOSING_SLICE_COST = 5;
 /** How long an overloaded simulation must keep up before input is made to wait for it again. */
 const RECOVERY_MICROS = 10_000_000;
 
-/** `drop` means that the missed time is never simulated. */
-export type LagVerdict = 'on-time' | 'catch-up' | 'drop';
+/** Time that one stretch of work on a large store may lose without a warning. */
+const SLIP_MICROS_MAX = 1_000_000;
+
+/** With `slip` or `drop`, the missed time is never simulated. Only `drop` deserves a warning. */
+export type LagVerdict = 'on-time' | 'catch-up' | 'slip' | 'drop';
 
 /** Mutable; one per run. */
 export class LagPolicy {
   /** While catching up: the current time slice, the lag at its start, and the slices used. */
   #progress: { readonly slice: number; readonly lag: number; readonly used: number } | undefined;
   #overloadedUntil = -Infinity;
+  #slipped = 0;
 
   get isCatchingUp(): boolean {
     return this.#progress !== undefined;
@@ -35,9 +39,17 @@ export class LagPolicy {
    * @param due the simulated time of the next step, in µs
    * @param now the simulated time that matches real time, in µs
    * @param slice the number of times that the clock has yielded to the event loop
+   * @param isBusy whether a member is working through a large store. Catching up would then make
+   * all clients wait for that work.
    */
-  judge(due: number, now: number, slice: number): LagVerdict {
+  judge(due: number, now: number, slice: number, isBusy = false): LagVerdict {
     const lag = now - due;
+    if (!isBusy) this.#slipped = 0;
+    else if (lag > LAG_MICROS_MAX) {
+      this.#progress = undefined;
+      this.#slipped += lag;
+      return this.#slipped > SLIP_MICROS_MAX ? 'drop' : 'slip';
+    }
     if (lag <= (this.isCatchingUp ? 0 : LAG_MICROS_MAX)) {
       this.#progress = undefined;
       return 'on-time';

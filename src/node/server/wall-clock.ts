@@ -5,6 +5,7 @@ import { handleDriverRequest, type ScenarioWatcher } from '#sim/scenario/driver.
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { isBusy } from '#sim/state/sim-member.ts';
 import { LagPolicy } from '#node/server/lag.ts';
 
 /** Node's timer resolution. Events due within this window run immediately. */
@@ -128,9 +129,11 @@ export class WallClock {
       const target = Math.min(until, wakeAt);
       let now = this.#now();
       const isSkipped = isSkipping && !this.#lag.isCatchingUp;
-      const verdict = isSkipped ? 'on-time' : this.#lag.judge(target, now, this.#slices);
+      const verdict = isSkipped
+        ? 'on-time'
+        : this.#lag.judge(target, now, this.#slices, sim.core.slots.some(isBusy));
       if (verdict === 'drop') this.#input.fellBehind();
-      if (isSkipped || verdict === 'drop') {
+      if (isSkipped || verdict === 'slip' || verdict === 'drop') {
         this.#zero += (now - target) / 1000;
         now = target;
       }

@@ -25,7 +25,7 @@ import type { SavedBlock, SavedMap } from '#analysis/checker/report/block-queue.
 import { LiveChecks, type SavedLiveChecks } from '#analysis/checker/live/all.ts';
 import { LogCells, type LogCellView } from '#analysis/checker/raft/log-cells.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import {
   SAFETY_GROUPS,
@@ -227,7 +227,7 @@ export class SafetyMonitor {
     this.#nextLogsAt = at + LOG_INTERVAL_MICROS;
     return (this.#sim()?.core.slots ?? []).flatMap((slot): readonly LogRead[] => {
       const { actor, name, cluster, incarnation, status } = slot;
-      if (status === undefined || !isRunning(slot)) return [];
+      if (status === undefined || !isRunning(slot) || isStartingUp(slot)) return [];
       const { firstIndex, lastIndex, lastTerm } = status;
       const known = this.#logEnds.get(actor);
       // Within a term, a log only grows, so entries before its previous end do not need rechecking.

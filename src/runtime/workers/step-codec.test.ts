@@ -165,6 +165,7 @@ const output: fc.Arbitrary<StepOutput> = fc
     trace: bytes,
     nextEvent: counter,
     status,
+    busy: fc.constantFrom(undefined, 'loading', 'replaying', 'working'),
     halt: fc.option(
       fc.record({
         type: fc.constantFrom(

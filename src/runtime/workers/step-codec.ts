@@ -13,18 +13,19 @@ import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, type Reader, type Writer } from '#base/codec.ts';
 import { DECISIONS } from '#base/manual-action.ts';
 import type {
+  Busy,
   CallId,
+  DatabaseMetadata,
   Halt,
   InboxItem,
   MemberStatus,
   OutMessage,
-  DatabaseMetadata,
   RemoteCluster,
-  StoredBackend,
   Reply,
   SaveRequest,
   StepInput,
   StepOutput,
+  StoredBackend,
 } from '#etcd/server/contract/step.ts';
 import { parseCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
@@ -392,7 +393,7 @@ export function writeStepOutput(w: Writer, out: StepOutput): void {
     w.varint(save.op).u8(TARGETS.indexOf(save.target)).varint(save.bytes).varint(save.event);
   w.bytes(out.trace).varint(out.nextEvent);
   writeStatus(w, out.status);
-  for (const update of [out.cluster, out.database, out.backend]) {
+  for (const update of [out.cluster, out.database, out.backend, out.busy]) {
     w.bool(update !== undefined);
     if (update !== undefined) w.bytes(encodePlain(update));
   }
@@ -421,6 +422,7 @@ export function readStepOutput(r: Reader): StepOutput {
   const cluster = r.bool() ? decodeAs<RemoteCluster>(r.bytes()) : undefined;
   const database = r.bool() ? decodeAs<DatabaseMetadata>(r.bytes()) : undefined;
   const backend = r.bool() ? decodeAs<StoredBackend>(r.bytes()) : undefined;
+  const busy = r.bool() ? decodeAs<Busy>(r.bytes()) : undefined;
   const halt = readHalt(r);
   return {
     wakeAt: wake === 0 ? undefined : simTime(wake - 1),
@@ -433,6 +435,7 @@ export function readStepOutput(r: Reader): StepOutput {
     ...(cluster === undefined ? {} : { cluster }),
     ...(database === undefined ? {} : { database }),
     ...(backend === undefined ? {} : { backend }),
+    ...(busy === undefined ? {} : { busy }),
     ...(halt === undefined ? {} : { halt }),
   };
 }

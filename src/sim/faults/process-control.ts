@@ -208,6 +208,7 @@ function endMember(
 ): void {
   slot.life = life;
   slot.wakeAt = undefined;
+  slot.busy = undefined;
   slot.armed = undefined;
   slot.inbox = [];
   const backlog = slot.backlog;

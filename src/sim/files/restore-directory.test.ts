@@ -4,6 +4,7 @@ import type { RestoreRequest } from '#terminal/restore-request.ts';
 import { freshMachine } from '#etcd/server/snapshot/image.ts';
 import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
 import { simTime } from '#base/brand.ts';
+import { finish } from '#base/work.ts';
 import { restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
@@ -23,7 +24,7 @@ function begin() {
   advanceTo(sim, host, simTime(3_000_000));
   const config = sim.core.slots[0]?.config;
   if (config === undefined) throw new Error('a member');
-  const file = encodeSnapshotFile(encodeDatabase(freshMachine(config), config));
+  const file = finish(encodeSnapshotFile(finish(encodeDatabase(freshMachine(config), config))));
   sim.core.files.do({ type: 'write', path: `${HOME}/s.db`, data: file, append: false });
   return { host, sim, core: sim.core };
 }

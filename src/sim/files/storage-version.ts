@@ -1,6 +1,7 @@
 /** Reads and sets a data directory's storage version, for `etcdutl migrate`. */
 
 import { isRunning } from '#base/process-status.ts';
+import { finish } from '#base/work.ts';
 import { fileFailure, type FileResponse, type StorageRequest } from '#terminal/file-request.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { encodeDatabase } from '#etcd/server/snapshot/file.ts';
@@ -59,6 +60,6 @@ function ofRestored(core: SimState, path: string, set: string | undefined): File
       logVersion: OLDEST_STORAGE,
     };
   machine.cluster.version = set;
-  const data = encodeDatabase(machine, config);
+  const data = finish(encodeDatabase(machine, config));
   return core.files.do({ type: 'write', path, data, append: false }, core.now);
 }

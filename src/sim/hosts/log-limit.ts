@@ -4,6 +4,7 @@
  */
 
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { isStartingUp } from '#sim/state/sim-member.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { folderDisk } from '#etcd/wal/folder-disk.ts';
 import { parseSnapshotName } from '#etcd/wal/segment-name.ts';
@@ -19,9 +20,14 @@ export function membersToTrim(
 ): readonly string[] {
   return sim.core.slots
     .filter(
-      ({ life, status, actor, config }) =>
-        life === 'up' &&
-        isDue(folderDisk(host.disk(actor), config.folder ?? ''), status?.applied ?? 0, walBytesMax),
+      (slot) =>
+        slot.life === 'up' &&
+        !isStartingUp(slot) &&
+        isDue(
+          folderDisk(host.disk(slot.actor), slot.config.folder ?? ''),
+          slot.status?.applied ?? 0,
+          walBytesMax,
+        ),
     )
     .map(({ name }) => name);
 }

@@ -547,7 +547,16 @@ export class Simulator {
     const { slotById } = this.#core;
     slot.nextEvent = output.nextEvent;
     if (cluster !== undefined) slot.cluster = cluster;
-    if (status.id === NO_NODE) return; // The member failed to start, so its identity is unknown.
+    slot.busy = output.busy;
+    if (output.busy === 'loading' && output.halt === undefined && slot.status !== undefined)
+      slot.status = {
+        ...slot.status,
+        role: 'follower',
+        lead: NO_NODE,
+        electionElapsed: 0,
+        saving: 0,
+      };
+    if (status.id === NO_NODE) return; // The member has not loaded its identity.
     markDataDirInitialized(slot);
     if (output.database !== undefined && output.halt?.type !== 'start')
       recordDatabaseFacts(slot, output.database);

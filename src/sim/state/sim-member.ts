@@ -6,6 +6,7 @@
 import type { Disruption, ProcessStatus } from '#base/process-status.ts';
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type {
+  Busy,
   DatabaseMetadata,
   Halt,
   InboxItem,
@@ -121,7 +122,10 @@ export interface SimMember {
   nextEvent: number;
   /** Parameters of the last start. */
   info: StartInfo | undefined;
+  /** While a member is down or loading, this is what its previous process left behind. */
   status: MemberStatus | undefined;
+  /** Absent in older checkpoints. */
+  busy?: Busy | undefined;
   /** Simulator time (µs) of the last peer round-trip report. Absent in older checkpoints. */
   probedAt?: number | undefined;
   /** Connections to the other members, keyed by actor. Absent in older checkpoints. */
@@ -172,6 +176,7 @@ const simMemberFrom = (from: SimMember): SimMember => ({
   nextEvent: from.nextEvent,
   info: from.info,
   status: from.status,
+  busy: from.busy,
   probedAt: from.probedAt,
   connections: from.connections ?? {},
   httpPeers: from.httpPeers ?? [],
@@ -224,6 +229,13 @@ export function createSimMember(
     inbox: [],
   });
 }
+
+/** Reports whether a member is working through a large store. */
+export const isBusy = ({ life, busy }: SimMember): boolean => busy !== undefined && life === 'up';
+
+/** Reports whether a member is still reading a large data directory. */
+export const isStartingUp = ({ busy }: SimMember): boolean =>
+  busy === 'loading' || busy === 'replaying';
 
 /** Switches the member's disk and future processes to a different seed. */
 export function reseedSimMember(slot: SimMember, seed: number): void {

@@ -7,7 +7,7 @@
 import { forProfile } from '#base/etcd-version.ts';
 import { isRunning } from '#base/process-status.ts';
 import { SERVER_RULES } from '#etcd/api/releases/rules.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SimListener } from '#sim/state/sim-state.ts';
 import { ClusterChecks, type SavedClusterChecks } from '#analysis/checker/live/cluster-checks.ts';
@@ -172,7 +172,7 @@ export class LiveChecks {
    */
   look(at: number, slot: SimMember): void {
     const { status, actor, config, restores = 0 } = slot;
-    if (status === undefined || status.term === 0) return;
+    if (status === undefined || status.term === 0 || isStartingUp(slot)) return;
     const known = this.#stores.get(actor);
     const id = slot.cluster?.id ?? known?.cluster ?? '';
     const cluster = this.#cluster(id);

@@ -86,20 +86,25 @@ export class RevisionLog {
     return this.#chunk(at).ref(row);
   }
 
-  /** Visits the changes with main revisions in [first, last], oldest first. */
-  visit(
-    first: number,
-    last: number,
-    visit: (change: StoredRevision, ref: ChangeRef) => void,
-  ): void {
-    for (const { chunk, from, to } of this.#spans(first, last + 1))
-      for (let row = from; row < to; row++) visit(chunk.change(row), chunk.ref(row));
+  /**
+   * Returns the changes with main revisions in [first, last], oldest first, without visiting them.
+   * Later writes and compactions do not affect the result.
+   */
+  view(first: number, last: number): Iterable<StoredRevision> {
+    const spans = this.#spans(first, last + 1);
+    return {
+      *[Symbol.iterator]() {
+        for (const { chunk, from, to } of spans)
+          for (let row = from; row < to; row++) yield chunk.change(row);
+      },
+    };
   }
 
   /** Returns the changes with main revisions in [first, last], oldest first. */
   between(first: number, last: number): readonly StoredRevision[] {
     const changes: StoredRevision[] = [];
-    this.visit(first, last, (change) => void changes.push(change));
+    for (const { chunk, from, to } of this.#spans(first, last + 1))
+      for (let row = from; row < to; row++) changes.push(chunk.change(row));
     return changes;
   }
 

@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { sampleSize } from '#base/testing/sampling.ts';
+import { finish } from '#base/work.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import { decodeStore, encodeStore } from '#etcd/mvcc/store-codec.ts';
 import { Model } from '#etcd/mvcc/testing/model.ts';
@@ -102,7 +103,7 @@ class Bench {
     const before = encodeWatches(this.store);
     this.store = new WatchableStore(
       { profile: '3.5' },
-      decodeStore(encodeStore(this.store)),
+      finish(decodeStore(encodeStore(this.store))),
       decodeWatches(before),
     );
     expect(encodeWatches(this.store)).toEqual(before);
@@ -289,7 +290,7 @@ describe('responses', () => {
     for (const store of [leader, follower]) store.put(utf8('a'), utf8('1'));
     expect(stream.drain()).toHaveLength(1);
     leader.put(utf8('a'), utf8('2'));
-    follower.replaceState(decodeStore(encodeStore(leader)));
+    follower.replaceState(finish(decodeStore(encodeStore(leader))));
     follower.syncWatchers();
     expect(stream.drain()).toMatchObject([
       { revision: 3, events: [{ type: 'put', kv: { modRevision: 3 } }] },

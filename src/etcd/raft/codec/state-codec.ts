@@ -143,7 +143,7 @@ export const readSnapshot = (r: Reader): Snapshot => ({
   index: readIndex(r),
   term: readTerm(r),
   confState: readConfState(r),
-  data: r.copy(),
+  data: r.keep(),
 });
 
 /**

@@ -11,6 +11,7 @@ import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { BinaryReader } from '#etcd/api/wire.ts';
 import { logIndex, NO_NODE, term, type EventId } from '#base/brand.ts';
 import { assert } from '#base/assert.ts';
+import { COST } from '#base/work.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { respondToProposal, failProposal } from '#etcd/server/apply/outcome.ts';
 import { onAutoCompacted } from '#etcd/server/backend/auto-compaction.ts';
@@ -89,12 +90,6 @@ export function applyEntries(
   if (inOrder.length > 0) hitCrashPoint(server, 'playBeforeApply');
   for (const entry of inOrder) {
     if (entry.index <= machine.appliedIndex) continue; // already covered by a snapshot
-    assert(
-      entry.index === machine.appliedIndex + 1,
-      () => `entry ${entry.index} is applied after ${machine.appliedIndex}`,
-    );
-    machine.appliedIndex = logIndex(entry.index);
-    machine.appliedTerm = term(entry.term);
     const applied = applyEntry(server, entry, cause);
     if (server.halt !== undefined) return first;
     restoreBackendIfDue(server);
@@ -124,7 +119,22 @@ function swapped(entries: readonly Entry[]): readonly Entry[] {
     .with(at + 1, { ...second, data: first.data });
 }
 
-function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedEntry | undefined {
+/** Excludes the entry's changes to keys, which are known only once it is applied. */
+export const applyCost = ({ data }: Entry): number => COST.applyEntry + data.length * COST.copyByte;
+
+/** Applies the next entry to the state machine. */
+export function applyEntry(
+  server: ServerState,
+  entry: Entry,
+  cause: EventId,
+): AppliedEntry | undefined {
+  const { machine } = server;
+  assert(
+    entry.index === machine.appliedIndex + 1,
+    () => `entry ${entry.index} is applied after ${machine.appliedIndex}`,
+  );
+  machine.appliedIndex = logIndex(entry.index);
+  machine.appliedTerm = term(entry.term);
   if (entry.type !== 'EntryNormal') {
     applyConfEntry(server, entry, entry.type, cause);
     return undefined;
@@ -138,7 +148,10 @@ function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedE
   const id = request.header?.ID ?? request.ID;
   const before = server.machine.kv.currentRevision;
   const authBefore = server.machine.auth.revision;
+  const stored = machine.kv.storedRevisions;
   const { what, key, outcome } = applyRequest(server, request);
+  server.out.appliedNanos +=
+    applyCost(entry) + (machine.kv.storedRevisions - stored) * COST.indexKey;
   const changesAuth = server.machine.auth.revision !== authBefore;
   if (changesAuth || server.machine.kv.currentRevision !== before)
     server.machine.changedIndex = logIndex(entry.index);

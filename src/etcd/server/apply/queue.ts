@@ -1,7 +1,7 @@
 /**
  * Queue of committed entries waiting to be applied (etcd's FIFO scheduler). Entries are applied
  * immediately, or in order once the backend is no longer busy (state/backend.ts). Reads wait in the
- * same way.
+ * same way. A long backlog is applied over several steps.
  *
  * A configuration change and the entries before it are never delayed, which keeps Raft's
  * configuration in step with the applied one.
@@ -26,6 +26,7 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import { humanBytes } from '#base/text/human-bytes.ts';
 import { notifyHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
 import { recordBackend } from '#etcd/server/backend/stored.ts';
+import { INSTANT_NANOS } from '#etcd/server/contract/pace.ts';
 
 /**
  * Applies committed entries, or queues them while the backend is busy.
@@ -40,16 +41,17 @@ export function scheduleApply(
   const isFree = server.loop.backend.type === 'idle' && server.loop.applyQueue.length === 0;
   if (!isFree && entries.length === 0 && responses.length === 0) return;
   server.loop.applyQueue.push({ entries, responses, cause, since: server.out.now });
-  if (isFree || entries.some(({ type }) => type !== 'EntryNormal')) drainApplyQueue(server);
+  // A member finishes its recovered entries before it does anything else.
+  const isRecovering = server.machine.appliedIndex < server.loop.recoveredCommit;
+  const hasTime = isFree && (server.out.appliedNanos < INSTANT_NANOS || isRecovering);
+  if (hasTime || entries.some(({ type }) => type !== 'EntryNormal')) drainApplyQueue(server);
 }
 
-/** Applies all queued entries. */
-export function drainApplyQueue(server: ServerState): void {
-  for (
-    let job = server.loop.applyQueue.shift();
-    job !== undefined;
-    job = server.loop.applyQueue.shift()
-  ) {
+/** Applies queued entries, until those of this step have cost `nanosMax`. */
+export function drainApplyQueue(server: ServerState, nanosMax = Infinity): void {
+  while (server.out.appliedNanos < nanosMax) {
+    const job = server.loop.applyQueue.shift();
+    if (job === undefined) return;
     const first = applyEntries(server, job.entries, job.cause, server.out.now - job.since);
     if (server.halt !== undefined) return;
     // Only the first entry blocked by the backend lock is reported as slow.
@@ -127,9 +129,10 @@ export function startDefragment(server: ServerState, call: OpenCall): void {
 export function finishDefragmentIfDue(server: ServerState): void {
   const { loop, out, machine } = server;
   const { backend } = loop;
-  if (backend.type !== 'defragmenting' || backend.op !== 0 || out.now < backend.doneAt) return;
-  hitCrashPoint(server, 'defragBeforeRename');
+  if (backend.type !== 'defragmenting') return;
   const { size } = machine.kv;
+  if (backend.op !== 0 || out.now < backend.doneAt) return size.prepareDefragment();
+  hitCrashPoint(server, 'defragBeforeRename');
   const before = { total: size.bytes, inUse: size.bytesInUse };
   size.defragment();
   recordBackend(server);
@@ -168,7 +171,7 @@ export function finishDefragmentIfDue(server: ServerState): void {
 /** Marks the backend as idle and resumes blocked applies and reads. */
 function release(server: ServerState): void {
   server.loop.backend = IDLE;
-  drainApplyQueue(server);
+  drainApplyQueue(server, INSTANT_NANOS);
   if (server.halt !== undefined) return;
   const reads = server.loop.blockedReads;
   server.loop.blockedReads = [];

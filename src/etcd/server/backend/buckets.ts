@@ -3,7 +3,7 @@
 import { compareBytes, encodeLossless, utf8, type Bytes } from '#base/bytes.ts';
 import { Role, User } from '#etcd/api/gen/auth.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
-import { backendBuckets, type BackendBucket } from '#etcd/mvcc/hash.ts';
+import { backendBuckets, type BackendBucket, type BucketView } from '#etcd/mvcc/hash.ts';
 import { BinaryWriter } from '#etcd/api/wire.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
@@ -48,7 +48,7 @@ function confStateJson({ voters, learners }: ConfState): string {
 }
 
 /** Returns every bucket of a member's database, sorted by name. */
-export function allBuckets(machine: StateMachine, config: MemberConfig): readonly BackendBucket[] {
+export function allBuckets(machine: StateMachine, config: MemberConfig): readonly BucketView[] {
   const rules = versionRules(config);
   const { version = '' } = machine.cluster;
   return backendBuckets(machine.kv.state(), otherBuckets(machine, rules), [

@@ -3,11 +3,12 @@
 import { AlarmType, HashKVRequest, type StatusResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
-import { NO_NODE } from '#base/brand.ts';
+import { NO_NODE, revision } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { respondUnary, fail } from '#etcd/server/responses/respond.ts';
+import { mapWork, type Work } from '#base/work.ts';
+import { fail, headerOf, respondUnary } from '#etcd/server/responses/respond.ts';
 import { hashedMetaPairs, otherBuckets } from '#etcd/server/backend/buckets.ts';
-import type { OpenCall } from '#etcd/server/state/calls.ts';
+import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { Alarm } from '#etcd/server/state/alarms.ts';
 import { toApiError } from '#etcd/server/responses/kv-messages.ts';
 import {
@@ -18,8 +19,9 @@ import {
 } from '#etcd/server/state/server-state.ts';
 import { quotaOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import type { HashKvResult } from '#etcd/mvcc/hash.ts';
+import { hashKv, type HashKvResult } from '#etcd/mvcc/hash.ts';
 import type { MvccError } from '#etcd/mvcc/errors.ts';
+import type { ResultOf } from '#etcd/server/state/jobs.ts';
 
 export const ALARM_NAMES: ReadonlyMap<AlarmType, string> = new Map<AlarmType, string>([
   [AlarmType.NOSPACE, 'NOSPACE'],
@@ -91,42 +93,76 @@ export function dbSizeOf(server: ServerState): { readonly total: number; readonl
  * Returns the hash at a revision. Prefers the hash stored by a compaction at that revision, since
  * some of the hashed data is now gone.
  */
-export function hashAt(
-  server: ServerState,
-  revision: number,
-): Pick<HashKvResult, 'type' | 'hash' | 'compactRevision'> | MvccError {
-  const stored = server.checks.hashes.findLast((one) => one.revision === revision);
-  return stored === undefined ? server.machine.kv.hashKv(revision) : { type: 'hash', ...stored };
+export function* hashAt(server: ServerState, at: number): Work<HashKvResult | MvccError> {
+  const { kv } = server.machine;
+  const stored = server.checks.hashes.findLast((one) => one.revision === at);
+  if (stored === undefined) return yield* hashKv(kv.state(), at);
+  const { hash, compactRevision } = stored;
+  return {
+    type: 'hash',
+    hash,
+    compactRevision,
+    currentRevision: kv.currentRevision,
+    hashRevision: revision(at),
+  };
 }
 
-export function hashKv(server: ServerState, call: OpenCall, body: Bytes): void {
-  const revision = Number(HashKVRequest.decode(body).revision);
-  const result = hashAt(server, revision);
-  if (result.type !== 'hash') {
-    fail(server, call.id, toApiError(result), call.event);
-    return;
-  }
+export function startHashKv(
+  server: ServerState,
+  { id: call, event: cause }: OpenCall,
+  body: Bytes,
+): void {
+  const asked = Number(HashKVRequest.decode(body).revision);
+  const done = server.jobs.start(
+    callKey(call),
+    mapWork(hashAt(server, asked), (hashed) => ({ type: 'hash-kv', cause, call, asked, hashed })),
+  );
+  if (done !== undefined) finishHashKv(server, done);
+}
+
+export function finishHashKv(
+  server: ServerState,
+  { call, cause, asked, hashed }: ResultOf<'hash-kv'>,
+): void {
+  if (hashed.type !== 'hash') return fail(server, call, toApiError(hashed), cause);
   respondUnary(
     server,
-    call.id,
+    call,
     MaintenanceService.HashKV,
     {
-      header: undefined,
-      hash: result.hash,
-      compactRevision: BigInt(result.compactRevision),
+      header: headerOf(server, BigInt(hashed.currentRevision)),
+      hash: hashed.hash,
+      compactRevision: BigInt(hashed.compactRevision),
       hashRevision: versionRules(server.config).hasStorageVersion
-        ? BigInt(revision || server.machine.kv.currentRevision)
+        ? BigInt(asked || hashed.currentRevision)
         : 0n,
     },
-    call.event,
+    cause,
   );
 }
 
-export function hashBackend(server: ServerState, call: OpenCall): void {
+export function startBackendHash(server: ServerState, { id: call, event: cause }: OpenCall): void {
+  const { machine } = server;
+  const { currentRevision } = machine.kv;
   const rules = versionRules(server.config);
-  const hash = server.machine.kv.hashBackend(
-    otherBuckets(server.machine, rules),
-    hashedMetaPairs(server.machine, rules.backendHasRaftState),
+  const work = machine.kv.hashBackend(
+    otherBuckets(machine, rules),
+    hashedMetaPairs(machine, rules.backendHasRaftState),
   );
-  respondUnary(server, call.id, MaintenanceService.Hash, { header: undefined, hash }, call.event);
+  const done = server.jobs.start(
+    callKey(call),
+    mapWork(work, (hash) => ({
+      type: 'backend-hash',
+      cause,
+      call,
+      revision: currentRevision,
+      hash,
+    })),
+  );
+  if (done !== undefined) finishBackendHash(server, done);
+}
+
+export function finishBackendHash(server: ServerState, done: ResultOf<'backend-hash'>): void {
+  const header = headerOf(server, BigInt(done.revision));
+  respondUnary(server, done.call, MaintenanceService.Hash, { header, hash: done.hash }, done.cause);
 }

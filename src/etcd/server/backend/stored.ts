@@ -13,7 +13,7 @@ import type { ServerState } from '#etcd/server/state/server-state.ts';
  * Returns a stored index. Without a record, as on a disk from an older release, the file is assumed
  * to contain every committed entry. `--force-new-cluster` discards the entries after those.
  */
-function storedIndex(
+export function storedIndex(
   { info, config, loop }: ServerState,
   which: 'applied' | 'consistentIndex',
 ): number {
@@ -42,13 +42,37 @@ export function recordBackend(server: ServerState): void {
   } satisfies StoredBackend;
 }
 
+/** Returns the file, if the replay has just reached its state. */
+function reachedBackend(server: ServerState): StoredBackend | undefined {
+  const { backend } = server.info;
+  return backend !== undefined && server.machine.appliedIndex === storedIndex(server, 'applied')
+    ? backend
+    : undefined;
+}
+
+/**
+ * Repeats a batch of the file's finished compactions, if the replay has just reached its state.
+ * @returns whether there was one left
+ */
+export function repeatCompaction(server: ServerState): boolean {
+  const backend = reachedBackend(server);
+  const { kv } = server.machine;
+  if (
+    backend === undefined ||
+    !kv.isCompacting ||
+    kv.finishedCompactRevision >= backend.finishedCompaction
+  )
+    return false;
+  kv.compactStep();
+  return true;
+}
+
 /** Restores the file's size and finished compactions, if the replay has just reached its state. */
 export function restoreBackendIfDue(server: ServerState): void {
-  const { backend } = server.info;
-  const { kv, appliedIndex } = server.machine;
-  if (backend === undefined || appliedIndex !== storedIndex(server, 'applied')) return;
-  while (kv.isCompacting && kv.finishedCompactRevision < backend.finishedCompaction)
-    kv.compactStep();
+  const backend = reachedBackend(server);
+  if (backend === undefined) return;
+  while (repeatCompaction(server));
+  const { kv } = server.machine;
   kv.interruptCompactions();
   kv.size.rebuild(backend.bytes, backend.liveBytes);
 }

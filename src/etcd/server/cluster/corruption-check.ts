@@ -11,14 +11,16 @@
  */
 
 import { ERRORS } from '#etcd/api/errors.ts';
-import { simTime, type EventId, type NodeId } from '#base/brand.ts';
+import { simTime, type EventId, type NodeId, type SimTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
+import { mapWork, type Work } from '#base/work.ts';
 import { requestPeerHashes, raiseCorrupt } from '#etcd/server/cluster/corruption-round.ts';
 import { type CheckMessage, sendCheck } from '#etcd/server/cluster/corruption-message.ts';
 import {
-  type HashCheckResponse,
-  type CheckRound,
   CorruptionChecks,
+  type CheckRound,
+  type HashCheckRequest,
+  type HashCheckResponse,
 } from '#etcd/server/state/corruption.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import {
@@ -32,6 +34,11 @@ import {
   type ServerState,
 } from '#etcd/server/state/server-state.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
+import type { ResultOf } from '#etcd/server/state/jobs.ts';
+import { hashKv } from '#etcd/mvcc/hash.ts';
+
+/** The job that hashes this member's store before or after a round. */
+const OWN_HASH = 'own hash';
 
 /**
  * Creates the check state of a starting member.
@@ -58,7 +65,7 @@ export function createCorruptionChecks(
  * cluster.
  */
 export const isInInitialCheck = ({ checks }: ServerState): boolean =>
-  checks.round?.kind === 'initial';
+  checks.isInitialDue || checks.round?.kind === 'initial';
 
 /**
  * Starts the initial check, if enabled. Called once a starting member has applied all entries it
@@ -67,7 +74,6 @@ export const isInInitialCheck = ({ checks }: ServerState): boolean =>
 export function startInitialCheck(server: ServerState): void {
   const { corruptCheckMicros } = settingsOf(server.config);
   if (server.checks.isInitialDue) {
-    server.checks.isInitialDue = false;
     const timeout = goDuration(requestTimeoutMicros(server));
     startRound(
       server,
@@ -83,6 +89,9 @@ export function startInitialCheck(server: ServerState): void {
     });
 }
 
+export const nextCheckTimer = ({ checks, jobs }: ServerState): SimTime | undefined =>
+  checks.round?.deadline ?? (checks.at === 0 || jobs.has(OWN_HASH) ? undefined : checks.at);
+
 /** Starts the leader's checks when they are due, and times out a pending round. */
 export function onCheckTimers(server: ServerState): void {
   const { checks, out } = server;
@@ -90,6 +99,7 @@ export function onCheckTimers(server: ServerState): void {
     if (out.now >= checks.round.deadline) concludeCheck(server);
     return;
   }
+  if (server.jobs.has(OWN_HASH)) return;
   if (checks.compactAt !== 0 && out.now >= checks.compactAt) {
     checks.compactAt = simTime(out.now + settingsOf(server.config).compactHashCheckMicros);
     if (isLeader(server)) return startCompactionCheck(server);
@@ -101,9 +111,25 @@ export function onCheckTimers(server: ServerState): void {
 }
 
 function startRound(server: ServerState, kind: CheckRound['kind'], cause: EventId): void {
-  const own = server.machine.kv.hashKv(0);
-  if (own.type !== 'hash') return;
-  const { hash, compactRevision, hashRevision } = own;
+  const done = server.jobs.start(
+    OWN_HASH,
+    mapWork(hashKv(server.machine.kv.state(), 0), (hashed) => ({
+      type: 'check-start',
+      cause,
+      kind,
+      hashed,
+    })),
+  );
+  if (done !== undefined) askPeers(server, done);
+}
+
+export function askPeers(
+  server: ServerState,
+  { kind, hashed, cause }: ResultOf<'check-start'>,
+): void {
+  server.checks.isInitialDue = false;
+  if (hashed.type !== 'hash') return;
+  const { hash, compactRevision, hashRevision } = hashed;
   requestPeerHashes(server, kind, { hash, compactRevision, revision: hashRevision }, cause);
 }
 
@@ -111,18 +137,9 @@ function startRound(server: ServerState, kind: CheckRound['kind'], cause: EventI
 export function onCheckMessage(server: ServerState, message: CheckMessage, cause: EventId): void {
   if (message.type === 'question') {
     // A member does not respond until it has started.
-    if (!isInInitialCheck(server))
-      sendCheck(
-        server,
-        message.from,
-        {
-          type: 'answer',
-          from: server.self,
-          since: message.since,
-          ...buildHashResponse(server, message.revision),
-        },
-        cause,
-      );
+    if (isInInitialCheck(server)) return;
+    const done = server.jobs.start(`hash for ${message.from}`, answerTo(server, message, cause));
+    if (done !== undefined) sendCheck(server, done.to, done.answer, cause);
     return;
   }
   const { round } = server.checks;
@@ -140,10 +157,20 @@ export function onCheckPeerUnreachable({ checks }: ServerState, peer: NodeId): v
     checks.round = { ...checks.round, waitsFor: checks.round.waitsFor.filter((id) => id !== peer) };
 }
 
-function buildHashResponse(
+function* answerTo(
+  server: ServerState,
+  { from, since, revision }: HashCheckRequest,
+  cause: EventId,
+): Work<ResultOf<'check-answer'>> {
+  const response = yield* buildHashResponse(server, revision);
+  const answer = { type: 'answer', from: server.self, since, ...response } as const;
+  return { type: 'check-answer', cause, to: from, answer };
+}
+
+function* buildHashResponse(
   server: ServerState,
   at: number,
-): Omit<HashCheckResponse, 'type' | 'from' | 'since'> {
+): Work<Omit<HashCheckResponse, 'type' | 'from' | 'since'>> {
   const { kv, appliedIndex: applied } = server.machine;
   const stored = server.checks.hashes.findLast((one) => one.revision === at);
   if (stored !== undefined)
@@ -154,11 +181,12 @@ function buildHashResponse(
       compactRevision: stored.compactRevision,
       applied,
     };
-  const result = kv.hashKv(at);
   const where = { revision: kv.currentRevision, compactRevision: kv.compactRevision, applied };
+  const { isCompacting } = kv;
+  const result = yield* hashKv(kv.state(), at);
   if (result.type !== 'hash')
-    return { outcome: at > kv.currentRevision ? 'future' : 'compacted', hash: 0, ...where };
-  return { outcome: kv.isCompacting ? 'unsettled' : 'hash', hash: result.hash, ...where };
+    return { outcome: at > where.revision ? 'future' : 'compacted', hash: 0, ...where };
+  return { outcome: isCompacting ? 'unsettled' : 'hash', hash: result.hash, ...where };
 }
 
 /**
@@ -190,7 +218,22 @@ export function concludeCheck(server: ServerState): void {
   server.checks.at = simTime(server.out.now + settingsOf(server.config).corruptCheckMicros);
   if (server.machine.appliedIndex < needed)
     server.out.log('check-failed', { error: ERRORS.Timeout.message });
-  else evaluatePeriodicCheck(server, round);
+  else hashAgain(server, round);
+}
+
+function hashAgain(server: ServerState, round: CheckRound): void {
+  const { kv } = server.machine;
+  const context = {
+    type: 'check-end',
+    cause: server.out.cause,
+    round,
+    isCompacting: kv.isCompacting,
+  } as const;
+  const done = server.jobs.start(
+    OWN_HASH,
+    mapWork(hashKv(kv.state(), 0), (hashed) => ({ ...context, hashed })),
+  );
+  if (done !== undefined) evaluatePeriodicCheck(server, done);
 }
 
 /**
@@ -233,15 +276,17 @@ function evaluateInitialCheck(server: ServerState, { own, answers }: CheckRound)
 }
 
 /** Raises the alarm for the first member that differs (etcd's checkHashKV). */
-function evaluatePeriodicCheck(server: ServerState, { own, answers }: CheckRound): void {
-  const now = server.machine.kv.hashKv(0);
+export function evaluatePeriodicCheck(
+  server: ServerState,
+  { round: { own, answers }, hashed: now, isCompacting }: ResultOf<'check-end'>,
+): void {
   if (now.type !== 'hash') return;
   const suspects: { readonly id: NodeId; readonly event: EventId }[] = [];
   if (
     now.hash !== own.hash &&
     now.currentRevision === own.revision &&
     now.compactRevision === own.compactRevision &&
-    !server.machine.kv.isCompacting
+    !isCompacting
   )
     suspects.push({
       id: server.self,

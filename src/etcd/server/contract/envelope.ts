@@ -3,8 +3,9 @@
  * Two clusters can share a member's addresses and must reject each other's messages.
  */
 
-import { partOf, type Bytes } from '#base/bytes.ts';
+import { EMPTY_BYTES, partOf, type Bytes } from '#base/bytes.ts';
 import { DecodeError, encodeWith } from '#base/codec.ts';
+import { concatDeferred, encodeNow, type DeferredBytes } from '#base/deferred-bytes.ts';
 import { decodeMessage, writeMessage } from '#etcd/raft/codec/message-codec.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import type { ClusterId } from '#etcd/server/contract/ids.ts';
@@ -60,6 +61,18 @@ export function sealEnvelope(clusterId: ClusterId, message: Bytes): Bytes {
 /** Encodes a Raft message directly into its envelope, which saves a copy. */
 export const sealRaftMessage = (clusterId: ClusterId, message: Message): Bytes =>
   encodeWith((w, head) => writeMessage(w.raw(head), message), headOf(clusterId));
+
+/** Like {@link sealRaftMessage}, with `data` in place of the snapshot's own. */
+export function sealSnapshotMessage(
+  clusterId: ClusterId,
+  message: Extract<Message, { readonly type: 'MsgSnap' }>,
+  data: DeferredBytes,
+): DeferredBytes {
+  const snapshot = { ...message.snapshot, data: EMPTY_BYTES };
+  // The data is the last field, so the last byte is its length.
+  const head = sealRaftMessage(clusterId, { ...message, snapshot }).subarray(0, -1);
+  return concatDeferred([encodeNow((w) => w.raw(head).varint(data.length)), data]);
+}
 
 /**
  * Splits an envelope into cluster ID and message. The message may be a view into `bytes`.

@@ -382,6 +382,12 @@ export interface Halt {
   readonly event: EventId;
 }
 
+/**
+ * What a member with a large store is spending several steps on. It is `loading` its files and then
+ * `replaying` its log before it serves, or `working` in the background afterward.
+ */
+export type Busy = 'loading' | 'replaying' | 'working';
+
 export interface StepOutput {
   /** Time of the next step on the member's clock, or undefined to wait for an inbox item. */
   readonly wakeAt: SimTime | undefined;
@@ -392,7 +398,9 @@ export interface StepOutput {
   readonly trace: Bytes;
   /** Number of its next trace event. */
   readonly nextEvent: number;
+  /** Empty while the member is loading, or if it failed to start. */
   readonly status: MemberStatus;
+  readonly busy?: Busy | undefined;
   /** This member's view of the cluster. Only set if the step changed it. */
   readonly cluster?: RemoteCluster | undefined;
   /** Only set if the step changed it. */

@@ -14,6 +14,7 @@ import { ClusterService, LeaseService } from '#etcd/api/rpc.ts';
 import { BinaryReader, WireError } from '#etcd/api/wire.ts';
 import { leaseId } from '#base/brand.ts';
 import { EMPTY_BYTES, fromUtf8, type Bytes } from '#base/bytes.ts';
+import { mapWork } from '#base/work.ts';
 import { sendPlainError, sendHttpResponse, type Header } from '#etcd/server/responses/http-head.ts';
 import {
   framingOf,
@@ -30,9 +31,10 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { serveLocalLeaseRequest, NOT_PRIMARY } from '#etcd/server/lease/forwarding.ts';
 import { sendLeaseResponse } from '#etcd/server/lease/renewal.ts';
-import type { OpenCall } from '#etcd/server/state/calls.ts';
+import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import type { LeaseQuery } from '#etcd/server/state/waits.ts';
+import type { ResultOf } from '#etcd/server/state/jobs.ts';
 
 export const PROMOTE_PATH = '/members/promote/';
 const UNREADABLE = 'error unmarshalling request';
@@ -104,29 +106,43 @@ function parseRevision(body: Bytes): number | undefined {
 
 export function serveHash(server: ServerState, ask: ParsedHttpRequest): void {
   if (rejectUnlessMethod(server, ask, 'GET')) return;
-  const { hashesForOwnCluster, hasStorageVersion } = versionRules(server.config);
+  const { hashesForOwnCluster } = versionRules(server.config);
   const cluster = headerOf(ask.item, 'x-etcd-cluster-id');
   if (hashesForOwnCluster && cluster !== '' && cluster !== formatId(server.clusterId))
     return refuse(server, ask, 412, 'cluster ID mismatch');
   const asked = parseRevision(ask.item.body);
   if (asked === undefined) return refuse(server, ask, 400, UNREADABLE);
-  const result = hashAt(server, asked);
-  if (result.type !== 'hash')
-    return refuse(server, ask, 400, toApiError(result).message.replace('etcdserver: ', ''));
-  const revision = server.machine.kv.currentRevision;
+  const [call, cause] = [ask.item.id, ask.event];
+  const done = server.jobs.start(
+    callKey(call),
+    mapWork(hashAt(server, asked), (hashed) => ({
+      type: 'peer-port-hash',
+      cause,
+      call,
+      asked,
+      hashed,
+    })),
+  );
+  if (done !== undefined) finishPeerPortHash(server, done);
+}
+
+export function finishPeerPortHash(
+  server: ServerState,
+  { call, cause, asked, hashed }: ResultOf<'peer-port-hash'>,
+): void {
+  if (hashed.type !== 'hash') {
+    const text = toApiError(hashed).message.replace('etcdserver: ', '');
+    return sendPlainError(server, call, { status: 400, isPeer: true }, text, cause);
+  }
+  const revision = hashed.currentRevision;
   const body = JSON.stringify({
     header: { revision },
-    hash: result.hash,
-    compact_revision: result.compactRevision || undefined,
-    hash_revision: hasStorageVersion ? asked || revision : undefined,
+    hash: hashed.hash,
+    compact_revision: hashed.compactRevision || undefined,
+    hash_revision: versionRules(server.config).hasStorageVersion ? asked || revision : undefined,
   });
-  sendHttpResponse(
-    server,
-    ask.item.id,
-    framingOf(ask, 200, [JSON_TYPE, clusterHeader(server)]),
-    body,
-    ask.event,
-  );
+  const headers = [JSON_TYPE, clusterHeader(server)];
+  sendHttpResponse(server, call, { status: 200, headers, isPeer: true }, body, cause);
 }
 
 function parseLeaseRequest({ path, item }: ParsedHttpRequest): LeaseQuery | undefined {

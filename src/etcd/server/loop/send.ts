@@ -7,11 +7,14 @@
  */
 
 import type { EventId } from '#base/brand.ts';
+import { assertDefined } from '#base/assert.ts';
+import type { Bytes } from '#base/bytes.ts';
 import type { Message } from '#etcd/raft/message.ts';
-import { ID_BYTES, sealRaftMessage } from '#etcd/server/contract/envelope.ts';
+import { ID_BYTES, raftMessageIn, sealRaftMessage } from '#etcd/server/contract/envelope.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
-import { snapshotToSend } from '#etcd/server/snapshot/raft-snapshots.ts';
+import { encodeSnapshotMessage } from '#etcd/server/snapshot/raft-snapshots.ts';
+import type { ResultOf } from '#etcd/server/state/jobs.ts';
 
 export function sendMessages(
   server: ServerState,
@@ -24,14 +27,18 @@ export function sendMessages(
     if (message.type === 'MsgAppResp' && message !== lastAck && !message.reject) continue;
     if (server.machine.cluster.isRemoved(message.to)) continue;
     if (message.type === 'MsgHeartbeat') checkHeartbeatDelay(server, message, cause);
-    send(
-      server,
-      message.type === 'MsgSnap'
-        ? { ...message, snapshot: snapshotToSend(server, message.to, cause) }
-        : message,
-      cause,
-    );
+    if (message.type === 'MsgSnap') {
+      const done = encodeSnapshotMessage(server, message, cause);
+      if (done !== undefined) sendSnapshotMessage(server, done);
+    } else send(server, message, sealRaftMessage(server.out.clusterId, message), cause);
   }
+}
+
+export function sendSnapshotMessage(
+  server: ServerState,
+  { sealed, cause }: ResultOf<'snapshot-message'>,
+): void {
+  send(server, assertDefined(raftMessageIn(sealed), 'snapshot message'), sealed, cause);
 }
 
 function checkHeartbeatDelay(server: ServerState, message: Message, cause: EventId): void {
@@ -47,8 +54,7 @@ function checkHeartbeatDelay(server: ServerState, message: Message, cause: Event
   server.out.log('heartbeat-late', fields, cause);
 }
 
-function send(server: ServerState, message: Message, cause: EventId): void {
-  const sealed = sealRaftMessage(server.out.clusterId, message);
+function send(server: ServerState, message: Message, sealed: Bytes, cause: EventId): void {
   const bytes = sealed.length - ID_BYTES;
   const event = server.out.emit(
     'message-sent',

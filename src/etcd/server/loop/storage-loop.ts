@@ -12,7 +12,6 @@
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { type EventId, NO_EVENT, simTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import { assert } from '#base/assert.ts';
 import {
   APPEND_THREAD,
   APPLY_THREAD,
@@ -31,6 +30,7 @@ import { proposeQueued } from '#etcd/server/proposals/propose.ts';
 import { onReadState, startReadRound } from '#etcd/server/kv/read-index.ts';
 import { sendMessages } from '#etcd/server/loop/send.ts';
 import {
+  decodeReceivedSnapshot,
   installSnapshot,
   saveReceivedSnapshot,
   snapshotIfDue,
@@ -94,7 +94,7 @@ function handleSync(server: ServerState, ready: Ready): void {
     cause,
   );
   if (!waits) scheduleApply(server, ready.committedEntries, commitCause(server, cause));
-  if (save.isDone) complete(server, save, cause);
+  if (save.isDone) completeInOrder(server, cause);
 }
 
 function handleAsync(server: ServerState, ready: Ready): void {
@@ -203,8 +203,7 @@ export function onSaved(server: ServerState, op: number): void {
   const event = server.out.emit('save-completed', { op });
   noteFsync(server, save, event);
   save.isDone = true;
-  if (isAsync(server)) completeInOrder(server, event);
-  else complete(server, save, event);
+  completeInOrder(server, event);
 }
 
 /** Records an fsync's duration. Like etcd, warns if it took more than a second. */
@@ -219,15 +218,18 @@ function noteFsync(server: ServerState, { snapshot, since }: PendingSave, event:
     );
 }
 
-function completeInOrder(server: ServerState, cause: EventId): void {
-  while (server.loop.saves[0]?.isDone === true) complete(server, server.loop.saves[0], cause);
+/**
+ * Completes the saves that are durable. Deviation: one with a large snapshot also waits until that
+ * is decoded, whereas etcd's Raft loop continues meanwhile.
+ */
+export function completeInOrder(server: ServerState, cause: EventId): void {
+  for (let save = server.loop.saves[0]; save?.isDone === true; save = server.loop.saves[0]) {
+    if (save.snapshot !== undefined && !decodeReceivedSnapshot(server, save.snapshot)) return;
+    complete(server, save, cause);
+  }
 }
 
 function complete(server: ServerState, save: PendingSave, cause: EventId): void {
-  assert(
-    server.loop.saves[0] === save,
-    () => `save ${save.op} completes before ${server.loop.saves[0]?.op}`,
-  );
   server.loop.saves.shift();
   hitCrashPoint(server, 'raftAfterSave');
   if (save.snapshot !== undefined) {

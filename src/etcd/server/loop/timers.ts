@@ -13,7 +13,11 @@ import {
   finishDefragmentIfDue,
 } from '#etcd/server/apply/queue.ts';
 import { onAutoCompacted, onAutoCompaction } from '#etcd/server/backend/auto-compaction.ts';
-import { isInInitialCheck, onCheckTimers } from '#etcd/server/cluster/corruption-check.ts';
+import {
+  isInInitialCheck,
+  nextCheckTimer,
+  onCheckTimers,
+} from '#etcd/server/cluster/corruption-check.ts';
 import { onCompactionTimer } from '#etcd/server/backend/compaction.ts';
 import { advanceLeaseRequests, expireLeaseWaits } from '#etcd/server/lease/forwarding.ts';
 import { nextTransferTimer, onTransferTimers } from '#etcd/server/cluster/leader-transfer.ts';
@@ -34,6 +38,7 @@ import { skipCompactedWatchers } from '#etcd/server/kv/injected-bugs.ts';
 import { onProgressTimers } from '#etcd/server/watch/streams.ts';
 import { nextForwardTimer, takeDueForwarded } from '#etcd/server/proposals/forwarded-calls.ts';
 import { retryPromotion } from '#etcd/server/cluster/member-changes.ts';
+import { armSlice, onSliceTimer } from '#etcd/server/loop/background.ts';
 
 /** Delay before retrying a commit while the backend is busy, in µs. */
 const BUSY_RETRY_MICROS = 1000;
@@ -41,6 +46,8 @@ const BUSY_RETRY_MICROS = 1000;
 /** Runs all timers that are due. */
 export function onTimers(server: ServerState): void {
   const { now, cause } = server.out;
+  onSliceTimer(server);
+  if (server.halt !== undefined) return;
   onCheckTimers(server);
   if (isInInitialCheck(server)) return;
   if (now >= server.loop.nextTickAt) {
@@ -104,6 +111,7 @@ export function armTimers(server: ServerState): void {
   if (kv.needsSync && server.loop.watchSyncAt === 0)
     server.loop.watchSyncAt = simTime(now + millis(SYNC_PAUSE_MILLIS));
   armSync(server);
+  armSlice(server);
   const { uncommitted } = kv.size;
   const { backendBatchLimit, backendBatchMicros } = settingsOf(server.config);
   if (uncommitted >= backendBatchLimit && server.loop.backend.type === 'idle')
@@ -144,7 +152,7 @@ export function nextWake(server: ServerState): SimTime {
   const { loop, checks } = server;
   // Nothing else runs during the initial corruption check. Timers that come due run afterward.
   if (isInInitialCheck(server))
-    return simTime(Math.max(checks.round?.deadline ?? 0, server.out.now + 1));
+    return simTime(Math.max(checks.round?.deadline ?? loop.sliceAt, server.out.now + 1));
   let at: number = sooner(loop.nextTickAt, loop.forwardTicksAt);
   at = sooner(at, server.proposals.nextDeadline());
   at = sooner(at, nextReadTimer(server));
@@ -162,7 +170,8 @@ export function nextWake(server: ServerState): SimTime {
   at = sooner(at, noLeaderAt(server));
   at = sooner(at, server.calls.nextDeadline);
   at = sooner(at, server.compactor.at);
-  at = sooner(at, checks.round?.deadline ?? checks.at);
+  at = sooner(at, loop.sliceAt);
+  at = sooner(at, nextCheckTimer(server));
   if (server.machine.lessor.size > 0) at = sooner(at, loop.leaseCheckAt);
   return simTime(Math.max(at, server.out.now + 1));
 }

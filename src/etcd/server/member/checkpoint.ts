@@ -20,10 +20,11 @@ import { BlockSource } from '#base/blocks.ts';
 import { DecodeError, readFormatVersion, Reader, Writer } from '#base/codec.ts';
 import { writeDeferred } from '#base/deferred-bytes.ts';
 import { decodeAs, decodePlain, encodePlain } from '#base/serializable.ts';
+import { finish } from '#base/work.ts';
 import { decodeWatches, encodeWatches } from '#etcd/mvcc/watch/watch-codec.ts';
 import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
 import { restoreState, saveState } from '#etcd/raft/codec/checkpoint.ts';
-import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
+import { readList, readOptional, writeList, writeOptional } from '#etcd/raft/codec/state-codec.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { decodeWalPosition, encodeWalPosition, Wal } from '#etcd/wal/wal.ts';
 import { SimpleTokenStore } from '#etcd/auth/tokens.ts';
@@ -39,7 +40,12 @@ import { Calls } from '#etcd/server/state/calls.ts';
 import type { InboxItem, MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
 import { InnerCalls } from '#etcd/server/state/inner-calls.ts';
 import { Metrics } from '#etcd/server/state/metrics.ts';
-import { captureMachine, readMachine, storeProfile } from '#etcd/server/snapshot/image.ts';
+import {
+  captureMachine,
+  decodeImage,
+  readMachine,
+  storeProfile,
+} from '#etcd/server/snapshot/image.ts';
 import { readTransfer, writeTransfer } from '#etcd/server/cluster/leader-transfer.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
 import {
@@ -59,6 +65,8 @@ import { raftEventSink, raftSettings } from '#etcd/server/start/start.ts';
 import { V2Calls } from '#etcd/server/state/v2-calls.ts';
 import { PeerStats } from '#etcd/server/state/v2-stats.ts';
 import { FORMAT_VERSIONS, SINCE } from '#etcd/server/state/checkpoint-format.ts';
+import { Jobs } from '#etcd/server/state/jobs.ts';
+import { PacedWork } from '#etcd/server/state/paced-work.ts';
 
 /**
  * @param blocks receives most of the log and store as blocks whose identity is stable across saves;
@@ -109,6 +117,9 @@ export function saveServerState(server: ServerState, blocks?: Bytes[]): Bytes {
   writeList(w, server.peers.apart, (out, id) => out.u64(id));
   writeList(w, server.peers.recent, (out, id) => out.u64(id));
   writeList(w, server.loop.blockedCalls, writeRead);
+  server.jobs.save(w);
+  w.varint(server.loop.sliceAt).varint(server.loop.keepsLogUntil);
+  writeOptional(w, server.loop.incoming, (out, { slices }) => out.varint(slices));
   return w.finish();
 }
 
@@ -142,7 +153,7 @@ export function restoreServerState(
     raftSettings(config, self, sink),
     source,
   );
-  const image = readMachine(r, config, source);
+  const image = finish(readMachine(r, config, source));
   const machine = normalizeStateMachine({
     ...image,
     kv: new WatchableStore(
@@ -172,6 +183,7 @@ export function restoreServerState(
     inner: InnerCalls.restore(r),
     watches: WatchStreams.restore(r),
     snapshots: SnapshotStreams.restore(r),
+    jobs: new Jobs(),
     peers: Peers.restore(r),
     tokens: SimpleTokenStore.restore(r, settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
     metrics: Metrics.restore(r, format),
@@ -200,8 +212,20 @@ export function restoreServerState(
     server.peers.recent = readList(r, (inner) => nodeId(inner.u64()));
     loop.blockedCalls = readList(r, readCallRead);
   }
+  if (format >= SINCE.jobs) readBackgroundWork(r, server);
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after a member checkpoint`);
   return server;
+}
+
+function readBackgroundWork(r: Reader, { jobs, loop, config }: ServerState): void {
+  jobs.load(r);
+  loop.sliceAt = simTime(r.varint());
+  loop.keepsLogUntil = simTime(r.varint());
+  loop.incoming = readOptional(r, () => {
+    const snapshot = loop.saves[0]?.snapshot;
+    if (snapshot === undefined) throw new DecodeError('the incoming snapshot is missing');
+    return new PacedWork(decodeImage(snapshot.data, config), r.varint());
+  });
 }
 
 function readForwarded(r: Reader, format: number): ForwardedCall {
@@ -295,6 +319,9 @@ const readLoop = (r: Reader, format: number): LoopState =>
     memberVersions: [],
     isSnapshotForced: false,
     recoveredCommit: 0,
+    sliceAt: simTime(0),
+    incoming: undefined,
+    keepsLogUntil: simTime(0),
   });
 
 const BLOCK_DIGESTS = new WeakMap<Bytes, Bytes>();
@@ -307,10 +334,10 @@ function blockDigest(block: Bytes): Bytes {
   return digest;
 }
 
-/** Returns the hex SHA-256 of the {@link saveServerState} output and the digests of its blocks. */
-export function digestOf(server: ServerState): string {
+/** Returns the hex SHA-256 of a saved state and the digests of its blocks. */
+export function digestOf(save: (blocks: Bytes[]) => Bytes): string {
   const blocks: Bytes[] = [];
-  const hash = sha256.create().update(saveServerState(server, blocks));
+  const hash = sha256.create().update(save(blocks));
   for (const block of blocks) hash.update(blockDigest(block));
   return toHex(hash.digest());
 }

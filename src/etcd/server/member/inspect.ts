@@ -5,11 +5,9 @@ import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import { digestOf } from '#etcd/server/member/checkpoint.ts';
 import { describeEntry } from '#etcd/server/member/entry-label.ts';
 import type {
   ChangesInspection,
-  DigestInspection,
   DiskInspection,
   HashInspection,
   InspectResult,
@@ -36,7 +34,10 @@ import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 /** Maximum number of log entries per result. */
 export const CELLS_MAX = 10_000;
 
-export function inspect(server: ServerState, question: InspectQuery): InspectResult<InspectQuery> {
+export function inspect(
+  server: ServerState,
+  question: Exclude<InspectQuery, { readonly type: 'digest' }>,
+): InspectResult<InspectQuery> {
   switch (question.type) {
     case 'raft':
       return inspectRaft(server);
@@ -73,8 +74,6 @@ export function inspect(server: ServerState, question: InspectQuery): InspectRes
       return undefined; // Served by the host.
     case 'metrics':
       return { text: formatMetrics(server) };
-    case 'digest':
-      return { digest: digestOf(server) } satisfies DigestInspection;
   }
 }
 

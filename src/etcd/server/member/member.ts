@@ -8,11 +8,11 @@ import { AssertionError, unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
 import type { Serializable } from '#base/serializable.ts';
-import { NO_NODE, simTime, logIndex, type NodeId } from '#base/brand.ts';
+import type { NodeId } from '#base/brand.ts';
 import { createPrng } from '#base/prng.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { advanceRecipe } from '#etcd/server/requests/lock-protocol.ts';
-import { takeSnapshot } from '#etcd/server/snapshot/raft-snapshots.ts';
+import { trimLog } from '#etcd/server/snapshot/trim.ts';
 import { deliverSnapshots } from '#etcd/server/snapshot/stream.ts';
 import { deliverV2Watches } from '#etcd/server/v2/keys.ts';
 import { deliverWatches } from '#etcd/server/watch/streams.ts';
@@ -22,10 +22,10 @@ import { handleForwardedPromotion } from '#etcd/server/cluster/member-changes.ts
 import { digestOf, restoreServerState, saveServerState } from '#etcd/server/member/checkpoint.ts';
 import type {
   DatabaseMetadata,
+  Halt,
   InboxItem,
   InspectQuery,
   MemberConfig,
-  MemberStatus,
   RemoteCluster,
   StartInfo,
   StepInput,
@@ -49,7 +49,6 @@ import { logConnectionError } from '#etcd/server/logging/tls-log.ts';
 import { serveWithoutPublish } from '#etcd/server/cluster/publish.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { Membership } from '#etcd/server/state/membership.ts';
-import { Outbox } from '#etcd/server/state/outbox.ts';
 import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import {
   NOTICE_MESSAGE,
@@ -61,13 +60,14 @@ import { onPromoteMessage, PROMOTE_MESSAGE } from '#etcd/server/cluster/promotio
 import { onVersionMessage, VERSION_MESSAGE } from '#etcd/server/cluster/version-monitor.ts';
 import { onHttp, releaseHeldRequests } from '#etcd/server/http/routes.ts';
 import { onClientItem, openCall, resumeBlockedCalls } from '#etcd/server/requests/dispatch.ts';
-import { startServerState } from '#etcd/server/start/start.ts';
 import { drive, onSaved, releaseTick, setElectionTimer } from '#etcd/server/loop/storage-loop.ts';
 import { nextWake, onTimers, armTimers, armVictims } from '#etcd/server/loop/timers.ts';
 import { restoreBackendIfDue } from '#etcd/server/backend/stored.ts';
 import { relayProposal } from '#etcd/server/proposals/peer-proposals.ts';
 import { onLeaderUnreachable } from '#etcd/server/proposals/forwarded-calls.ts';
-import { purgeSnapshots } from '#etcd/wal/snapshot-files.ts';
+import { isStartupCheckpoint, Startup } from '#etcd/server/member/startup.ts';
+import { NO_STATUS, statusOf } from '#etcd/server/member/status.ts';
+import type { DigestInspection } from '#etcd/server/contract/inspection.ts';
 
 /** Delivers watch events, and runs internal calls until each is waiting for a later step. */
 function settle(server: ServerState): void {
@@ -103,7 +103,7 @@ function runInner(server: ServerState): boolean {
 }
 
 export class Member {
-  readonly #parts: ServerState;
+  #state: ServerState | Startup;
   /** Set once the member has halted. It must not be stepped again. */
   #halted = false;
   /** The membership last reported to the simulator, and its change count at that time. */
@@ -114,8 +114,13 @@ export class Member {
         Pick<ServerState['machine'], 'confState'> & { readonly progress: number })
     | undefined;
 
-  private constructor(parts: ServerState) {
-    this.#parts = parts;
+  private constructor(state: ServerState | Startup) {
+    this.#state = state;
+  }
+
+  /** Undefined while the member loads its files. */
+  get #server(): ServerState | undefined {
+    return this.#state instanceof Startup ? this.#state.server : this.#state;
   }
 
   /**
@@ -127,21 +132,11 @@ export class Member {
     info: StartInfo,
     disk: Disk,
   ): { readonly member: Member | undefined; readonly output: StepOutput } {
-    const out = new Outbox(info.actor, info.nextEvent, info.now);
-    out.cause = info.cause;
-    out.wallOffset = info.wallOffset ?? 0;
-    try {
-      const member = new Member(
-        startServerState(config, info, folderDisk(disk, config.folder), out),
-      );
-      return { member, output: member.#run(undefined) };
-    } catch (error) {
-      const halt = haltOf(error, out);
-      return {
-        member: undefined,
-        output: { wakeAt: undefined, ...out.take(), status: NO_STATUS, halt },
-      };
-    }
+    const startup = new Startup(config, info, folderDisk(disk, config.folder));
+    const member = new Member(startup);
+    const output = member.#runStartup(startup, undefined);
+    const hasFailed = output.halt !== undefined && startup.server === undefined;
+    return { member: hasFailed ? undefined : member, output };
   }
 
   /**
@@ -156,48 +151,90 @@ export class Member {
     bytes: Bytes,
     blocks?: readonly Bytes[],
   ): Member {
-    const member = new Member(
-      restoreServerState(config, info, folderDisk(disk, config.folder), bytes, blocks),
-    );
+    const own = folderDisk(disk, config.folder);
+    if (isStartupCheckpoint(bytes)) return new Member(Startup.restore(info, own, bytes, blocks));
+    const server = restoreServerState(config, info, own, bytes, blocks);
+    const member = new Member(server);
     // The simulator already has both, so mark them as reported.
-    member.#takeClusterUpdate();
-    member.#takeDatabaseUpdate();
+    member.#takeClusterUpdate(server);
+    member.#takeDatabaseUpdate(server);
     return member;
   }
 
   /** Processes one step's inbox items in order and returns the resulting output. */
   step(input: StepInput): StepOutput {
-    return this.#run(input);
+    const state = this.#state;
+    if (this.#halted)
+      throw new AssertionError(`member ${state.config.name} was stepped after it stopped`);
+    state.out.now = input.now;
+    state.out.wallOffset = input.wallOffset ?? 0;
+    return state instanceof Startup
+      ? this.#runStartup(state, input)
+      : this.#run(state, takeInput, input.items);
   }
 
   /** Reseeds future election timeouts. The current timeout is unchanged. */
   reseed(seed: number): void {
-    const { config, raft } = this.#parts;
-    raft.settings.prng.load(createPrng(seed, `election/${config.name}`).save());
+    const state = this.#state;
+    if (state instanceof Startup) state.config = { ...state.config, seed };
+    this.#server?.raft.settings.prng.load(createPrng(seed, `election/${state.config.name}`).save());
   }
 
+  /** Like a stopped member, one that is loading its files has no answers. */
   inspect(question: InspectQuery): Serializable {
-    return inspect(this.#parts, question);
+    if (question.type === 'digest') return { digest: this.digest() } satisfies DigestInspection;
+    const server = this.#server;
+    // A half-replayed store is older than the database file that it stands for.
+    if (question.type === 'database' && server !== this.#state) return undefined;
+    return server && inspect(server, question);
   }
 
   /** @param blocks receives most of the log and store; if omitted, everything is in the result */
   save(blocks?: Bytes[]): Bytes {
-    return saveServerState(this.#parts, blocks);
+    const state = this.#state;
+    return state instanceof Startup ? state.save(blocks) : saveServerState(state, blocks);
   }
 
   /** Returns the hex SHA-256 of the entire state. */
   digest(): string {
-    return digestOf(this.#parts);
+    return digestOf((blocks) => this.save(blocks));
   }
 
   /** @param input undefined for the first step */
-  #run(input: StepInput | undefined): StepOutput {
-    const server = this.#parts;
-    if (this.#halted)
-      throw new AssertionError(`member ${formatId(server.self)} was stepped after it stopped`);
+  #runStartup(startup: Startup, input: StepInput | undefined): StepOutput {
+    // etcd handles SIGTERM only once it has started.
+    const signal = input?.items.find(({ type }) => type === 'terminate');
+    let halt: Halt | undefined = signal && {
+      type: 'terminated',
+      message: 'terminated',
+      event: signal.cause,
+    };
     try {
-      if (input === undefined) runFirstStep(server);
-      else takeInput(server, input);
+      const ready =
+        input === undefined
+          ? startup.begin()
+          : halt === undefined
+            ? startup.step(input)
+            : undefined;
+      if (ready !== undefined) return this.#run((this.#state = ready), runFirstStep, startup.held);
+    } catch (error) {
+      halt = haltOf(error, startup.out);
+    }
+    const { server, out, sliceAt } = startup;
+    halt ??= server?.halt;
+    this.#halted = halt !== undefined;
+    return {
+      wakeAt: this.#halted ? undefined : sliceAt,
+      ...out.take(),
+      status: server === undefined ? NO_STATUS : statusOf(server),
+      busy: server === undefined ? 'loading' : 'replaying',
+      halt,
+    };
+  }
+
+  #run(server: ServerState, handle: typeof takeInput, items: readonly InboxItem[]): StepOutput {
+    try {
+      handle(server, items);
       if (server.halt === undefined) settle(server);
     } catch (error) {
       server.halt = haltOf(error, server.out);
@@ -205,8 +242,8 @@ export class Member {
     this.#halted = server.halt !== undefined;
     const { halt } = server;
     const wakeAt = halt === undefined ? nextWake(server) : undefined;
-    const cluster = this.#takeClusterUpdate();
-    const database = this.#takeDatabaseUpdate();
+    const cluster = this.#takeClusterUpdate(server);
+    const database = this.#takeDatabaseUpdate(server);
     const { messages, replies, saves, trace, nextEvent, backend } = server.out.take();
     return {
       wakeAt,
@@ -216,6 +253,7 @@ export class Member {
       trace,
       nextEvent,
       status: statusOf(server),
+      busy: server.loop.sliceAt === 0 ? undefined : 'working',
       cluster,
       database,
       backend,
@@ -224,27 +262,27 @@ export class Member {
   }
 
   /** Returns the membership if it changed since it was last reported. */
-  #takeClusterUpdate(): RemoteCluster | undefined {
-    const { cluster } = this.#parts.machine;
+  #takeClusterUpdate(server: ServerState): RemoteCluster | undefined {
+    const { cluster } = server.machine;
     if (
       this.#reportedCluster?.cluster === cluster &&
       this.#reportedCluster.changes === cluster.changes
     )
       return undefined;
     this.#reportedCluster = { cluster, changes: cluster.changes };
-    return remoteView(this.#parts);
+    return remoteView(server);
   }
 
   /**
    * Returns the database metadata if it changed since it was last reported. Every applied
    * membership change creates a new `confState`, even a rejected one.
    */
-  #takeDatabaseUpdate(): DatabaseMetadata | undefined {
-    const { cluster, confState, appliedIndex: applied } = this.#parts.machine;
-    const { snapshotIndex } = this.#parts.loop;
+  #takeDatabaseUpdate(server: ServerState): DatabaseMetadata | undefined {
+    const { cluster, confState, appliedIndex: applied } = server.machine;
+    const { snapshotIndex } = server.loop;
     const { version } = cluster;
     // A preset cluster reports every entry: see `canSkipPublish` and `serveWithoutPublish`.
-    const progress = this.#parts.config.presetCluster === undefined ? 0 : applied;
+    const progress = server.config.presetCluster === undefined ? 0 : applied;
     const reportedCluster = this.#reportedDatabase;
     if (
       reportedCluster?.confState === confState &&
@@ -257,7 +295,7 @@ export class Member {
     return {
       applied,
       snapshotIndex,
-      members: remoteView(this.#parts).members,
+      members: remoteView(server).members,
       removed: cluster.removed().map(formatId),
       version,
     };
@@ -266,18 +304,18 @@ export class Member {
 
 /**
  * Applies the entries known to be committed, then starts the initial corruption check if enabled.
+ * @param held the input that arrived during a long startup
  */
-function runFirstStep(server: ServerState): void {
+function runFirstStep(server: ServerState, held: readonly InboxItem[]): void {
   restoreBackendIfDue(server);
   drive(server);
   server.machine.lessor.dropUnpersistedCheckpoints();
   if (server.halt === undefined) startInitialCheck(server);
+  if (server.halt === undefined && held.length > 0) takeInput(server, held);
 }
 
-function takeInput(server: ServerState, input: StepInput): void {
-  server.out.now = input.now;
-  server.out.wallOffset = input.wallOffset ?? 0;
-  for (const item of input.items) {
+function takeInput(server: ServerState, items: readonly InboxItem[]): void {
+  for (const item of items) {
     server.out.cause = item.cause;
     takeItem(server, item);
     if (server.halt !== undefined) return;
@@ -289,45 +327,6 @@ function takeInput(server: ServerState, input: StepInput): void {
   releaseHeldRequests(server);
   concludeCheck(server);
   if (server.halt === undefined) drive(server);
-}
-
-/** Bytes of applied entries that every member keeps. */
-const KEPT_BYTES = 4 * 1024 * 1024;
-/** Bytes of applied entries that a leader keeps while a follower still needs them. */
-const CATCH_UP_BYTES = 128 * 1024 * 1024;
-
-/**
- * Takes a snapshot and compacts the log on request.
- *
- * Does nothing if no entry was applied since the last snapshot, or if applied entries are still
- * being saved. Deviation: etcd has no such operation. It limits its log by the number of entries,
- * whatever their size.
- */
-function trimLog(server: ServerState): void {
-  const { appliedIndex } = server.machine;
-  if (appliedIndex <= server.loop.snapshotIndex || server.log.lastIndex() < appliedIndex) return;
-  takeSnapshot(server, entriesToKeep(server));
-  server.wal.cut();
-  // Recovery starts in the segment that holds the snapshot's own index.
-  server.wal.release(logIndex(appliedIndex - 1), 1);
-  purgeSnapshots(server.disk, 1);
-  server.disk.flush();
-}
-
-function entriesToKeep(server: ServerState): number {
-  const { appliedIndex } = server.machine;
-  const matched = Math.min(
-    ...Array.from(server.raft.basicStatus().progressById.values(), ({ match }) => match),
-  );
-  let kept = 0;
-  let bytes = 0;
-  for (const { index, data } of server.log.state().entries.toReversed()) {
-    if (index > appliedIndex) continue;
-    bytes += data.length;
-    if (bytes > (index > matched ? CATCH_UP_BYTES : KEPT_BYTES)) break;
-    kept++;
-  }
-  return Math.min(kept, server.config.snapshotCatchUpEntries);
 }
 
 function takeItem(server: ServerState, item: InboxItem): void {
@@ -453,51 +452,3 @@ function onPeerMessage(server: ServerState, item: Extract<InboxItem, { type: 'pe
     if (!(error instanceof DecodeError)) throw error;
   }
 }
-
-function statusOf(server: ServerState): MemberStatus {
-  const core = coreOf(server);
-  const { kv, cluster, appliedIndex } = server.machine;
-  const last = core.log.lastId();
-  return {
-    id: server.self,
-    role: core.role.type,
-    learner: cluster.get(server.self)?.isLearner ?? false,
-    term: core.term,
-    vote: core.vote,
-    lead: core.lead,
-    commit: core.log.committed,
-    applied: appliedIndex,
-    firstIndex: core.log.firstIndex(),
-    lastIndex: last.index,
-    lastTerm: last.term,
-    revision: kv.currentRevision,
-    compactRevision: kv.compactRevision,
-    electionElapsed: core.electionElapsed,
-    electionTimeout: core.randomizedElectionTimeout,
-    nextTickAt: server.loop.nextTickAt,
-    saving: server.loop.saves.find((save) => !save.isDone)?.op ?? 0,
-    voters: core.config.voters,
-  };
-}
-
-/** Status of a member that failed to start. */
-const NO_STATUS: MemberStatus = {
-  id: NO_NODE,
-  role: 'follower',
-  learner: false,
-  term: 0,
-  vote: NO_NODE,
-  lead: NO_NODE,
-  commit: 0,
-  applied: 0,
-  firstIndex: 1,
-  lastIndex: 0,
-  lastTerm: 0,
-  revision: 0,
-  compactRevision: -1,
-  electionElapsed: 0,
-  electionTimeout: 0,
-  nextTickAt: simTime(0),
-  saving: 0,
-  voters: [],
-};

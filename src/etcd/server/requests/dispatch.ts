@@ -40,7 +40,7 @@ import {
 } from '#etcd/server/lease/requests.ts';
 import { respondWithMembers, serveRead } from '#etcd/server/kv/local-reads.ts';
 import { moveLeader } from '#etcd/server/cluster/leader-transfer.ts';
-import { hashBackend, hashKv, status } from '#etcd/server/backend/maintenance.ts';
+import { startBackendHash, startHashKv, status } from '#etcd/server/backend/maintenance.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import { holdItem, type ServerState } from '#etcd/server/state/server-state.ts';
 import { proposeBody, proposeCall } from '#etcd/server/proposals/propose.ts';
@@ -239,7 +239,8 @@ function cancelCall(
   { id, cause }: Extract<InboxItem, { type: 'call-cancel' }>,
 ): void {
   const call = server.calls.get(id);
-  if (call === undefined) return;
+  // The peer port computes hashes without opening a call.
+  if (call === undefined) return server.jobs.cancel(callKey(id));
   if (isCounted(call)) server.metrics.handled(call, Code.Canceled, server.out.now);
   server.calls.close(id);
   dropWork(server, call, cause);
@@ -262,6 +263,7 @@ function dropWork(server: ServerState, call: OpenCall, cause: EventId): void {
   const { id } = call;
   abandonRecipe(server, id, cause);
   server.reads.drop(id);
+  server.jobs.cancel(callKey(id));
   server.loop.blockedReads = server.loop.blockedReads.filter(
     ({ call: read }) => callKey(read) !== callKey(id),
   );
@@ -417,8 +419,8 @@ const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
       proposeCall(server, call.id, { alarm: rpc.AlarmRequest.decode(body) }, call.event),
   ],
   [MaintenanceService.Status.path, needingBackend(status)],
-  [MaintenanceService.HashKV.path, guardedMaintenance(needingBackend(hashKv))],
-  [MaintenanceService.Hash.path, guardedMaintenance(needingBackend(hashBackend))],
+  [MaintenanceService.HashKV.path, guardedMaintenance(needingBackend(startHashKv))],
+  [MaintenanceService.Hash.path, guardedMaintenance(needingBackend(startBackendHash))],
   [MaintenanceService.Defragment.path, guardedMaintenance(needingBackend(startDefragment))],
   [MaintenanceService.MoveLeader.path, moveLeader],
   [MaintenanceService.Snapshot.path, guardedMaintenance(needingBackend(sendSnapshot))],

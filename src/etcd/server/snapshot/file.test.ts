@@ -6,6 +6,7 @@ import { FULL_RUN_ONLY } from '#base/testing/sampling.ts';
 import { leaseId, simTime } from '#base/brand.ts';
 import { concatBytes, EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { writeBolt } from '#base/files/bolt-writer.ts';
+import { finish } from '#base/work.ts';
 import { Permission_Type } from '#etcd/api/gen/auth.ts';
 import { AlarmType } from '#etcd/api/gen/rpc.ts';
 import { KVService, LeaseService, MaintenanceService } from '#etcd/api/rpc.ts';
@@ -36,7 +37,7 @@ function machineOf(bytes: Bytes): StateMachine {
 }
 
 const rewritten = (machine: StateMachine): StateMachine =>
-  machineOf(encodeDatabase(machine, config));
+  machineOf(finish(encodeDatabase(machine, config)));
 
 const history = ({ kv }: StateMachine): readonly string[] =>
   kv
@@ -101,7 +102,7 @@ describe('a snapshot file', () => {
   it('grows to fit its leases, and gives its size to the restored database', () => {
     const machine = machineOf(file);
     for (let id = 10n; id < 1010n; id++) machine.lessor.grant(leaseId(id), 60n, simTime(0));
-    const database = encodeDatabase(machine, config);
+    const database = finish(encodeDatabase(machine, config));
     expect(database.length).toBeGreaterThan(20_480);
     expect(machineOf(database).lessor.list()).toHaveLength(1001);
     expect(machineOf(database).kv.size.bytes).toBe(database.length);
@@ -131,7 +132,7 @@ describe('a snapshot file', () => {
     ['a few bytes', utf8('abc')],
     ['zeros', new Uint8Array(4096)],
     ['a cut-off file', file.subarray(0, 12_288)],
-    ['a bbolt file of another program', encodeSnapshotFile(writeBolt([]))],
+    ['a bbolt file of another program', finish(encodeSnapshotFile(finish(writeBolt([]))))],
   ])('reports an invalid database for %s', (_, bytes) => {
     expect(decodeSnapshotFile(bytes, config, true)).toEqual({
       type: 'error',

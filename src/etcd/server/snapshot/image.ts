@@ -12,6 +12,7 @@ import {
   encodeNow,
   type DeferredBytes,
 } from '#base/deferred-bytes.ts';
+import type { Work } from '#base/work.ts';
 import { AuthStore } from '#etcd/auth/auth-store.ts';
 import { Lessor, type Checkpointing } from '#etcd/lease/lessor.ts';
 import { captureStore, decodeStore } from '#etcd/mvcc/store-codec.ts';
@@ -100,7 +101,11 @@ export function captureMachine(
 }
 
 /** @throws DecodeError */
-export function readMachine(r: Reader, config: MemberConfig, blocks?: BlockSource): StateMachine {
+export function* readMachine(
+  r: Reader,
+  config: MemberConfig,
+  blocks?: BlockSource,
+): Work<StateMachine> {
   readFormatVersion(r, 'snapshot', FORMAT_VERSIONS);
   const appliedIndex = logIndex(r.varint());
   const appliedTerm = term(r.varint());
@@ -108,10 +113,14 @@ export function readMachine(r: Reader, config: MemberConfig, blocks?: BlockSourc
   const confState = readConfState(r);
   const cluster = Membership.restore(r);
   const alarms = Alarms.restore(r);
-  const lessor = Lessor.restore(r, config.electionMicros, checkpointing(config, cluster.version));
+  const lessor = yield* Lessor.restore(
+    r,
+    config.electionMicros,
+    checkpointing(config, cluster.version),
+  );
   const auth = AuthStore.restore(r);
   const v2 = readV2Store(r, NAMESPACES);
-  const read = decodeStore(r.copy(), lessor, blocks);
+  const read = yield* decodeStore(blocks === undefined ? r.bytes() : r.copy(), lessor, blocks);
   const profile = storeProfile(config);
   // The image may come from a member with a different version.
   const state = read.profile === profile ? read : { ...read, profile };
@@ -136,12 +145,12 @@ export function encodeImage(machine: StateMachine): Bytes {
 }
 
 /**
- * Decodes snapshot data.
+ * Decodes snapshot data. The store keeps referring to the bytes, so they must not change.
  * @throws DecodeError
  */
-export function decodeImage(bytes: Bytes, config: MemberConfig): StateMachine {
+export function* decodeImage(bytes: Bytes, config: MemberConfig): Work<StateMachine> {
   const r = new Reader(bytes);
-  const machine = readMachine(r, config);
+  const machine = yield* readMachine(r, config);
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after a snapshot`);
   return machine;
 }
@@ -150,8 +159,7 @@ export function decodeImage(bytes: Bytes, config: MemberConfig): StateMachine {
  * Replaces the state machine with a snapshot. Watchers are kept and resync from their current
  * positions.
  */
-export function installImage(server: ServerState, data: Bytes): void {
-  const { kv, ...rest } = decodeImage(data, server.config);
+export function installImage(server: ServerState, { kv, ...rest }: StateMachine): void {
   server.machine.kv.replaceState(kv.state());
   if (isRuleDisabled(server.config, 'watch-back-in-time')) forgetFuture(server);
   // v2 watchers are kept but only receive events after the snapshot. etcd has the same gap.

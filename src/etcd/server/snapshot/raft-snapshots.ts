@@ -4,16 +4,23 @@
  * state, which replaces its entire state machine.
  */
 
-import { logIndex, type EventId, type LogIndex, type NodeId } from '#base/brand.ts';
-import { assert } from '#base/assert.ts';
+import { logIndex, simTime, type EventId, type LogIndex } from '#base/brand.ts';
+import { assert, assertDefined } from '#base/assert.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
+import { copyDeferred } from '#base/deferred-bytes.ts';
+import { COST, mapWork } from '#base/work.ts';
 import type { Snapshot } from '#etcd/raft/state.ts';
 import { saveSnapshotFile, purgeSnapshots } from '#etcd/wal/snapshot-files.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { captureMachine, encodeImage, installImage } from '#etcd/server/snapshot/image.ts';
+import { captureMachine, decodeImage, installImage } from '#etcd/server/snapshot/image.ts';
 import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
+import type { ResultOf } from '#etcd/server/state/jobs.ts';
+import type { Message } from '#etcd/raft/message.ts';
+import { sealSnapshotMessage } from '#etcd/server/contract/envelope.ts';
+import { INSTANT_NANOS } from '#etcd/server/contract/pace.ts';
+import { PacedWork } from '#etcd/server/state/paced-work.ts';
 
 /** Takes a snapshot if enough entries were applied since the last one. */
 export function snapshotIfDue(server: ServerState): void {
@@ -103,7 +110,7 @@ function compactLog(
 ): void {
   // etcd's first compaction drops at least the first entry, however many it retains.
   const upTo = logIndex(Math.max(1, index - kept));
-  if (upTo < server.log.firstIndex()) return;
+  if (upTo < server.log.firstIndex() || isNeededAfterSnapshot(server, upTo)) return;
   const error = server.log.compact(upTo);
   assert(error === undefined, () => `compaction of the log at ${upTo}: ${error}`);
   server.out.emit('log-compacted', { index: upTo }, cause);
@@ -112,21 +119,46 @@ function compactLog(
     server.out.log('compacted-raft-log', { 'compact-index': upTo }, cause);
 }
 
-/** Creates a snapshot of everything applied so far, for a follower that is too far behind. */
-export function snapshotToSend(server: ServerState, to: NodeId, cause: EventId): Snapshot {
-  const { machine } = server;
-  const data = encodeImage(machine);
-  server.out.log(
+/** etcd's releaseDelayAfterSnapshot. */
+const CATCH_UP_MICROS = 30_000_000;
+
+/**
+ * Reports whether a compaction would drop entries that follow a large snapshot in transit. Under
+ * load, its recipient would then need one snapshot after another.
+ */
+const isNeededAfterSnapshot = (server: ServerState, upTo: number): boolean =>
+  server.out.now < server.loop.keepsLogUntil && lowestMatch(server) < upTo;
+
+/** Returns the last index that all followers have, or Infinity unless this member leads. */
+export const lowestMatch = (server: ServerState): number =>
+  Math.min(...Array.from(server.raft.basicStatus().progressById.values(), ({ match }) => match));
+
+/**
+ * Starts encoding everything applied so far, for a follower that is too far behind.
+ * @returns the message, if that took no time
+ */
+export function encodeSnapshotMessage(
+  server: ServerState,
+  message: Extract<Message, { readonly type: 'MsgSnap' }>,
+  cause: EventId,
+): ResultOf<'snapshot-message'> | undefined {
+  const { machine, out } = server;
+  const { appliedIndex: index, appliedTerm: term, confState } = machine;
+  const data = captureMachine(machine, 'replicated');
+  out.log(
     'sending-database-snapshot',
-    { 'snapshot-index': machine.appliedIndex, 'remote-peer-id': formatId(to), bytes: data.length },
+    { 'snapshot-index': index, 'remote-peer-id': formatId(message.to), bytes: data.length },
     cause,
   );
-  return {
-    index: machine.appliedIndex,
-    term: machine.appliedTerm,
-    confState: machine.confState,
-    data,
-  };
+  const snapshot = { index, term, confState, data: EMPTY_BYTES };
+  const work = copyDeferred(sealSnapshotMessage(out.clusterId, { ...message, snapshot }, data));
+  const done = server.jobs.start(
+    `snapshot for ${message.to}`,
+    mapWork(work, (sealed) => ({ type: 'snapshot-message', cause, sealed })),
+  );
+  if (done === undefined || machine.kv.storedRevisions * COST.indexKey > INSTANT_NANOS)
+    server.loop.keepsLogUntil = simTime(out.now + CATCH_UP_MICROS);
+  return done;
 }
 
 /**
@@ -140,7 +172,13 @@ export function saveReceivedSnapshot(server: ServerState, snapshot: Snapshot): n
   );
 }
 
-/** Replaces the state machine and log once a received snapshot is durable. */
+/** Starts decoding a received snapshot if necessary, and returns whether that has ended. */
+export function decodeReceivedSnapshot({ loop, config }: ServerState, { data }: Snapshot): boolean {
+  loop.incoming ??= new PacedWork(decodeImage(data, config));
+  return loop.incoming.result !== undefined;
+}
+
+/** Replaces the state machine and log once a received snapshot is durable and decoded. */
 export function installSnapshot(server: ServerState, snapshot: Snapshot, cause: EventId): void {
   const { index, term, confState } = snapshot;
   server.out.log(
@@ -159,7 +197,8 @@ export function installSnapshot(server: ServerState, snapshot: Snapshot, cause: 
   server.wal.release(index);
   hitCrashPoint(server, 'raftAfterWALRelease');
   hitCrashPoint(server, 'applyBeforeOpenSnapshot');
-  installImage(server, snapshot.data);
+  installImage(server, assertDefined(server.loop.incoming?.result, 'decoded snapshot'));
+  server.loop.incoming = undefined;
   server.loop.snapshotIndex = index;
   purgeSnapshots(server.disk);
   server.out.emit('snapshot-applied', { index, bytes: snapshot.data.length }, cause);

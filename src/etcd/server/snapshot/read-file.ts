@@ -4,6 +4,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { equalBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader } from '#base/codec.ts';
 import { BoltError, BoltFile } from '#base/files/bolt.ts';
+import { finish } from '#base/work.ts';
 import { WireError } from '#etcd/api/wire.ts';
 import type { BackendBucket } from '#etcd/mvcc/hash.ts';
 import { allBuckets } from '#etcd/server/backend/buckets.ts';
@@ -71,8 +72,9 @@ export function decodeSnapshotFile(
 function decodeDatabase(database: Bytes, config: MemberConfig): Database {
   const r = new Reader(database);
   if (equalBytes(r.raw(IMAGE_MAGIC.length), IMAGE_MAGIC)) {
-    const machine = decodeImage(r.bytes(), config);
-    return { machine, buckets: allBuckets(machine, config) };
+    const machine = finish(decodeImage(r.bytes(), config));
+    const buckets = allBuckets(machine, config);
+    return { machine, buckets: buckets.map(({ name, pairs }) => ({ name, pairs: [...pairs] })) };
   }
   const buckets = new BoltFile(database).buckets();
   const machine = loadBuckets(buckets, config);

@@ -4,6 +4,7 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
+import { finish } from '#base/work.ts';
 import { hashBuckets } from '#etcd/mvcc/hash.ts';
 import { counterAt } from '#etcd/server/snapshot/load-buckets.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
@@ -48,7 +49,7 @@ export function snapshotStatus(file: Bytes, config: MemberConfig, at = 0): Snaps
   const newest = buckets.find(({ name }) => name === 'key')?.pairs.at(-1);
   const status = {
     type: 'status',
-    hash: hashBuckets(buckets),
+    hash: finish(hashBuckets(buckets)),
     revision: newest === undefined ? 0 : counterAt(newest.key),
     totalKeys: buckets.reduce((sum, { pairs }) => sum + pairs.length, 0),
     totalSize: read.databaseBytes,

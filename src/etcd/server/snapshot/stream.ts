@@ -9,10 +9,12 @@ import { SnapshotResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { Code } from '#etcd/api/errors.ts';
 import { fail, stream } from '#etcd/server/responses/respond.ts';
-import type { OpenCall } from '#etcd/server/state/calls.ts';
+import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import { humanBytes } from '#base/text/human-bytes.ts';
+import { finish, type Work } from '#base/work.ts';
 import { storageVersion, type ServerState } from '#etcd/server/state/server-state.ts';
 import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
+import type { ResultOf } from '#etcd/server/state/jobs.ts';
 
 /** etcd's snapshotSendBufferSize. */
 const CHUNK_BYTES = 32 * 1024;
@@ -27,17 +29,33 @@ function versionField(server: ServerState): Readonly<Record<string, string>> {
 
 /** Returns the contents of the database file. */
 export const databaseFile = (server: ServerState): Bytes =>
-  encodeDatabase(server.machine, server.config);
+  finish(encodeDatabase(server.machine, server.config));
 
-/** Captures the snapshot to send. Chunks are sent as the client reads them. */
+function* snapshotFile(
+  { machine, config }: ServerState,
+  { id, event }: OpenCall,
+): Work<ResultOf<'snapshot-file'>> {
+  const file = yield* encodeSnapshotFile(yield* encodeDatabase(machine, config));
+  return { type: 'snapshot-file', cause: event, call: id, file };
+}
+
+/** Captures the snapshot to send. */
 export function sendSnapshot(server: ServerState, call: OpenCall): void {
-  const file = encodeSnapshotFile(databaseFile(server));
+  const done = server.jobs.start(callKey(call.id), snapshotFile(server, call));
+  if (done !== undefined) finishSnapshotFile(server, done);
+}
+
+/** Starts the transfer. Chunks are sent as the client reads them. */
+export function finishSnapshotFile(
+  server: ServerState,
+  { call, cause, file }: ResultOf<'snapshot-file'>,
+): void {
   server.out.log(
     'snapshot-sending',
     { ...sizeFields(file.length - HASH_BYTES), ...versionField(server) },
-    call.event,
+    cause,
   );
-  server.snapshots.add({ call: call.id, file, sent: 0 });
+  server.snapshots.add({ call, file, sent: 0 });
 }
 
 /** Sends snapshot chunks as far as each client's flow control allows. */

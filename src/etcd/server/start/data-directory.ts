@@ -5,13 +5,18 @@
 
 import { logIndex, term } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
+import type { Work } from '#base/work.ts';
 import type { StoreState } from '#etcd/mvcc/store-state.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { MemoryStorage } from '#etcd/raft/log/memory-storage.ts';
 import { EMPTY_HARD_STATE, EMPTY_SNAPSHOT, type HardState } from '#etcd/raft/state.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
-import { openWal, snapshotMarks } from '#etcd/wal/open-wal.ts';
-import { loadNewestSnapshot } from '#etcd/wal/snapshot-files.ts';
+import { openWal } from '#etcd/wal/open-wal.ts';
+import {
+  loadNewestSnapshot,
+  markSnapshotBroken,
+  type LoadedSnapshot,
+} from '#etcd/wal/snapshot-files.ts';
 import { Wal } from '#etcd/wal/wal.ts';
 import { bootstrapOf, initialMachine } from '#etcd/server/start/bootstrap.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
@@ -22,6 +27,7 @@ import type { StateMachine } from '#etcd/server/state/server-state.ts';
 import { logRecovered } from '#etcd/server/logging/start-log.ts';
 import { standaloneEntries } from '#etcd/server/start/force-new-cluster.ts';
 import { identityOfJoining, identityOfNew, StartError } from '#etcd/server/start/checks.ts';
+import { scanWal, snapshotMarks, type ScannedSegment } from '#etcd/wal/scan-wal.ts';
 
 /** State loaded from disk, or newly written to it. */
 export interface DataDirState {
@@ -80,17 +86,39 @@ export function createDataDir(
   };
 }
 
+/** The decoded files of a data directory. */
+export interface LoadedDataDir extends LoadedSnapshot {
+  readonly scans: readonly ScannedSegment[];
+  readonly image: StateMachine | undefined;
+}
+
 /**
- * Recovers state from an existing data directory.
+ * Reads a data directory, which may be empty, without changing it.
+ * @throws DecodeError
+ */
+export function* loadDataDir(config: MemberConfig, disk: Disk): Work<LoadedDataDir> {
+  const scans = yield* scanWal(disk);
+  const { file, broken } = yield* loadNewestSnapshot(disk, snapshotMarks(scans));
+  const image = file === undefined ? undefined : yield* decodeImage(file.data, config);
+  return { scans, file, broken, image };
+}
+
+/**
+ * Repairs an existing data directory and recovers its state.
  * @throws StartError with the WAL's error message
  */
-export function recoverDataDir(config: MemberConfig, disk: Disk, out: Outbox): DataDirState {
-  const { file, broken } = loadNewestSnapshot(disk, snapshotMarks(disk));
+export function recoverDataDir(
+  config: MemberConfig,
+  disk: Disk,
+  { scans, file, broken, image }: LoadedDataDir,
+  out: Outbox,
+): DataDirState {
+  for (const name of broken) markSnapshotBroken(disk, name);
   const path = (name: string): string => `${config.dataDir}/member/${name}`;
   for (const name of broken)
     out.log('broken-snapshot', { path: path(name), error: 'snap: crc mismatch' });
   const mark = file?.mark ?? { index: logIndex(0), term: term(0) };
-  const opened = openWal(disk, mark, config.walSegmentBytes);
+  const opened = openWal(disk, mark, config.walSegmentBytes, scans);
   if (opened.type === 'wal-failure') throw new StartError(opened.message);
   if (opened.tornFile !== undefined) {
     // etcd repairs the WAL, since a record torn by power loss was never acknowledged.
@@ -102,10 +130,7 @@ export function recoverDataDir(config: MemberConfig, disk: Disk, out: Outbox): D
   // successor reads those bytes, treats them as durable and acknowledges them. A later power loss
   // then loses them (found by chaos testing, 5 members, seed 1018).
   disk.flush();
-  const machine =
-    file === undefined
-      ? initialMachine(config, opened.metadata.clusterId)
-      : decodeImage(file.data, config);
+  const machine = image ?? initialMachine(config, opened.metadata.clusterId);
   if (isRuleDisabled(config, 'revision-regression')) forgetNewestRevision(machine.kv.state());
   const log = emptyLog(machine);
   if (file !== undefined)

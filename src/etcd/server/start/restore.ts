@@ -7,6 +7,7 @@
 
 import { logIndex, NO_NODE, term } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
+import { finish } from '#base/work.ts';
 import { EMPTY_CONF_STATE } from '#etcd/raft/state.ts';
 import { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 import { saveSnapshotFile } from '#etcd/wal/snapshot-files.ts';
@@ -119,7 +120,7 @@ export function restoreSnapshot(
   });
   // The database keeps its storage version, although the new cluster has no version yet.
   if ((machine.cluster.version ?? '') > OLDEST_STORAGE) cluster.version = machine.cluster.version;
-  const database = encodeDatabase(restored, config);
+  const database = finish(encodeDatabase(restored, config));
   return { type: 'restored', files, database, clusterId, members, revision };
 }
 

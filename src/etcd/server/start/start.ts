@@ -53,7 +53,11 @@ import { createCorruptionChecks } from '#etcd/server/cluster/corruption-check.ts
 import { canSkipPublish, publish, serveWithoutPublish } from '#etcd/server/cluster/publish.ts';
 import { ReadLoop } from '#etcd/server/state/reads.ts';
 import { RequestIds } from '#etcd/server/state/request-ids.ts';
-import { createDataDir, recoverDataDir } from '#etcd/server/start/data-directory.ts';
+import {
+  createDataDir,
+  recoverDataDir,
+  type LoadedDataDir,
+} from '#etcd/server/start/data-directory.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { isOlder, OLDER_THAN_CLUSTER } from '#etcd/server/cluster/version-monitor.ts';
@@ -63,6 +67,7 @@ import { readWallClock, wallMicrosOf } from '#etcd/server/contract/wall-clock.ts
 import { V2Calls } from '#etcd/server/state/v2-calls.ts';
 import { PeerStats } from '#etcd/server/state/v2-stats.ts';
 import { hasUserKeys, lookUpCluster } from '#etcd/server/state/v2-store.ts';
+import { Jobs } from '#etcd/server/state/jobs.ts';
 
 /**
  * Delay before a member with peers fast-forwards most of its election timeout, in µs. etcd polls
@@ -113,10 +118,10 @@ export function raftEventSink(
   };
 }
 
-const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine): LoopState =>
+const freshLoop = (config: MemberConfig, out: Outbox, machine: StateMachine): LoopState =>
   normalizeLoopState({
-    nextTickAt: simTime(info.now + config.heartbeatMicros),
-    tickedAt: info.now,
+    nextTickAt: simTime(out.now + config.heartbeatMicros),
+    tickedAt: out.now,
     isTickHeld: false,
     forwardTicksAt: simTime(0),
     lastOp: 0,
@@ -124,7 +129,7 @@ const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine)
     knownCommit: logIndex(0),
     commitEvent: NO_EVENT,
     knownLead: NO_NODE,
-    leaderLostAt: info.now,
+    leaderLostAt: out.now,
     leaderChanges: 0,
     electedAt: simTime(0),
     snapshotIndex: machine.appliedIndex,
@@ -132,10 +137,10 @@ const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine)
     versionCheckAt: simTime(0),
     watchSyncAt: simTime(0),
     victimsAt: simTime(0),
-    compactionSince: info.now,
+    compactionSince: out.now,
     backendCommitAt: simTime(0),
     // Resume an unfinished physical compaction, as etcd does on restore.
-    compactionAt: simTime(machine.kv.isCompacting ? info.now : 0),
+    compactionAt: simTime(machine.kv.isCompacting ? out.now : 0),
     backend: IDLE,
     applyQueue: [],
     blockedReads: [],
@@ -148,6 +153,9 @@ const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine)
     memberVersions: [],
     isSnapshotForced: false,
     recoveredCommit: 0,
+    sliceAt: simTime(0),
+    incoming: undefined,
+    keepsLogUntil: simTime(0),
   });
 
 const DISALLOWED_V2 =
@@ -172,6 +180,20 @@ function checkStorageVersion(config: MemberConfig, { migratedTo }: StartInfo, ou
 }
 
 /**
+ * Does what comes before reading the data directory.
+ * @throws StartError if etcd would fail to start
+ */
+export function announceStart(
+  config: MemberConfig,
+  info: StartInfo,
+  disk: Disk,
+  out: Outbox,
+): void {
+  logStartup(config, out, hasWal(disk));
+  checkStorageVersion(config, info, out);
+}
+
+/**
  * Starts a member from its disk.
  * @throws StartError if etcd would fail to start
  */
@@ -179,12 +201,11 @@ export function startServerState(
   config: MemberConfig,
   info: StartInfo,
   disk: Disk,
+  loaded: LoadedDataDir,
   out: Outbox,
 ): ServerState {
-  logStartup(config, out, hasWal(disk));
-  checkStorageVersion(config, info, out);
   const { wal, log, machine, isFresh, entries } = hasWal(disk)
-    ? recoverDataDir(config, disk, out)
+    ? recoverDataDir(config, disk, loaded, out)
     : createDataDir(config, info, disk);
   const { version } = machine.cluster;
   if (version !== undefined && isOlder(versionRules(config).serverVersion, version))
@@ -232,7 +253,7 @@ export function startServerState(
     logBootstrap(found);
   }
   if (versionRules(config).logsBootstrap) out.log('bootstrapped');
-  const loop = freshLoop(config, info, machine);
+  const loop = freshLoop(config, out, machine);
   if (!isFresh) loop.recoveredCommit = hardState.commit;
   const sink = raftEventSink(out, { loop });
   const prng = createPrng(config.seed, `election/${config.name}/${info.incarnation}`);
@@ -260,10 +281,11 @@ export function startServerState(
     inner: new InnerCalls(),
     watches: new WatchStreams(),
     snapshots: new SnapshotStreams(),
+    jobs: new Jobs(),
     peers: new Peers(),
     metrics: new Metrics(),
     compactor: new AutoCompactor(
-      info.now,
+      out.now,
       settingsOf(config).autoCompaction,
       machine.kv.currentRevision,
     ),
@@ -282,12 +304,19 @@ export function startServerState(
   logStores(server);
   // In etcd, peers immediately notify a removed member. Here it never contacts them, so it
   // schedules its own stop.
-  if (machine.cluster.isRemoved(id)) loop.stopAt = simTime(info.now + STOP_DELAY_MICROS);
+  if (machine.cluster.isRemoved(id)) loop.stopAt = simTime(out.now + STOP_DELAY_MICROS);
   adjustTicks(server);
   logListeners(server);
   if (canSkipPublish(server)) serveWithoutPublish(server);
   else publish(server, out.cause);
   return server;
+}
+
+/** Starts the election timer over, for a member that could not hear from a leader until now. */
+export function restartTicks({ loop, out, config }: ServerState): void {
+  loop.tickedAt = loop.leaderLostAt = out.now;
+  loop.nextTickAt = simTime(out.now + config.heartbeatMicros);
+  if (loop.forwardTicksAt !== 0) loop.forwardTicksAt = simTime(out.now + FORWARD_DELAY_MICROS);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Versions of a member's checkpoint. See docs/internals/storage.md before changing a field. */
 
 /** The oldest readable version and the current one. */
-export const FORMAT_VERSIONS = { oldest: 10, newest: 17 };
+export const FORMAT_VERSIONS = { oldest: 10, newest: 18 };
 
 /** The first version that contains each addition. */
 export const SINCE = {
@@ -19,4 +19,6 @@ export const SINCE = {
   callDurations: 16,
   /** Forwarding attempts, recent connections and calls blocked by the backend. */
   attempts: 17,
+  /** Background work on a large store. */
+  jobs: 18,
 };

@@ -47,7 +47,7 @@ const HASHES_MAX = 10;
 
 /** Mutable and owned by the member. */
 export class CorruptionChecks {
-  /** Whether the initial check is enabled and has not started. */
+  /** Whether the initial check is enabled and has not asked the peers yet. */
   isInitialDue = false;
   /** Time of the leader's next periodic check, or 0 if disabled. */
   at: SimTime = simTime(0);

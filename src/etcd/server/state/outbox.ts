@@ -82,6 +82,8 @@ export class Outbox {
    * forwarded without emitting one.
    */
   lastRaft: EventId | undefined = undefined;
+  /** The cost of the entries applied in this step. */
+  appliedNanos = 0;
   /** The database file, if this step committed to it. */
   backend: StoredBackend | undefined = undefined;
 
@@ -165,6 +167,7 @@ export class Outbox {
     this.#messages = [];
     this.#replies = [];
     this.#saves = [];
+    this.appliedNanos = 0;
     this.lastApplied = undefined;
     this.lastRaft = undefined;
     return content;

@@ -49,6 +49,8 @@ import type { Proposals } from '#etcd/server/state/proposals.ts';
 import type { CallRead, ReadLoop } from '#etcd/server/state/reads.ts';
 import type { RequestIds } from '#etcd/server/state/request-ids.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
+import type { Jobs } from '#etcd/server/state/jobs.ts';
+import type { PacedWork } from '#etcd/server/state/paced-work.ts';
 
 /**
  * The replicated state machine, identical on all members that have applied the same entries.
@@ -171,6 +173,12 @@ export interface LoopState {
   isSnapshotForced: boolean;
   /** Commit index on disk at startup. Entries up to it are replayed. */
   recoveredCommit: number;
+  /** Time of the next slice of background work, or 0 if there is none. */
+  sliceAt: SimTime;
+  /** Decodes the received snapshot of the oldest save. */
+  incoming: PacedWork<StateMachine> | undefined;
+  /** Until then, the log keeps the entries that the recipient of a large snapshot needs next. */
+  keepsLogUntil: SimTime;
 }
 
 /** Copies a loop state with a fixed property order (see {@link partsOf}). */
@@ -207,6 +215,9 @@ export const normalizeLoopState = (from: LoopState): LoopState => ({
   memberVersions: from.memberVersions,
   isSnapshotForced: from.isSnapshotForced,
   recoveredCommit: from.recoveredCommit,
+  sliceAt: from.sliceAt,
+  incoming: from.incoming,
+  keepsLogUntil: from.keepsLogUntil,
 });
 
 /** A compaction request with `physical` set, waiting for `revision` to be compacted. */
@@ -233,6 +244,7 @@ export interface ServerState {
   readonly inner: InnerCalls;
   readonly watches: WatchStreams;
   readonly snapshots: SnapshotStreams;
+  readonly jobs: Jobs;
   readonly peers: Peers;
   readonly tokens: SimpleTokenStore;
   readonly metrics: Metrics;
@@ -279,6 +291,7 @@ export const normalizeServerState = (from: ServerState): ServerState => ({
   inner: from.inner,
   watches: from.watches,
   snapshots: from.snapshots,
+  jobs: from.jobs,
   peers: from.peers,
   tokens: from.tokens,
   metrics: from.metrics,
@@ -298,7 +311,7 @@ export const normalizeServerState = (from: ServerState): ServerState => ({
 const HELD_ITEMS_MAX = 4096;
 
 /** Keeps an item for a later step, or drops it like a connection to a full listen backlog. */
-export function holdItem(server: ServerState, item: InboxItem): void {
+export function holdItem(server: Pick<ServerState, 'held'>, item: InboxItem): void {
   if (server.held.length < HELD_ITEMS_MAX) server.held.push(item);
 }
 

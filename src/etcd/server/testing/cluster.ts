@@ -56,6 +56,7 @@ interface Slot {
   /** Start info of the latest incarnation. */
   info: StartInfo | undefined;
   status: MemberStatus | undefined;
+  busy?: StepOutput['busy'];
   halt: Halt | undefined;
   /** Duration of a save, in µs. */
   saveMicros: number;
@@ -233,6 +234,7 @@ export class TestCluster {
     slot.wakeAt = output.wakeAt;
     slot.nextEvent = output.nextEvent;
     slot.status = output.status;
+    slot.busy = output.busy;
     if (output.backend !== undefined) slot.backend = output.backend;
     this.trace.push(output.trace);
     for (const { to, message } of output.messages) {

@@ -3,7 +3,7 @@
  * partition before any timeout does.
  */
 
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Returns the running members that can exchange messages with this one, including itself. */
@@ -45,5 +45,7 @@ export const isLeaderPossible = (sim: Simulator): boolean =>
   sim.core.slots.some(
     (member) =>
       member.life === 'up' &&
-      ((member.status?.voters.length ?? 0) === 0 || isQuorum(peersOf(sim, member), member)),
+      (isStartingUp(member) ||
+        (member.status?.voters.length ?? 0) === 0 ||
+        isQuorum(peersOf(sim, member), member)),
   );

@@ -1,7 +1,7 @@
 /** Tasks that skip simulated time until something has happened. */
 
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
-import { memberTime, type SimMember } from '#sim/state/sim-member.ts';
+import { isBusy, isStartingUp, memberTime, type SimMember } from '#sim/state/sim-member.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import {
   follows,
@@ -19,14 +19,19 @@ export const timeoutMicros = ({ options, core }: Simulator): number =>
   ELECTION_TIMEOUTS_MAX *
   Math.max(options.electionMicros, ...core.slots.map(({ config }) => config.electionMicros));
 
-/** Skips time until `isDone` holds, but not for longer than `micros`. */
-export function* skipUntil(
-  sim: Simulator,
-  isDone: () => boolean,
-  micros = timeoutMicros(sim),
-): ControlTask<void> {
-  const wakeAt = sim.now + micros;
-  while (sim.now < wakeAt && !isDone()) yield { isSkipping: true, wakeAt };
+/** How much longer a task may wait for members that are working through a large store. */
+const BUSY_MICROS_MAX = 120_000_000;
+
+/** Skips time until `isDone` holds, or gives up after {@link timeoutMicros}. */
+export function* skipUntil(sim: Simulator, isDone: () => boolean): ControlTask<void> {
+  let wakeAt = sim.now + timeoutMicros(sim);
+  const latest = wakeAt + BUSY_MICROS_MAX;
+  while (sim.now < wakeAt && !isDone()) {
+    const hasWork = sim.core.slots.some(isBusy);
+    if (hasWork) wakeAt = Math.min(latest, sim.now + timeoutMicros(sim));
+    // Such work can take seconds. Skipping them would expire leases that clients are renewing.
+    yield { isSkipping: !hasWork || reachableLeader(sim) === undefined, wakeAt };
+  }
 }
 
 const hasApplied = ({ status }: SimMember, index: number): boolean =>
@@ -44,6 +49,7 @@ export function* skipUntilServing(
 ): ControlTask<void> {
   const commit = Math.max(...sim.core.slots.map(({ status }) => status?.commit ?? 0));
   yield* skipUntil(sim, () => {
+    if (sim.core.slots.some((slot) => slot.life === 'up' && isStartingUp(slot))) return false;
     const leader = reachableLeader(sim);
     if (leader === undefined) return !isLeaderPossible(sim) && !hasPendingCommand();
     return peersOf(sim, leader).every(
@@ -58,7 +64,8 @@ export function* skipUntilServing(
 
 /** Skips `micros`, and then until the leases that ran out have been revoked. */
 export function* skipTime(sim: Simulator, host: SyncNodeHost, micros: number): ControlTask<void> {
-  yield* skipUntil(sim, () => false, micros);
+  const wakeAt = sim.now + micros;
+  while (sim.now < wakeAt) yield { isSkipping: true, wakeAt };
   const leader = reachableLeader(sim);
   if (leader === undefined) return;
   const end = memberTime(leader, sim.now);

@@ -8,7 +8,7 @@ import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { DATABASE, folderOf, MEMBER_FOLDER, type DirectoryFile } from '#sim/files/member-files.ts';
 import { listWithin } from '#sim/files/member-listing.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 
 export interface DataDirLocation {
   readonly slot: SimMember;
@@ -33,6 +33,14 @@ function* databaseOf(place: DataDirLocation): Task<FileResponse, JobWait> {
       type: 'error',
       code: 'EINVAL',
       message: `${slot.name} has run on another directory since: start it on this one first`,
+    };
+  const isReady = (): boolean => slot.life !== 'up' || !isStartingUp(slot);
+  if (!isReady()) yield { type: 'host', wait: { type: 'process', process: slot.name, isReady } };
+  if (isStartingUp(slot))
+    return {
+      type: 'error',
+      code: 'EINVAL',
+      message: `${slot.name} was frozen while starting: \`play thaw ${slot.name}\` first`,
     };
   const data = yield* inspectMember(place, { type: 'database' });
   if (data instanceof Uint8Array) return { type: 'data', data };
