@@ -5,7 +5,7 @@
  *
  * - `ONLY=comparison` skips those last two.
  * - `ROUNDS=N` sets the number of repetitions.
- * - `PUTS=N` sets the length of the sustained load.
+ * - `PUTS=N` sets the length of the sustained load, which also fills the large store.
  * - `ENDPOINTS=http://127.0.0.1:2379,…` measures only that cluster.
  */
 
@@ -21,8 +21,10 @@ import {
   startInPage,
   type Cluster,
   type HeadlessProcess,
+  type RestartableCluster,
 } from '#node/bench/ports/clusters.ts';
 import { firstPut, load, sustain, type LoadResult, type Target } from '#node/bench/ports/load.ts';
+import { largeStoreRows } from '#node/bench/ports/large-store.ts';
 
 const ROUNDS = Number(process.env['ROUNDS'] ?? 7);
 const MILLIS = 2000;
@@ -115,11 +117,9 @@ async function compareLoad(fast: Target, etcd: Target): Promise<readonly Row[]> 
 /** Loads a new cluster without a pause, for long enough that it takes several snapshots. */
 async function sustainedRows(
   who: string,
-  launch: Launch<Cluster>,
+  cluster: Cluster,
 ): Promise<Record<'rounds' | 'slowestRound' | 'slowestPut', Row>> {
-  const { rates, slowestPutMillis } = await withCluster(launch, (cluster) =>
-    sustain(cluster, MANY_CLIENTS, SUSTAINED_PUTS, MILLIS),
-  );
+  const { rates, slowestPutMillis } = await sustain(cluster, MANY_CLIENTS, SUSTAINED_PUTS, MILLIS);
   const name = `${who}: ${SUSTAINED_PUTS} puts`;
   const slowest = Math.min(...rates);
   const note = `round ${rates.indexOf(slowest) + 1} of ${rates.length}`;
@@ -130,9 +130,16 @@ async function sustainedRows(
   };
 }
 
-async function compareSustained(launchFast: Launch<Cluster>): Promise<readonly Row[]> {
-  const ours = await sustainedRows('--fast', launchFast);
-  const theirs = await sustainedRows('etcd', launchEtcd);
+async function compareSustained(launchFast: Launch<RestartableCluster>): Promise<readonly Row[]> {
+  const largeStore: Row[] = [];
+  const run = (who: string, launch: Launch<RestartableCluster>): ReturnType<typeof sustainedRows> =>
+    withCluster(launch, async (cluster) => {
+      const sustained = await sustainedRows(who, cluster);
+      largeStore.push(...(await largeStoreRows(who, cluster)));
+      return sustained;
+    });
+  const ours = await run('--fast', launchFast);
+  const theirs = await run('etcd', launchEtcd);
   return [
     ...Object.values(ours),
     ...Object.values(theirs),
@@ -142,6 +149,7 @@ async function compareSustained(launchFast: Launch<Cluster>): Promise<readonly R
       ours.slowestRound,
       theirs.rounds,
     ),
+    ...largeStore,
   ];
 }
 

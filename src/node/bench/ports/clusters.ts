@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { chromium } from '@playwright/test';
 import * as v from 'valibot';
 
-import { assertDefined } from '#base/assert.ts';
+import { assertDefined, elementAt } from '#base/assert.ts';
 import { hostPortsFrom } from '#base/text/host-ports.ts';
 import { CHROMIUM } from '#node/bench/measure/bench-harness.ts';
 import type { Target } from '#node/bench/ports/load.ts';
@@ -25,7 +25,13 @@ export interface Cluster extends Target {
   stop(): Promise<unknown>;
 }
 
-export interface HeadlessProcess extends Cluster {
+/** Members are identified by their position in `endpoints`, and keep their data. */
+export interface RestartableCluster extends Cluster {
+  kill(at: number): Promise<unknown>;
+  restart(at: number): Promise<unknown>;
+}
+
+export interface HeadlessProcess extends RestartableCluster {
   /** Resets the cluster through its control port. */
   reset(): Promise<void>;
 }
@@ -41,13 +47,22 @@ export function bundleCommand(folder: string): string {
 }
 
 /** Launches real etcd with its default settings, without waiting for it to serve. */
-export function launchEtcd(): Promise<Cluster> {
+export async function launchEtcd(): Promise<RestartableCluster> {
   const release = ETCD_RELEASES.find(({ version }) => version === ETCD_VERSION);
   if (release === undefined || release.isMissing)
     throw new Error(
       `etcd ${ETCD_VERSION} is not installed. Set ETCD to its path, or run: npm test -- --all`,
     );
-  return startEtcd(MEMBERS, [], release.program);
+  const { processes, ...cluster } = await startEtcd(MEMBERS, [], release.program);
+  return {
+    ...cluster,
+    kill: (at) => {
+      const member = elementAt(processes, at);
+      member.signal('SIGKILL');
+      return member.exited();
+    },
+    restart: (at) => elementAt(processes, at).restart(),
+  };
 }
 
 /** Launches a headless cluster, without waiting for it to serve. */
@@ -60,17 +75,20 @@ export async function launchHeadless(
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
   const exited = once(child, 'exit');
   const readyLine = new Promise((resolve) => createInterface(child.stdout).once('line', resolve));
+  const call = async (action: string, body = ''): Promise<void> => {
+    const { control } = v.parse(ReadyLine, await readyLine);
+    const response = await fetch(`${control}/${action}`, { method: 'POST', body });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`the ${action} failed: ${text}`);
+  };
   return {
     endpoints: hostPortsFrom(port)
       .slice(0, MEMBERS)
       .map((each) => `http://127.0.0.1:${each}`),
     pids: [assertDefined(child.pid, 'process ID')],
-    reset: async () => {
-      const { control } = v.parse(ReadyLine, await readyLine);
-      const response = await fetch(`${control}/reset`, { method: 'POST' });
-      const text = await response.text();
-      if (!response.ok) throw new Error(`the reset failed: ${text}`);
-    },
+    reset: () => call('reset'),
+    kill: (at) => call('kill', `etcd-${at + 1}`),
+    restart: (at) => call('restart', `etcd-${at + 1}`),
     stop: () => {
       child.kill();
       return exited;

@@ -50,7 +50,7 @@ async function isLeader(endpoint: string): Promise<boolean> {
   return messages.some(({ header, leader }) => header?.memberId === leader);
 }
 
-async function leaderFirst(endpoints: readonly string[]): Promise<readonly string[]> {
+export async function leaderFirst(endpoints: readonly string[]): Promise<readonly string[]> {
   const at = Math.max(0, (await Promise.all(endpoints.map(isLeader))).indexOf(true));
   return [...endpoints.slice(at), ...endpoints.slice(0, at)];
 }
@@ -133,6 +133,20 @@ export async function sustain(
   });
   const rates = Array.from({ length: rounds }, (_, i) => ((counts[i] ?? 0) * 1000) / roundMillis);
   return { rates, slowestPutMillis };
+}
+
+/** Returns the slowest put of one client while an operation runs, in ms. */
+export async function slowestPutDuring(
+  endpoint: string,
+  operation: Promise<unknown>,
+): Promise<number> {
+  let [isOver, slowest] = [false, 0];
+  const puts = sendPuts([endpoint], 1, (_, millis) => {
+    slowest = Math.max(slowest, millis);
+    return !isOver;
+  });
+  await Promise.all([puts, operation.finally(() => (isOver = true))]);
+  return slowest;
 }
 
 const tryPut = (endpoint: string): Promise<Error | undefined> =>

@@ -13,6 +13,7 @@ export const hasEtcd = DEFAULT_PROGRAM !== '';
 export interface RealEtcd {
   readonly endpoints: readonly string[];
   readonly pids: readonly number[];
+  readonly processes: readonly EtcdProcess[];
   /** Kills the member at this index. */
   readonly kill: (at: number) => Promise<void>;
   readonly stop: () => Promise<void>;
@@ -73,6 +74,7 @@ export async function startEtcd(
   return {
     endpoints: members.map(({ clientPort }) => loopbackUrl(clientPort, scheme)),
     pids: processes.flatMap(({ pid }) => pid ?? []),
+    processes,
     kill: async (at) => {
       await processes[at]?.stop();
     },
