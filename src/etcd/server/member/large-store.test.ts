@@ -43,7 +43,7 @@ const put = (c: TestCluster) =>
   expect(c.call(c.leader, KVService.Put, { key: utf8('a') }).code).toBe(0);
 const inspect = <Query extends InspectQuery>(c: TestCluster, i: number, query: Query) =>
   assertDefined(fromSerializable<InspectResult<Query>>(c.member(i).inspect(query)), query.type);
-const hashOf = (c: TestCluster, i: number) => c.member(i).inspect({ type: 'hash', revision: 0 });
+const hashOf = (c: TestCluster, i: number) => inspect(c, i, { type: 'hash', revision: 0 });
 const logLines = (c: TestCluster) =>
   c.trace.flatMap((block) =>
     [...decodeTrace(block)].flatMap((event) => (event.type === 'log' ? event.message : [])),
@@ -161,7 +161,7 @@ describe('a member with a large store', () => {
 
       expect(HashKV.response.decode(concatBytes(elementAt(calls, 0).messages))).toMatchObject({
         header: { revision },
-        hash: stored.hash.hash,
+        hash: 'hash' in stored.hash && stored.hash.hash,
         compactRevision: -1n,
       });
       expect(Hash.response.decode(concatBytes(elementAt(calls, 1).messages))).toEqual(whole);
