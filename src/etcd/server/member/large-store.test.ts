@@ -161,7 +161,7 @@ describe('a member with a large store', () => {
 
       expect(HashKV.response.decode(concatBytes(elementAt(calls, 0).messages))).toMatchObject({
         header: { revision },
-        hash: 'hash' in stored.hash && stored.hash.hash,
+        hash: stored.hash.hash,
         compactRevision: -1n,
       });
       expect(Hash.response.decode(concatBytes(elementAt(calls, 1).messages))).toEqual(whole);
