@@ -5,7 +5,7 @@ import { detectFileType, isEnvironmentFile, isStartScript } from '#base/files/fi
 import type { RunExport } from '#runtime/share/export-run.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { loadGuardedScenario } from '#runtime/run/load-guarded-scenario.ts';
+import { loadGuardedScenario } from '#runtime/memory/load-guarded-scenario.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
 

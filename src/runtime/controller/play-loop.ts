@@ -6,7 +6,7 @@ import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
 import { SLICE_MILLIS, type Playback } from '#runtime/playback/playback.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { Checkpoints } from '#runtime/time-travel/checkpoints.ts';
-import { SizeGuard } from '#runtime/playback/size-guard.ts';
+import { SizeGuard } from '#runtime/memory/size-guard.ts';
 
 interface PlayedSession extends SessionState {
   readonly environment: WorkerEnvironment;

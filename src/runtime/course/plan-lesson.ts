@@ -8,7 +8,7 @@ import type { MoveBudget } from '#runtime/course/move-budget.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import { playLesson, type LessonSetup } from '#runtime/lessons/play-lesson.ts';
 import type { LessonPlan, PlayedLesson, PlayedStep } from '#runtime/lessons/played-lesson.ts';
-import { createFileSizeCheck } from '#runtime/playback/size-guard.ts';
+import { createFileSizeCheck } from '#runtime/memory/size-guard.ts';
 import type { DriverGenerator, DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { handleDriverRequest, type ScenarioWatcher } from '#sim/scenario/driver.ts';

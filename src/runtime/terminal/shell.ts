@@ -4,7 +4,7 @@
 
 import { parseShell } from '#terminal/shell/parse.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';
-import { loadGuardedScenario } from '#runtime/run/load-guarded-scenario.ts';
+import { loadGuardedScenario } from '#runtime/memory/load-guarded-scenario.ts';
 import { runReachabilityCommand } from '#analysis/reachability/play-command/run.ts';
 import { ShellSession } from '#sim/shell/session.ts';
 import { readsInput } from '#sim/shell/standard-input.ts';

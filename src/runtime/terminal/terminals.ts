@@ -11,7 +11,7 @@ import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { resolveWait, type WaitSources } from '#runtime/terminal/resolve-wait.ts';
 import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
-import type { loadGuardedScenario } from '#runtime/run/load-guarded-scenario.ts';
+import type { loadGuardedScenario } from '#runtime/memory/load-guarded-scenario.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';

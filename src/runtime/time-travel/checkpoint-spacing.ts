@@ -5,6 +5,7 @@
  * use at most 5% of wall time.
  */
 
+import { BURST_TRACE_BYTES } from '#runtime/memory/size-guard.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import {
   CHECKPOINT_GAP_SOFT_MAX,
@@ -18,8 +19,6 @@ import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
  * {@link CHECKPOINT_INTERVAL_MICROS}.
  */
 const TRACE_BYTES = 24 * 1024;
-/** Trace size after which the state may be much larger, since the trace holds every request. */
-export const BURST_TRACE_BYTES = 8 * 1024 * 1024;
 /** Minimum interval between checkpoints, except in such a burst, in virtual µs. */
 const LEAST_MICROS = 250_000;
 

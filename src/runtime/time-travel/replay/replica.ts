@@ -4,7 +4,7 @@
  */
 
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
-import { SizeGuard } from '#runtime/playback/size-guard.ts';
+import { SizeGuard } from '#runtime/memory/size-guard.ts';
 import { LiveRun, type ResumedRunState } from '#runtime/run/live-run.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';

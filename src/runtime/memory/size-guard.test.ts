@@ -4,7 +4,7 @@ import { utf8 } from '#base/bytes.ts';
 import { CLIP_TOO_LARGE } from '#protocol/clip.ts';
 import { Simulator } from '#sim/simulator/simulator.ts';
 import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
-import { SizeGuard } from '#runtime/playback/size-guard.ts';
+import { SizeGuard } from '#runtime/memory/size-guard.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 

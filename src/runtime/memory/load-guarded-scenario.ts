@@ -1,4 +1,4 @@
-import { createFileSizeCheck } from '#runtime/playback/size-guard.ts';
+import { createFileSizeCheck } from '#runtime/memory/size-guard.ts';
 import { loadScenario, STEPS_MAX, type LoadedScenario } from '#sim/scenario/load.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 

@@ -3,7 +3,6 @@
  * without warning, long before the members reach etcd's storage quota.
  */
 
-import { BURST_TRACE_BYTES } from '#runtime/time-travel/checkpoint-spacing.ts';
 import { checkpointSize } from '#sim/simulator/checkpoint.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SyncNodeHost } from '#sim/state/member-host.ts';
@@ -13,6 +12,8 @@ const MIB = 1024 * 1024;
 const STATE_BYTES_MAX = 384 * MIB;
 /** How much more the state may grow each time the user resumes. */
 const GRACE_BYTES = 64 * MIB;
+/** Trace size after which the state may be much larger, since the trace holds every request. */
+export const BURST_TRACE_BYTES = 8 * MIB;
 
 const limitAfter = (bytes: number): number =>
   bytes > STATE_BYTES_MAX ? bytes + GRACE_BYTES : STATE_BYTES_MAX;
