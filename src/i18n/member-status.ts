@@ -7,6 +7,7 @@ import type { LocaleMessages } from '#i18n/en/page.ts';
 export function memberStatus(member: MemberView, messages: LocaleMessages): string {
   if (member.life === 'dead' && member.incarnation === 0) return messages.stage.notStarted;
   if (member.life !== 'up') return messages.lives[member.life];
+  if (member.isStarting === true) return messages.stage.loading;
   if (member.role === 'leader' && member.leadsWithoutQuorum) return messages.stage.withoutQuorum;
   return member.learner ? messages.stage.learner : messages.roles[member.role];
 }

@@ -108,6 +108,7 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'closed-by-client': { type: 'closed-by-client', client: 'you' },
   'server-refused': { type: 'server-refused', text: 'etcdserver: no leader' },
   crash: { type: 'crash', member: a, reason: 'assertion' },
+  loading: { type: 'loading', member: a },
   'restart-helps': { type: 'restart-helps', member: a },
   'key-state': { type: 'key-state', key: 'k', value: 'v', revision: 3, version: 1, member: a },
   'lease-state': {

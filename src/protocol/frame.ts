@@ -63,6 +63,8 @@ export interface MemberView {
    * corrupted.
    */
   readonly isLost?: true;
+  /** Set while it reads a large data directory, and takes no part in Raft. */
+  readonly isStarting?: true;
   /** Whether a disk write is in progress. */
   readonly saving: boolean;
   /** Active faults. Omitted if there are none. */

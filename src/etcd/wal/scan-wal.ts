@@ -1,5 +1,6 @@
 /** Decodes and verifies the records of a WAL, without changing the disk. */
 
+import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
 import { copyDeferred } from '#base/deferred-bytes.ts';
@@ -10,6 +11,7 @@ import {
   readRecord,
   type RecordResult,
   type SnapshotMark,
+  type WalMetadata,
   type WalRecord,
 } from '#etcd/wal/record.ts';
 import type { SegmentName } from '#etcd/wal/segment-name.ts';
@@ -50,6 +52,18 @@ function* recordsOf(bytes: Bytes): Iterable<ReadResult> {
   for (; result.type === 'record'; result = readSafely(bytes, result.next, result.crc))
     yield result;
   yield result;
+}
+
+/** Enough for the checksum and the metadata, with which every segment starts. */
+const HEAD_BYTES = 256;
+
+/** Reads only the WAL's metadata. Returns undefined if that is missing or damaged. */
+export function peekMetadata(disk: Disk): WalMetadata | undefined {
+  for (const { name } of listSegments(disk))
+    for (const result of recordsOf(assertDefined(disk.read(name, 0, HEAD_BYTES), name)))
+      if (result.type === 'record' && result.record.type === 'metadata')
+        return result.record.metadata;
+  return undefined;
 }
 
 function* scanSegment(disk: Disk, segment: SegmentName): Work<ScannedSegment> {

@@ -169,6 +169,7 @@ export const englishInspect = defineNamespace('inspect', {
     noLines: 'No lines match.',
     metrics: 'Metrics',
     allMetrics: 'All of /metrics',
+    loading: 'This member is still loading its data.',
     notRunning: 'This member is not running. Its disk is intact. Restart it to inspect its state.',
   },
   safety: {

@@ -144,6 +144,7 @@ export const english = defineNamespace('page', {
     withoutQuorum: 'leader, without a quorum',
     noQuorum: 'no quorum',
     notStarted: 'not started',
+    loading: 'loading',
     badges: {
       restarted: 'restarted',
       crash: 'after crash',

@@ -541,6 +541,8 @@ function reason(fact: WhyFact): WhySentence {
       return { text: `etcd rejected the request: “${fact.text}”` };
     case 'crash':
       return { text: `${fact.member} stopped with: ${fact.reason}` };
+    case 'loading':
+      return { text: `${fact.member} is still loading its data, and takes no part in Raft yet.` };
     case 'restart-helps':
       return {
         text: `Its disk is intact. When restarted, ${fact.member} recovers from it and catches up.`,

@@ -137,6 +137,7 @@ export const messages: InspectMessages = {
     noLines: '没有匹配的行。',
     metrics: '指标',
     allMetrics: '/metrics 的全部',
+    loading: '该成员仍在加载数据。',
     notRunning: '它没有运行。磁盘还在：重启后即可查看。',
   },
   safety: {

@@ -107,6 +107,7 @@ export const messages: LocaleMessages = {
     withoutQuorum: '领导者，没有多数派支持',
     noQuorum: '没有多数派',
     notStarted: '尚未启动',
+    loading: '加载中',
     badges: {
       restarted: '刚重启',
       crash: '崩溃后重启',

@@ -504,6 +504,8 @@ function reason(fact: WhyFact): WhySentence {
       return { text: `etcd 拒绝：“${fact.text}”` };
     case 'crash':
       return { text: `${fact.member} 停止，原因：${fact.reason}` };
+    case 'loading':
+      return { text: `${fact.member} 仍在加载数据，尚未参与 Raft。` };
     case 'restart-helps':
       return {
         text: `它的磁盘还在：再次启动后，${fact.member} 会读回内容并赶上。`,

@@ -391,6 +391,7 @@ export type WhyFact =
   | { readonly type: 'closed-by-client'; readonly client: string }
   | { readonly type: 'server-refused'; readonly text: string }
   | { readonly type: 'crash'; readonly member: string; readonly reason: string }
+  | { readonly type: 'loading'; readonly member: string }
   | { readonly type: 'restart-helps'; readonly member: string }
   | {
       readonly type: 'key-state';

@@ -1,8 +1,7 @@
 /** Selects members for queries that compare their data. */
 
-import { isRunning } from '#base/process-status.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { isLoaded, type SimMember } from '#sim/state/sim-member.ts';
 
 /** Returns the members of `member`'s cluster. A run can contain several clusters. */
 export const clusterOf = (run: ReadableRun, member: SimMember): readonly SimMember[] =>
@@ -14,5 +13,5 @@ export const clusterOf = (run: ReadableRun, member: SimMember): readonly SimMemb
 /** Returns the running member with the highest revision. */
 export const freshestOf = (members: readonly SimMember[]): SimMember | undefined =>
   members
-    .filter(isRunning)
+    .filter(isLoaded)
     .toSorted((a, b) => (b.status?.revision ?? 0) - (a.status?.revision ?? 0))[0];

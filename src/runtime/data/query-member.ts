@@ -3,7 +3,7 @@
 import type { InspectResult } from '#etcd/server/contract/inspection.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import type { DataResponseBase } from '#protocol/data/data.ts';
 
 export type MemberQueryResult<Query extends InspectQuery> =
@@ -19,6 +19,7 @@ export async function queryMember<Query extends InspectQuery>(
   if (slot === undefined) return { error: `no member ${JSON.stringify(member)}` };
   const notRunning = { error: `${member} is not running` };
   if (slot.life !== 'up' && slot.life !== 'frozen') return notRunning;
+  if (isStartingUp(slot)) return { error: `${member} is still starting` };
   const answer = await run.ask(slot.actor, question);
   return answer === undefined || answer === null ? notRunning : { slot, answer };
 }

@@ -4,7 +4,7 @@ import { NO_NODE, nodeId } from '#base/brand.ts';
 import type { MemberPersistence, PersistentState } from '#protocol/data/persistent-state.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { folderOf } from '#sim/files/member-files.ts';
-import { directoryOf } from '#sim/state/sim-member.ts';
+import { directoryOf, isLoaded } from '#sim/state/sim-member.ts';
 
 type RawState = Omit<PersistentState, 'vote'> & { readonly vote: bigint };
 
@@ -16,7 +16,7 @@ export function readPersistentStates(run: ReadableRun): Promise<readonly MemberP
   });
   return Promise.all(
     run.sim.core.slots.map(async (slot) => {
-      const memory = slot.life === 'up' || slot.life === 'frozen' ? slot.status : undefined;
+      const memory = isLoaded(slot) ? slot.status : undefined;
       const folder = folderOf(slot, directoryOf(slot));
       const disk = await run.ask(slot.actor, { type: 'durable', folder });
       return { name: slot.name, memory: memory && named(memory), disk: disk && named(disk) };

@@ -70,6 +70,7 @@ const RARE_REASONS: ReadonlySet<string> = new Set<WhyFact['type']>([
   'held-by-network',
   'inbox-full',
   'link-setting',
+  'loading',
   'needs-snapshot',
   'never-committed',
   'not-applied',

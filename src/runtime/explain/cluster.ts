@@ -28,7 +28,7 @@ import {
 } from '#runtime/explain/election.ts';
 import { hasLostQuorum, whyBehind, whyEntry, whyStale } from '#runtime/explain/replication.ts';
 import { cutBefore, processStatusAt, notServing } from '#runtime/explain/connectivity.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import { canRecoverFromDisk, memberTimeToSimTime } from '#sim/state/sim-member.ts';
 import { isDefaultLink } from '#sim/state/links.ts';
 import type { MemberRole } from '#protocol/frame.ts';
@@ -95,6 +95,9 @@ export function whyNoLeader(
   context: ExplainContext,
   near: SimMember | undefined,
 ): readonly WhyReason[] {
+  const loading = ({ name }: SimMember): WhyReason =>
+    stateReason(context, { type: 'loading', member: name });
+  if (near !== undefined && isStartingUp(near)) return [loading(near)];
   const asks =
     near ?? simMembers(context).find((slot) => slot.life === 'up') ?? simMembers(context)[0];
   if (asks === undefined) return [];
@@ -115,6 +118,7 @@ export function whyNoLeader(
       needed,
       of: voters.count,
     }),
+    ...living.filter(isStartingUp).map(loading),
     ...gone.flatMap((slot) =>
       feedReasons(context, processStatusAt(context, slot.actor, context.end).known),
     ),
@@ -253,6 +257,7 @@ function timeoutIn(context: ExplainContext, slot: SimMember): number | undefined
   if (
     status === undefined ||
     life !== 'up' ||
+    isStartingUp(slot) ||
     status.role === 'leader' ||
     !status.voters.includes(status.id)
   )

@@ -13,7 +13,7 @@ import {
 } from '#runtime/explain/context.ts';
 import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
 import { commitOf, whyCommitted } from '#runtime/explain/replication.ts';
-import { memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
+import { isStartingUp, memberTimeToSimTime, type SimMember } from '#sim/state/sim-member.ts';
 import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
 
 interface Explanation {
@@ -27,7 +27,9 @@ interface Explanation {
  * highest applied index.
  */
 function authoritativeMember(context: ExplainContext): SimMember | undefined {
-  const up = simMembers(context).filter((slot) => slot.life === 'up' && slot.status !== undefined);
+  const up = simMembers(context).filter(
+    (slot) => slot.life === 'up' && !isStartingUp(slot) && slot.status !== undefined,
+  );
   return (
     leaderOf(context) ?? up.sort((a, b) => (b.status?.applied ?? 0) - (a.status?.applied ?? 0))[0]
   );

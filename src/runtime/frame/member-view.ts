@@ -11,6 +11,7 @@ import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import {
   canRecoverFromDisk,
+  isStartingUp,
   memberTime,
   memberTimeToSimTime,
   type SimMember,
@@ -53,7 +54,7 @@ function timerOf(
   status: MemberStatus,
   heartbeatMicros: number,
 ): MemberView['timer'] {
-  if (status.role === 'leader' || slot.life !== 'up') return undefined;
+  if (status.role === 'leader' || slot.life !== 'up' || isStartingUp(slot)) return undefined;
   const at = (clock: number): number => memberTimeToSimTime(slot, clock);
   const left = Math.max(0, status.electionTimeout - status.electionElapsed - 1);
   const firesAt = status.nextTickAt + left * heartbeatMicros;
@@ -125,8 +126,12 @@ export function memberView(
   detail: MemberDetail = EMPTY_DETAIL,
 ): MemberView {
   const { config } = slot;
-  // A stopped member shows its last status, unless the data that it describes is gone.
-  const status = isDown(slot) && slot.disruption === 'wiped' ? undefined : slot.status;
+  // A stopped or loading member shows its last status, unless the data that it describes is gone.
+  const isGone =
+    slot.busy === 'loading'
+      ? slot.disruption === 'restored'
+      : isDown(slot) && slot.disruption === 'wiped';
+  const status = isGone ? undefined : slot.status;
   const name = (id: NodeId | undefined): string | undefined =>
     id === undefined || id === 0n ? undefined : actorNames.nodeName(id);
   const shown = status ?? NO_STATUS;
@@ -161,6 +166,7 @@ export function memberView(
     votes: shown.role === 'candidate' || shown.role === 'pre-candidate' ? detail.votes : [],
     progress: shown.role === 'leader' ? detail.progress : [],
     saving: slot.life === 'up' && (status?.saving ?? 0) !== 0,
+    ...(isStartingUp(slot) ? { isStarting: true } : {}),
     ...(inForce === undefined ? {} : { inForce }),
     ...(slot.ended === undefined ? {} : { ended: slot.ended }),
     ...(slot.life === 'up' || slot.life === 'frozen' || canRecoverFromDisk(slot)

@@ -1,7 +1,6 @@
 /** Answers the `objects` query, from the members' state and the clients' knowledge. */
 
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { isRunning } from '#base/process-status.ts';
 import { decodeSnapshotFile } from '#etcd/server/snapshot/read-file.ts';
 import { prefixRange } from '#protocol/data/key-range.ts';
 import type { DataCopy, ObjectChoice, ObjectView } from '#protocol/data/objects.ts';
@@ -21,13 +20,18 @@ import { readLeaseObjects, readLocks } from '#runtime/objects/read-locks-and-lea
 import { readWatches } from '#runtime/objects/read-watches.ts';
 import type { Files } from '#sim/state/files.ts';
 import { fileReaderConfig } from '#sim/state/releases.ts';
-import { directoryOf, isDataDirInitialized, type SimMember } from '#sim/state/sim-member.ts';
+import {
+  directoryOf,
+  isDataDirInitialized,
+  isLoaded,
+  type SimMember,
+} from '#sim/state/sim-member.ts';
 
 const ALL_KEYS = prefixRange(EMPTY_BYTES);
 
 /** Returns the newest leader, which alone counts leases down, or else the freshest member. */
 function sourceMember(run: ReadableRun): SimMember | undefined {
-  const running = run.sim.core.slots.filter(isRunning);
+  const running = run.sim.core.slots.filter(isLoaded);
   // A leader that has been replaced without knowing it has old data.
   const isOvertaken = (term: number, applied: number): boolean =>
     running.some(({ status }) => status && status.term > term && status.applied > applied);
@@ -63,7 +67,7 @@ function snapshotFiles({ sim: { core } }: ReadableRun): readonly DataCopy[] {
 
 async function readBackups(run: ReadableRun, { writes }: Knowledge): Promise<ObjectView> {
   const members = run.sim.core.slots.map(async (member): Promise<DataCopy> => {
-    const keys = isRunning(member) ? await readKeySet({ run, member }, ALL_KEYS) : undefined;
+    const keys = isLoaded(member) ? await readKeySet({ run, member }, ALL_KEYS) : undefined;
     // A restored directory moves to the member's disk only when the member starts.
     const restored = run.sim.core.files.do({ type: 'list', path: directoryOf(member) });
     const hasData =

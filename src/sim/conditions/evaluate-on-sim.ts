@@ -19,6 +19,8 @@ import { activeFaults } from '#sim/faults/registry.ts';
 import { momentOf, type MomentEvents } from '#sim/conditions/moment-events.ts';
 import { clientOfProcess, type ProcessEnd } from '#sim/state/sim-state.ts';
 import type { Simulator } from '#sim/simulator/simulator.ts';
+import { isStartingUp } from '#sim/state/sim-member.ts';
+import { NO_STATUS } from '#etcd/server/member/status.ts';
 
 /** Maximum number of keys scanned to find a prefix's owner. */
 const OWNER_KEYS_MAX = 1000;
@@ -81,7 +83,10 @@ export function evaluateOn(
 
 /** Returns the members that have ever started, with their actor numbers. */
 function membersOf(sim: Simulator): readonly (PredicateMember & { readonly actor: number })[] {
-  return sim.core.slots.flatMap(({ actor, name, life, status, cluster }) => {
+  return sim.core.slots.flatMap((slot) => {
+    const { actor, name, life, cluster } = slot;
+    const starting = isStartingUp(slot);
+    const status = slot.status ?? (starting ? NO_STATUS : undefined);
     if (status === undefined) return [];
     const clusterSize = cluster?.members.length ?? 0;
     return [
@@ -90,6 +95,7 @@ function membersOf(sim: Simulator): readonly (PredicateMember & { readonly actor
         name,
         alive: life === 'up' || life === 'frozen',
         frozen: life === 'frozen',
+        starting,
         status,
         clusterSize,
       },

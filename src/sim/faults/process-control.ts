@@ -13,6 +13,7 @@ import {
   databaseIn,
   memberTime,
   HEALTHY_DISK,
+  isStartingUp,
   wallOffset,
   type SimMember,
 } from '#sim/state/sim-member.ts';
@@ -71,6 +72,7 @@ function remoteOf(
   const urls = initialCluster
     .flatMap((member) => (member.name === name ? [] : member.peerUrls))
     .toSorted();
+  let lastKnown: RemoteCluster | undefined;
   for (const url of urls) {
     const peer = core.slots[routeTo(core, url) - 1];
     if (peer === undefined || peer === slot || peer.life !== 'up' || peer.cluster === undefined)
@@ -83,9 +85,12 @@ function remoteOf(
     if (peerTlsError(core, slot, peer) !== undefined) continue;
     // A preset cluster lists its members from the start, which does not prove that they have run.
     if (peer.config.presetCluster !== undefined && peer.status?.lastIndex === 0) continue;
-    if (peer.cluster.members.length > 0) return peer.cluster;
+    if (peer.cluster.members.length === 0) continue;
+    if (!isStartingUp(peer)) return peer.cluster;
+    // It may have missed membership changes, so it is the last resort.
+    lastKnown ??= peer.cluster;
   }
-  return undefined;
+  return lastKnown;
 }
 
 /** Kills a member's process and breaks its connections. */

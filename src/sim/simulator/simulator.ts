@@ -25,13 +25,14 @@ import { haltMember, startMember } from '#sim/faults/process-control.ts';
 import { canonicalCommand, type CommandError } from '#sim/commands/command-schema.ts';
 import { toGrid } from '#sim/state/links.ts';
 import {
-  memberTime,
-  markDataDirInitialized,
   databaseIn,
-  recordDatabaseFacts,
-  setDatabase,
-  reseedSimMember,
+  isStartingUp,
+  markDataDirInitialized,
+  memberTime,
   memberTimeToSimTime,
+  recordDatabaseFacts,
+  reseedSimMember,
+  setDatabase,
   type SimMember,
 } from '#sim/state/sim-member.ts';
 import type { MemberResult, MemberWork } from '#sim/state/member-host.ts';
@@ -546,8 +547,9 @@ export class Simulator {
     const { status, cluster } = output;
     const { slotById } = this.#core;
     slot.nextEvent = output.nextEvent;
-    if (cluster !== undefined) slot.cluster = cluster;
     slot.busy = output.busy;
+    if (cluster !== undefined && (!isStartingUp(slot) || cluster.id !== slot.cluster?.id))
+      slot.cluster = cluster;
     if (output.busy === 'loading' && output.halt === undefined && slot.status !== undefined)
       slot.status = {
         ...slot.status,

@@ -3,7 +3,7 @@
  * member itself runs in a host.
  */
 
-import type { Disruption, ProcessStatus } from '#base/process-status.ts';
+import { isRunning, type Disruption, type ProcessStatus } from '#base/process-status.ts';
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type {
   Busy,
@@ -236,6 +236,9 @@ export const isBusy = ({ life, busy }: SimMember): boolean => busy !== undefined
 /** Reports whether a member is still reading a large data directory. */
 export const isStartingUp = ({ busy }: SimMember): boolean =>
   busy === 'loading' || busy === 'replaying';
+
+/** Reports whether a member has a process, possibly frozen, whose state can be read. */
+export const isLoaded = (slot: SimMember): boolean => isRunning(slot) && !isStartingUp(slot);
 
 /** Switches the member's disk and future processes to a different seed. */
 export function reseedSimMember(slot: SimMember, seed: number): void {

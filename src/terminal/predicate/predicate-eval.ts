@@ -36,6 +36,8 @@ export interface PredicateMember {
   /** Whether its process is running, including while frozen. */
   readonly alive: boolean;
   readonly frozen: boolean;
+  /** Whether it is still reading its data directory. */
+  readonly starting?: boolean;
   /** Cluster size as this member knows it, including unstarted members. */
   readonly clusterSize: number;
   /** The running process's status, or the last known one. */
@@ -336,8 +338,11 @@ function changes(p: Extract<Predicate, { readonly type: 'changes' }>, sim: Predi
       return sim.changed(p, '', `${sim.outcomes(of.outcome)}`);
     default: {
       // Evaluate every member so that all their values are recorded.
-      return holds(sim, scope, (member, i) =>
-        sim.changed(p, member.name, valueOf(sim, of, member, i)),
+      return holds(
+        sim,
+        scope,
+        (member, i) =>
+          member.starting !== true && sim.changed(p, member.name, valueOf(sim, of, member, i)),
       );
     }
   }
@@ -346,28 +351,35 @@ function changes(p: Extract<Predicate, { readonly type: 'changes' }>, sim: Predi
 const leadersOf = (sim: PredicateSim): number =>
   sim.members().filter((m) => live(m) && m.status.role === 'leader').length;
 
-/** Returns whether a condition currently holds. */
-export function evaluate(p: Predicate, sim: PredicateSim): boolean {
+/**
+ * Returns whether a condition currently holds.
+ * @param isNegated whether it is inside an odd number of `not`s
+ */
+export function evaluate(p: Predicate, sim: PredicateSim, isNegated = false): boolean {
   switch (p.type) {
     case 'and': {
-      const left = evaluate(p.left, sim);
-      return (left || tracksChanges(p.right)) && evaluate(p.right, sim) && left;
+      const left = evaluate(p.left, sim, isNegated);
+      return (left || tracksChanges(p.right)) && evaluate(p.right, sim, isNegated) && left;
     }
     case 'or': {
-      const left = evaluate(p.left, sim);
-      return (left && !tracksChanges(p.right)) || evaluate(p.right, sim) || left;
+      const left = evaluate(p.left, sim, isNegated);
+      return (left && !tracksChanges(p.right)) || evaluate(p.right, sim, isNegated) || left;
     }
     case 'not':
-      return !evaluate(p.operand, sim);
+      return !evaluate(p.operand, sim, !isNegated);
     default:
-      return evaluateStatement(p, sim);
+      return evaluateStatement(p, sim, isNegated);
   }
 }
 
 function evaluateStatement(
   p: Exclude<Predicate, { readonly type: 'and' | 'or' | 'not' }>,
   sim: PredicateSim,
+  isNegated: boolean,
 ): boolean {
+  // The unknown state of a starting member must never be the reason that a condition holds.
+  const stateHolds = (scope: MemberScope, test: Parameters<typeof holds>[2]): boolean =>
+    holds(sim, scope, (m, i) => (m.starting === true ? isNegated : test(m, i)));
   switch (p.type) {
     case 'has-leader':
       return findQuorumLeader(sim.members()) !== undefined;
@@ -382,12 +394,11 @@ function evaluateStatement(
     case 'liveness':
       return liveness(sim, p.what, p.node);
     case 'number':
-      return holds(sim, p.scope, (m, i) =>
+      return stateHolds(p.scope, (m, i) =>
         compare(quantity(sim, m, i, p.quantity), p.comparison, p.value),
       );
     case 'role':
-      return holds(
-        sim,
+      return stateHolds(
         p.scope,
         (m) =>
           (p.role === 'learner'
@@ -395,14 +406,14 @@ function evaluateStatement(
             : !m.status.learner && m.status.role === p.role) === p.equal,
       );
     case 'vote':
-      return holds(sim, p.scope, (m) => isVoteFor(sim.members(), m, p.node) === p.equal);
+      return stateHolds(p.scope, (m) => isVoteFor(sim.members(), m, p.node) === p.equal);
     case 'key':
-      return holds(sim, p.scope, (_, i) => {
+      return stateHolds(p.scope, (_, i) => {
         const value = sim.keyValue(i, p.key);
         return (p.value === undefined ? value !== undefined : value === p.value) === p.equal;
       });
     case 'entry':
-      return holds(sim, p.scope, (_, i) =>
+      return stateHolds(p.scope, (_, i) =>
         compare(sim.entryTerm(i, p.index), p.comparison, p.value),
       );
     case 'messages': {
@@ -413,17 +424,17 @@ function evaluateStatement(
     case 'faults':
       return compare(sim.countActiveFaults(p.node), p.comparison, p.value);
     case 'alarm':
-      return holds(sim, p.scope, (_, i) =>
+      return stateHolds(p.scope, (_, i) =>
         p.alarm === 'any' ? sim.alarms(i).length > 0 : sim.alarms(i).includes(p.alarm),
       );
     case 'lease':
-      return holds(sim, p.scope, (_, i) => sim.leases(i).includes(p.id));
+      return stateHolds(p.scope, (_, i) => sim.leases(i).includes(p.id));
     case 'lease-of':
-      return holds(sim, p.scope, (_, i) => (sim.leaseOf(i, p.key) === p.lease) === p.equal);
+      return stateHolds(p.scope, (_, i) => (sim.leaseOf(i, p.key) === p.lease) === p.equal);
     case 'owner':
-      return holds(sim, p.scope, (_, i) => (sim.owner(i, p.prefix) === p.key) === p.equal);
+      return stateHolds(p.scope, (_, i) => (sim.owner(i, p.prefix) === p.key) === p.equal);
     case 'metric':
-      return holds(sim, p.scope, (_, i) => compare(sim.metric(i, p.name), p.comparison, p.value));
+      return stateHolds(p.scope, (_, i) => compare(sim.metric(i, p.name), p.comparison, p.value));
     case 'outcome': {
       if (p.process === 'any') return sim.outcomes(p.outcome) > 0 === p.equal;
       const outcome = sim.outcome(p.process);

@@ -182,6 +182,8 @@ export class LiveChecks {
       known.restores !== restores ||
       known.cluster !== id
     ) {
+      // A process that ended before it had loaded this store leaves the status of the old one.
+      if (known !== undefined && !isRunning(slot)) return;
       this.#stores.set(actor, { folder: config.folder, restores, cluster: id });
       if (known !== undefined) cluster.forget();
     }

@@ -401,7 +401,10 @@ export interface StepOutput {
   /** Empty while the member is loading, or if it failed to start. */
   readonly status: MemberStatus;
   readonly busy?: Busy | undefined;
-  /** This member's view of the cluster. Only set if the step changed it. */
+  /**
+   * This member's view of the cluster. Only set if the step changed it. A member that is loading or
+   * replaying knows only the ID.
+   */
   readonly cluster?: RemoteCluster | undefined;
   /** Only set if the step changed it. */
   readonly database?: DatabaseMetadata | undefined;

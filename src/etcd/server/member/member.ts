@@ -68,6 +68,7 @@ import { onLeaderUnreachable } from '#etcd/server/proposals/forwarded-calls.ts';
 import { isStartupCheckpoint, Startup } from '#etcd/server/member/startup.ts';
 import { NO_STATUS, statusOf } from '#etcd/server/member/status.ts';
 import type { DigestInspection } from '#etcd/server/contract/inspection.ts';
+import { peekMetadata } from '#etcd/wal/scan-wal.ts';
 
 /** Delivers watch events, and runs internal calls until each is waiting for a later step. */
 function settle(server: ServerState): void {
@@ -132,11 +133,19 @@ export class Member {
     info: StartInfo,
     disk: Disk,
   ): { readonly member: Member | undefined; readonly output: StepOutput } {
-    const startup = new Startup(config, info, folderDisk(disk, config.folder));
+    const own = folderDisk(disk, config.folder);
+    const startup = new Startup(config, info, own);
     const member = new Member(startup);
     const output = member.#runStartup(startup, undefined);
     const hasFailed = output.halt !== undefined && startup.server === undefined;
-    return { member: hasFailed ? undefined : member, output };
+    if (hasFailed) return { member: undefined, output };
+    // The checkers must know which cluster the calls and entries of a long startup belong to.
+    const known = output.cluster === undefined ? peekMetadata(own) : undefined;
+    if (known === undefined) return { member, output };
+    return {
+      member,
+      output: { ...output, cluster: { id: formatId(known.clusterId), members: [] } },
+    };
   }
 
   /**

@@ -110,6 +110,7 @@ export const englishClient = {
     title: 'Each member’s copy of the keys',
     empty: 'No keys yet. Send a put to see each member’s copy here.',
     pending: 'Each member’s copy appears here once the put is applied.',
+    loading: 'The keys appear here once a member has loaded its data.',
     allDown: 'Every member is down. Restart one to see its keys.',
     down: 'down',
     missing: 'missing',

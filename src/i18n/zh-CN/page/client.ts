@@ -105,6 +105,7 @@ export const chineseClient: typeof englishClient = {
     title: '各成员的键副本',
     empty: '还没有键。发送一次写入，这里就会显示各成员的副本。',
     pending: '写入应用后，这里就会显示各成员的副本。',
+    loading: '成员加载完数据后，键会显示在这里。',
     allDown: '所有成员都已停止。重启一个即可查看它的键。',
     down: '已停止',
     missing: '缺失',

@@ -151,6 +151,7 @@ export const NETWORK_CLAIMS: Claims<
   | 'dropped-by-user'
   | 'inbox-full'
   | 'crash'
+  | 'loading'
   | 'restart-helps'
 > = {
   message: ({ from, to, state, micros, loss }, m) => {
@@ -233,6 +234,8 @@ export const NETWORK_CLAIMS: Claims<
   crash: ({ member, reason }, m) =>
     m.memberWas(member, ({ crash }) => crash === reason) ||
     (m.recorded?.event.type === 'member-crashed' && m.recorded.event.reason === reason),
+  loading: ({ member }, m) =>
+    m.memberWas(member, ({ busy }) => busy === 'loading' || busy === 'replaying'),
   // It has an intact disk and is still a member.
   'restart-helps': ({ member }, m) =>
     m.memberWas(

@@ -40,7 +40,10 @@ export type RecordedRaftEvent<K extends RaftEventType> = RecordedEvent<
 
 /** A member's state after a step. */
 export type SimMemberSnapshot = Readonly<
-  Pick<SimMember, 'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config'>
+  Pick<
+    SimMember,
+    'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config' | 'busy'
+  >
 > & {
   readonly life: ProcessStatus;
   readonly status: MemberStatus | undefined;
@@ -117,7 +120,7 @@ export class Witness {
       return found.length === 0 ? NO_WAYS : new Set(found.map(({ from, to }) => `${from}>${to}`));
     };
     const slots = core.slots.map(
-      ({ actor, name, crash, ended, disk, begun, clock, config, life, status }) => {
+      ({ actor, name, crash, ended, disk, begun, clock, config, busy, life, status }) => {
         this.#names.set(actor, name);
         return {
           actor,
@@ -128,6 +131,7 @@ export class Witness {
           begun: begun.length === 0 ? [] : [...begun],
           clock,
           config,
+          busy,
           life,
           status,
         };

@@ -87,6 +87,7 @@ function keyCopiesVersion(state: PlaygroundState): string {
     currentBranch(branches),
     frame?.members.map((each) => [
       each.life,
+      each.isStarting,
       each.incarnation,
       each.revision,
       each.compactRevision,
@@ -119,8 +120,12 @@ export function KeyTable(): JSX.Element | undefined {
     const { cutOff } = summarizeCluster(frame);
     return cutOff.length > 0 && !cutOff.includes(frame.headline.leader);
   });
+  const isLoading = useAppState(
+    ({ frame }) => frame?.members.some(({ isStarting }) => isStarting === true) === true,
+  );
   const { members = [], rows = [] } = table ?? {};
   if (rows.length === 0) {
+    if (isLoading) return <p className="key-table quiet">{client.copies.loading}</p>;
     const isAllDown = members.length > 0 && members.every(({ isDown }) => isDown);
     return (
       <p className="key-table quiet">

@@ -11,7 +11,7 @@ import { Button } from '#web/shared/components/Button.tsx';
 import { Stack } from '#web/shared/components/Flex.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
-import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useLiveQuery } from '#web/shared/hooks/use-live-query.ts';
 import '#web/shared/styles/sections.css';
 import '#web/features/member/inspector.css';
@@ -44,11 +44,19 @@ function useInspection(name: string): MemberInspection | undefined {
   return useLiveQuery(`inspect/${name}`, () => explainer.inspectMember(name));
 }
 
+function Unavailable({ name }: { readonly name: string }): JSX.Element {
+  const messages = useMessages(englishInspect).member;
+  const isStarting = useAppState(
+    ({ frame }) => frame?.members.find((member) => member.name === name)?.isStarting === true,
+  );
+  return <p className="empty">{isStarting ? messages.loading : messages.notRunning}</p>;
+}
+
 function State({ name }: { readonly name: string }): JSX.Element {
   const messages = useMessages(englishInspect).member;
   const { names } = useMessages();
   const found = useInspection(name);
-  if (found === undefined) return <p className="empty">{messages.notRunning}</p>;
+  if (found === undefined) return <Unavailable name={name} />;
   const entries = found.saves.reduce((sum, save) => sum + save.entries, 0);
   return (
     <DescriptionList
@@ -77,7 +85,7 @@ function Disk({ name }: { readonly name: string }): JSX.Element {
   const messages = useMessages(englishInspect).member;
   const { names } = useMessages();
   const found = useInspection(name);
-  if (found === undefined) return <p className="empty">{messages.notRunning}</p>;
+  if (found === undefined) return <Unavailable name={name} />;
   const { disk } = found;
   return (
     <>
@@ -185,7 +193,7 @@ function Metrics({ name }: { readonly name: string }): JSX.Element {
   const messages = useMessages(englishInspect).member;
   const { explainer } = useActions();
   const text = useLiveQuery(`metrics/${name}`, () => explainer.memberMetrics(name));
-  if (text === undefined || text === '') return <p className="empty">{messages.notRunning}</p>;
+  if (text === undefined || text === '') return <Unavailable name={name} />;
   const lines = text.split('\n');
   const first = FIRST_METRICS.flatMap((metric) => {
     const line = lines.find((each) => each.startsWith(`${metric} `));
