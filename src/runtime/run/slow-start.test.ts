@@ -86,22 +86,35 @@ describe('a condition', () => {
   ])('is not met by a restart: %s', (condition) => {
     play(
       3,
-      `play kill 2\nplay restart 2\nplay until '${condition}' --within 1s\nexpect was not met`,
+      `play kill 2\n@5s play restart 2\nplay until '${condition}' --within 1s\nexpect was not met`,
     );
   });
 
   it('on all members waits for one that is starting', () => {
-    const slots = play(3, `play kill 2\nplay restart 2\nplay until 'revision = 3 on all'`);
+    const slots = play(3, `play kill 2\n@5s play restart 2\nplay until 'revision = 3 on all'`);
     expect(slots.filter(isStartingUp)).toHaveLength(0);
   });
 
   it('sees the log of a member that is starting', () => {
     const slots = play(
       3,
-      `play kill 2\nplay restart 2\nplay until 'log "restarting local member"'`,
+      `play kill 2\n@5s play restart 2\nplay until 'log "restarting local member"'`,
     );
     expect(slots[1]?.busy).toBe('replaying');
   });
+});
+
+it('a scenario continues after a restart once the member has its data, unless it is timed', () => {
+  play(
+    3,
+    `play kill 2
+    play restart 2
+    play until 'key "a" = "2" on etcd-2' --within 1ms
+    play kill 2
+    @10s play restart 2
+    play status
+    expect etcd-2  loading`,
+  );
 });
 
 it('a new member gets the membership from a peer that has started', () => {
@@ -113,7 +126,7 @@ it('a new member gets the membership from a peer that has started', () => {
     at etcd-2: etcdctl member add etcd-4 --learner --peer-urls http://127.0.0.1:2680
     play kill 1
     play run 1s
-    play restart 1
+    @20s play restart 1
     play start etcd-4
     play until 'key "a" = "2" on etcd-4'`,
   );

@@ -5,7 +5,7 @@ import { parsePlay } from '#sim/commands/play-command.ts';
 import { PLAY_HELP } from '#sim/commands/play-help.ts';
 import { activeFaults } from '#sim/faults/registry.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
-import type { SimMember } from '#sim/state/sim-member.ts';
+import { isStartingUp, type SimMember } from '#sim/state/sim-member.ts';
 import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';
@@ -59,6 +59,8 @@ export interface PlayEnvironment {
   readonly isFromDisks?: (() => boolean) | undefined;
   /** Whether a user is typing. Their runs are stored, so they must stay within the limits. */
   readonly interactive?: boolean;
+  /** Whether a command waits for the members that it starts, so the next line can rely on them. */
+  readonly waitsForStartup?: boolean;
   /** Called when the simulator refuses a command. */
   readonly onRefused?: (error: CommandError) => void;
   /** Handles `play possible`, which runs its own cluster. */
@@ -101,7 +103,8 @@ function formatClusterStatus(sim: Simulator): string {
 function rowOf(slot: SimMember, nameOf: (id: bigint) => string): readonly string[] {
   const { status } = slot;
   if (status === undefined) return [slot.name, slot.life, '-', '-', '-', '-', '-', '-'];
-  const state = slot.life === 'up' ? status.role : slot.life;
+  const role = isStartingUp(slot) ? 'loading' : status.role;
+  const state = slot.life === 'up' ? role : slot.life;
   return [
     slot.name,
     state,
@@ -172,11 +175,17 @@ function* newRun(options: RunOptionsInput, place: PlayEnvironment): Task<number,
 /** Submits commands for the same step, and waits until they are applied or refused. */
 function* submit(commands: readonly SimCommand[], place: PlayEnvironment): Task<number, JobWait> {
   const refusals: string[] = [];
+  const { core } = place.sim();
+  const { starts } = core;
   for (const command of commands) {
     const result = place.sim().submit(command, (message) => refusals.push(message));
     if (result.type === 'error') return yield* refuse(result, place);
   }
   yield wait({ type: 'applied' });
+  const isReady = (): boolean =>
+    !core.slots.some((slot) => slot.startedAs > starts && slot.life === 'up' && isStartingUp(slot));
+  if (place.waitsForStartup === true && !isReady())
+    yield wait({ type: 'process', process: 'play', isReady });
   const [refusal] = refusals;
   return refusal === undefined ? 0 : yield* refuse({ type: 'error', message: refusal }, place);
 }

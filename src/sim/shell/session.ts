@@ -338,6 +338,7 @@ export class ShellSession {
       isFromDisks,
       possible,
       interactive,
+      waitsForStartup: !interactive,
       onRefused,
     });
   }
