@@ -40,6 +40,8 @@ export interface Finding {
   readonly isCertain: boolean;
   /** Whether all its evidence is about clients, which never justifies a procedure. */
   readonly isClientOnly?: boolean;
+  /** Whether later input shows that the problem has ended, so that it needs no repair. */
+  readonly isOver?: boolean;
   readonly values: Values;
   /** The only values that the commands of its procedures may use. */
   readonly targets: ProvenTargets;
