@@ -116,7 +116,7 @@ function findProblems(rules: readonly Rule[], facts: Facts): Candidate[] {
 
 export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
   const ranked = rankFindings(findProblems(rules, facts));
-  const setup = detectSetup(facts);
+  const setup = detectSetup(facts, ranked);
   return ranked.map((found) => {
     const { rule, member, role, evidence, values = {}, isCertain = true } = found;
     const known = Object.entries(values).filter(([, value]) => value !== undefined);

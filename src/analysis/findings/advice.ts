@@ -57,7 +57,7 @@ export interface ProcedureText {
   /** Says which platform the steps are for, or that etcd's own steps do not apply. */
   readonly platforms: Readonly<Record<Platform, string>>;
   readonly notes: Readonly<
-    Record<'member' | 'everyMember' | 'placeholders' | 'allEndpoints', string>
+    Record<'member' | 'everyMember' | 'placeholders' | 'allEndpoints' | 'auth', string>
   >;
   readonly steps: {
     readonly [Id in StepId]: Id extends StepWith<'destroys'> ? TextWithWarning : string;
@@ -78,4 +78,6 @@ export interface AdviceCatalog {
     AreaText<'config'>;
   readonly sharedSteps: Readonly<Record<SharedStepId, string>>;
   readonly procedures: ProcedureText;
+  /** Replaces the steps of a finding that `isOver`. */
+  readonly over: string;
 }

@@ -46,3 +46,12 @@ export const CAUSES = [
 ] as const;
 
 export type Cause = (typeof CAUSES)[number];
+
+/** Causes that leave a member unable to run with its data. */
+export const UNUSABLE_DATA: readonly Cause[] = [
+  'wal-damaged',
+  'db-damaged',
+  'disk-failing',
+  'data-lost',
+  'member-removed',
+];

@@ -23,8 +23,7 @@ function tlsFlags(template: string, { setup, values }: Finding): string {
   return ` ${fill(template.startsWith('curl') ? needed.replaceAll('=', ' ') : needed, values)}`;
 }
 
-/** Fills in the values, and adds what the cluster's release and TLS settings require. */
-export function fillCommand(template: string, values: Values, finding: Finding): string {
+function fillPart(template: string, values: Values, finding: Finding): string {
   const [request = ''] = CLIENT_REQUEST.exec(template) ?? [];
   const isV2Default = template.startsWith('etcdctl ') && isBefore(finding.setup, '3.4');
   return (
@@ -34,3 +33,10 @@ export function fillCommand(template: string, values: Values, finding: Finding):
     fill(template.slice(request.length), values)
   );
 }
+
+/** Fills in the values, and adds what the cluster's release and TLS settings require. */
+export const fillCommand = (template: string, values: Values, finding: Finding): string =>
+  template
+    .split(' && ')
+    .map((part) => fillPart(part, values, finding))
+    .join(' && ');

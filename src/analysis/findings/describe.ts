@@ -7,7 +7,7 @@ import type {
   StepText,
 } from '#analysis/findings/advice.ts';
 import { STEPS_BY_RULE } from '#analysis/findings/advice/by-rule.ts';
-import { SHARED_STEPS, type Step } from '#analysis/findings/advice/steps.ts';
+import { SHARED_STEPS, type RuleSteps, type Step } from '#analysis/findings/advice/steps.ts';
 import { fillCommand, unknown } from '#analysis/findings/commands.ts';
 import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
 import { planProcedures, type Plan } from '#analysis/findings/procedures/plan.ts';
@@ -67,7 +67,7 @@ function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): D
   const { platform } = finding.setup;
   const { title, when } = text.headings[id];
   const isOwn = !plan.isManaged;
-  const controlsMember = !['reclaim-space', 'update-peer-url'].includes(id);
+  const controlsMember = plan.steps.some((step) => step.id === 'copyData');
   const open = plan.steps
     .flatMap(({ command = '' }) => placeholdersIn(command))
     .filter((name) => !canFill(`{${name}}`, targets));
@@ -78,6 +78,7 @@ function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): D
     ...(isOwn && controlsMember ? [text.notes.member] : []),
     ...(isOwn && open.length > 0 ? [text.notes.placeholders] : []),
     ...(open.includes('allEndpoints') ? [text.notes.allEndpoints] : []),
+    ...(plan.steps.some(({ command }) => command?.includes('etcdctl --')) ? [text.notes.auth] : []),
   ];
   return {
     id,
@@ -90,27 +91,40 @@ function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): D
   };
 }
 
+/** The only member has no others, and replacing a member starts with these checks. */
+const ABOUT_OTHERS: ReadonlySet<string> = new Set(['checkOthersHealth', 'listMembers']);
+const NO_STEPS: RuleSteps = { check: [], fix: [] };
+
 export function describeFinding(finding: Finding, catalog: AdviceCatalog): Description {
   const { rule } = finding;
-  const { check, fix, procedures = [] } = assertDefined(STEPS_BY_RULE.get(rule), `rule ${rule}`);
+  const isOver = finding.isOver === true;
+  const {
+    check,
+    fix,
+    procedures = [],
+  } = isOver ? NO_STEPS : assertDefined(STEPS_BY_RULE.get(rule), `rule ${rule}`);
   const advice = assertDefined(ownValue<RuleText>(catalog.rules, rule), `advice for rule ${rule}`);
   const values: Values = { member: finding.member, ...finding.values };
   const usable = (template: string): boolean => canFill(template, values);
+  const plans = planProcedures(procedures, finding);
+  const hasOthersChecked =
+    finding.setup.isOnlyMember || plans.some(({ id }) => id === 'replace-member');
   const steps = (all: readonly (Step | string)[]): DescribedStep[] =>
     all.flatMap((step) => {
       const { id, command }: Step =
         typeof step === 'string' ? { id: step, ...ownValue(SHARED_STEPS, step) } : step;
       const words = assertDefined(advice.steps?.[id] ?? ownValue(catalog.sharedSteps, id), id);
+      if (hasOthersChecked && ABOUT_OTHERS.has(id)) return [];
       return usable(sentenceOf(words)) ? [describeStep(words, command, values, finding)] : [];
     });
   return {
     title: fill(assertDefined(advice.title.find(usable), `title of ${rule}`), values),
-    what: advice.what.filter(usable).map((sentence) => fill(sentence, values)),
+    what: [...advice.what, ...(isOver ? [catalog.over] : [])]
+      .filter(usable)
+      .map((sentence) => fill(sentence, values)),
     doubt: finding.isCertain || advice.doubt === undefined ? undefined : fill(advice.doubt, values),
     check: steps(check),
     fix: steps(fix),
-    procedures: planProcedures(procedures, finding).map((plan) =>
-      describeProcedure(plan, finding, catalog.procedures),
-    ),
+    procedures: plans.map((plan) => describeProcedure(plan, finding, catalog.procedures)),
   };
 }

@@ -9,6 +9,7 @@ import {
   fileDetails,
   noFindingsText,
   printable,
+  standingOf,
 } from '#analysis/findings/report/lines.ts';
 import { masked, withoutSecrets } from '#analysis/findings/report/sanitize.ts';
 import type { RichText } from '#base/text/text-span.ts';
@@ -78,7 +79,7 @@ function findingBlocks(
   const { title, what, doubt, check, fix, procedures } = describeFinding(finding, advice);
   const evidence = finding.evidence.map((one) => evidenceLine(one, files));
   return [
-    `### ${labels[finding.role]}${labels.colon}${inline(title)}`,
+    `### ${labels[standingOf(finding)]}${labels.colon}${inline(title)}`,
     `${code(finding.cause)} · ${what.map(inline).join(labels.space)}`,
     ...(doubt === undefined ? [] : [`**${labels.uncertain}**${labels.colon}${inline(doubt)}`]),
     ...(evidence.length === 0 ? [] : [block('text', evidence)]),

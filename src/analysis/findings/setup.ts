@@ -18,10 +18,12 @@ export interface Setup {
   readonly tls: 'none' | 'server' | 'mutual';
   /** Whether any member keeps its WAL outside its `member` directory. */
   readonly hasWalDir: boolean;
-  /** Whether a member list shows a cluster of one. `--initial-cluster` does not prove this. */
+  /** Whether the cluster last had one member. `--initial-cluster` does not prove this. */
   readonly isOnlyMember: boolean;
   /** Whether the cluster last had two voters and no learner, so that a quorum needs both. */
   readonly isPair: boolean;
+  /** Whether so many voters have unusable data that the rest cannot form a quorum. */
+  readonly hasLostMajority: boolean;
 }
 
 export const isManaged = (platform: Platform): platform is ManagedPlatform =>

@@ -32,4 +32,5 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
   },
   sharedSteps,
   procedures,
+  over: 'This problem is over, so it needs no repair.',
 });

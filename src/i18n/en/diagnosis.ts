@@ -65,6 +65,7 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
     first: 'Most likely cause',
     cause: 'Another cause',
     consequence: 'Consequence',
+    resolved: 'Resolved',
     uncertain: 'not certain',
     evidence: 'Evidence',
     times: (times: number): string => `× ${times.toLocaleString('en')}`,

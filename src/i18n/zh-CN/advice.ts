@@ -31,4 +31,5 @@ export const messages: AdviceCatalog = {
   },
   sharedSteps,
   procedures,
+  over: '该问题已经结束，无需修复。',
 };

@@ -60,6 +60,7 @@ export const messages: typeof englishDiagnosis = {
     first: '最可能的原因',
     cause: '其他原因',
     consequence: '后果',
+    resolved: '已解决',
     uncertain: '尚不确定',
     evidence: '证据',
     times: (times) => `× ${number(times)}`,

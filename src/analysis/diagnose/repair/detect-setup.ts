@@ -2,6 +2,8 @@
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { latest } from '#analysis/diagnose/facts/starts.ts';
+import type { Candidate } from '#analysis/diagnose/rank-findings.ts';
+import { UNUSABLE_DATA } from '#analysis/findings/cause.ts';
 import type { KnownMember, Values } from '#analysis/findings/diagnosis.ts';
 import { isManaged, releaseOrder, type Platform, type Setup } from '#analysis/findings/setup.ts';
 import { parseInitialCluster } from '#analysis/logs/messages/identity.ts';
@@ -47,25 +49,56 @@ export function separateWalDir({ flags }: KnownMember): string | undefined {
   return path === '' || path?.endsWith('/member/wal') === true ? undefined : path;
 }
 
-function isPair(facts: Facts): boolean {
-  const { members, status } = facts;
-  if (members.length > 2) return false;
-  // If the damaged member has been removed already, the two that remain have a quorum.
-  const areAll = (ids: readonly string[]): boolean =>
-    ids.length === 2 && members.every(({ id }) => id === undefined || ids.includes(id));
-  const listed = status.memberLists.at(-1);
-  if (listed !== undefined)
-    return areAll(listed.map(({ id }) => id)) && !listed.some((one) => one.isLearner);
-  const { voters, learners } = latest(facts.occurrences(CONFIGURATION_SWITCHED))?.values ?? {};
-  if (voters !== undefined) return areAll(hexIds(voters)) && learners === undefined;
-  // Both must agree, because the second member to join a larger cluster also lists two.
-  const listsTwo = ({ flags }: KnownMember): boolean =>
-    parseInitialCluster(flags['initial-cluster']).length === 2;
-  return members.filter(listsTwo).length === 2;
+interface Membership {
+  readonly voters: readonly string[];
+  readonly hasLearner: boolean;
 }
 
-export function detectSetup(facts: Facts): Setup {
-  const { members, files, configured, status } = facts;
+/** Returns the membership in the last member list, or else in the last Raft configuration. */
+function lastMembership({ status, occurrences }: Facts): Membership | undefined {
+  const listed = status.memberLists.at(-1);
+  if (listed !== undefined) {
+    const voters = listed.filter(({ isLearner }) => isLearner !== true).map(({ id }) => id);
+    return { voters, hasLearner: voters.length < listed.length };
+  }
+  // A member that replays its log starts from an empty configuration, and may crash right there.
+  const logged = occurrences(CONFIGURATION_SWITCHED).filter(
+    ({ values }) => hexIds(values['voters'] ?? '').length > 0,
+  );
+  const { voters, learners } = latest(logged)?.values ?? {};
+  if (voters === undefined) return undefined;
+  return { voters: hexIds(voters), hasLearner: learners !== undefined };
+}
+
+/** Returns how many members the cluster has, if they are all voters and include every known one. */
+function sizeOf(members: readonly KnownMember[], last: Membership | undefined): number | undefined {
+  if (last === undefined) {
+    // Both must agree, because the second member to join a larger cluster also lists two.
+    const listsTwo = ({ flags }: KnownMember): boolean =>
+      parseInitialCluster(flags['initial-cluster']).length === 2;
+    return members.length === 2 && members.every(listsTwo) ? 2 : undefined;
+  }
+  const { voters, hasLearner } = last;
+  // If the damaged member has been removed already, those that remain have a quorum.
+  const areAll = members.every(({ id }) => id === undefined || voters.includes(id));
+  return areAll && !hasLearner && members.length <= voters.length ? voters.length : undefined;
+}
+
+function hasLostMajority(
+  members: readonly KnownMember[],
+  last: Membership | undefined,
+  found: readonly Candidate[],
+): boolean {
+  const failed = new Set(
+    found.flatMap(({ rule, member }) => (UNUSABLE_DATA.includes(rule.cause) ? [member] : [])),
+  );
+  return failed.size > 1 && 2 * failed.size >= Math.max(members.length, last?.voters.length ?? 0);
+}
+
+export function detectSetup(facts: Facts, found: readonly Candidate[]): Setup {
+  const { members, files, configured } = facts;
+  const last = lastMembership(facts);
+  const size = sizeOf(members, last);
   const platform = detectPlatform(facts);
   const [version] = [...members, ...files, ...configured]
     .flatMap((one) => (Number.isNaN(releaseOrder(one.version)) ? [] : (one.version ?? [])))
@@ -75,8 +108,9 @@ export function detectSetup(facts: Facts): Setup {
     version,
     tls: detectTls(facts, platform),
     hasWalDir: members.some((member) => separateWalDir(member) !== undefined),
-    isOnlyMember: members.length === 1 && status.memberLists.at(-1)?.length === 1,
-    isPair: isPair(facts),
+    isOnlyMember: size === 1,
+    isPair: size === 2,
+    hasLostMajority: hasLostMajority(members, last, found),
   };
 }
 

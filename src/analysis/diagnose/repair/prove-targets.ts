@@ -14,19 +14,10 @@ import {
 } from '#analysis/diagnose/facts/starts.ts';
 import type { Candidate } from '#analysis/diagnose/rank-findings.ts';
 import { hasFormat, separateWalDir } from '#analysis/diagnose/repair/detect-setup.ts';
-import type { Cause } from '#analysis/findings/cause.ts';
+import { UNUSABLE_DATA, type Cause } from '#analysis/findings/cause.ts';
 import type { KnownMember } from '#analysis/findings/diagnosis.ts';
 import type { ProvenTargets } from '#analysis/findings/procedures/targets.ts';
 import type { Setup } from '#analysis/findings/setup.ts';
-
-/** Causes that leave a member unable to run with its data. */
-const UNUSABLE_DATA: readonly Cause[] = [
-  'wal-damaged',
-  'db-damaged',
-  'disk-failing',
-  'data-lost',
-  'member-removed',
-];
 
 /** Causes with which a running member may have the wrong data. */
 const DIVERGED: readonly Cause[] = [
@@ -152,10 +143,7 @@ export function proveTargets(
   const faulty = provenFaulty(found, facts);
   if (faulty === undefined || hasEmptiedPeers(faulty, found, facts)) return shared;
   // If half of the members have failed, a failed one may hold the only copy of some writes.
-  const failed = new Set(
-    all.flatMap(({ rule, member }) => (UNUSABLE_DATA.includes(rule.cause) ? [member] : [])),
-  );
-  if (failed.size > 1 && 2 * failed.size >= members.length) return shared;
+  if (setup.hasLostMajority) return shared;
   const own = describeMember(faulty, facts, setup);
   const isSole = setup.isOnlyMember && own.memberName !== undefined && own.peerUrls !== undefined;
   return {

@@ -104,7 +104,7 @@ export const STARTUP_STEPS = {
   'start-member-urls': {
     check: ['listMembers'],
     fix: ['matchMemberList'],
-    procedures: ['update-peer-url'],
+    procedures: ['update-peer-url', 'readd-learner'],
   },
   'start-no-cluster-to-join': {
     check: [

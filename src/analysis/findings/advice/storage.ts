@@ -4,6 +4,13 @@ import type { RuleSteps } from '#analysis/findings/advice/steps.ts';
 
 const REPLACE_OR_RESTORE = ['replace-member', 'rebuild-from-member', 'restore-backup'] as const;
 
+const REPAIR_DATABASE = [
+  'replace-member',
+  'replay-wal',
+  'rebuild-from-member',
+  'restore-backup',
+] as const;
+
 const TEMPORARY_COPY = {
   check: ['findDiskErrors'],
   fix: ['restartService'],
@@ -37,12 +44,12 @@ export const STORAGE_STEPS = {
   'db-header': {
     check: ['listDataFiles', 'findDiskErrors', 'checkOthersHealth'],
     fix: [],
-    procedures: REPLACE_OR_RESTORE,
+    procedures: REPAIR_DATABASE,
   },
   'db-pages': {
     check: ['checkDatabase', 'findDiskErrors', 'checkOthersHealth'],
     fix: [],
-    procedures: REPLACE_OR_RESTORE,
+    procedures: REPAIR_DATABASE,
   },
   'db-behind-snapshot': {
     check: ['listDataFiles', 'checkOthersHealth'],
@@ -52,17 +59,17 @@ export const STORAGE_STEPS = {
   'db-fault': {
     check: ['checkDatabase', 'findDiskErrors', 'checkOthersHealth'],
     fix: [],
-    procedures: REPLACE_OR_RESTORE,
+    procedures: REPAIR_DATABASE,
   },
   'db-crash': {
     check: ['checkDatabase', 'findDiskErrors', 'checkOthersHealth'],
     fix: ['restartMember'],
-    procedures: REPLACE_OR_RESTORE,
+    procedures: REPAIR_DATABASE,
   },
   'db-contents': {
     check: ['checkDatabase', 'findDiskErrors', 'checkOthersHealth'],
     fix: ['installPatch'],
-    procedures: REPLACE_OR_RESTORE,
+    procedures: REPAIR_DATABASE,
   },
   'db-not-opened': { check: ['listDataFiles', 'checkDatabase'], fix: ['addReason'] },
   'db-temporary-copy': TEMPORARY_COPY,

@@ -13,7 +13,7 @@ interface Guide {
   readonly restore: StepId;
   /** Missing where etcdctl can be used as usual. */
   readonly reclaim?: StepId;
-  readonly check: StepWith<'checks'>;
+  readonly check: StepWith<'proves'>;
 }
 
 const GUIDES: Readonly<Record<ManagedPlatform, Guide>> = {
@@ -47,7 +47,7 @@ const GUIDES: Readonly<Record<ManagedPlatform, Guide>> = {
     backup: 'saveVolumes',
     replace: 'followController',
     restore: 'followController',
-    check: 'checkRestored',
+    check: 'checkTolerance',
   },
 };
 
@@ -56,5 +56,12 @@ export type Task = 'replace' | 'restore' | 'reclaim';
 /** Returns undefined if etcd's own procedure applies. */
 export function managedProcedure(task: Task, platform: ManagedPlatform): Procedure | undefined {
   const { backup, check, [task]: step } = GUIDES[platform];
-  return step === undefined ? undefined : { prepare: [], backup: [backup], repair: [step], check };
+  return step === undefined
+    ? undefined
+    : {
+        premise: [task === 'restore' ? 'confirmOutage' : 'confirmFailed'],
+        backup: [backup],
+        repair: platform === 'controller' ? [step, 'checkRestored'] : [step],
+        check,
+      };
 }

@@ -2,11 +2,15 @@
 
 import type { Finding } from '#analysis/findings/diagnosis.ts';
 import { managedProcedure, type Task } from '#analysis/findings/procedures/managed.ts';
-import type { Procedure, ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import {
+  isRestore,
+  type Procedure,
+  type ProcedureId,
+} from '#analysis/findings/procedures/procedure.ts';
 import { selfManagedProcedure } from '#analysis/findings/procedures/self-managed.ts';
 import { STEPS, type StepDefinition, type StepId } from '#analysis/findings/procedures/steps.ts';
 import type { ProvenTargets } from '#analysis/findings/procedures/targets.ts';
-import { isManaged, type Setup } from '#analysis/findings/setup.ts';
+import { isBefore, isManaged, type Setup } from '#analysis/findings/setup.ts';
 import { placeholdersIn } from '#base/text/template.ts';
 
 interface PlannedStep {
@@ -25,13 +29,16 @@ export interface Plan {
   readonly steps: readonly PlannedStep[];
 }
 
-/** A managed platform sets the peer URLs itself, so it has no task for changing one. */
+/** A managed platform sets the peer URLs and owns the files, so it has no task for those. */
 const TASKS: Readonly<Record<ProcedureId, Task | undefined>> = {
   'replace-member': 'replace',
   'replace-inconsistent-member': 'replace',
   'add-member': 'replace',
   'move-member': 'replace',
+  'readd-learner': 'replace',
+  'remove-unstarted-member': 'replace',
   'update-peer-url': undefined,
+  'replay-wal': undefined,
   'rebuild-from-member': 'restore',
   'restore-backup': 'restore',
   'reclaim-space': 'reclaim',
@@ -39,11 +46,11 @@ const TASKS: Readonly<Record<ProcedureId, Task | undefined>> = {
 
 /** Leaves out each lookup whose results are proven, or that no later step needs. */
 function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): PlannedStep[] {
-  const { prepare, backup, repair, check } = procedure;
+  const { premise, backup, repair, check } = procedure;
   const proven = Object.entries(targets).flatMap(([name, value]) => (value ? [name] : []));
   const needed = new Set<string>();
   const steps: PlannedStep[] = [];
-  for (const id of [...prepare, ...backup, ...repair, check].toReversed()) {
+  for (const id of [...premise, ...backup, ...repair, check].toReversed()) {
     const { effect, command: written, reveals = [] }: StepDefinition = STEPS[id];
     if (effect === 'looks-up' && !reveals.some((name) => needed.has(name))) continue;
     const command = typeof written === 'function' ? written(setup) : written;
@@ -53,11 +60,14 @@ function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): Pl
   return steps;
 }
 
-function planOf(id: ProcedureId, { setup, targets: all }: Finding): Plan[] {
+function planOf(id: ProcedureId, { cause, setup, targets: all }: Finding): Plan[] {
   const { platform, isOnlyMember } = setup;
   const task = TASKS[id];
+  // The only member has no peer to get data from, and its own database may be the damaged one.
   if (isOnlyMember && id.startsWith('replace-')) return [];
-  const isOnEveryMember = task === 'restore' && !isOnlyMember;
+  if (isOnlyMember && id === 'rebuild-from-member' && cause === 'db-damaged') return [];
+  if (id === 'readd-learner' && isBefore(setup, '3.4')) return [];
+  const isOnEveryMember = isRestore(id) && !isOnlyMember;
   // One member's name and paths would be wrong on the others.
   const targets = isOnEveryMember ? { allEndpoints: all.allEndpoints, unit: all.unit } : all;
   const plan = (procedure: Procedure, isReferral: boolean): Plan[] => [
@@ -75,17 +85,19 @@ function planOf(id: ProcedureId, { setup, targets: all }: Finding): Plan[] {
   if (referral === undefined) return plan(selfManagedProcedure(id, 'unknown', setup), false);
   // The platform's own tools do not tell which member differs.
   const isOddOneOut = id === 'replace-inconsistent-member';
-  const prepare = isOddOneOut ? (['findSharedRevision', 'findOddHash'] as const) : [];
-  return plan({ ...referral, prepare }, true);
+  const premise = isOddOneOut ? (['findSharedRevision', 'findOddHash'] as const) : referral.premise;
+  return plan({ ...referral, premise }, true);
 }
 
 export function planProcedures(offered: readonly ProcedureId[], finding: Finding): Plan[] {
   if (finding.isClientOnly === true) return [];
   // A cluster that has regained its quorum must not be rolled back.
   if (finding.values['recovered'] !== undefined) return [];
-  // One of two members has no quorum to remove the other. The procedure stays as the last
-  // alternative, because the cluster may have grown since the input was written.
-  const isOneOfTwo = finding.setup.isPair && finding.member !== undefined;
-  const rank = (id: ProcedureId): number => Number(isOneOfTwo && id === 'replace-member');
+  // Without a quorum, no member can be removed. Replacing one stays an alternative, because the
+  // cluster may have changed since the input was written.
+  const { isPair, hasLostMajority } = finding.setup;
+  const lacksQuorum = hasLostMajority || (isPair && finding.member !== undefined);
+  const rank = (id: ProcedureId): number =>
+    id === 'restore-backup' ? 2 : Number(lacksQuorum && id === 'replace-member');
   return offered.toSorted((a, b) => rank(a) - rank(b)).flatMap((id) => planOf(id, finding));
 }

@@ -2,21 +2,37 @@
 
 import type { StepId, StepWith } from '#analysis/findings/procedures/steps.ts';
 
-export type ProcedureId =
-  | 'replace-member'
-  | 'replace-inconsistent-member'
-  | 'add-member'
-  | 'move-member'
-  | 'update-peer-url'
-  | 'rebuild-from-member'
-  | 'restore-backup'
-  | 'reclaim-space';
+export const PROCEDURE_IDS = [
+  'replace-member',
+  'replace-inconsistent-member',
+  'add-member',
+  'move-member',
+  'readd-learner',
+  'remove-unstarted-member',
+  'update-peer-url',
+  'replay-wal',
+  'rebuild-from-member',
+  'restore-backup',
+  'reclaim-space',
+] as const;
 
-/** The types ensure that nothing is destroyed before a backup, and that a check comes last. */
+export type ProcedureId = (typeof PROCEDURE_IDS)[number];
+
+/** Returns whether the procedure replaces the data of every member. */
+export const isRestore = (id: ProcedureId): boolean =>
+  id === 'rebuild-from-member' || id === 'restore-backup';
+
+/**
+ * A diagnosis can be wrong, so the types ensure that nothing is destroyed until the operator has
+ * confirmed the premise on the live cluster and has a copy of the data.
+ */
 export interface Procedure {
-  /** Gathers the evidence for the placeholders, and stops etcd if the backup needs that. */
-  readonly prepare: readonly StepWith<'looks-up' | 'checks' | 'changes'>[];
-  readonly backup: readonly [StepWith<'saves'>, ...StepWith<'saves'>[]];
+  readonly premise: readonly [...StepWith<'looks-up' | 'confirms'>[], StepWith<'confirms'>];
+  /** Stops etcd first, if the copy needs that. */
+  readonly backup: readonly [
+    ...StepWith<'looks-up' | 'checks' | 'changes' | 'saves'>[],
+    StepWith<'saves'>,
+  ];
   readonly repair: readonly StepId[];
-  readonly check: StepWith<'checks'>;
+  readonly check: StepWith<'proves'>;
 }

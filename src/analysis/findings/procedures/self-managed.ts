@@ -38,75 +38,90 @@ const CONTROLS: Readonly<Record<SelfManagedPlatform, Controls>> = {
   },
 };
 
-const when = (condition: boolean, step: StepId): StepId[] => (condition ? [step] : []);
+const when = <Step extends StepId>(condition: boolean, step: Step): Step[] =>
+  condition ? [step] : [];
 
-export function selfManagedProcedure(
+function stepsOf(
   id: ProcedureId,
   platform: SelfManagedPlatform,
   setup: Setup,
-): Procedure {
+): Omit<Procedure, 'check'> {
   const { findSettings, stop, configure, start } = CONTROLS[platform];
+  const { hasWalDir, isOnlyMember } = setup;
   const hasLearners = !isBefore(setup, '3.4');
-  const moveAside: StepId[] = ['moveDataAside', ...when(setup.hasWalDir, 'moveWalAside')];
+  const stopAndCopy = [...stop, ...when(hasWalDir, 'copyWal'), 'copyData'] as const;
+  const saveBoth = ['saveSnapshot', ...findSettings, ...stopAndCopy] as const;
+  const moveAside: StepId[] = ['moveDataAside', ...when(hasWalDir, 'moveWalAside')];
   // The settings change before the data moves. If something restarts etcd in between, it then
   // joins the cluster instead of creating an empty one.
   const join: StepId[] = [
-    ...stop,
     hasLearners ? 'addLearner' : 'addVoter',
     configure,
     ...moveAside,
     start,
     ...when(hasLearners, 'promote'),
-    'findRevision',
   ];
-  const restore = (...source: readonly StepId[]): Procedure => ({
-    prepare: [...findSettings, ...stop],
-    backup: ['copyData'],
+  const restore = (...source: readonly StepId[]): Omit<Procedure, 'check'> => ({
+    premise: ['confirmOutage'],
+    backup: [...findSettings, ...stopAndCopy],
     repair: [
       ...source,
       ...moveAside,
       'useRestored',
-      ...when(setup.hasWalDir, 'useRestoredWal'),
+      ...when(hasWalDir, 'useRestoredWal'),
       start,
+      'checkRestored',
     ],
-    check: 'checkRestored',
   });
-  // A removal comes first, because it fails without a quorum before any file has been touched.
+  // A removal comes first, because it fails without a quorum before any file has been moved.
   switch (id) {
     case 'replace-member':
       return {
-        prepare: ['findHealthy', 'findMember', ...findSettings],
-        backup: ['saveSnapshot'],
+        premise: ['confirmFailed', 'findMember', 'confirmKeys'],
+        backup: saveBoth,
         repair: ['removeMember', ...join],
-        check: 'compareHashes',
       };
     case 'replace-inconsistent-member':
       return {
-        prepare: ['findSharedRevision', 'findOddHash', 'findMember', ...findSettings],
-        backup: ['saveSnapshot'],
-        repair: ['removeMember', ...join, 'compareHashes', 'disarm'],
-        check: 'checkHealth',
+        premise: ['findSharedRevision', 'findOddHash', 'findMember', 'confirmKeys'],
+        backup: saveBoth,
+        repair: ['removeMember', ...join, 'findRevision', 'compareHashes', 'disarm'],
       };
     case 'add-member':
       return {
-        prepare: ['findHealthy', ...findSettings],
-        backup: ['saveSnapshot'],
+        premise: ['findHealthy', 'confirmNotListed', 'confirmKeys'],
+        backup: saveBoth,
         repair: join,
-        check: 'compareHashes',
       };
     case 'move-member':
       return {
-        prepare: ['chooseCluster', 'findMember', ...findSettings],
-        backup: ['saveSnapshot', 'saveOtherCluster'],
+        premise: ['chooseCluster', 'findMember', 'confirmKeys'],
+        backup: ['saveOtherCluster', ...saveBoth],
         repair: ['removeIfListed', ...join],
-        check: 'compareHashes',
+      };
+    case 'readd-learner':
+      return {
+        premise: ['findHealthy', 'confirmLearner'],
+        backup: saveBoth,
+        repair: ['removeMember', ...join],
+      };
+    case 'remove-unstarted-member':
+      return {
+        premise: ['findHealthy', 'confirmUnstarted'],
+        backup: ['saveSnapshot'],
+        repair: ['removeMember'],
       };
     case 'update-peer-url':
       return {
-        prepare: ['findHealthy', 'findMember'],
+        premise: ['findHealthy', 'confirmVoter'],
         backup: ['saveSnapshot'],
-        repair: ['updatePeerUrl', 'useNewPeerUrl'],
-        check: 'checkHealth',
+        repair: ['updatePeerUrl', 'useNewPeerUrl', 'proveVoter'],
+      };
+    case 'replay-wal':
+      return {
+        premise: ['confirmDown', ...findSettings, 'confirmWholeWal'],
+        backup: stopAndCopy,
+        repair: ['moveDatabaseAside', start, 'checkRestored'],
       };
     case 'rebuild-from-member':
       return restore('chooseDatabase', 'restoreDatabase');
@@ -114,19 +129,24 @@ export function selfManagedProcedure(
       return restore('chooseSnapshot', 'restoreSnapshot');
     case 'reclaim-space':
       return {
-        prepare: ['findHealthy'],
+        premise: ['findHealthy', 'confirmFull'],
         backup: ['saveSnapshot'],
         repair: [
           'findRevision',
           'compact',
           'findLeader',
-          ...when(!setup.isOnlyMember, 'defragmentFollowers'),
-          ...when(!setup.isOnlyMember, 'moveLeader'),
+          ...when(!isOnlyMember, 'defragmentFollowers'),
+          ...when(!isOnlyMember, 'moveLeader'),
           'defragmentFormerLeader',
           'listAlarms',
           'disarm',
         ],
-        check: 'checkHealth',
       };
   }
 }
+
+export const selfManagedProcedure = (
+  id: ProcedureId,
+  platform: SelfManagedPlatform,
+  setup: Setup,
+): Procedure => ({ ...stepsOf(id, platform, setup), check: 'checkTolerance' });

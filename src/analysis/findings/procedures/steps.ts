@@ -5,10 +5,12 @@ import { isBefore, type Setup } from '#analysis/findings/setup.ts';
 
 export interface StepDefinition {
   /**
-   * A step that `looks-up` is shown only if it reveals a target that is needed and not proven. One
-   * that `destroys` must have a warning in every language.
+   * - `looks-up`: shown only if it reveals a target that is needed and not proven.
+   * - `confirms`: tests the procedure's premise, and says when to stop.
+   * - `destroys`: must have a warning in every language.
+   * - `proves`: shows that the cluster tolerates a failure again.
    */
-  readonly effect: 'looks-up' | 'checks' | 'saves' | 'changes' | 'destroys';
+  readonly effect: 'looks-up' | 'confirms' | 'checks' | 'saves' | 'changes' | 'destroys' | 'proves';
   /** Missing if the step is done by hand. Join commands only with `&&`, so that a failure stops. */
   readonly command?: string | ((setup: Setup) => string);
   /** The targets that its output shows, or that its sentence explains how to choose. */
@@ -20,6 +22,7 @@ const STAMP = '$(date +%s)';
 
 const ETCDCTL = 'etcdctl --endpoints={healthyEndpoint}';
 const ON_ALL = 'etcdctl --endpoints={allEndpoints}';
+const LIST_MEMBERS = `${ETCDCTL} member list -w table`;
 const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml';
 const PARKED_MANIFEST = '/etc/kubernetes/etcd.yaml';
 const SETTINGS = ['memberName', 'peerUrls', 'memberDataDir', 'memberWalDir'] as const;
@@ -43,7 +46,7 @@ export const STEPS = {
   },
   findMember: {
     effect: 'looks-up',
-    command: `${ETCDCTL} member list -w table`,
+    command: LIST_MEMBERS,
     reveals: ['memberId', 'memberName', 'peerUrls'],
   },
   findRevision: {
@@ -55,11 +58,6 @@ export const STEPS = {
     effect: 'looks-up',
     command: `${ON_ALL} endpoint status -w json`,
     reveals: ['revision'],
-  },
-  findOddHash: {
-    effect: 'checks',
-    command: `${ON_ALL} endpoint hashkv --cluster --rev={revision} -w table`,
-    reveals: ['healthyEndpoint'],
   },
   chooseCluster: {
     effect: 'looks-up',
@@ -94,12 +92,45 @@ export const STEPS = {
     reveals: [...SETTINGS, 'logFile'],
   },
 
+  confirmFailed: {
+    effect: 'confirms',
+    command: `${ON_ALL} endpoint status --cluster -w table`,
+    reveals: ['healthyEndpoint'],
+  },
+  confirmDown: { effect: 'confirms', command: `${ON_ALL} endpoint health` },
+  findOddHash: {
+    effect: 'confirms',
+    command: `${ON_ALL} endpoint hashkv --cluster --rev={revision} -w table`,
+    reveals: ['healthyEndpoint'],
+  },
+  confirmKeys: {
+    effect: 'confirms',
+    command: `${ETCDCTL} get {oldKey} --keys-only`,
+    reveals: ['oldKey'],
+  },
+  confirmOutage: {
+    effect: 'confirms',
+    command: 'etcdctl --endpoints={memberEndpoint} get {oldKey} --keys-only',
+    reveals: ['memberEndpoint', 'oldKey'],
+  },
+  confirmNotListed: { effect: 'confirms', command: LIST_MEMBERS },
+  confirmUnstarted: { effect: 'confirms', command: LIST_MEMBERS, reveals: ['memberId'] },
+  confirmLearner: { effect: 'confirms', command: LIST_MEMBERS, reveals: ['memberId', 'peerUrls'] },
+  confirmVoter: { effect: 'confirms', command: LIST_MEMBERS, reveals: ['memberId'] },
+  confirmWholeWal: {
+    effect: 'confirms',
+    command: ({ hasWalDir }) =>
+      `ls {memberDataDir}/member/snap ${hasWalDir ? '{memberWalDir}' : '{memberDataDir}/member/wal'}`,
+  },
+  confirmFull: { effect: 'confirms', command: `${ETCDCTL} endpoint status --cluster -w table` },
+
   saveSnapshot: { effect: 'saves', command: `${ETCDCTL} snapshot save etcd-backup-${STAMP}.db` },
   saveOtherCluster: {
     effect: 'saves',
     command: `etcdctl --endpoints={otherEndpoint} snapshot save etcd-other-${STAMP}.db`,
   },
   copyData: { effect: 'saves', command: `cp -a {memberDataDir} etcd-backup-${STAMP}` },
+  copyWal: { effect: 'saves', command: `cp -a {memberWalDir} etcd-wal-backup-${STAMP}` },
 
   stopPod: { effect: 'changes', command: `mv ${MANIFEST} ${PARKED_MANIFEST}` },
   confirmPodStopped: { effect: 'checks', command: "crictl ps --name '^etcd$'" },
@@ -130,6 +161,10 @@ export const STEPS = {
   configure: { effect: 'changes' },
   moveDataAside: { effect: 'destroys', command: MOVE_ASIDE },
   moveWalAside: { effect: 'destroys', command: MOVE_WAL_ASIDE },
+  moveDatabaseAside: {
+    effect: 'destroys',
+    command: `mv {memberDataDir}/member/snap/db {memberDataDir}/db.old-${STAMP}`,
+  },
   promote: { effect: 'changes', command: `${ETCDCTL} member promote {newMemberId}` },
   updatePeerUrl: {
     effect: 'destroys',
@@ -137,10 +172,14 @@ export const STEPS = {
     reveals: ['newPeerUrl'],
   },
   useNewPeerUrl: { effect: 'changes' },
+  // After `member update`, etcd can list a learner as a voter, but Raft never lets it lead.
+  proveVoter: { effect: 'changes', command: `${ON_ALL} move-leader {memberId}` },
 
   chooseDatabase: {
     effect: 'checks',
-    command: (setup) => `${snapshotTool(setup)} snapshot status {databaseCopy} -w table`,
+    command: (setup) =>
+      'grep -caF -e {oldKey} {databaseCopy} && ' +
+      `${snapshotTool(setup)} snapshot status {databaseCopy} -w table`,
     reveals: ['databaseCopy'],
   },
   chooseSnapshot: {
@@ -189,8 +228,15 @@ export const STEPS = {
     effect: 'checks',
     command: `${ETCDCTL} endpoint hashkv --cluster --rev={revision} -w table`,
   },
-  checkHealth: { effect: 'checks', command: `${ETCDCTL} endpoint health --cluster` },
-  checkRestored: { effect: 'checks', command: `${ON_ALL} endpoint status --cluster -w json` },
+  checkRestored: {
+    effect: 'checks',
+    command: `${ON_ALL} endpoint status -w json`,
+    reveals: ['healthyEndpoint'],
+  },
+  checkTolerance: {
+    effect: 'proves',
+    command: `${LIST_MEMBERS} && ${ETCDCTL} endpoint health --cluster`,
+  },
 
   saveK3s: { effect: 'saves', command: 'k3s etcd-snapshot save' },
   saveRke2: { effect: 'saves', command: 'rke2 etcd-snapshot save' },
@@ -217,11 +263,11 @@ export const STEPS = {
   reclaimOnOpenShift: { effect: 'changes' },
   followController: { effect: 'destroys' },
   checkApiServer: {
-    effect: 'checks',
+    effect: 'proves',
     command: 'kubectl get --raw=/readyz/etcd && kubectl get nodes',
   },
-  checkTalos: { effect: 'checks', command: 'talosctl -n {nodeAddress} etcd status' },
-  checkOpenShift: { effect: 'checks', command: 'oc get clusteroperator etcd' },
+  checkTalos: { effect: 'proves', command: 'talosctl -n {nodeAddress} etcd status' },
+  checkOpenShift: { effect: 'proves', command: 'oc get clusteroperator etcd' },
 } as const satisfies Record<string, StepDefinition>;
 
 export type StepId = keyof typeof STEPS;

@@ -28,6 +28,8 @@ export type Target =
   | 'newMemberId'
   | 'newPeerUrl'
   | 'newToken'
+  | 'oldKey'
+  | 'memberEndpoint'
   | 'otherEndpoint'
   | 'leaderEndpoint'
   | 'followerEndpoint'

@@ -6,12 +6,18 @@ export interface ReportLabels {
   readonly heading: string;
   readonly cause: string;
   readonly consequence: string;
+  /** Marks a finding whose problem is over. */
+  readonly resolved: string;
   readonly uncertain: string;
   readonly evidence: string;
   readonly check: string;
   readonly fix: string;
   /** Labels a procedure by its position among `count` alternatives. */
   readonly procedure: (index: number, count: number) => string;
+  /** Heads the procedures that the terminal only lists, above the one that it prints. */
+  readonly otherProcedures: string;
+  /** The same, if it prints none. */
+  readonly laterProcedures: string;
   readonly warning: string;
   /** Follows a label, and includes the space before the text. */
   readonly colon: string;
@@ -32,11 +38,14 @@ export const ENGLISH_LABELS: ReportLabels = {
   heading: 'etcd diagnosis',
   cause: 'Cause',
   consequence: 'Consequence',
+  resolved: 'Resolved',
   uncertain: 'Not certain',
   evidence: 'Evidence',
   check: 'Check',
   fix: 'Fix',
   procedure: (index, count) => (count === 1 ? 'Procedure' : `Alternative ${index + 1} of ${count}`),
+  otherProcedures: 'If the procedure below does not apply, add one of these options',
+  laterProcedures: 'Only if the problem remains, add one of these options for a procedure',
   warning: 'Warning',
   colon: ': ',
   space: ' ',

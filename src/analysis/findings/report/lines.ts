@@ -1,6 +1,6 @@
 /** Lines of text that the command's output and the Markdown report have in common. */
 
-import type { Diagnosis, Evidence, FileSummary } from '#analysis/findings/diagnosis.ts';
+import type { Diagnosis, Evidence, FileSummary, Finding } from '#analysis/findings/diagnosis.ts';
 import type { ReportLabels } from '#analysis/findings/report/labels.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
 import { elementAt } from '#base/assert.ts';
@@ -13,6 +13,10 @@ export const printable = (text: string): string =>
   text
     .replaceAll('\t', ' ')
     .replaceAll(CONTROL, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+/** Returns the key of the label in a finding's heading. */
+export const standingOf = ({ role, isOver }: Finding): Finding['role'] | 'resolved' =>
+  isOver === true ? 'resolved' : role;
 
 export const evidenceClock = (time: number, isZoneUnknown = false): string =>
   formatLogTime(time).slice(11, 19) + (isZoneUnknown ? '' : ' UTC');

@@ -11,6 +11,7 @@ export const BARE_SETUP: Setup = {
   hasWalDir: false,
   isOnlyMember: false,
   isPair: false,
+  hasLostMajority: false,
 };
 
 export const bareFinding = (cause: Cause, parts: Partial<Finding> = {}): Finding => ({

@@ -24,11 +24,26 @@ export const procedures: ProcedureText = {
         'Choose this if the members already run as different clusters, and the one whose ' +
         'data you keep has a quorum. Move one member at a time.',
     },
+    'readd-learner': {
+      title: 'Remove the learner and add it again',
+      when: 'Choose this if a learner is listed with the wrong peer URL.',
+    },
+    'remove-unstarted-member': {
+      title: 'Remove the member that never started',
+      when: 'Choose this if you will not start the member, and the cluster has a quorum.',
+    },
     'update-peer-url': {
       title: 'Change a member’s peer URL',
       when:
-        'Choose this only if the member list has an outdated URL, and the other members have ' +
-        'a quorum. Changing `--initial-cluster` has no effect once a member has data.',
+        'Choose this only if a voting member is listed with an outdated URL, and the other ' +
+        'members have a quorum. Changing `--initial-cluster` has no effect once a member has ' +
+        'data.',
+    },
+    'replay-wal': {
+      title: 'Recreate the database from the WAL',
+      when:
+        'Choose this if the member has never taken a Raft snapshot, so that its WAL has ' +
+        'every write.',
     },
     'rebuild-from-member': {
       title: 'Rebuild the cluster from a member’s database',
@@ -68,9 +83,8 @@ export const procedures: ProcedureText = {
       'Finish each step on every member, with that member’s own values, before you take ' +
       'the next.',
     allEndpoints: '`<all-endpoints>` lists the client URL of every member, separated by commas.',
-    placeholders:
-      'The input does not prove the values in `<angle-brackets>`. The steps show how to ' +
-      'find them.',
+    auth: 'If authentication is on, add `--user=root` to each etcdctl command.',
+    placeholders: 'The steps show how to find the values in `<angle-brackets>`.',
   },
   steps: {
     findHealthy:
@@ -102,12 +116,48 @@ export const procedures: ProcedureText = {
     findInLog:
       'Read the member’s name, peer URLs and directories from the log of its last start. ' +
       'For a container, use the matching directories on the host.',
+    confirmFailed:
+      'Confirm that this member is missing, has errors or lags far behind, and that a ' +
+      'majority responds without it and has a leader. Otherwise, stop here. A member of ' +
+      'that majority is `<healthy-endpoint>`.',
+    confirmDown: 'Confirm that the member is still down. If it is healthy, stop here.',
+    confirmKeys:
+      'Read a key from before the failure that your applications do not recreate. If it is ' +
+      'missing, these members may have started empty: stop here, and rebuild the cluster ' +
+      'from the member that has it.',
+    confirmOutage:
+      'Stop the clients. From each member’s client URL, read a key from before the failure ' +
+      'that your applications do not recreate. If a majority returns it, the cluster ' +
+      'works: stop here, unless you want to roll it back.',
+    confirmNotListed:
+      'Confirm that no entry has the member’s name or peer URL. If one does, stop here, ' +
+      'and diagnose this list together with the logs.',
+    confirmUnstarted:
+      'Confirm that the member is listed as `unstarted`, and read its ID. If it has ' +
+      'started, stop here.',
+    confirmLearner:
+      'Confirm that IS LEARNER is true for the member, and read its ID. Otherwise, stop ' +
+      'here. `<peer-urls>` is the URL at which the others can reach it, which its ' +
+      '`--initial-advertise-peer-urls` must match.',
+    confirmVoter:
+      'Confirm that the member’s URL is wrong here, and read its ID. If IS LEARNER is ' +
+      'true, stop here, and remove the member and add it again instead: an updated learner ' +
+      'is listed as a voter, but never votes.',
+    confirmWholeWal:
+      'Confirm that there is no `.snap` file, and that the WAL starts with ' +
+      '`0000000000000000-0000000000000000.wal`. Otherwise, stop here and choose the next ' +
+      'procedure.',
+    confirmFull:
+      'Confirm that a member reports NOSPACE, or that its database is close to the quota ' +
+      'or fills its disk. Otherwise, or if one reports CORRUPT, stop here.',
     saveSnapshot: 'Save a snapshot, on a disk with enough room. Continue only if this succeeds.',
     saveOtherCluster:
-      'Save the data of the member that must move, and point its clients at the cluster ' +
-      'that you keep. If it does not respond, its data survives only in the directory that ' +
-      'you move aside.',
-    copyData: 'Copy the data directory, if there is one, to a disk with enough room.',
+      'Save the data of the member that must move, if it responds, and point its clients ' +
+      'at the cluster that you keep.',
+    copyWal: 'Copy the separate WAL directory, if the member has one.',
+    copyData:
+      'Copy the data directory, if there is one. Keep the copy until your applications ' +
+      'have confirmed their keys, because it may have some that no other member has.',
     stopPod:
       'Stop the static pod by moving its manifest away, even if it keeps crashing. ' +
       'Otherwise, the kubelet restarts it.',
@@ -126,9 +176,11 @@ export const procedures: ProcedureText = {
     startByHand: 'Start etcd again. For a static pod, put its manifest back.',
     removeMember: {
       text:
-        'Remove the member. After an election or "unhealthy cluster", wait a few seconds and ' +
-        'try again. If it keeps failing, stop here.',
-      warning: 'A removed member can never rejoin with its old data. Replace one member at a time.',
+        'Remove the member. After an election or "unhealthy cluster", try again in a few ' +
+        'seconds. If it keeps failing, stop here.',
+      warning:
+        'A removed member can never rejoin with its old data. Never remove the ID of a ' +
+        'healthy member.',
     },
     removeIfListed: {
       text:
@@ -139,14 +191,13 @@ export const procedures: ProcedureText = {
         'the ones that you need first.',
     },
     addLearner:
-      'Add the member as a learner, which does not count toward the quorum. Note the new ' +
-      'ID and the settings that this prints. After "unhealthy cluster", wait until all ' +
-      'other members are connected. etcd 3.3 has no learners, so leave out the flag and ' +
-      'the promotion there.',
+      'Add the member as a learner, and note the ID and settings that this prints. If ' +
+      '"unhealthy cluster" persists, another member is down: start it, or take the steps ' +
+      'above for it too. For etcd 3.3, leave out the flag and the promotion.',
     addVoter:
-      'Add the member, and note the settings that this prints. After "unhealthy cluster", ' +
-      'wait until all other members are connected. It counts toward the quorum at once, so ' +
-      'finish the next steps promptly.',
+      'Add the member, and note the settings that this prints. If "unhealthy cluster" ' +
+      'persists, another member is down: start it, or take the steps above for it too. The ' +
+      'new member counts toward the quorum at once, so continue promptly.',
     configurePod:
       'In `/etc/kubernetes/etcd.yaml`, set `--initial-cluster` to the printed value, set ' +
       '`--initial-cluster-state=existing`, and remove any `--force-new-cluster`. With its ' +
@@ -157,13 +208,17 @@ export const procedures: ProcedureText = {
       'discovery flags. With its old settings, the member could start an empty cluster.',
     moveDataAside: {
       text: 'Move the old data aside, if there is any. A separate `--wal-dir` must be moved too.',
-      warning:
-        'The member loses its copy of the data, including any keys that only it has. Keep ' +
-        'the old files until the last check has passed.',
+      warning: 'Any keys that no other member has remain only in the old files.',
     },
     moveWalAside: {
       text: 'Move the separate WAL directory aside, if the member has one.',
-      warning: 'The member loses its Raft log. Keep the old files until the last check has passed.',
+      warning: 'The member loses its Raft log.',
+    },
+    moveDatabaseAside: {
+      text: 'Move only the database aside. At its next start, etcd applies the whole WAL again.',
+      warning:
+        'If the WAL is damaged too, etcd does not start. Put the file back before you try ' +
+        'another procedure.',
     },
     promote:
       'Promote the learner to a voting member. This fails until it has caught up, so ' +
@@ -174,12 +229,15 @@ export const procedures: ProcedureText = {
         'A wrong ID or URL cuts off a working member, which can cost the cluster its quorum.',
     },
     useNewPeerUrl:
-      'Make `--listen-peer-urls` and `--initial-advertise-peer-urls` of that member match ' +
-      'the URL, and restart it with its data.',
+      'Make `--listen-peer-urls`, `--initial-advertise-peer-urls` and the member’s entry ' +
+      'in its `--initial-cluster` match the URL, and restart it with its data.',
+    proveVoter:
+      'Transfer leadership to the member, which proves that it votes. If this keeps ' +
+      'failing, replace the member.',
     chooseDatabase:
-      'Check `member/snap/db` in each copy. Among the undamaged ones from the cluster ' +
-      'whose data you keep, choose the highest revision. Put that one file on every ' +
-      'member, as `<database-copy>`.',
+      'Check `member/snap/db` in each copy. A count of 0 means that it lacks your old key: ' +
+      'never choose it, whatever its revision. Among the other undamaged files, choose the ' +
+      'highest revision. Put that one file on every member, as `<database-copy>`.',
     chooseSnapshot:
       'Check your backups, and choose the latest good one. To undo an upgrade, it must be ' +
       'from before the upgrade. Put that one file on every member, as `<snapshot-file>`.',
@@ -190,7 +248,8 @@ export const procedures: ProcedureText = {
         'rejects a flag, use a newer patch release.',
       warning:
         'Writes that are not in this file are lost: those that its member had not yet ' +
-        'received or saved, and those made to a different cluster.',
+        'received or saved, and those made to a different cluster. ' +
+        'They remain only in the copies.',
     },
     restoreSnapshot: {
       text:
@@ -226,11 +285,13 @@ export const procedures: ProcedureText = {
     compareHashes:
       'Check that every member is listed with the same hash, which shows that all have the ' +
       'same data.',
-    checkHealth: 'Check that every member is healthy.',
     checkRestored:
       'Check that all members have the same `cluster_id` and leader, and a `revision` at ' +
-      'least as high as in the data that you kept. After a restore, restart clients that ' +
-      'cache keys, such as the Kubernetes API servers.',
+      'least as high as in the data that you kept. Any of them is `<healthy-endpoint>`. ' +
+      'Restart clients that cache keys, such as the Kubernetes API servers.',
+    checkTolerance:
+      'Check that each of your members is started and healthy, has the right peer URL and ' +
+      'is not a learner. Only then does a cluster of three or more survive the loss of one.',
     saveK3s:
       'Save a snapshot on a healthy server. If there is none, stop k3s and copy ' +
       '`/var/lib/rancher/k3s/server`, which includes the token that a restore needs.',

@@ -22,11 +22,23 @@ export const procedures: ProcedureText = {
         '如果各成员已经作为不同的集群运行，且要保留数据的那个集群拥有多数派，请选择此方案。' +
         '每次只迁移一个成员。',
     },
+    'readd-learner': {
+      title: '移除学习者并重新添加',
+      when: '如果成员列表中学习者的 peer URL 有误，请选择此方案。',
+    },
+    'remove-unstarted-member': {
+      title: '移除从未启动的成员',
+      when: '如果不打算启动该成员，且集群拥有多数派，请选择此方案。',
+    },
     'update-peer-url': {
       title: '修改成员的 peer URL',
       when:
-        '只有成员列表中的 URL 已过时，且其他成员构成多数派时，才选择此方案。' +
+        '只有成员列表中某个投票成员的 URL 已过时，且其他成员构成多数派时，才选择此方案。' +
         '成员有了数据之后，修改 `--initial-cluster` 不会生效。',
+    },
+    'replay-wal': {
+      title: '用 WAL 重建数据库',
+      when: '如果该成员从未生成过 Raft 快照，WAL 中就有全部写入，请选择此方案。',
     },
     'rebuild-from-member': {
       title: '用某个成员的数据库重建集群',
@@ -60,7 +72,8 @@ export const procedures: ProcedureText = {
     member: '这些命令针对 {memberName}，请在它所在的机器上执行。',
     everyMember: '每一步都要用各成员自己的值在所有成员上完成，然后再执行下一步。',
     allEndpoints: '`<all-endpoints>` 是所有成员的客户端 URL，以逗号分隔。',
-    placeholders: '输入无法证实 `<尖括号>` 中的值，各步骤会说明如何查到它们。',
+    auth: '如果启用了认证，请给每条 etcdctl 命令加上 `--user=root`。',
+    placeholders: '各步骤会说明如何查到 `<尖括号>` 中的值。',
   },
   steps: {
     findHealthy:
@@ -90,11 +103,40 @@ export const procedures: ProcedureText = {
     findInLog:
       '从该成员最近一次启动的日志中查出它的名称、peer URL 和目录。如果使用容器，' +
       '请换成宿主机上对应的目录。',
+    confirmFailed:
+      '确认该成员没有响应、报告错误或严重落后，而其余成员构成多数派且有领导者，' +
+      '否则请到此为止。多数派中任一成员的地址就是 `<healthy-endpoint>`。',
+    confirmDown: '确认该成员仍未恢复。如果它是健康的，请到此为止。',
+    confirmKeys:
+      '读取一个故障前就存在、且应用不会重新创建的键。如果读不到，' +
+      '这些成员可能是以空数据启动的：请到此为止，改用拥有该键的成员重建集群。',
+    confirmOutage:
+      '停止客户端。通过每个成员的客户端 URL，读取一个故障前就存在、且应用不会重新创建的键。' +
+      '如果多数派都能返回该键，说明集群可用：除非你想回滚数据，否则请到此为止。',
+    confirmNotListed:
+      '确认列表中没有该成员的名称或 peer URL。如果有，请到此为止，' +
+      '把该列表和日志一起重新诊断。',
+    confirmUnstarted:
+      '确认该成员在列表中显示为 `unstarted`，并记下它的 ID。如果它已经启动，请到此为止。',
+    confirmLearner:
+      '确认该成员的 IS LEARNER 为 true，并记下它的 ID，否则请到此为止。' +
+      '`<peer-urls>` 是其他成员能访问到它的 URL，' +
+      '它的 `--initial-advertise-peer-urls` 必须与之一致。',
+    confirmVoter:
+      '确认列表中该成员的 URL 有误，并记下它的 ID。如果 IS LEARNER 为 true，请到此为止，' +
+      '改为移除该成员并重新添加：更新后的学习者会显示为投票成员，但永远不会投票。',
+    confirmWholeWal:
+      '确认没有 `.snap` 文件，且 WAL 从 `0000000000000000-0000000000000000.wal` 开始。' +
+      '否则请到此为止，改用其他方案。',
+    confirmFull:
+      '确认有成员报告 NOSPACE，或其数据库已接近配额、占满磁盘。如果不是这样，' +
+      '或有成员报告 CORRUPT，请到此为止。',
     saveSnapshot: '在空间充足的磁盘上保存一份快照。成功之后才能继续。',
-    saveOtherCluster:
-      '保存待迁移成员的数据，并把它的客户端指向要保留的集群。如果它没有响应，' +
-      '它的数据只会留在稍后移走的目录中。',
-    copyData: '如果数据目录存在，把它复制到空间充足的磁盘上。',
+    saveOtherCluster: '如果待迁移成员有响应，保存它的数据，并把它的客户端指向要保留的集群。',
+    copyWal: '如果该成员有单独的 WAL 目录，把它复制一份。',
+    copyData:
+      '如果数据目录存在，把它复制一份。副本中可能有其他成员没有的键，' +
+      '请一直保留到应用确认数据无误。',
     stopPod: '移走清单文件以停止静态 Pod。即使它一直在崩溃也要这样做，否则 kubelet 会重启它。',
     confirmPodStopped: '至少等待 20 秒让 kubelet 察觉，直到这条命令不再列出容器。',
     startPod: '把清单文件放回原处，kubelet 就会启动 etcd。',
@@ -111,7 +153,7 @@ export const procedures: ProcedureText = {
       text:
         '移除该成员。如果刚发生过选举或提示 "unhealthy cluster"，请等几秒再试。如果一直失败，' +
         '请到此为止。',
-      warning: '成员被移除后，不能再带着旧数据重新加入。每次只替换一个成员。',
+      warning: '成员被移除后，不能再带着旧数据重新加入。切勿移除健康成员的 ID。',
     },
     removeIfListed: {
       text:
@@ -120,12 +162,12 @@ export const procedures: ProcedureText = {
       warning: '只存在于另一个集群中的键不会进入要保留的集群。请先复制需要的键。',
     },
     addLearner:
-      '把该成员添加为学习者，学习者不计入多数派。记下命令输出的新 ID 和设置。' +
-      '如果提示 "unhealthy cluster"，请等其他成员全部连通后再试。etcd 3.3 没有学习者，' +
-      '请去掉该参数并跳过提升。',
+      '把该成员添加为学习者，并记下命令输出的 ID 和设置。如果一直提示 "unhealthy cluster"，' +
+      '说明还有成员宕机：请启动它，或对它也执行以上步骤。etcd 3.3 请去掉该参数并跳过提升。',
     addVoter:
-      '添加该成员，并记下命令输出的设置。如果提示 "unhealthy cluster"，' +
-      '请等其他成员全部连通后再试。它会立即计入多数派，请尽快完成后面的步骤。',
+      '添加该成员，并记下命令输出的设置。如果一直提示 "unhealthy cluster"，' +
+      '说明还有成员宕机：请启动它，或对它也执行以上步骤。新成员会立即计入多数派，' +
+      '请尽快完成后面的步骤。',
     configurePod:
       '在 `/etc/kubernetes/etcd.yaml` 中，把 `--initial-cluster` 设为刚才输出的值，' +
       '设置 `--initial-cluster-state=existing`，并删除 `--force-new-cluster`（如果有）。' +
@@ -137,12 +179,15 @@ export const procedures: ProcedureText = {
       '沿用旧设置可能会启动一个空集群。',
     moveDataAside: {
       text: '如果有旧数据，把它移到一旁。单独设置的 `--wal-dir` 也必须移走。',
-      warning:
-        '该成员将失去自己的数据副本，包括只有它才有的键。在最后的检查通过之前，请保留旧文件。',
+      warning: '此后，只有该成员才有的键将只存在于它的旧文件中。',
     },
     moveWalAside: {
       text: '如果该成员有单独的 WAL 目录，把它移到一旁。',
-      warning: '该成员将失去自己的 Raft 日志。在最后的检查通过之前，请保留旧文件。',
+      warning: '该成员将失去自己的 Raft 日志。',
+    },
+    moveDatabaseAside: {
+      text: '只把数据库文件移到一旁。etcd 下次启动时会重新应用整个 WAL。',
+      warning: '如果 WAL 也已损坏，etcd 将无法启动。改用其他方案之前，请先把该文件放回原处。',
     },
     promote: '把学习者提升为有投票权的成员。它追上进度之前该命令会失败，请重试。',
     updatePeerUrl: {
@@ -150,11 +195,13 @@ export const procedures: ProcedureText = {
       warning: 'ID 或 URL 有误会使正常的成员失联，集群可能因此失去多数派。',
     },
     useNewPeerUrl:
-      '让该成员的 `--listen-peer-urls` 和 `--initial-advertise-peer-urls` 与这个 URL 一致，' +
+      '让该成员的 `--listen-peer-urls`、`--initial-advertise-peer-urls` 以及 `--initial-cluster` 中它自己的那一项与这个 URL 一致，' +
       '再带着原有数据重启它。',
+    proveVoter: '把领导权转移给该成员，以证明它确实能投票。如果一直失败，请替换该成员。',
     chooseDatabase:
-      '检查每份副本中的 `member/snap/db`。在属于要保留的集群且完好的文件中，' +
-      '选择修订版本最高的一个，把它放到每个成员上，作为 `<database-copy>`。',
+      '检查每份副本中的 `member/snap/db`。计数为 0 表示其中没有那个旧键：' +
+      '无论修订版本多高都不要选它。在其余完好的文件中选择修订版本最高的一个，' +
+      '把它放到每个成员上，作为 `<database-copy>`。',
     chooseSnapshot:
       '检查各份备份，选择最新且完好的一份；如果要撤销升级，备份必须早于升级。' +
       '把这个文件放到每个成员上，作为 `<snapshot-file>`。',
@@ -163,7 +210,8 @@ export const procedures: ProcedureText = {
         '恢复该文件。`<initial-cluster>` 是所有待恢复成员的 `name=peer-url`，以逗号分隔。' +
         '所有成员使用同一个新令牌。如果命令不认识某个参数，请换用较新的补丁版本。',
       warning:
-        '不在该文件中的写入都会丢失，包括该成员尚未收到或保存的写入，以及写到其他集群的数据。',
+        '不在该文件中的写入都会丢失，包括该成员尚未收到或保存的写入，以及写到其他集群的数据。' +
+        '它们只保留在副本中。',
     },
     restoreSnapshot: {
       text:
@@ -190,10 +238,13 @@ export const procedures: ProcedureText = {
         '该命令会解除所有告警。如果各成员的哈希值仍不一致，客户端会读到错误的数据并把它写回。',
     },
     compareHashes: '确认所有成员都已列出且哈希值相同，这说明它们的数据一致。',
-    checkHealth: '确认每个成员都健康。',
     checkRestored:
       '确认所有成员的 `cluster_id` 和领导者相同，且 `revision` 不低于所保留的数据。' +
-      '如果做过恢复，请重启缓存了键的客户端，例如 Kubernetes API 服务器。',
+      '其中任一成员的地址就是 `<healthy-endpoint>`。请重启缓存了键的客户端，' +
+      '例如 Kubernetes API 服务器。',
+    checkTolerance:
+      '确认你的每个成员都已启动且健康，peer URL 正确，并且不是学习者。只有这样，' +
+      '三个及以上成员的集群才能容忍一个成员故障。',
     saveK3s:
       '在健康的 server 节点上保存快照。如果没有健康的节点，' +
       '请停止 k3s 并复制 `/var/lib/rancher/k3s/server`，其中有恢复所需的令牌。',

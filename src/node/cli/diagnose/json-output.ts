@@ -31,6 +31,7 @@ function findingJson(finding: Finding, { files }: Diagnosis, advice: AdviceCatal
     member: finding.member ?? null,
     role: finding.role,
     certain: finding.isCertain,
+    ...(finding.isOver === true && { resolved: true }),
     title: toPlainText(title),
     explanation: what.map(toPlainText),
     doubt: doubt === undefined ? null : toPlainText(doubt),

@@ -59,7 +59,7 @@ async function format(diagnosis: Diagnosis, options: DiagnoseOptions): Promise<s
   const labels = await loadMessages(englishReport, options.language);
   switch (options.output) {
     case 'text':
-      return textOutput(diagnosis, advice, labels);
+      return textOutput(diagnosis, advice, labels, options.procedure);
     case 'json':
       return jsonOutput(diagnosis, advice);
     case 'report':

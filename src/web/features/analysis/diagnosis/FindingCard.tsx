@@ -100,7 +100,7 @@ export function CauseCard({ finding, diagnosis }: FindingProps): JSX.Element {
   const messages = useMessages(englishDiagnosis).finding;
   const description = describeFinding(finding, useMessages(englishAdvice));
   const isFirst = finding === diagnosis.findings[0];
-  const label = isFirst ? messages.first : messages.cause;
+  const label = messages[finding.isOver === true ? 'resolved' : isFirst ? 'first' : 'cause'];
   return (
     <Card
       as="section"
@@ -138,7 +138,8 @@ export function ConsequenceCard({ finding, diagnosis }: FindingProps): JSX.Eleme
     <Card as="section" padding="normal" gap={8} className="tool-card finding finding-consequence">
       <header>
         <h2>
-          <strong>{messages.consequence}</strong> <RichTextView spans={description.title} wraps />
+          <strong>{finding.isOver === true ? messages.resolved : messages.consequence}</strong>{' '}
+          <RichTextView spans={description.title} wraps />
         </h2>
         <Button variant="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {isOpen ? messages.hideLines : messages.showLines}
