@@ -1,9 +1,11 @@
 /** Applies the rules, and orders the findings from root cause to consequences. */
 
+import { endOf } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember } from '#analysis/diagnose/facts/find-member.ts';
 import {
   isSamePeriod,
+  outlasts,
   outweighs,
   rankFindings,
   type Candidate,
@@ -11,7 +13,8 @@ import {
 import { clientFiles, detectSetup, logSources } from '#analysis/diagnose/repair/detect-setup.ts';
 import { proveTargets } from '#analysis/diagnose/repair/prove-targets.ts';
 import { UNEXPLAINED_RULES, withFatalLines } from '#analysis/diagnose/rules/crashes/unexplained.ts';
-import type { Rule } from '#analysis/diagnose/rules/rule.ts';
+import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
+import { quote, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
 import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
 import type { Setup } from '#analysis/findings/setup.ts';
@@ -54,7 +57,7 @@ function commonValues(
 
 function replaces(other: Candidate, one: Candidate): boolean {
   const { cause } = other.rule;
-  if (other === one || !outweighs(other, one)) return false;
+  if (other === one || !outweighs(other, one) || outlasts(one, other)) return false;
   if (other.member === one.member && one.rule.unless?.includes(cause) === true) return true;
   return one.unlessAnywhere?.includes(cause) === true && isSamePeriod(one, other);
 }
@@ -62,6 +65,7 @@ function replaces(other: Candidate, one: Candidate): boolean {
 function isSameProblem(a: Candidate, b: Candidate): boolean {
   const { cause } = a.rule;
   if (cause !== b.rule.cause || VARIED.has(cause)) return false;
+  if ((a.end === undefined) !== (b.end === undefined)) return false;
   return a.member === b.member || CLUSTER_WIDE.has(cause);
 }
 
@@ -92,7 +96,8 @@ function mergeDuplicates(candidates: readonly Candidate[]): Candidate[] {
 
 /** Returns the findings of the first last resort that has any, unless there are better ones. */
 function lastResort(found: readonly Candidate[], resorts: readonly Candidate[]): Candidate[] {
-  if (found.some(({ isSymptom }) => isSymptom !== true)) return [];
+  if (found.some((one) => one.isSymptom !== true && !resorts.some((own) => outlasts(own, one))))
+    return [];
   const { rule } = resorts[0] ?? {};
   const isKnown = found.some((one) =>
     [rule?.cause, 'client-cannot-connect', 'defrag-failed'].includes(one.rule.cause),
@@ -103,7 +108,9 @@ function lastResort(found: readonly Candidate[], resorts: readonly Candidate[]):
 function findProblems(rules: readonly Rule[], facts: Facts): Candidate[] {
   const detected = rules
     .filter((rule) => !UNEXPLAINED_RULES.includes(rule))
-    .flatMap((rule) => rule.detect(facts).map((found) => ({ rule, ...found })));
+    .flatMap((rule) =>
+      rule.detect(facts).map((found) => ({ rule, ...found, end: endOf(rule, found, facts) })),
+    );
   const all = detected.filter(({ rule }) => rule.isLastResort !== true);
   const kept = mergeDuplicates(all.filter((one) => !all.some((other) => replaces(other, one))));
   const found = withFatalLines(kept, facts);
@@ -114,23 +121,37 @@ function findProblems(rules: readonly Rule[], facts: Facts): Candidate[] {
   return added.length === 0 ? found : withFatalLines([...kept, ...added], facts);
 }
 
+/** Returns a finding's own values. The time of its end replaces the notes about later starts. */
+function ownValues({ values, end }: Candidate): Values {
+  const ending = end && {
+    overAt: clockTime(end),
+    overLine: end.time === undefined ? end.line : undefined,
+    restartedAt: undefined,
+    emptyLine: undefined,
+  };
+  return Object.fromEntries(
+    Object.entries({ ...values, ...ending }).filter(([, value]) => value !== undefined),
+  );
+}
+
 export function applyRules(rules: readonly Rule[], facts: Facts): Finding[] {
   const ranked = rankFindings(findProblems(rules, facts));
   const setup = detectSetup(facts, ranked);
+  const current = ranked.filter(({ end }) => end === undefined);
   return ranked.map((found) => {
-    const { rule, member, role, evidence, values = {}, isCertain = true } = found;
-    const known = Object.entries(values).filter(([, value]) => value !== undefined);
+    const { rule, member, role, evidence, end, isCertain = true } = found;
     return {
       rule: rule.id,
       cause: rule.cause,
       member,
       role,
       isCertain: isCertain && found.isMemberUncertain !== true,
-      values: { ...commonValues(member, facts, setup), ...Object.fromEntries(known) },
+      values: { ...commonValues(member, facts, setup), ...ownValues(found) },
+      ...(end !== undefined && { isOver: true }),
       ...(found.isClientOnly === true && { isClientOnly: true }),
-      targets: proveTargets(found, ranked, facts, setup),
+      targets: proveTargets(found, current, facts, setup),
       setup,
-      evidence,
+      evidence: end === undefined ? evidence : [...evidence, ...quote([{ ...end, count: 1 }])],
     };
   });
 }

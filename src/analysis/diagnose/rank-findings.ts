@@ -1,5 +1,7 @@
 /** Orders findings from root cause to consequences. */
 
+import { follows } from '#analysis/diagnose/endings.ts';
+import { latest } from '#analysis/diagnose/facts/starts.ts';
 import type { Detection, Rule } from '#analysis/diagnose/rules/rule.ts';
 import { CAUSES, type Cause } from '#analysis/findings/cause.ts';
 import type { Finding } from '#analysis/findings/diagnosis.ts';
@@ -66,14 +68,19 @@ const LOGGING_DELAY = 35_000;
 
 const timesOf = ({ evidence }: Candidate): number[] => evidence.flatMap(({ time }) => time ?? []);
 
+/** Returns the time of a finding's last sign, which is unknown for lines without times. */
+function lastTimeOf({ until, evidence }: Candidate): number {
+  const times = evidence.flatMap((one) => one.last?.time ?? one.time ?? []);
+  return until ?? (times.length === 0 ? Infinity : Math.max(...times));
+}
+
 /** Returns whether a finding is known to have ended well before another began. */
 function endsBefore(earlier: Candidate, later: Candidate): boolean {
   const [own, other] = [timesOf(earlier), timesOf(later)];
   if (own.length === 0 || other.length === 0) return false;
-  // A failed member stays down, and a quoted line may have repeated until any time.
-  const isOpenEnded =
-    MEMBER_FAILURES.includes(earlier.rule.cause) || earlier.evidence.some(({ count }) => count > 1);
-  const end = earlier.until ?? (isOpenEnded ? Infinity : Math.max(...own));
+  // A failed member stays down until the log shows otherwise.
+  const lastSign = MEMBER_FAILURES.includes(earlier.rule.cause) ? Infinity : lastTimeOf(earlier);
+  const end = earlier.until ?? earlier.end?.time ?? lastSign;
   return end + SAME_PERIOD < Math.min(...other);
 }
 
@@ -93,11 +100,20 @@ export const outweighs = (origin: Candidate, effect: Candidate): boolean =>
 
 /** Returns whether the log shows that one problem was over before the first sign of another. */
 const wasOverBefore = (one: Candidate, other: Candidate, slack: number): boolean =>
-  timesOf(other).length > 0 && (one.endedAt ?? Infinity) + slack < Math.min(...timesOf(other));
+  timesOf(other).length > 0 && (one.end?.time ?? Infinity) + slack < Math.min(...timesOf(other));
+
+/** Returns whether a problem continued after another, which therefore is not its cause. */
+export function outlasts(one: Candidate, { end }: Candidate): boolean {
+  if (end === undefined || one.end !== undefined) return false;
+  // A slow request is logged when it ends. Only a later leader ends an outage.
+  if (one.rule.cause === 'requests-slow')
+    return lastTimeOf(one) > (end.time ?? -Infinity) + LOGGING_DELAY;
+  return one.rule.cause === 'no-quorum' || !follows(one)(end);
+}
 
 function explains(origin: Candidate, effect: Candidate): boolean {
   const { cause } = effect.rule;
-  if (origin.isSymptom === true) return false;
+  if (origin.isSymptom === true || outlasts(effect, origin)) return false;
   // A supervisor also kills a member because of a problem that it already had.
   const isFirst = Math.min(...timesOf(origin)) < Math.min(...timesOf(effect));
   if (['crashed', 'stopped-from-outside'].includes(origin.rule.cause) && !isFirst) return false;
@@ -140,8 +156,19 @@ export interface RankedCandidate extends Candidate {
   readonly role: Finding['role'];
 }
 
+/** Ends each consequence together with the last of its origins. */
+function withInheritedEnds(candidates: readonly Candidate[]): readonly Candidate[] {
+  const next = candidates.map((one) => {
+    if (one.end !== undefined) return one;
+    const origins = candidates.filter((other) => explains(other, one));
+    const ends = origins.flatMap(({ end }) => end ?? []);
+    return ends.length > 0 && ends.length === origins.length ? { ...one, end: latest(ends) } : one;
+  });
+  return next.every((one, at) => one === candidates[at]) ? next : withInheritedEnds(next);
+}
+
 /** Returns the root causes by urgency, each followed by its consequences. */
-export function rankFindings(candidates: readonly Candidate[]): RankedCandidate[] {
+function rankByCause(candidates: readonly Candidate[]): RankedCandidate[] {
   const byCause = candidates.toSorted(
     (a, b) => CAUSES.indexOf(a.rule.cause) - CAUSES.indexOf(b.rule.cause),
   );
@@ -160,4 +187,13 @@ export function rankFindings(candidates: readonly Candidate[]): RankedCandidate[
     }
   }
   return [...ranked].map(([one, role]) => ({ ...one, role }));
+}
+
+/** Ranks the current problems before those that are over. */
+export function rankFindings(candidates: readonly Candidate[]): RankedCandidate[] {
+  const all = withInheritedEnds(candidates);
+  const [current, over] = [true, false].map((isCurrent) =>
+    all.filter(({ end }) => (end === undefined) === isCurrent),
+  );
+  return [current, over].flatMap((group = []) => rankByCause(group));
 }

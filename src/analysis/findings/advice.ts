@@ -76,6 +76,8 @@ export interface AdviceCatalog {
     AreaText<'membership'> &
     AreaText<'status'> &
     AreaText<'config'>;
+  /** Sentences that say when a problem ended, for every rule. */
+  readonly endings: readonly string[];
   readonly sharedSteps: Readonly<Record<SharedStepId, string>>;
   readonly procedures: ProcedureText;
   /** Replaces the steps of a finding that `isOver`. */

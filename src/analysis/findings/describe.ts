@@ -119,7 +119,7 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
     });
   return {
     title: fill(assertDefined(advice.title.find(usable), `title of ${rule}`), values),
-    what: [...advice.what, ...(isOver ? [catalog.over] : [])]
+    what: [...advice.what, ...(isOver ? [...catalog.endings, catalog.over] : [])]
       .filter(usable)
       .map((sentence) => fill(sentence, values)),
     doubt: finding.isCertain || advice.doubt === undefined ? undefined : fill(advice.doubt, values),

@@ -24,6 +24,8 @@ export interface Evidence {
   readonly text: string;
   /** How many similar lines this one stands for, itself included. */
   readonly count: number;
+  /** The latest of those lines, if it is not this one. */
+  readonly last?: Pick<Evidence, 'file' | 'line' | 'time'>;
   /** Whether the text may contain anything, so that a masked report keeps only its prose. */
   readonly isFreeForm?: boolean;
 }

@@ -10,7 +10,7 @@ import { peers } from '#i18n/en/advice/peers.ts';
 import { performance } from '#i18n/en/advice/performance.ts';
 import { procedures } from '#i18n/en/advice/procedures.ts';
 import { requests } from '#i18n/en/advice/requests.ts';
-import { sharedSteps } from '#i18n/en/advice/shared.ts';
+import { endings, sharedSteps } from '#i18n/en/advice/shared.ts';
 import { startup } from '#i18n/en/advice/startup.ts';
 import { status } from '#i18n/en/advice/status.ts';
 import { storage } from '#i18n/en/advice/storage.ts';
@@ -30,6 +30,7 @@ export const englishAdvice = defineNamespace<AdviceCatalog>('advice', {
     ...status,
     ...config,
   },
+  endings,
   sharedSteps,
   procedures,
   over: 'This problem is over, so it needs no repair.',

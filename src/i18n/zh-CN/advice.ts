@@ -10,7 +10,7 @@ import { peers } from '#i18n/zh-CN/advice/peers.ts';
 import { performance } from '#i18n/zh-CN/advice/performance.ts';
 import { procedures } from '#i18n/zh-CN/advice/procedures.ts';
 import { requests } from '#i18n/zh-CN/advice/requests.ts';
-import { sharedSteps } from '#i18n/zh-CN/advice/shared.ts';
+import { endings, sharedSteps } from '#i18n/zh-CN/advice/shared.ts';
 import { startup } from '#i18n/zh-CN/advice/startup.ts';
 import { status } from '#i18n/zh-CN/advice/status.ts';
 import { storage } from '#i18n/zh-CN/advice/storage.ts';
@@ -29,6 +29,7 @@ export const messages: AdviceCatalog = {
     ...status,
     ...config,
   },
+  endings,
   sharedSteps,
   procedures,
   over: '该问题已经结束，无需修复。',

@@ -9,7 +9,7 @@ import type { Incident } from '#analysis/incident/incident.ts';
 
 export interface Facts {
   /** Returns the occurrences of any of the messages, in the order of the input. */
-  occurrences(...messages: readonly MessageKind[]): readonly Occurrence[];
+  readonly occurrences: (...messages: readonly MessageKind[]) => readonly Occurrence[];
   /** Returns whether the line names its writer, or comes from a log that only one member wrote. */
   isWriterCertain(occurrence: Occurrence): boolean;
   /** Returns whether etcd wrote any line of the same file and source. */
@@ -27,3 +27,13 @@ export interface Facts {
 
 export const hasEtcdLog = ({ members, incident }: Facts): boolean =>
   incident !== undefined || members.some(({ hasLog }) => hasLog);
+
+/** Caches a result that several rules need, and that is costly to compute for long logs. */
+export function perFacts<T extends object>(compute: (facts: Facts) => T): (facts: Facts) => T {
+  const cache = new WeakMap<Facts, T>();
+  return (facts) => {
+    const result = cache.get(facts) ?? compute(facts);
+    cache.set(facts, result);
+    return result;
+  };
+}

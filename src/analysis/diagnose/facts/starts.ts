@@ -1,13 +1,15 @@
 /** Tells whether each start of a member kept its data, joined a cluster or created one. */
 
-import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import {
+  MEMBER_ADDED,
   MEMBER_START,
   SERVER_SETTINGS,
   parseInitialCluster,
   PUBLISHED,
 } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
+import { RAFT_LOADED } from '#analysis/logs/messages/raft.ts';
 
 /** embed/serve.go and etcdserver/server.go. A member logs these once it has joined a quorum. */
 export const SERVING: MessageKind = [{ pattern: /^ready to serve client requests/ }, PUBLISHED];
@@ -17,8 +19,10 @@ export const STARTED_ALONE: LogMessage = {
   pattern: /^(?:started|[0-9a-f]+) as single-node; fast-forwarding/,
 };
 
+export type Moment = Pick<Occurrence, 'file' | 'line' | 'time'>;
+
 /** Compares by time if possible, because `journalctl -r` lists the newest line first. */
-export function isAfter(one: Occurrence, other: Occurrence): boolean {
+export function isAfter(one: Moment, other: Moment): boolean {
   if (one.time !== undefined && other.time !== undefined && one.time !== other.time) {
     // A panic has only the journal's time, in whole seconds.
     const [earlier, later] = [Math.min(one.time, other.time), Math.max(one.time, other.time)];
@@ -28,11 +32,43 @@ export function isAfter(one: Occurrence, other: Occurrence): boolean {
   return one.file === other.file && one.line > other.line;
 }
 
-export const latest = (lines: readonly Occurrence[]): Occurrence | undefined =>
-  lines.reduce<Occurrence | undefined>(
+export const latest = <T extends Moment>(lines: readonly T[]): T | undefined =>
+  lines.reduce<T | undefined>(
     (last, one) => (last === undefined || isAfter(one, last) ? one : last),
     undefined,
   );
+
+export const earliest = <T extends Moment>(lines: readonly T[]): T | undefined =>
+  lines.reduce<T | undefined>(
+    (first, one) => (first === undefined || isAfter(first, one) ? one : first),
+    undefined,
+  );
+
+export const firstAfter = <T extends Moment>(lines: readonly T[], moment: Moment): T | undefined =>
+  earliest(lines.filter((one) => isAfter(one, moment)));
+
+export const loggedBy = (
+  facts: Facts,
+  member: string | undefined,
+  ...messages: readonly MessageKind[]
+): Occurrence[] => facts.occurrences(...messages).filter((one) => one.member === member);
+
+/**
+ * Returns the first line about each member that was added to a running cluster. A starting member
+ * also logs earlier additions, but only before it serves clients.
+ */
+export const additionsOf = perFacts((facts): Occurrence[] => {
+  const phases = facts.occurrences(MEMBER_START, SERVING);
+  const added = facts.occurrences(MEMBER_ADDED);
+  return [...new Set(added.flatMap(({ values }) => values.peerId ?? []))].flatMap((id) => {
+    const first = earliest(added.filter(({ values }) => values.peerId === id));
+    if (first === undefined || first.values.recovered !== undefined) return [];
+    const phase = latest(
+      phases.filter((one) => one.member === first.member && isAfter(first, one)),
+    );
+    return phase === undefined || /^(?:ready|published)/.test(phase.text) ? first : [];
+  });
+});
 
 export interface Start {
   readonly line: Occurrence;
@@ -40,6 +76,8 @@ export interface Start {
   readonly kind: 'restart' | 'join' | 'bootstrap' | 'empty';
   /** Whether it created a cluster of one. */
   readonly isAlone: boolean;
+  /** Whether it is the first start on restored data, or forced a new cluster. */
+  readonly isRebuilt?: boolean;
 }
 
 /** Only the latest starts are examined, which keeps the logs of crash loops fast. */
@@ -54,10 +92,8 @@ function cutEmptyStart(own: (message: MessageKind) => Occurrence[]): Occurrence[
   return isFollowedBy(SERVING) && !isFollowedBy(MEMBER_START) ? [settings] : [];
 }
 
-/** Returns a member's starts, oldest first. */
-export function startsOf(facts: Facts, member: string | undefined): Start[] {
-  const own = (message: MessageKind): Occurrence[] =>
-    facts.occurrences(message).filter((one) => one.member === member);
+function findStarts(facts: Facts, member: string | undefined): Start[] {
+  const own = (message: MessageKind): Occurrence[] => loggedBy(facts, member, message);
   const cut = cutEmptyStart(own);
   const lines = [...own(MEMBER_START), ...cut].toSorted(
     (a, b) => Number(isAfter(a, b)) - Number(isAfter(b, a)),
@@ -65,10 +101,21 @@ export function startsOf(facts: Facts, member: string | undefined): Start[] {
   const isEmpty = ({ text }: Occurrence): boolean => text.startsWith('starting');
   const examined = lines.filter(isEmpty).slice(-EMPTY_STARTS_MAX);
   const [allSettings, allAlone] = [own(SERVER_SETTINGS), own(STARTED_ALONE)];
+  // Only a restore writes a Raft snapshot in term 1. It may keep the cluster's ID.
+  const restores = own(RAFT_LOADED).filter(
+    ({ values }) => values.lastTerm === '1' && values.applied !== '0',
+  );
   return lines.map((line, at): Start => {
-    if (!isEmpty(line)) return { line, kind: 'restart', isAlone: false };
-    if (!examined.includes(line)) return { line, kind: 'empty', isAlone: false };
     const [previous, next] = [lines[at - 1], lines[at + 1]];
+    if (!isEmpty(line)) {
+      const { forced, clusterId } = line.values;
+      const isRebuilt =
+        forced !== undefined ||
+        (clusterId !== undefined && clusterId !== (previous?.values.clusterId ?? clusterId)) ||
+        restores.some((one) => isAfter(one, line) && (!next || isAfter(next, one)));
+      return { line, kind: 'restart', isAlone: false, isRebuilt };
+    }
+    if (!examined.includes(line)) return { line, kind: 'empty', isAlone: false };
     const settings = cut.includes(line)
       ? line.values
       : latest(
@@ -83,6 +130,10 @@ export function startsOf(facts: Facts, member: string | undefined): Start[] {
       listed.size === 1 ||
       allAlone.some((one) => isAfter(one, line) && (!next || isAfter(next, one)));
     if (isAlone || state === 'new') return { line, kind: 'bootstrap', isAlone };
+    const isAdded = additionsOf(facts).some(
+      (one) => one.values.peerId === line.origin.writerId && isAfter(line, one),
+    );
+    if (isAdded) return { line, kind: 'join', isAlone };
     if (previous === undefined) return { line, kind: 'empty', isAlone };
     // A member that joins gets a new ID in the same cluster.
     const isJoin =
@@ -90,6 +141,15 @@ export function startsOf(facts: Facts, member: string | undefined): Start[] {
       previous.values.clusterId === line.values.clusterId;
     return { line, kind: isJoin ? 'join' : 'bootstrap', isAlone };
   });
+}
+
+const knownStarts = perFacts(() => new Map<string | undefined, readonly Start[]>());
+
+/** Returns a member's starts, oldest first. */
+export function startsOf(facts: Facts, member: string | undefined): readonly Start[] {
+  const starts = knownStarts(facts).get(member) ?? findStarts(facts, member);
+  knownStarts(facts).set(member, starts);
+  return starts;
 }
 
 /** Returns the lines that show a member with data. */
@@ -101,8 +161,10 @@ export const signsOfData = (facts: Facts, member: string | undefined): Occurrenc
 /** Returns the start with which a member gave up its data, unless it has got data back since. */
 export function emptyStartOf(facts: Facts, member: string | undefined): Start | undefined {
   const starts = startsOf(facts, member);
-  const last = starts.findLast(({ kind }) => kind !== 'restart');
-  // A restored snapshot has a new cluster ID.
-  const isRestored = starts.at(-1)?.line.values.clusterId !== last?.line.values.clusterId;
-  return last?.kind === 'join' || isRestored ? undefined : last;
+  // Forcing a new cluster keeps the data that the member has.
+  const last = starts.findLast(
+    ({ kind, isRebuilt, line }) =>
+      kind !== 'restart' || (isRebuilt === true && line.values.forced === undefined),
+  );
+  return last?.kind === 'bootstrap' || last?.kind === 'empty' ? last : undefined;
 }

@@ -216,7 +216,9 @@ describe('a start without data', () => {
   it('reports a separate cluster, and neither a recovery nor an earlier consequence', () => {
     const findings = findingsOf(logsIn('restarted-empty'));
     expect(findings[0]).toMatchObject({ cause: 'separate-clusters', member: 'cp1' });
-    expect(findings.map(explanationOf).join()).not.toContain('may already be fixed');
+    expect(findings.filter(({ isOver }) => isOver).map(({ cause }) => cause)).toEqual([
+      'no-quorum',
+    ]);
     expect(findings.flatMap(memberTargets)).toEqual([]);
     const outage = findings.filter(({ cause }) => cause === 'no-quorum');
     expect(outage.map((one) => [one.role, describeIt(one).procedures])).toEqual([['cause', []]]);
@@ -300,7 +302,9 @@ describe('a start without data', () => {
     ],
   ])('is a recovery if the member %s', (_, error, settings) => {
     const findings = findingsOf(lines(error, start(5, 1, settings, 'starting'), serving(6)));
-    expect(findings.map(explanationOf)).toEqual([expect.stringContaining('may already be fixed')]);
+    expect(findings.map(explanationOf)).toEqual([
+      expect.stringContaining('The log shows that it ended at'),
+    ]);
   });
 });
 

@@ -1,6 +1,7 @@
 /** The shape of a rule, and helpers for the common kinds. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { latest } from '#analysis/diagnose/facts/starts.ts';
 import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import type { Cause } from '#analysis/findings/cause.ts';
 import type { Evidence, Values } from '#analysis/findings/diagnosis.ts';
@@ -21,17 +22,20 @@ export interface Detection {
   readonly isClientOnly?: boolean;
   /** The errors that it accounts for. Only these can prove that a member must be replaced. */
   readonly errors?: readonly Occurrence[];
-  /** When the log shows that the problem was over, in Unix milliseconds. */
-  readonly endedAt?: number | undefined;
+  /** The line that shows that the problem is over. If it is missing, the rule's `proof` applies. */
+  readonly end?: Occurrence | undefined;
   /** Whether it affects so little that it should follow the other certain findings. */
   readonly isMinor?: boolean;
   /** Whether it accounts for no other finding, and follows all those that could. */
   readonly isSymptom?: boolean;
-  /** The time of its last sign, in Unix milliseconds, if that is later than the quoted lines. */
+  /** The time of its last sign, in Unix milliseconds, if the quoted lines do not show it. */
   readonly until?: number | undefined;
   /** Causes that, found for any member in the same period, account for this evidence. */
   readonly unlessAnywhere?: readonly Cause[];
 }
+
+/** Returns the lines that would show that a problem is over, if they came after its last sign. */
+export type Proof = (facts: Facts, found: Detection) => readonly Occurrence[];
 
 export interface Rule {
   /** Unique. Selects the steps in `findings/advice`. */
@@ -42,6 +46,8 @@ export interface Rule {
   readonly detect: (facts: Facts) => readonly Detection[];
   /** Causes that, found for the same member, account for this rule's evidence and replace it. */
   readonly unless?: readonly Cause[];
+  /** The default depends on the cause (`endings.ts`). */
+  readonly proof?: Proof;
   /** Whether it says so little that it only applies if nothing else explains a failure. */
   readonly isLastResort?: boolean;
 }
@@ -67,6 +73,7 @@ export function quote(
 ): Evidence[] {
   if (chosen === undefined) return [];
   const { file, line, time, text, isFreeForm, isZoneUnknown } = chosen;
+  const last = latest(similar.map((one) => one.last ?? one)) ?? chosen;
   return [
     {
       file,
@@ -74,6 +81,7 @@ export function quote(
       time,
       text,
       count: countOf(similar),
+      ...(last !== chosen && { last: { file: last.file, line: last.line, time: last.time } }),
       ...(isFreeForm === true && { isFreeForm }),
       ...(isZoneUnknown === true && { isZoneUnknown }),
     },

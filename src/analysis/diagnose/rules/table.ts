@@ -1,4 +1,5 @@
 import { CHECKS, findProblems } from '#analysis/diagnose/config/checks/table.ts';
+import { noProof } from '#analysis/diagnose/endings.ts';
 import { CONNECTION_RULES } from '#analysis/diagnose/rules/clients/connection.ts';
 import { REJECTION_RULES } from '#analysis/diagnose/rules/clients/rejections.ts';
 import { RESOURCE_RULES } from '#analysis/diagnose/rules/crashes/resources.ts';
@@ -33,13 +34,14 @@ const STATUS_RULES: readonly Rule[] = [
   ...SEPARATE_CLUSTER_RULES,
   ...AVAILABILITY_RULES,
   ...PROGRESS_RULES,
-].map((rule) => ({ ...rule, messages: [] }));
+].map((rule) => ({ ...rule, messages: [], proof: noProof }));
 
 /** Rules for configuration files: one for each check in `config/checks`. */
 const CONFIG_RULES: readonly Rule[] = CHECKS.map(([id, cause]) => ({
   id,
   cause,
   messages: [],
+  proof: noProof,
   detect: ({ configured }) =>
     findProblems(configured)
       .filter((problem) => problem.id === id)

@@ -91,8 +91,6 @@ function planOf(id: ProcedureId, { cause, setup, targets: all }: Finding): Plan[
 
 export function planProcedures(offered: readonly ProcedureId[], finding: Finding): Plan[] {
   if (finding.isClientOnly === true) return [];
-  // A cluster that has regained its quorum must not be rolled back.
-  if (finding.values['recovered'] !== undefined) return [];
   // Without a quorum, no member can be removed. Replacing one stays an alternative, because the
   // cluster may have changed since the input was written.
   const { isPair, hasLostMajority } = finding.setup;

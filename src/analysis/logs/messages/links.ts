@@ -40,6 +40,8 @@ export const VERSION_UNAVAILABLE = aboutPeer(
 /** rafthttp/stream.go */
 export const STREAM_ESTABLISHED = aboutPeer(/^established TCP streaming connection/);
 
+export const PEER_ACTIVE = [PEER_ACTIVATED, STREAM_ESTABLISHED];
+
 /** rafthttp/stream.go. Only zap logs the error. */
 export const STREAM_LOST = aboutPeer(
   /^lost (?:the )?TCP streaming connection with (?:remote peer|peer (?<peerId>[0-9a-f]+))/,

@@ -11,6 +11,12 @@ const ANY_RAFT_LINE: LogMessage = {
     /^(?:raft\.node: )?(?<selfId>[0-9a-f]{1,16}) (?:became|elected|changed|lost|is starting|\[|received|stepped|switched|no leader)/,
 };
 
+/** The state that a starting member has read from its disk. */
+export const RAFT_LOADED: LogMessage = {
+  pattern:
+    /^newRaft [0-9a-f]{1,16} \[.{0,400}applied: (?<applied>\d+), .{0,40}lastterm: (?<lastTerm>\d+)\]/,
+};
+
 export const BECAME_FOLLOWER: LogMessage = {
   pattern: /^(?<selfId>[0-9a-f]{1,16}) became follower(?: at term (?<term>\d+))?/,
 };
@@ -93,6 +99,7 @@ export const hexIds = (list: string | undefined): readonly string[] =>
 
 export const RAFT_MESSAGES: readonly LogMessage[] = [
   ANY_RAFT_LINE,
+  RAFT_LOADED,
   BECAME_FOLLOWER,
   BECAME_CANDIDATE,
   BECAME_LEADER,

@@ -4,8 +4,6 @@ import type { AreaText } from '#analysis/findings/advice.ts';
 
 const ADDRESSES = 'In total, {addresses} addresses failed.';
 
-const CONNECTED = 'The client reached etcd at {connectedAt}, so this may already be fixed.';
-
 const CLIENT_DOUBT =
   'A client’s log does not show whether etcd, the network or the client’s settings are at ' +
   'fault. The log of etcd from the same minutes would narrow it down.';
@@ -16,7 +14,7 @@ export const clients: AreaText<'clients'> = {
       'A client cannot resolve {host}, its host name for etcd.',
       'A client cannot resolve the host name of etcd.',
     ],
-    what: ['The lookup failed, so these requests never reached etcd.', ADDRESSES, CONNECTED],
+    what: ['The lookup failed, so these requests never reached etcd.', ADDRESSES],
     doubt: CLIENT_DOUBT,
     steps: {
       correctName:
@@ -33,13 +31,12 @@ export const clients: AreaText<'clients'> = {
       'This usually means that nothing listens there: etcd is stopped, keeps restarting or ' +
         'uses a different address.',
       ADDRESSES,
-      CONNECTED,
     ],
     doubt: CLIENT_DOUBT,
   },
   'client-unreachable': {
     title: ['A client cannot reach etcd at {address}.', 'A client cannot reach etcd.'],
-    what: ['Its connections time out or find no route.', ADDRESSES, CONNECTED],
+    what: ['Its connections time out or find no route.', ADDRESSES],
     doubt: CLIENT_DOUBT,
     steps: {
       openClientPort:
@@ -53,7 +50,6 @@ export const clients: AreaText<'clients'> = {
       'The TLS settings of the two sides may not match, etcd may be restarting, or a proxy may ' +
         'have no running member behind it.',
       ADDRESSES,
-      CONNECTED,
     ],
     doubt: CLIENT_DOUBT,
     steps: {
@@ -68,7 +64,6 @@ export const clients: AreaText<'clients'> = {
       'This error has many causes. A stopped etcd, a wrong address, wrong TLS settings and a ' +
         'missing quorum can all look like this.',
       ADDRESSES,
-      CONNECTED,
     ],
     doubt: CLIENT_DOUBT,
   },
@@ -77,7 +72,6 @@ export const clients: AreaText<'clients'> = {
     what: [
       'The client’s own deadline expired. etcd may be unreachable, slow or without a quorum.',
       ADDRESSES,
-      CONNECTED,
     ],
     doubt: CLIENT_DOUBT,
   },

@@ -1,7 +1,7 @@
 /** Advice for members that crash, are stopped, or fail to replace their database. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
-import { RECOVERED } from '#i18n/en/advice/shared.ts';
+import { LATER_START } from '#i18n/en/advice/shared.ts';
 
 const OMITTED = 'The input has {omitted|more fatal message|more fatal messages}.';
 
@@ -11,7 +11,7 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       'The machine ran out of memory, or the container or service reached its limit. etcd ' +
         'cannot log this itself.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'memory-exhausted': {
@@ -19,14 +19,14 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       'The operating system refused more memory. etcd maps its whole database, so `ulimit -v` ' +
         'or a 32-bit system can also cause this.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'memory-victim-unknown': {
     title: titles('Memory ran out when {member} requested more.'),
     what: [
       'The machine or container had no memory left, so the kernel looked for a process to kill.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt: 'It may have killed a different process. The kernel’s `Killed process` line names it.',
   },
@@ -35,7 +35,7 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       'Each connection needs a file descriptor. Without a free one, etcd cannot accept ' +
         'connections, and exits if it cannot open its data files.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'files-nearly-exhausted': {
@@ -43,7 +43,7 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       'It uses {used} of {limit} file descriptors.',
       'etcd warns at 80%. At the limit, it cannot accept connections.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'stopped-repeatedly': {
@@ -88,7 +88,7 @@ export const crashes: AreaText<'crashes'> = {
     title: titles('systemd stopped {member} because its start timed out.'),
     what: [
       'With `Type=notify`, systemd waits until etcd has loaded its data and joined a quorum.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       'The other members may be unreachable, the start may be slow, or the notification may not ' +
@@ -104,7 +104,7 @@ export const crashes: AreaText<'crashes'> = {
   },
   'crash-seen-by-supervisor': {
     title: titles('{member} exited, and the input does not show why.'),
-    what: ['The program that runs etcd reports a failure.', ...RECOVERED],
+    what: ['The program that runs etcd reports a failure.', ...LATER_START],
     doubt:
       'The last lines that etcd logged before it exited would show whether it failed or was ' +
       'stopped.',
@@ -115,7 +115,7 @@ export const crashes: AreaText<'crashes'> = {
       'The diagnosis cannot tell the cause from this message. The lines before it and its ' +
         'stack trace may show more.',
       OMITTED,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'crash-killed': {
@@ -124,7 +124,7 @@ export const crashes: AreaText<'crashes'> = {
       'It did not shut down cleanly. SIGKILL comes from the kernel when memory runs out, from ' +
         'a supervisor after a timeout, or from a user.',
       OMITTED,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'crash-of-program': {
@@ -143,7 +143,7 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       'A member that is far behind receives a copy of the leader’s database. This one could ' +
         'not open or read that copy.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'snapshot-index-mismatch': {
@@ -153,7 +153,7 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       'etcd stops rather than skip or repeat entries. Data files from different times, or a ' +
         'bug in etcd, can cause this.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'snapshot-not-sent': {

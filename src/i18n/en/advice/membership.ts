@@ -1,7 +1,7 @@
 /** Advice for learners and member lists. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
-import { RECOVERED } from '#i18n/en/advice/shared.ts';
+import { LATER_START } from '#i18n/en/advice/shared.ts';
 
 const STREAM_DOUBT =
   'This is normal for a moment while a member joins or shuts down. The member list from ' +
@@ -14,7 +14,7 @@ export const membership: AreaText<'membership'> = {
       'etcd 3.6 checks the number of learners against `--max-learners` when it starts.',
       'This is a known failure of upgrades: etcd 3.5.1 to 3.5.19 did not save promotions in ' +
         'the store that 3.6 reads, so voting members appear as learners again.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       upgradeViaPatch:
@@ -84,7 +84,7 @@ export const membership: AreaText<'membership'> = {
     what: [
       'The name is {name}.',
       'A replacement may have been added while the old member was still listed.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       useOwnName:
@@ -96,7 +96,7 @@ export const membership: AreaText<'membership'> = {
     what: [
       'Its Raft log and its stored member list disagree. This can follow a restore, ' +
         '`--force-new-cluster`, an upgrade or the removal of the last voting member.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'membership-wrong-receiver': {

@@ -261,7 +261,7 @@ export const peers: AreaText<'peers'> = {
   },
   'quorum-lost': {
     title: [
-      'The cluster had no quorum until {recovered}.',
+      'The cluster had no quorum until {overAt}.',
       'The cluster has no quorum and cannot elect a leader.',
     ],
     what: [

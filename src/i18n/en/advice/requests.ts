@@ -23,7 +23,7 @@ export const requests: AreaText<'requests'> = {
       'The quota is {quota}, regardless of the free disk space.',
       'The NOSPACE alarm was raised at {raisedAt}.',
       'Until the alarm is disarmed, the whole cluster rejects new data, even after a restart.',
-      'It was disarmed at {clearedAt}, but it will return if the database keeps growing.',
+      'It was disarmed at {overAt}, but it will return if the database keeps growing.',
       'etcd {silentVersion} does not log when an alarm is disarmed, so it may no longer be active.',
     ],
     steps: {

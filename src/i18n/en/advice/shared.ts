@@ -3,10 +3,14 @@
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
 
 /** At most one of these has its value. */
-export const RECOVERED = [
-  'A later start succeeded at {recoveredAt}, so this may already be fixed.',
-  'A later start succeeded (line {recoveredLine}), so this may already be fixed.',
+export const LATER_START = [
+  'It started again at {restartedAt}, but the problem can return.',
   'It later started without its data (line {emptyLine}), which does not repair anything.',
+];
+
+export const endings = [
+  'The log shows that it ended at {overAt}.',
+  'Line {overLine} shows that it ended.',
 ];
 
 export const sharedSteps: AdviceCatalog['sharedSteps'] = {

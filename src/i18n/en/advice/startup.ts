@@ -1,7 +1,7 @@
 /** Advice for members that fail to start. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
-import { RECOVERED } from '#i18n/en/advice/shared.ts';
+import { LATER_START } from '#i18n/en/advice/shared.ts';
 
 export const startup: AreaText<'startup'> = {
   // Removed members
@@ -9,7 +9,7 @@ export const startup: AreaText<'startup'> = {
     title: titles('{member} was removed from the cluster, but is still being started.'),
     what: [
       'The cluster never accepts a removed ID again, so the member exits right after each start.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       'A member also logs this once during a planned removal. Its log from the last start on ' +
@@ -26,7 +26,7 @@ export const startup: AreaText<'startup'> = {
       'The Bitnami start script found old data but no member ID, so it stopped before starting ' +
         'etcd.',
       'The chart can remove a member when its pod stops.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       'The ID is also missing if the script could not save it or reach the other members. The ' +
@@ -57,7 +57,7 @@ export const startup: AreaText<'startup'> = {
       'The data is at version {clusterVersion}.',
       'Once all members have run a newer minor release, you cannot go back by replacing the ' +
         'binary.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       useLastRelease:
@@ -72,7 +72,7 @@ export const startup: AreaText<'startup'> = {
       'It runs etcd {version}.',
       'The cluster is at version {clusterVersion}.',
       'Before it joins, a member must get a compatible cluster version from at least one peer.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { useSameRelease: 'Join with the same minor release as the other members.' },
   },
@@ -85,7 +85,7 @@ export const startup: AreaText<'startup'> = {
     title: titles('{member} has v2 data, which its release no longer accepts.'),
     what: [
       'etcd 3.6 refuses to run if a snapshot or the WAL contains data of the v2 API.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       findV2Data: 'With etcd stopped, look for v2 data with `etcdutl` from the latest 3.5 release.',
@@ -108,7 +108,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'It could not listen on {address}.',
       'Often the other process is a second etcd, such as one that the system package started.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       findProcess: 'Find the process that listens on the port.',
@@ -129,7 +129,7 @@ export const startup: AreaText<'startup'> = {
       'No local interface has the address in {address}.',
       'This happens with public cloud addresses, host addresses inside a container, and ' +
         'addresses that have changed.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       waitForNetwork: 'If it fails only during boot, start etcd after `network-online.target`.',
@@ -137,7 +137,7 @@ export const startup: AreaText<'startup'> = {
   },
   'start-cannot-listen': {
     title: titles('{member} cannot use one of its listen addresses.'),
-    what: ['The operating system rejected the address or the port.', ...RECOVERED],
+    what: ['The operating system rejected the address or the port.', ...LATER_START],
     steps: {
       useAllowedPort: 'Use a port from 1024 to 65535 that the security policy of the host allows.',
     },
@@ -147,7 +147,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'etcd could not lock its files. An earlier etcd is still running, or two members share ' +
         'the directory.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'start-waiting-for-lock': {
@@ -155,7 +155,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'The database was still not open after 10 seconds. etcd waits for the lock without a ' +
         'time limit.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       'A large database on a slow disk can also take this long. The next few minutes of the log ' +
@@ -166,7 +166,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'The path must be a directory that etcd can create, with the data of either a member or ' +
         'a v2 proxy. The WAL directory cannot be a mount point.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       inspectPath: 'Check the type and contents of the path.',
@@ -182,7 +182,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'etcd needs a file system with `mmap` and file locks, and by default about 10 GB of ' +
         'virtual address space.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkFileSystem: 'Check the type of the file system.',
@@ -194,7 +194,7 @@ export const startup: AreaText<'startup'> = {
   },
   'start-architecture': {
     title: titles('{member} refuses to run on this processor architecture.'),
-    what: ['This release does not officially support the architecture.', ...RECOVERED],
+    what: ['This release does not officially support the architecture.', ...LATER_START],
     steps: {
       checkArchitecture: 'Check the architecture.',
       useSupportedRelease: 'Use a release that supports it. For arm64, that is 3.5 or later.',
@@ -207,7 +207,7 @@ export const startup: AreaText<'startup'> = {
     title: titles('The limit on open files is too low for {member}.'),
     what: [
       'etcd reserves 150 file descriptors for itself, and needs more for its clients.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkLimit: 'Check the limit of the service.',
@@ -219,7 +219,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'The service failed before etcd ran, so the problem is in the unit or a file that it names.',
       'It failed at step {step}.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkUnit:
@@ -236,7 +236,7 @@ export const startup: AreaText<'startup'> = {
       'This release has no `--{flag}`.',
       'The flag is misspelled, or belongs to a different release. For example, 3.6 removed ' +
         '`--enable-v2` and the `--proxy` flags.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       correctFlag:
@@ -246,16 +246,16 @@ export const startup: AreaText<'startup'> = {
   },
   'start-invalid-value': {
     title: titles('{member} rejects the value of a flag.'),
-    what: ['The value of `--{flag}` is missing or has the wrong form.', ...RECOVERED],
+    what: ['The value of `--{flag}` is missing or has the wrong form.', ...LATER_START],
   },
   'start-invalid-variable': {
     title: titles('{member} rejects the value of an environment variable.'),
-    what: ['The value of `{variable}` has the wrong form.', ...RECOVERED],
+    what: ['The value of `{variable}` has the wrong form.', ...LATER_START],
     steps: { lookForQuotes: 'Look for quotes or comments that became part of the value.' },
   },
   'start-stray-argument': {
     title: titles('The command line of {member} has a word that is not a flag.'),
-    what: ['etcd takes only flags, and stops reading at the first other word.', ...RECOVERED],
+    what: ['etcd takes only flags, and stops reading at the first other word.', ...LATER_START],
     steps: {
       correctSyntax:
         'Write Boolean flags as `--flag=true`. Remove spaces inside lists and after a `\\` at the ' +
@@ -267,7 +267,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       '`{variable}` is set, and so is its flag.',
       'Since 3.4, etcd refuses to start in this case, even if the values are equal.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       keepOne:
@@ -282,7 +282,7 @@ export const startup: AreaText<'startup'> = {
         'wrong type.',
       'The file is `{path}`.',
       'The parser stopped at line {line}.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       correctFile:
@@ -297,7 +297,7 @@ export const startup: AreaText<'startup'> = {
       'The heartbeat interval is {heartbeat}.',
       'Both must be positive, and the timeout must be at least five times the interval and at ' +
         'most 50 seconds.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       correctTimeout:
@@ -309,7 +309,7 @@ export const startup: AreaText<'startup'> = {
     title: titles('{member} has no client URL to advertise.'),
     what: [
       '`--listen-client-urls` is set, so etcd also requires `--advertise-client-urls`.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       advertiseUrl: 'Set `--advertise-client-urls` to the URL at which clients reach this member.',
@@ -320,12 +320,12 @@ export const startup: AreaText<'startup'> = {
     what: [
       'etcd rejected `{url}`.',
       'The only host name that it accepts in a listen URL is `localhost`.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'start-invalid-url': {
     title: titles('The settings of {member} contain an invalid URL.'),
-    what: ['Each URL needs a scheme, a host and a port, and cannot have a path.', ...RECOVERED],
+    what: ['Each URL needs a scheme, a host and a port, and cannot have a path.', ...LATER_START],
     steps: {
       lookForTypos: 'Look for empty variables, spaces and trailing slashes.',
       correctUrls:
@@ -338,7 +338,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'The mode must be `periodic` or `revision`, and the retention must be a number or a ' +
         'duration.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       correctSettings:
@@ -354,7 +354,7 @@ export const startup: AreaText<'startup'> = {
       'It was started with the name `{name}`.',
       'A new member finds its own entry in that list by name. Without `--name`, the name is ' +
         '`default`.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       matchName: 'Make `--name` match the entry of this member in `--initial-cluster` exactly.',
@@ -366,7 +366,7 @@ export const startup: AreaText<'startup'> = {
       'It advertises `{advertised}`.',
       'The list has `{listed}`.',
       'etcd requires both settings to name the same addresses.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'start-peer-url-unresolved': {
@@ -374,7 +374,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       '`{advertised}` could not be resolved, or resolves to a different address than its entry ' +
         'in the list.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       resolveName: 'Resolve the host name on this member.',
@@ -385,7 +385,10 @@ export const startup: AreaText<'startup'> = {
   },
   'start-duplicate-url': {
     title: titles('{member} was given two members with the same peer URL.'),
-    what: ['Each member needs its own peer URL, because its ID is derived from it.', ...RECOVERED],
+    what: [
+      'Each member needs its own peer URL, because its ID is derived from it.',
+      ...LATER_START,
+    ],
     steps: {
       correctDuplicate:
         'Correct the duplicate in `--initial-cluster` on all members. With discovery, correct ' +
@@ -400,7 +403,7 @@ export const startup: AreaText<'startup'> = {
       'A joining member must list exactly the members that the cluster has on record.',
       'Usually `etcdctl member add` was not run, or the list includes members that were ' +
         'removed or not added yet.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'start-member-urls': {
@@ -408,7 +411,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'A joining member must list exactly the peer URLs that the cluster has on record, and ' +
         'must be able to resolve them.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'start-no-cluster-to-join': {
@@ -416,7 +419,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'It has no data and `--initial-cluster-state=existing`, but no other member in ' +
         '`--initial-cluster` returned the member list.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       'The settings may be right, and the other members down or unreachable. Their logs would ' +
@@ -439,7 +442,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'A new member needs exactly one way to find the others: `--initial-cluster`, ' +
         '`--discovery-srv` or a discovery service.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       keepOneMethod:
@@ -452,7 +455,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'With `--discovery-srv`, one record must resolve to the peer URL that this member ' +
         'advertises.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       queryRecords: 'Query the records. For peers without TLS, use `_etcd-server` instead.',
@@ -466,7 +469,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'The service is unreachable, or the token is unknown, full or already has a member with ' +
         'this name.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       listRegistered: 'See which members have registered with the token.',
@@ -481,7 +484,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'etcd checks its settings at startup, and exits at the first invalid one. The quoted ' +
         'line gives the reason.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { correctSetting: 'Correct that setting, and start etcd again.' },
   },
@@ -490,7 +493,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'The quoted line gives the reason. etcd says "discovery failed" for most errors at ' +
         'startup, even if you do not use discovery.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       'No rule covers this error, so the cause may not be a setting. The complete log of this ' +

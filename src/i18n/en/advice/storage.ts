@@ -1,7 +1,7 @@
 /** Advice for lost, damaged or inaccessible data. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
-import { RECOVERED } from '#i18n/en/advice/shared.ts';
+import { LATER_START } from '#i18n/en/advice/shared.ts';
 
 const USUAL_REASONS =
   'The usual reasons are a power failure on storage that ignores fsync, a failing disk, or a ' +
@@ -20,7 +20,7 @@ const TEMPORARY_COPY = {
   what: [
     'At startup, k3s and RKE2 copy the data directory and run a temporary etcd on the copy. A ' +
       'copy that is made while etcd is running can be damaged although the original is intact.',
-    ...RECOVERED,
+    ...LATER_START,
   ],
   doubt:
     'The original is damaged only if the crash repeats while no other etcd is running on this ' +
@@ -39,7 +39,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'The leader expects it to have the log up to index {commit}, but its log is new.',
       'A member cannot rejoin under its old ID without its data, so it panics.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'data-dir-older': {
@@ -49,7 +49,7 @@ export const storage: AreaText<'storage'> = {
         '{lastIndex}.',
       'This happens when a data directory or virtual machine is rolled back to an older copy, ' +
         'or when a disk loses synced writes in a power failure.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'already-bootstrapped': {
@@ -59,7 +59,7 @@ export const storage: AreaText<'storage'> = {
         'before.',
       'Changing only `--initial-cluster-state` to `existing` is not safe, because the member ' +
         'would reuse its ID without its log.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'files-deleted': {
@@ -67,7 +67,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'etcd could no longer find its own WAL or snapshot directory. They were deleted or ' +
         'moved, or their volume was unmounted.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       findCleanupJobs: 'Look for cleanup jobs that cover the directory, especially under `/tmp`.',
@@ -80,7 +80,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       '`member/snap/db` is too short or has no valid meta page, so etcd cannot open it.',
       USUAL_REASONS,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'db-pages': {
@@ -89,7 +89,7 @@ export const storage: AreaText<'storage'> = {
       'bbolt, the storage engine, found invalid pages in `member/snap/db`. Restarting does not ' +
         'repair them.',
       USUAL_REASONS,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'db-behind-snapshot': {
@@ -99,7 +99,7 @@ export const storage: AreaText<'storage'> = {
         'rebuild them from the WAL.',
       'Its last snapshot is at index {index}.',
       'The usual reasons are a power failure, or a file that was deleted or copied while etcd ran.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'db-fault': {
@@ -107,14 +107,14 @@ export const storage: AreaText<'storage'> = {
     what: [
       'etcd crashed on a page of `member/snap/db` that lies outside the file or cannot be read.',
       USUAL_REASONS,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'db-crash': {
     title: titles('The database file of {member} is probably damaged.'),
     what: [
       'etcd crashed in a way that is typical of invalid pages in `member/snap/db`.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       'A bug or faulty memory can cause the same crash. If the log of the next start shows the ' +
@@ -126,7 +126,7 @@ export const storage: AreaText<'storage'> = {
   },
   'db-contents': {
     title: titles('The database file of {member} is probably damaged.'),
-    what: ['etcd found a missing or invalid record in its database.', ...RECOVERED],
+    what: ['etcd found a missing or invalid record in its database.', ...LATER_START],
     doubt:
       'Bugs in older releases cause some of these errors too. If the log of the next start shows ' +
       'the same error, the file is damaged.',
@@ -136,7 +136,7 @@ export const storage: AreaText<'storage'> = {
     title: titles('{member} cannot open its database file.'),
     what: [
       'This panic does not include the reason. A damaged `member/snap/db` is the most common one.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       'Wrong permissions or too little memory cause the same panic. Add the log line before it, ' +
@@ -157,7 +157,7 @@ export const storage: AreaText<'storage'> = {
       'A record in the WAL does not match its checksum. etcd can only repair an incomplete ' +
         'last record, so it refuses to start.',
       KEEP_THE_WAL,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'wal-record': {
@@ -166,7 +166,7 @@ export const storage: AreaText<'storage'> = {
       'A record in the WAL is cut off or cannot be decoded. This usually follows a power ' +
         'failure or a full disk.',
       KEEP_THE_WAL,
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       installPatch:
@@ -180,7 +180,7 @@ export const storage: AreaText<'storage'> = {
       'etcd cannot use `{path}`.',
       'It falls back to an older snapshot, which works only if the WAL still reaches back that ' +
         'far.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       tryStarting:
@@ -194,7 +194,7 @@ export const storage: AreaText<'storage'> = {
         'rebuild its Raft log.',
       'Files in `member/wal` or `member/snap` were probably deleted, cut short or mixed with ' +
         'another copy.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkWalDirectory: 'Check that `--wal-dir`, if you use it, has not changed and is mounted.',
@@ -206,7 +206,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'etcd could neither read nor repair the WAL, so it refuses to start.',
       KEEP_THE_WAL,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'wal-truncated': {
@@ -215,7 +215,7 @@ export const storage: AreaText<'storage'> = {
       'etcd removed an incomplete record from the end of the WAL, but entries that it had ' +
         'acknowledged are gone too.',
       'The leader expects the log up to index {commit}, but it ends at {lastIndex}.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { checkFsync: 'Check that the disk, its controller and the hypervisor honor fsync.' },
   },
@@ -226,7 +226,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'The file system refused a write, and etcd stops when it cannot write its WAL or database.',
       'This is not the backend quota, so raising `--quota-backend-bytes` does not help.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkFreeSpace: 'Check the free space and inodes.',
@@ -246,7 +246,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'The operating system could not read or write a file. The disk, the file system or the ' +
         'connection to network storage has failed.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       repairStorage:
@@ -258,7 +258,7 @@ export const storage: AreaText<'storage'> = {
     title: titles('{member} cannot write, because its file system is read-only.'),
     what: [
       'Either the volume is mounted read-only, or the kernel made it read-only after a disk error.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkMountOptions: 'Check the mount options.',
@@ -273,7 +273,7 @@ export const storage: AreaText<'storage'> = {
   },
   'key-file-unreadable': {
     title: titles('{member} is not allowed to read a key or certificate.'),
-    what: ['The user that runs etcd cannot open `{path}`.', ...RECOVERED],
+    what: ['The user that runs etcd cannot open `{path}`.', ...LATER_START],
     steps: {
       changeFileOwner:
         'Give the file to the user that runs etcd. Do not make a private key readable by everyone.',
@@ -281,7 +281,7 @@ export const storage: AreaText<'storage'> = {
   },
   'config-file-unreadable': {
     title: titles('{member} is not allowed to open a file that its settings name.'),
-    what: ['The user that runs etcd cannot open `{path}`.', ...RECOVERED],
+    what: ['The user that runs etcd cannot open `{path}`.', ...LATER_START],
     steps: {
       grantAccess:
         'Let that user read the configuration file, and write to the files in `--log-outputs`.',
@@ -291,7 +291,7 @@ export const storage: AreaText<'storage'> = {
     title: titles('{member} refuses a data directory whose mode is not 0700.'),
     what: [
       'A few 3.3 and 3.4 releases require this mode. Later releases only log a warning.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { changeMode: 'Change the mode, or install the latest patch release.' },
   },
@@ -300,14 +300,14 @@ export const storage: AreaText<'storage'> = {
     what: [
       'The operating system denied access to `{path}`.',
       'This often happens with a new volume, or after root has run etcd or restored a snapshot.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'data-dir-not-listed': {
     title: titles('{member} cannot read its data directory.'),
     what: [
       'etcd could not list `{dataDir}`. Usually, the directory belongs to a different user.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       'The path may also be a file instead of a directory. With `--logger=zap`, the log of etcd ' +
@@ -321,7 +321,7 @@ export const storage: AreaText<'storage'> = {
       'At startup, its keys had a different hash than those of a peer at the same revision, so ' +
         'it refused to serve clients.',
       'One damaged peer is enough to stop a healthy member in this way.',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt: WHICH_MEMBER,
   },

@@ -4,8 +4,6 @@ import type { AreaText } from '#analysis/findings/advice.ts';
 
 const ADDRESSES = '共有 {addresses} 个地址出错。';
 
-const CONNECTED = '客户端已在 {connectedAt} 连上 etcd，因此问题可能已经解决。';
-
 const CLIENT_DOUBT =
   '客户端的日志无法说明问题出在 etcd、网络还是客户端的配置。' +
   '提供 etcd 同一时段的日志可以缩小范围。';
@@ -13,7 +11,7 @@ const CLIENT_DOUBT =
 export const clients: AreaText<'clients'> = {
   'client-name-unresolved': {
     title: ['客户端无法解析 etcd 的主机名 {host}。', '客户端无法解析 etcd 的主机名。'],
-    what: ['域名解析失败，因此这些请求没有到达 etcd。', ADDRESSES, CONNECTED],
+    what: ['域名解析失败，因此这些请求没有到达 etcd。', ADDRESSES],
     doubt: CLIENT_DOUBT,
     steps: {
       correctName: '更正该名称或它的 DNS 记录。容器或 Pod 的名称可能只在其运行且就绪时才能解析。',
@@ -24,13 +22,12 @@ export const clients: AreaText<'clients'> = {
     what: [
       '这通常说明没有进程在该地址监听：etcd 已停止、在反复重启，或使用了其他地址。',
       ADDRESSES,
-      CONNECTED,
     ],
     doubt: CLIENT_DOUBT,
   },
   'client-unreachable': {
     title: ['客户端无法访问 etcd（{address}）。', '客户端无法访问 etcd。'],
-    what: ['它的连接超时或找不到路由。', ADDRESSES, CONNECTED],
+    what: ['它的连接超时或找不到路由。', ADDRESSES],
     doubt: CLIENT_DOUBT,
     steps: {
       openClientPort: '如果端口被拦截，在防火墙、安全组和网络策略中放行这个客户端。',
@@ -41,7 +38,6 @@ export const clients: AreaText<'clients'> = {
     what: [
       '可能是两端的 TLS 配置不匹配或 etcd 正在重启，也可能是代理后面没有正在运行的成员。',
       ADDRESSES,
-      CONNECTED,
     ],
     doubt: CLIENT_DOUBT,
     steps: {
@@ -54,13 +50,12 @@ export const clients: AreaText<'clients'> = {
     what: [
       '这个错误有多种原因。etcd 已停止、地址错误、TLS 配置错误和缺少多数派都可能造成这种现象。',
       ADDRESSES,
-      CONNECTED,
     ],
     doubt: CLIENT_DOUBT,
   },
   'client-timeout': {
     title: ['客户端发给 etcd 的请求没有及时得到响应。'],
-    what: ['客户端自己的超时时间已到。etcd 可能不可达、很慢或缺少多数派。', ADDRESSES, CONNECTED],
+    what: ['客户端自己的超时时间已到。etcd 可能不可达、很慢或缺少多数派。', ADDRESSES],
     doubt: CLIENT_DOUBT,
   },
   'client-v2-missing': {

@@ -1,7 +1,7 @@
 /** Advice for members that crash, are stopped, or fail to replace their database. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
-import { RECOVERED } from '#i18n/zh-CN/advice/shared.ts';
+import { LATER_START } from '#i18n/zh-CN/advice/shared.ts';
 
 const OMITTED = '输入中还有 {omitted} 条致命消息。';
 
@@ -10,7 +10,7 @@ export const crashes: AreaText<'crashes'> = {
     title: titles('{member} 因内存耗尽被杀死。'),
     what: [
       '机器的内存耗尽，或者容器或服务达到了内存上限。etcd 自己无法记录这种情况。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'memory-exhausted': {
@@ -18,12 +18,12 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       '操作系统拒绝分配更多内存。etcd 会映射整个数据库，' +
         '因此 `ulimit -v` 或 32 位系统也可能导致这个问题。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'memory-victim-unknown': {
     title: titles('{member} 申请内存时，内存已耗尽。'),
-    what: ['机器或容器已没有可用内存，因此内核开始选择要杀死的进程。', ...RECOVERED],
+    what: ['机器或容器已没有可用内存，因此内核开始选择要杀死的进程。', ...LATER_START],
     doubt: '被杀死的可能是其他进程。内核日志中的 `Killed process` 一行会给出它的名称。',
   },
   'files-exhausted': {
@@ -31,7 +31,7 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       '每个连接都需要一个文件描述符。描述符用尽后，etcd 无法接受连接，' +
         '并会在打不开数据文件时退出。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'files-nearly-exhausted': {
@@ -39,7 +39,7 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       '它使用了 {limit} 个文件描述符中的 {used} 个。',
       'etcd 在达到 80% 时发出警告。达到上限后，它将无法接受连接。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'stopped-repeatedly': {
@@ -75,7 +75,7 @@ export const crashes: AreaText<'crashes'> = {
   },
   'stopped-by-timeout': {
     title: titles('{member} 因启动超时被 systemd 停止。'),
-    what: ['使用 `Type=notify` 时，systemd 会等待 etcd 加载数据并加入多数派。', ...RECOVERED],
+    what: ['使用 `Type=notify` 时，systemd 会等待 etcd 加载数据并加入多数派。', ...LATER_START],
     doubt: '可能是其他成员不可达、启动过慢，或通知没有送达 systemd。所有成员的日志有助于判断。',
     steps: {
       startTogether: '如果缺少多数派，同时启动其他成员，并开放成员之间的 peer 端口。保留数据目录。',
@@ -86,7 +86,7 @@ export const crashes: AreaText<'crashes'> = {
   },
   'crash-seen-by-supervisor': {
     title: titles('{member} 已退出，输入中看不出原因。'),
-    what: ['运行 etcd 的程序报告了失败。', ...RECOVERED],
+    what: ['运行 etcd 的程序报告了失败。', ...LATER_START],
     doubt: 'etcd 退出前的最后几行日志可以说明它是自行出错还是被停止的。',
   },
   'crash-fatal': {
@@ -94,7 +94,7 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       '诊断无法根据这条消息判断原因。它之前的日志和堆栈可能提供更多线索。',
       OMITTED,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'crash-killed': {
@@ -102,7 +102,7 @@ export const crashes: AreaText<'crashes'> = {
     what: [
       '它没有正常关闭。SIGKILL 可能来自内存耗尽时的内核、等待超时的管理程序或某个用户。',
       OMITTED,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'crash-of-program': {
@@ -118,14 +118,17 @@ export const crashes: AreaText<'crashes'> = {
   },
   'snapshot-not-applied': {
     title: titles('{member} 在加载领导者的快照时崩溃。'),
-    what: ['落后太多的成员会收到领导者数据库的副本。该成员无法打开或读取这个副本。', ...RECOVERED],
+    what: [
+      '落后太多的成员会收到领导者数据库的副本。该成员无法打开或读取这个副本。',
+      ...LATER_START,
+    ],
   },
   'snapshot-index-mismatch': {
     title: titles('{member} 因快照或条目与其已应用索引不衔接而崩溃。'),
     what: [
       'etcd 宁可停止，也不会跳过或重复应用条目。' +
         '来自不同时间的数据文件或 etcd 的缺陷都可能导致这个问题。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'snapshot-not-sent': {

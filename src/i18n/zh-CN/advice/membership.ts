@@ -1,7 +1,7 @@
 /** Advice for learners and member lists. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
-import { RECOVERED } from '#i18n/zh-CN/advice/shared.ts';
+import { LATER_START } from '#i18n/zh-CN/advice/shared.ts';
 
 const STREAM_DOUBT = '成员加入或关闭时，短暂出现这种情况是正常的。提供每个端点的成员列表即可确定。';
 
@@ -12,7 +12,7 @@ export const membership: AreaText<'membership'> = {
       'etcd 3.6 启动时会检查学习者数量是否超过 `--max-learners`。',
       '这是一个已知的升级问题：etcd 3.5.1 至 3.5.19 没有把提升结果写入 3.6 所读取的存储，' +
         '因此投票成员又变成了学习者。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       upgradeViaPatch:
@@ -71,7 +71,7 @@ export const membership: AreaText<'membership'> = {
   },
   'membership-duplicate-name': {
     title: titles('{member} 因两个成员同名而崩溃。'),
-    what: ['该名称是 {name}。', '可能是在旧成员仍在列表中时添加了替代成员。', ...RECOVERED],
+    what: ['该名称是 {name}。', '可能是在旧成员仍在列表中时添加了替代成员。', ...LATER_START],
     steps: {
       useOwnName: '为每个成员设置不同的 `--name`，并在 `--initial-cluster` 中使用相同的名称。',
     },
@@ -81,7 +81,7 @@ export const membership: AreaText<'membership'> = {
     what: [
       '它的 Raft 日志与保存的成员列表不一致。' +
         '恢复备份、使用 `--force-new-cluster`、升级或移除最后一个投票成员之后都可能出现这种情况。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'membership-wrong-receiver': {

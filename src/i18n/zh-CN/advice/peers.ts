@@ -189,7 +189,7 @@ export const peers: AreaText<'peers'> = {
     },
   },
   'quorum-lost': {
-    title: ['集群在 {recovered} 之前没有多数派可用。', '集群没有多数派可用，无法选出领导者。'],
+    title: ['集群在 {overAt} 之前没有多数派可用。', '集群没有多数派可用，无法选出领导者。'],
     what: [
       '选出领导者需要 {size} 个投票成员中的 {quorum} 个。',
       '从 {since} 起，{peer} 发起了 {count} 次选举，均未成功。',

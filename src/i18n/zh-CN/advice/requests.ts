@@ -19,7 +19,7 @@ export const requests: AreaText<'requests'> = {
       '配额为 {quota}，与磁盘的剩余空间无关。',
       'NOSPACE 告警在 {raisedAt} 触发。',
       '告警解除之前，整个集群都会拒绝写入新数据，重启也无济于事。',
-      '告警已在 {clearedAt} 解除，但如果数据库继续增长，还会再次触发。',
+      '告警已在 {overAt} 解除，但如果数据库继续增长，还会再次触发。',
       'etcd {silentVersion} 解除告警时不会记录日志，因此告警可能已经解除。',
     ],
     steps: {

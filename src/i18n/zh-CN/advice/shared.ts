@@ -3,11 +3,12 @@
 import type { AdviceCatalog } from '#analysis/findings/advice.ts';
 
 /** At most one of these has its value. */
-export const RECOVERED = [
-  '之后在 {recoveredAt} 启动成功，问题可能已经解决。',
-  '之后有一次启动成功（第 {recoveredLine} 行），问题可能已经解决。',
+export const LATER_START = [
+  '它在 {restartedAt} 再次启动，但问题可能重现。',
   '它后来在没有数据的情况下启动过（第 {emptyLine} 行），这并不是修复。',
 ];
+
+export const endings = ['日志显示问题已于 {overAt} 结束。', '第 {overLine} 行显示问题已经结束。'];
 
 export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   // The whole cluster

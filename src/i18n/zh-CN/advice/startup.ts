@@ -1,13 +1,13 @@
 /** Advice for members that fail to start. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
-import { RECOVERED } from '#i18n/zh-CN/advice/shared.ts';
+import { LATER_START } from '#i18n/zh-CN/advice/shared.ts';
 
 export const startup: AreaText<'startup'> = {
   // Removed members
   'removed-member-started': {
     title: titles('{member} 已被移出集群，却仍在被启动。'),
-    what: ['集群不会再接受已移除的 ID，因此该成员每次启动后都会立即退出。', ...RECOVERED],
+    what: ['集群不会再接受已移除的 ID，因此该成员每次启动后都会立即退出。', ...LATER_START],
     doubt:
       '按计划移除成员时，它也会记录一次这条消息。' +
       '它自最近一次启动以来的日志可以说明它是否被重启过。',
@@ -20,7 +20,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       'Bitnami 的启动脚本找到了旧数据，却没有找到成员 ID，因此在启动 etcd 之前就退出了。',
       '该 chart 可能会在 Pod 停止时移除成员。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt:
       '如果脚本没能保存 ID，或者连不上其他成员，也会找不到 ID。' +
@@ -45,7 +45,7 @@ export const startup: AreaText<'startup'> = {
       '它运行的是 etcd {version}。',
       '数据的版本是 {clusterVersion}。',
       '所有成员都运行过更高的次版本之后，就不能只靠替换程序来回退。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       useLastRelease: '用集群最近运行的版本启动该成员。它的数据是完好的。',
@@ -58,7 +58,7 @@ export const startup: AreaText<'startup'> = {
       '它运行的是 etcd {version}。',
       '集群的版本是 {clusterVersion}。',
       '成员加入之前，必须至少从一个其他成员那里取得兼容的集群版本。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { useSameRelease: '使用与其他成员相同的次版本加入。' },
   },
@@ -69,7 +69,7 @@ export const startup: AreaText<'startup'> = {
   },
   'version-v2-data': {
     title: titles('{member} 含有 v2 数据，而它的版本已不再接受这类数据。'),
-    what: ['如果快照或 WAL 中含有 v2 API 的数据，etcd 3.6 会拒绝运行。', ...RECOVERED],
+    what: ['如果快照或 WAL 中含有 v2 API 的数据，etcd 3.6 会拒绝运行。', ...LATER_START],
     steps: {
       findV2Data: '停止 etcd 后，用最新 3.5 版本的 `etcdutl` 查找 v2 数据。',
       rollBack: '如果升级尚未完成，请把该成员退回最新的 3.5 版本。',
@@ -89,7 +89,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       '它无法监听 {address}。',
       '占用端口的往往是另一个 etcd，例如系统软件包启动的那个。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       findProcess: '找出监听该端口的进程。',
@@ -105,7 +105,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       '没有任何本地网卡拥有 {address} 中的地址。',
       '使用云主机的公网地址、在容器内使用宿主机地址，或者地址发生变化时，都会出现这种情况。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       waitForNetwork: '如果只在开机时失败，请让 etcd 在 `network-online.target` 之后启动。',
@@ -113,19 +113,19 @@ export const startup: AreaText<'startup'> = {
   },
   'start-cannot-listen': {
     title: titles('{member} 无法使用某个监听地址。'),
-    what: ['操作系统拒绝了该地址或端口。', ...RECOVERED],
+    what: ['操作系统拒绝了该地址或端口。', ...LATER_START],
     steps: { useAllowedPort: '使用 1024 至 65535 之间、且主机安全策略允许的端口。' },
   },
   'start-data-dir-locked': {
     title: titles('另一个进程正在使用 {member} 的数据目录。'),
     what: [
       'etcd 无法锁定自己的文件。之前的 etcd 仍在运行，或者两个成员共用了该目录。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'start-waiting-for-lock': {
     title: titles('{member} 正在等待数据库，它可能已被另一个进程锁定。'),
-    what: ['10 秒后数据库仍未打开。etcd 会一直等待文件锁。', ...RECOVERED],
+    what: ['10 秒后数据库仍未打开。etcd 会一直等待文件锁。', ...LATER_START],
     doubt: '数据库很大而磁盘较慢时，也可能需要这么久。之后几分钟的日志可以说明它最终是否打开。',
   },
   'start-data-dir-invalid': {
@@ -133,7 +133,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       '该路径必须是 etcd 能够创建的目录，且不能同时存放成员和 v2 代理的数据。' +
         'WAL 目录不能是挂载点。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       inspectPath: '查看该路径的类型和内容。',
@@ -146,7 +146,7 @@ export const startup: AreaText<'startup'> = {
     title: titles('{member} 无法锁定数据库，或无法把它映射到内存。'),
     what: [
       'etcd 需要支持 `mmap` 和文件锁的文件系统，默认还需要约 10 GB 的虚拟地址空间。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkFileSystem: '查看文件系统的类型。',
@@ -157,7 +157,7 @@ export const startup: AreaText<'startup'> = {
   },
   'start-architecture': {
     title: titles('{member} 拒绝在该处理器架构上运行。'),
-    what: ['该版本没有正式支持这种架构。', ...RECOVERED],
+    what: ['该版本没有正式支持这种架构。', ...LATER_START],
     steps: {
       checkArchitecture: '查看处理器架构。',
       useSupportedRelease: '使用支持该架构的版本。arm64 需要 3.5 或更高版本。',
@@ -168,7 +168,7 @@ export const startup: AreaText<'startup'> = {
   },
   'start-file-limit': {
     title: titles('{member} 的打开文件数限制太低。'),
-    what: ['etcd 为自己保留 150 个文件描述符，客户端连接还需要更多。', ...RECOVERED],
+    what: ['etcd 为自己保留 150 个文件描述符，客户端连接还需要更多。', ...LATER_START],
     steps: {
       checkLimit: '查看该服务的限制。',
       raiseLimit: '调高限制，例如在 unit 文件中设置 `LimitNOFILE=65536`。',
@@ -179,7 +179,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       '服务在 etcd 运行之前就失败了，因此问题出在 unit 文件或它引用的文件上。',
       '失败发生在 {step} 步骤。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkUnit: '确认程序、用户、工作目录和环境变量文件都存在且可以访问。',
@@ -193,22 +193,22 @@ export const startup: AreaText<'startup'> = {
     what: [
       '该版本没有 `--{flag}`。',
       '该参数拼写有误，或者属于其他版本。例如 3.6 移除了 `--enable-v2` 和 `--proxy` 系列参数。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { correctFlag: '更正或删除该参数。各版本的升级指南列出了有变化的参数。' },
   },
   'start-invalid-value': {
     title: titles('{member} 不接受某个参数的值。'),
-    what: ['`--{flag}` 的值缺失或格式不对。', ...RECOVERED],
+    what: ['`--{flag}` 的值缺失或格式不对。', ...LATER_START],
   },
   'start-invalid-variable': {
     title: titles('{member} 不接受某个环境变量的值。'),
-    what: ['`{variable}` 的值格式不对。', ...RECOVERED],
+    what: ['`{variable}` 的值格式不对。', ...LATER_START],
     steps: { lookForQuotes: '检查是否有引号或注释被当成了值的一部分。' },
   },
   'start-stray-argument': {
     title: titles('{member} 的命令行中有一个不是参数的词。'),
-    what: ['etcd 只接受参数，遇到其他内容就会停止解析。', ...RECOVERED],
+    what: ['etcd 只接受参数，遇到其他内容就会停止解析。', ...LATER_START],
     steps: {
       correctSyntax:
         '把布尔参数写成 `--flag=true`。删除列表中的空格和行尾 `\\` 之后的空格，' +
@@ -220,7 +220,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       '`{variable}` 和对应的参数都被设置了。',
       '从 3.4 起，即使两者的值相同，etcd 也会拒绝启动。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       keepOne:
@@ -234,7 +234,7 @@ export const startup: AreaText<'startup'> = {
       '设置中指定的文件不存在、不是有效的 YAML，或者含有类型错误的值。',
       '该文件是 `{path}`。',
       '解析在第 {line} 行停止。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       correctFile:
@@ -248,7 +248,7 @@ export const startup: AreaText<'startup'> = {
       '选举超时是 {election}。',
       '心跳间隔是 {heartbeat}。',
       '两者都必须大于 0，选举超时至少是心跳间隔的 5 倍，且不超过 50 秒。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       correctTimeout:
@@ -260,17 +260,17 @@ export const startup: AreaText<'startup'> = {
     title: titles('{member} 没有可通告的客户端 URL。'),
     what: [
       '设置了 `--listen-client-urls` 之后，etcd 还要求设置 `--advertise-client-urls`。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { advertiseUrl: '把 `--advertise-client-urls` 设为客户端访问该成员所用的 URL。' },
   },
   'start-listen-host-name': {
     title: titles('{member} 的某个监听 URL 没有使用 IP 地址。'),
-    what: ['etcd 拒绝了 `{url}`。', '监听 URL 中唯一允许的主机名是 `localhost`。', ...RECOVERED],
+    what: ['etcd 拒绝了 `{url}`。', '监听 URL 中唯一允许的主机名是 `localhost`。', ...LATER_START],
   },
   'start-invalid-url': {
     title: titles('{member} 的设置中有无效的 URL。'),
-    what: ['每个 URL 都必须包含协议、主机和端口，并且不能带路径。', ...RECOVERED],
+    what: ['每个 URL 都必须包含协议、主机和端口，并且不能带路径。', ...LATER_START],
     steps: {
       lookForTypos: '检查是否有空变量、空格或末尾的斜杠。',
       correctUrls:
@@ -279,7 +279,7 @@ export const startup: AreaText<'startup'> = {
   },
   'start-compaction': {
     title: titles('{member} 不接受它的压缩设置。'),
-    what: ['模式必须是 `periodic` 或 `revision`，保留量必须是数字或时长。', ...RECOVERED],
+    what: ['模式必须是 `periodic` 或 `revision`，保留量必须是数字或时长。', ...LATER_START],
     steps: {
       correctSettings:
         '更正 `--auto-compaction-mode` 或 `--auto-compaction-retention`。时长没有“天”这个单位，' +
@@ -293,7 +293,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       '它启动时使用的名称是 `{name}`。',
       '新成员按名称在该列表中查找自己。没有设置 `--name` 时，名称是 `default`。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { matchName: '让 `--name` 与 `--initial-cluster` 中该成员的名称完全一致。' },
   },
@@ -303,12 +303,12 @@ export const startup: AreaText<'startup'> = {
       '它通告的是 `{advertised}`。',
       '列表中是 `{listed}`。',
       'etcd 要求这两项设置指向相同的地址。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'start-peer-url-unresolved': {
     title: titles('{member} 无法把自己的 peer URL 与 `--initial-cluster` 对应起来。'),
-    what: ['`{advertised}` 无法解析，或者解析出的地址与列表中的不同。', ...RECOVERED],
+    what: ['`{advertised}` 无法解析，或者解析出的地址与列表中的不同。', ...LATER_START],
     steps: {
       resolveName: '在该成员上解析主机名。',
       makeResolvable:
@@ -318,7 +318,7 @@ export const startup: AreaText<'startup'> = {
   },
   'start-duplicate-url': {
     title: titles('{member} 的初始成员中有两个使用了相同的 peer URL。'),
-    what: ['每个成员都需要自己的 peer URL，因为成员 ID 由它生成。', ...RECOVERED],
+    what: ['每个成员都需要自己的 peer URL，因为成员 ID 由它生成。', ...LATER_START],
     steps: {
       correctDuplicate:
         '在所有成员上更正 `--initial-cluster` 中重复的条目。使用发现服务时，' +
@@ -330,19 +330,19 @@ export const startup: AreaText<'startup'> = {
     what: [
       '加入集群的成员必须准确列出集群中登记的全部成员。',
       '通常是没有执行 `etcdctl member add`，或者列表中包含已移除或尚未添加的成员。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'start-member-urls': {
     title: titles('{member} 无法加入，因为 `--initial-cluster` 与集群不一致。'),
-    what: ['加入集群的成员必须准确列出集群中登记的 peer URL，并且能够解析它们。', ...RECOVERED],
+    what: ['加入集群的成员必须准确列出集群中登记的 peer URL，并且能够解析它们。', ...LATER_START],
   },
   'start-no-cluster-to-join': {
     title: titles('{member} 没有找到可以加入的集群。'),
     what: [
       '它没有数据，且设置了 `--initial-cluster-state=existing`，' +
         '但 `--initial-cluster` 中没有任何其他成员返回成员列表。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt: '也可能设置没有问题，而是其他成员已停止或无法访问。它们的日志可以确定原因。',
     steps: {
@@ -361,7 +361,7 @@ export const startup: AreaText<'startup'> = {
     title: titles('{member} 的初始化设置相互冲突或不完整。'),
     what: [
       '新成员只能用一种方式查找其他成员：`--initial-cluster`、`--discovery-srv` 或发现服务。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       keepOneMethod:
@@ -370,7 +370,10 @@ export const startup: AreaText<'startup'> = {
   },
   'start-srv-discovery': {
     title: titles('{member} 在 DNS SRV 记录中找不到自己。'),
-    what: ['使用 `--discovery-srv` 时，必须有一条记录解析到该成员通告的 peer URL。', ...RECOVERED],
+    what: [
+      '使用 `--discovery-srv` 时，必须有一条记录解析到该成员通告的 peer URL。',
+      ...LATER_START,
+    ],
     steps: {
       queryRecords: '查询这些记录。成员之间不使用 TLS 时，请改用 `_etcd-server`。',
       addRecords: '为每个成员添加一条记录，主机和端口与它的 `--initial-advertise-peer-urls` 一致。',
@@ -378,7 +381,7 @@ export const startup: AreaText<'startup'> = {
   },
   'start-discovery-service': {
     title: titles('{member} 无法通过发现服务完成初始化。'),
-    what: ['发现服务无法访问，或者令牌不存在、名额已满、已有同名成员。', ...RECOVERED],
+    what: ['发现服务无法访问，或者令牌不存在、名额已满、已有同名成员。', ...LATER_START],
     steps: {
       listRegistered: '查看哪些成员已经用该令牌注册。',
       createToken: '创建新集群时，请生成新的令牌，并为每个成员指定各自的 `--name`。',
@@ -391,7 +394,7 @@ export const startup: AreaText<'startup'> = {
     title: titles('{member} 不接受它的某项设置。'),
     what: [
       'etcd 在启动时检查设置，遇到第一个无效的设置就会退出。引用的日志给出了原因。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { correctSetting: '更正该设置，再启动 etcd。' },
   },
@@ -400,7 +403,7 @@ export const startup: AreaText<'startup'> = {
     what: [
       '引用的日志给出了原因。即使没有使用发现服务，' +
         'etcd 也会把启动时的各种错误写成“discovery failed”。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt: '没有规则对应这条错误，因此原因不一定是设置。这次启动的完整日志可以说明是哪一步失败。',
     steps: {

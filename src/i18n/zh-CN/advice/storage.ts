@@ -1,7 +1,7 @@
 /** Advice for lost, damaged or inaccessible data. */
 
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
-import { RECOVERED } from '#i18n/zh-CN/advice/shared.ts';
+import { LATER_START } from '#i18n/zh-CN/advice/shared.ts';
 
 const USUAL_REASONS =
   '常见原因是存储不遵守 fsync 时发生断电、磁盘故障，或者在 etcd 运行时复制了文件。';
@@ -17,7 +17,7 @@ const TEMPORARY_COPY = {
   what: [
     'k3s 和 RKE2 启动时会复制数据目录，并在副本上运行一个临时的 etcd。' +
       '如果复制时 etcd 正在运行，即使原数据完好，副本也可能损坏。',
-    ...RECOVERED,
+    ...LATER_START,
   ],
   doubt: '只有在这台机器上没有其他 etcd 运行时仍然崩溃，才说明原数据已损坏。',
   steps: {
@@ -34,7 +34,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       '领导者认为它的日志已到索引 {commit}，但它的日志是新建的。',
       '成员丢失数据后不能再以原来的 ID 加入，因此它发生了 panic。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'data-dir-older': {
@@ -42,7 +42,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       '领导者认为它的日志已到索引 {commit}，但它的日志只到 {lastIndex}。',
       '数据目录或虚拟机被回滚到旧副本，或者磁盘在断电时丢失了已落盘的写入，都会导致这种情况。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'already-bootstrapped': {
@@ -51,14 +51,14 @@ export const storage: AreaText<'storage'> = {
       '它没有找到 WAL，于是尝试初始化，但使用同一 peer URL 的成员以前已经启动过。',
       '只把 `--initial-cluster-state` 改为 `existing` 并不安全，' +
         '因为该成员会在没有日志的情况下沿用原来的 ID。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'files-deleted': {
     title: titles('{member} 的数据目录在运行期间消失了。'),
     what: [
       'etcd 找不到自己的 WAL 或快照目录。它们被删除或移走了，或者所在的卷被卸载了。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { findCleanupJobs: '检查是否有清理任务涉及该目录，尤其是位于 `/tmp` 下时。' },
   },
@@ -69,7 +69,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       '`member/snap/db` 太短，或者没有有效的元数据页，etcd 无法打开它。',
       USUAL_REASONS,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'db-pages': {
@@ -77,7 +77,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       '存储引擎 bbolt 在 `member/snap/db` 中发现了无效的页。重启无法修复。',
       USUAL_REASONS,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'db-behind-snapshot': {
@@ -86,7 +86,7 @@ export const storage: AreaText<'storage'> = {
       '`member/snap/db` 缺少该成员已经应用过的修改，etcd 无法从 WAL 重建这些修改。',
       '它最近的快照位于索引 {index}。',
       '常见原因是断电，或者在 etcd 运行时删除、复制了文件。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'db-fault': {
@@ -94,12 +94,12 @@ export const storage: AreaText<'storage'> = {
     what: [
       'etcd 访问 `member/snap/db` 的某一页时崩溃，该页超出了文件范围或无法读取。',
       USUAL_REASONS,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'db-crash': {
     title: titles('{member} 的数据库文件很可能已损坏。'),
-    what: ['etcd 的崩溃方式符合 `member/snap/db` 中存在无效页的特征。', ...RECOVERED],
+    what: ['etcd 的崩溃方式符合 `member/snap/db` 中存在无效页的特征。', ...LATER_START],
     doubt:
       '程序缺陷或内存故障也会导致同样的崩溃。如果下一次启动的日志中出现相同的堆栈，' +
       '就说明文件已损坏。',
@@ -109,14 +109,14 @@ export const storage: AreaText<'storage'> = {
   },
   'db-contents': {
     title: titles('{member} 的数据库文件很可能已损坏。'),
-    what: ['etcd 发现数据库中有记录缺失或无效。', ...RECOVERED],
+    what: ['etcd 发现数据库中有记录缺失或无效。', ...LATER_START],
     doubt:
       '旧版本的缺陷也会导致其中一些错误。如果下一次启动的日志中出现相同的错误，就说明文件已损坏。',
     steps: { installPatch: '安装最新的补丁版本，再重启该成员。' },
   },
   'db-not-opened': {
     title: titles('{member} 无法打开数据库文件。'),
-    what: ['这条 panic 没有给出原因。最常见的原因是 `member/snap/db` 损坏。', ...RECOVERED],
+    what: ['这条 panic 没有给出原因。最常见的原因是 `member/snap/db` 损坏。', ...LATER_START],
     doubt:
       '权限错误或内存不足也会导致同样的 panic。请补充它前面的那行日志，' +
       '其中的 `error` 字段给出了原因。',
@@ -131,7 +131,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'WAL 中有一条记录与校验和不符。etcd 只能修复不完整的最后一条记录，因此拒绝启动。',
       KEEP_THE_WAL,
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'wal-record': {
@@ -139,7 +139,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'WAL 中有一条记录被截断或无法解码。这通常发生在断电或磁盘写满之后。',
       KEEP_THE_WAL,
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       installPatch:
@@ -152,7 +152,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'etcd 无法使用 `{path}`。',
       '它会改用较旧的快照，但前提是 WAL 中还保留着该快照之后的全部条目。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { tryStarting: '如果该成员能够启动，数据就不需要修复。只有无法启动时，才替换它。' },
   },
@@ -161,7 +161,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       'WAL 为空、有缺口，或者与快照文件不匹配，etcd 无法重建 Raft 日志。',
       '`member/wal` 或 `member/snap` 中的文件很可能被删除、截断，或者混入了其他副本的文件。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkWalDirectory: '如果使用了 `--wal-dir`，确认它没有改变并且已挂载。',
@@ -170,14 +170,14 @@ export const storage: AreaText<'storage'> = {
   },
   'wal-unreadable': {
     title: titles('{member} 的预写日志（WAL）已损坏。'),
-    what: ['etcd 既无法读取也无法修复 WAL，因此拒绝启动。', KEEP_THE_WAL, ...RECOVERED],
+    what: ['etcd 既无法读取也无法修复 WAL，因此拒绝启动。', KEEP_THE_WAL, ...LATER_START],
   },
   'wal-truncated': {
     title: titles('{member} 的预写日志（WAL）被截断了。'),
     what: [
       'etcd 删除了 WAL 末尾不完整的记录，但它已经确认过的条目也丢失了。',
       '领导者认为日志已到索引 {commit}，但日志只到 {lastIndex}。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: { checkFsync: '确认磁盘、控制器和虚拟化层都遵守 fsync。' },
   },
@@ -188,7 +188,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       '文件系统拒绝了写入。etcd 无法写入 WAL 或数据库时就会退出。',
       '这与后端配额无关，调高 `--quota-backend-bytes` 没有用。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     steps: {
       checkFreeSpace: '查看剩余空间和 inode。',
@@ -202,12 +202,12 @@ export const storage: AreaText<'storage'> = {
   },
   'disk-io-error': {
     title: titles('{member} 的存储返回了 I/O 错误。'),
-    what: ['操作系统无法读写文件。磁盘、文件系统或者与网络存储的连接出现了故障。', ...RECOVERED],
+    what: ['操作系统无法读写文件。磁盘、文件系统或者与网络存储的连接出现了故障。', ...LATER_START],
     steps: { repairStorage: '修复或重新挂载存储，再启动 etcd。只有发现文件损坏时，才替换该成员。' },
   },
   'read-only-file-system': {
     title: titles('{member} 无法写入，因为文件系统是只读的。'),
-    what: ['该卷以只读方式挂载，或者内核在磁盘出错后把它改成了只读。', ...RECOVERED],
+    what: ['该卷以只读方式挂载，或者内核在磁盘出错后把它改成了只读。', ...LATER_START],
     steps: {
       checkMountOptions: '查看挂载选项。',
       useWritableVolume:
@@ -221,17 +221,17 @@ export const storage: AreaText<'storage'> = {
   },
   'key-file-unreadable': {
     title: titles('{member} 没有权限读取私钥或证书。'),
-    what: ['运行 etcd 的用户无法打开 `{path}`。', ...RECOVERED],
+    what: ['运行 etcd 的用户无法打开 `{path}`。', ...LATER_START],
     steps: { changeFileOwner: '把该文件的所有者改为运行 etcd 的用户。不要让所有人都能读取私钥。' },
   },
   'config-file-unreadable': {
     title: titles('{member} 没有权限打开设置中指定的文件。'),
-    what: ['运行 etcd 的用户无法打开 `{path}`。', ...RECOVERED],
+    what: ['运行 etcd 的用户无法打开 `{path}`。', ...LATER_START],
     steps: { grantAccess: '让该用户能够读取配置文件，并能写入 `--log-outputs` 中的文件。' },
   },
   'data-dir-mode': {
     title: titles('{member} 拒绝使用权限不是 0700 的数据目录。'),
-    what: ['少数 3.3 和 3.4 版本要求该权限，之后的版本只会记录警告。', ...RECOVERED],
+    what: ['少数 3.3 和 3.4 版本要求该权限，之后的版本只会记录警告。', ...LATER_START],
     steps: { changeMode: '修改权限，或者安装最新的补丁版本。' },
   },
   'data-dir-denied': {
@@ -239,12 +239,12 @@ export const storage: AreaText<'storage'> = {
     what: [
       '操作系统拒绝了对 `{path}` 的访问。',
       '使用新的卷，或者曾以 root 身份运行 etcd、恢复快照之后，经常出现这种情况。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
   },
   'data-dir-not-listed': {
     title: titles('{member} 无法读取数据目录。'),
-    what: ['etcd 无法列出 `{dataDir}` 的内容。通常是因为该目录属于其他用户。', ...RECOVERED],
+    what: ['etcd 无法列出 `{dataDir}` 的内容。通常是因为该目录属于其他用户。', ...LATER_START],
     doubt: '该路径也可能是文件而不是目录。使用 `--logger=zap` 时，etcd 3.4 的日志会给出原因。',
   },
 
@@ -254,7 +254,7 @@ export const storage: AreaText<'storage'> = {
     what: [
       '启动时，它的键在同一修订版本上的哈希值与另一个成员不同，因此它拒绝为客户端提供服务。',
       '只要有一个成员受损，健康的成员也会因此无法启动。',
-      ...RECOVERED,
+      ...LATER_START,
     ],
     doubt: WHICH_MEMBER,
   },

@@ -258,7 +258,7 @@ it('reports a long outage even if the client connects later', () => {
   const { findings } = diagnoseText(
     [...lines, k3s(210, 'etcd data store connection OK')].join('\n'),
   );
-  expect(findings).toMatchObject([{ values: { connectedAt: '10:03:30 UTC', logUnit: 'k3s' } }]);
+  expect(findings).toMatchObject([{ values: { overAt: '10:03:30 UTC', logUnit: 'k3s' } }]);
 });
 
 it('prefers the cause in the log of etcd', () => {

@@ -10,12 +10,7 @@ import {
   mayBeClient,
 } from '#analysis/diagnose/input/client-signs.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
-import {
-  clockTime,
-  isExcerpt,
-  MINUTE,
-  SECOND,
-} from '#analysis/diagnose/rules/performance/timing.ts';
+import { isExcerpt, MINUTE, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
 import {
   episodesOf,
   repeatedEpisodes,
@@ -197,11 +192,10 @@ function report(facts: Facts, failures: readonly Occurrence[]): Detection[] {
       values: {
         ...addressIn(first),
         addresses: named.length > 1 ? named.length : undefined,
-        connectedAt: clockTime(connected),
       },
       errors: [...failures, ...facts.occurrences(NOT_CONNECTED)],
       until: last.time,
-      endedAt: connected?.time,
+      end: connected,
       unlessAnywhere: [...MEMBER_FAILURES, 'stopped-from-outside'],
     },
   ];

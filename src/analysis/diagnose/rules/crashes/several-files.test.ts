@@ -17,7 +17,7 @@ type Files = Record<string, string>;
 const stoppedIn = (files: Files) =>
   diagnoseText(files).files.flatMap(({ name, finalStop }) => (finalStop ? name : []));
 const recoveryIn = (files: Files) =>
-  diagnoseText(files).findings.map(({ values }) => values['recoveredAt']);
+  diagnoseText(files).findings.map(({ values }) => values['overAt']);
 const rulesIn = (files: Files) => diagnoseText(files).findings.map(({ rule }) => rule);
 
 describe.each([

@@ -1,7 +1,8 @@
 /** Makes sure that some finding quotes every fatal error, panic and kill. */
 
+import { endOf } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import { SERVING, STARTED_ALONE } from '#analysis/diagnose/facts/starts.ts';
+import { isAfter, SERVING, STARTED_ALONE } from '#analysis/diagnose/facts/starts.ts';
 import { MEMBER_FAILURES, type Candidate } from '#analysis/diagnose/rank-findings.ts';
 import {
   FATAL_MESSAGES,
@@ -96,7 +97,10 @@ export function withFatalLines(found: readonly Candidate[], facts: Facts): Candi
     const [first] = own;
     if (first === undefined || similar.some((one) => quoted.has(placeOf(one)))) continue;
     const index = result.findIndex(
-      (one) => one.evidence.length < KINDS_MAX && isPartOf(first, one),
+      (one) =>
+        one.evidence.length < KINDS_MAX &&
+        isPartOf(first, one) &&
+        own.every((line) => one.end === undefined || !isAfter(line, one.end)),
     );
     const owner = result[index];
     if (owner === undefined) for (const { origin } of own) settled.delete(origin);
@@ -109,6 +113,8 @@ export function withFatalLines(found: readonly Candidate[], facts: Facts): Candi
   };
   return [
     ...result,
-    ...UNEXPLAINED_RULES.flatMap((rule) => rule.detect(rest).map((one) => ({ rule, ...one }))),
+    ...UNEXPLAINED_RULES.flatMap((rule) =>
+      rule.detect(rest).map((one) => ({ rule, ...one, end: endOf(rule, one, facts) })),
+    ),
   ];
 }

@@ -1,6 +1,6 @@
 /** Puts each member's messages about its peers in order, and tells when the member was running. */
 
-import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { MEMBER_START, SERVER_SETTINGS } from '#analysis/logs/messages/identity.ts';
 import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
@@ -116,11 +116,4 @@ export class Activity {
   }
 }
 
-const cache = new WeakMap<Facts, Activity>();
-
-/** Several rules need the same activity, which is costly to build for long logs. */
-export function activityOf(facts: Facts): Activity {
-  const activity = cache.get(facts) ?? new Activity(facts);
-  cache.set(facts, activity);
-  return activity;
-}
+export const activityOf = perFacts((facts) => new Activity(facts));

@@ -1,5 +1,6 @@
 /** Finds the periods in which one member could not reach another, other than routine restarts. */
 
+import { earliest } from '#analysis/diagnose/facts/starts.ts';
 import {
   elapsed,
   isStart,
@@ -9,7 +10,6 @@ import {
 } from '#analysis/diagnose/rules/peers/activity.ts';
 import {
   LINK_FAILURES,
-  PEER_ACTIVE,
   PEER_ADDED,
   PEER_INACTIVE,
   PEER_REMOVED,
@@ -17,7 +17,8 @@ import {
   VERSION_REQUEST_FAILED,
 } from '#analysis/diagnose/rules/peers/messages.ts';
 import { groupBy } from '#analysis/diagnose/rules/rule.ts';
-import { BUFFER_FULL, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
+import { BUFFER_FULL, PEER_ACTIVE, PROBE_FAILED } from '#analysis/logs/messages/links.ts';
+import type { Occurrence } from '#analysis/logs/messages/log-message.ts';
 import { findNetworkError, type NetworkError } from '#analysis/logs/messages/network-error.ts';
 
 /**
@@ -58,6 +59,8 @@ export interface BrokenLink {
   readonly failures: readonly Entry[];
   /** Whether the peer's own log shows that it was running. */
   readonly isPeerRunning: boolean;
+  /** Whether it keeps breaking, so that a new connection does not show that it is repaired. */
+  readonly isFlapping?: boolean;
 }
 
 interface Outage {
@@ -73,6 +76,15 @@ interface Outage {
 export const GRACE = 120_000;
 /** The prober reports a result that is up to this many milliseconds old. */
 const PROBE_AGE = 6000;
+
+/** Returns the latest time at which a connection is known to have failed. */
+export function lastFailureTime(lines: readonly Occurrence[]): number | undefined {
+  const times = lines.flatMap(({ time, text }) =>
+    time === undefined ? [] : time - (PROBE_FAILED.pattern.test(text) ? PROBE_AGE : 0),
+  );
+  const first = earliest(lines)?.time;
+  return first === undefined ? undefined : times.reduce((a, b) => Math.max(a, b), first);
+}
 
 function outagesIn(own: readonly Entry[]): Outage[] {
   const all: Outage[] = [];
@@ -166,7 +178,7 @@ function flappingLinks(activity: Activity, own: readonly Entry[]): BrokenLink[] 
       return first !== undefined && elapsed(first, last) < GRACE;
     });
     const link = { reporter: all[0]?.member, peer, failures, isPeerRunning: false };
-    return isFrequent ? [{ ...link, symptom: 'dropped' }] : [];
+    return isFrequent ? [{ ...link, symptom: 'dropped', isFlapping: true }] : [];
   });
 }
 

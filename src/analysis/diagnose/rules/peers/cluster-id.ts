@@ -12,6 +12,7 @@ import {
   startsOf,
 } from '#analysis/diagnose/facts/starts.ts';
 import { activityOf } from '#analysis/diagnose/rules/peers/activity.ts';
+import { lastFailureTime } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { SHUTDOWN } from '#analysis/diagnose/rules/peers/messages.ts';
 import {
   countOf,
@@ -141,7 +142,7 @@ function detectMismatch(facts: Facts): Detection[] {
         ),
         ...(token === otherToken ? {} : { token, otherToken }),
       },
-      until: all.at(-1)?.time,
+      until: lastFailureTime(all),
     },
   ];
 }

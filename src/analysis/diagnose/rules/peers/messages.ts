@@ -4,13 +4,12 @@ import { PUBLISHED, REMOTE_PEER_ADDED, SERVER_CLOSING } from '#analysis/logs/mes
 import {
   BUFFER_FULL,
   CONNECTION_FAILED,
-  PEER_ACTIVATED,
+  PEER_ACTIVE,
   PEER_DEACTIVATED,
   PEER_STARTED,
   PEER_URL_FAILED,
   PROBE_FAILED,
   REMOTE_PEER_REMOVED,
-  STREAM_ESTABLISHED,
   STREAM_LOST,
   VERSION_UNAVAILABLE,
 } from '#analysis/logs/messages/links.ts';
@@ -30,7 +29,6 @@ import { MEMBER_REMOVED, SIGNAL_RECEIVED } from '#analysis/logs/messages/server.
 /** A working connection has failed. */
 export const PEER_INACTIVE = [PEER_DEACTIVATED, CONNECTION_FAILED];
 export const VERSION_REQUEST_FAILED = [PEER_URL_FAILED, VERSION_UNAVAILABLE];
-export const PEER_ACTIVE = [PEER_ACTIVATED, STREAM_ESTABLISHED];
 export const PEER_REMOVED = [MEMBER_REMOVED, REMOTE_PEER_REMOVED];
 /** A process has started, or a member was added. */
 export const PEER_ADDED = [PEER_STARTED, REMOTE_PEER_ADDED];

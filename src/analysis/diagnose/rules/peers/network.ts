@@ -1,5 +1,6 @@
 /** Rules for peers that cannot be reached. */
 
+import { started } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import {
   findMember,
@@ -7,6 +8,8 @@ import {
   hostOf,
   nameOfMember,
 } from '#analysis/diagnose/facts/find-member.ts';
+import { connectionsTo, departureOf } from '#analysis/diagnose/facts/repairs.ts';
+import { firstAfter, latest, loggedBy, SERVING } from '#analysis/diagnose/facts/starts.ts';
 import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
@@ -22,7 +25,7 @@ import {
   type BrokenLink,
   type Symptom,
 } from '#analysis/diagnose/rules/peers/broken-links.ts';
-import { PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
+import { LEADER_KNOWN, PEER_MESSAGES } from '#analysis/diagnose/rules/peers/messages.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import {
   countOf,
@@ -88,6 +91,39 @@ function* blame(
   }
 }
 
+/** Returns the line that shows a link working again, or one of its ends gone from the cluster. */
+function endOfLink(facts: Facts, link: BrokenLink): Occurrence | undefined {
+  const { reporter, peer, failures } = link;
+  const last = failures.at(-1);
+  if (last === undefined) return undefined;
+  const { peerId } = last.values;
+  const connections = connectionsTo(facts, peerId).filter(({ member }) => member === reporter);
+  const departures = [peerId, last.origin.writerId].flatMap((id) => departureOf(facts, id) ?? []);
+  // The reporter may have stopped before the peer came back.
+  const starts = link.isPeerRunning ? [] : loggedBy(facts, peer, SERVING);
+  return firstAfter([...connections, ...departures, ...starts], last);
+}
+
+/** A link that has broken this often is likely to break again. */
+const RELAPSES = 3;
+
+function endOfLinks(
+  facts: Facts,
+  member: string | undefined,
+  links: readonly BrokenLink[],
+): Occurrence | undefined {
+  const pairs = groupBy(links, ({ reporter, peer }) => `${reporter} ${peer}`);
+  if ([...pairs.values()].some((own) => own.length >= RELAPSES)) return undefined;
+  if (links.some(({ isFlapping }) => isFlapping === true)) return undefined;
+  const ends = links.flatMap((link) => endOfLink(facts, link) ?? []);
+  if (ends.length === links.length) return latest(ends);
+  // Connections can outlive a partition, whose end then shows only in a leader for the member.
+  const last = latest(links.flatMap(({ failures }) => failures));
+  const wasCutOff =
+    member !== undefined && links.some((one) => one.isPeerRunning || one.reporter === member);
+  return wasCutOff && last ? firstAfter(loggedBy(facts, member, LEADER_KNOWN), last) : undefined;
+}
+
 function describeLinks(facts: Facts, member: string | undefined, links: readonly BrokenLink[]) {
   const toMember = links.filter(({ peer }) => peer === member);
   const [main] = toMember.length > 0 ? toMember : links;
@@ -120,7 +156,8 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
       port: /:(\d+)$/.exec(address ?? '')?.[1],
     },
     isCertain: isPeerRunning,
-    until: links.at(-1)?.failures.at(-1)?.time,
+    until: latest(links.flatMap((link) => link.failures))?.time,
+    end: endOfLinks(facts, member, links),
     unlessAnywhere: alternativesTo(symptom, duration, activityOf(facts).hasLog(main.peer)),
   };
   // etcd blames an overloaded network even if it has no connection to the peer.
@@ -164,7 +201,7 @@ function detectPartitions(facts: Facts): Detection[] {
       count: elections.length === 0 ? undefined : countOf(elections),
       duration: healed === undefined ? undefined : roundedDuration(healed - at),
     };
-    const until = own.at(-1)?.time;
+    const until = latest([...stepDowns, ...elections])?.time;
     return evidence.length === 0
       ? []
       : [{ member, evidence, values, until, unlessAnywhere: ['tls', 'cluster-id-mismatch'] }];
@@ -251,10 +288,17 @@ export const NETWORK_RULES: readonly Rule[] = [
   linkRule('peer-no-route', 'no-route'),
   linkRule('peer-timeout', 'dial-timeout', 'silent'),
 
-  { ...rule('partition', PEER_MESSAGES, detectPartitions), unless: [...NOT_NETWORK, 'disk-slow'] },
+  {
+    ...rule('partition', PEER_MESSAGES, detectPartitions),
+    unless: [...NOT_NETWORK, 'disk-slow'],
+    proof: (facts, { member }) => loggedBy(facts, member, LEADER_KNOWN),
+  },
   linkRule('peer-refused', 'refused', 'closed', 'dropped'),
   rule('startup-dns', [LOOKUP_FAILED], detectFailedLookups),
-  rule('join-unreachable', [MEMBER_LIST_FAILED, JOIN_FAILED], detectFailedJoins),
+  {
+    ...rule('join-unreachable', [MEMBER_LIST_FAILED, JOIN_FAILED], detectFailedJoins),
+    proof: started,
+  },
   rule('peer-latency', [PROBE_TIMED], detectHighLatency),
   linkRule('peer-disconnected', 'disconnected'),
   linkRule('peer-overloaded', 'overloaded'),

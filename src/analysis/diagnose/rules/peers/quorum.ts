@@ -1,5 +1,6 @@
 /** The rule for a cluster that cannot elect a leader. */
 
+import { endOf } from '#analysis/diagnose/endings.ts';
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import { findMember, nameOfMember } from '#analysis/diagnose/facts/find-member.ts';
 import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
@@ -16,7 +17,6 @@ import {
   LEADER_KNOWN,
   LINK_FAILURES,
   NO_LEADER,
-  PEER_ACTIVE,
   PEER_MESSAGES,
   PUBLISH_FAILED,
   SHUTDOWN,
@@ -25,6 +25,7 @@ import { clockTime, fillsExcerpt } from '#analysis/diagnose/rules/performance/ti
 import { unresolved } from '#analysis/diagnose/rules/recurring.ts';
 import { countOf, quote, type Detection, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { parseInitialCluster } from '#analysis/logs/messages/identity.ts';
+import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
 import type { LogMessage, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import {
   BECAME_CANDIDATE,
@@ -225,7 +226,6 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
   const hasOwnProof = peers.some((peer) => activity.hasLog(peer));
   const attempts = attemptsOf(spell);
   const missing = size > 1 ? peers.filter((peer) => !responders.has(peer)) : [];
-  const isBack = linesOf(spell, PEER_ACTIVE).length > 0 && spell.end?.message === LEADER_KNOWN;
   return [
     {
       member: undefined,
@@ -245,11 +245,10 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
         quorum: isSizeKnown ? quorum : undefined,
         down: down.length === 0 ? undefined : down.length,
         missing: missing.length === 0 || asked.size === 0 ? undefined : missing.join(', '),
-        recovered: isBack ? clockTime(spell.end) : undefined,
       },
       isCertain,
       until: last.time,
-      endedAt: spell.end?.message === LEADER_KNOWN ? spell.end.time : undefined,
+      end: spell.end?.message === LEADER_KNOWN ? spell.end : undefined,
       // One log cannot tell a lost quorum from a member that its own problem keeps out.
       unlessAnywhere:
         isCertain && hasOwnProof
@@ -265,17 +264,17 @@ const SPELLS_MAX = 20;
 function detectLostQuorum(facts: Facts): Detection[] {
   const activity = activityOf(facts);
   const all = [...activity.entries.values()].flatMap(spellsOf);
-  // An outage that certainly continues matters more than a longer one that is over.
-  const urgency = ({ isCertain, endedAt }: Detection): number =>
-    isCertain === true ? 1 + Number(endedAt === undefined) : 0;
-  return all
+  const outages = all
     .filter((spell) => isOutage(spell, activity))
     .toSorted((a, b) => durationOf(b) - durationOf(a))
-    .slice(0, SPELLS_MAX)
+    .filter((spell, at) => at < SPELLS_MAX || spell.end === undefined)
     .flatMap((spell) => describeSpell(spell, all, activity))
     .filter(({ evidence }) => evidence.length > 0)
-    .toSorted((a, b) => urgency(b) - urgency(a))
-    .slice(0, 1);
+    .map((one) => ({ ...one, end: endOf({ cause: 'no-quorum' }, one, facts) }))
+    .toSorted((a, b) => Number(b.isCertain) - Number(a.isCertain));
+  // An outage that continues matters more than a longer one that is over.
+  const main = outages.find(({ end }) => end === undefined) ?? outages[0];
+  return main === undefined ? [] : [main];
 }
 
 /** api/v3rpc/rpctypes/error.go, as logged by a client. */

@@ -1,6 +1,7 @@
 /** Rules for certificates and TLS handshakes. Most of the wording is Go's. */
 
-import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { started } from '#analysis/diagnose/endings.ts';
+import { perFacts, type Facts } from '#analysis/diagnose/facts/facts.ts';
 import {
   findMember,
   findMemberAt,
@@ -9,6 +10,7 @@ import {
 } from '#analysis/diagnose/facts/find-member.ts';
 import { CLIENT_CALL, CLIENT_PORT, callsEtcd } from '#analysis/diagnose/input/client-signs.ts';
 import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
+import { lastFailureTime } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import {
   countOf,
   groupBy,
@@ -119,24 +121,18 @@ function failureOf(occurrence: Occurrence, { members }: Facts, isClient: boolean
   };
 }
 
-const cache = new WeakMap<Facts, readonly Failure[]>();
-
-function failuresOf(facts: Facts): readonly Failure[] {
-  const failures =
-    cache.get(facts) ??
-    [
-      ...facts.occurrences(TLS_ERROR).map((one) => failureOf(one, facts, false)),
-      ...facts
-        .occurrences(CLIENT_TLS_ERROR)
-        .filter(({ text }) => ABOUT_ETCD.test(text))
-        .map((one) => failureOf(one, facts, true)),
-      ...facts
-        .occurrences(LIBRARY_TLS_ERROR)
-        .map((one) => failureOf({ ...one, isFreeForm: true }, facts, true)),
-    ].filter(({ text }) => !text.includes('permission denied'));
-  cache.set(facts, failures);
-  return failures;
-}
+const failuresOf = perFacts((facts): readonly Failure[] =>
+  [
+    ...facts.occurrences(TLS_ERROR).map((one) => failureOf(one, facts, false)),
+    ...facts
+      .occurrences(CLIENT_TLS_ERROR)
+      .filter(({ text }) => ABOUT_ETCD.test(text))
+      .map((one) => failureOf(one, facts, true)),
+    ...facts
+      .occurrences(LIBRARY_TLS_ERROR)
+      .map((one) => failureOf({ ...one, isFreeForm: true }, facts, true)),
+  ].filter(({ text }) => !text.includes('permission denied')),
+);
 
 /** Returns the members that the most logs point at. */
 function mainSuspects(failures: readonly Failure[]): string[] {
@@ -190,7 +186,7 @@ function detectFault(fault: Fault, facts: Facts): Detection[] {
         certFile: known?.flags[isPeer ? 'peer-cert-file' : 'cert-file'],
         caFile: known?.flags[isPeer ? 'peer-trusted-ca-file' : 'trusted-ca-file'],
       },
-      until: fault === 'tls-files' ? undefined : own.at(-1)?.time,
+      until: fault === 'tls-files' ? undefined : lastFailureTime(related),
       isClientOnly: own.every((one) => one.isClient),
       isMinor:
         !isPeer && fault !== 'tls-files' && fault !== 'tls-expired' && countOf(related) < FEW,
@@ -203,4 +199,5 @@ export const TLS_RULES: readonly Rule[] = FAULT_IDS.map((id) => ({
   cause: 'tls',
   messages: [TLS_ERROR, CLIENT_TLS_ERROR, LIBRARY_TLS_ERROR],
   detect: (facts) => detectFault(id, facts),
+  ...(id === 'tls-files' && { proof: started }),
 }));

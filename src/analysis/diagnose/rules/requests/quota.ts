@@ -10,7 +10,7 @@ import {
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
 import { releaseOrder } from '#analysis/findings/setup.ts';
-import { ALARM_DISARMED, ALARM_RAISED } from '#analysis/logs/messages/server.ts';
+import { ALARM_RAISED } from '#analysis/logs/messages/server.ts';
 
 // etcdserver/server.go
 const EXCEEDED: LogMessage = {
@@ -46,10 +46,6 @@ function detect(facts: Facts): Detection[] {
   const rejected = facts.occurrences(REJECTED);
   const clues = [exceeded, raised, rejected, aboutSpace(UNHEALTHY), facts.occurrences(REPORTED)];
   if (clues.every((lines) => lines.length === 0)) return [];
-  const disarmed = aboutSpace(ALARM_DISARMED).at(-1);
-  const clearedAt = disarmed?.time;
-  const isCleared =
-    clearedAt !== undefined && clues.flat().every(({ time }) => (time ?? Infinity) <= clearedAt);
   return [
     {
       member: nameOfId(facts, raised[0]?.values['from']) ?? exceeded[0]?.member,
@@ -60,12 +56,8 @@ function detect(facts: Facts): Detection[] {
         silentVersion: facts.members.find(
           ({ version }) => releaseOrder(version) >= releaseOrder('3.6'),
         )?.version,
-        clearedAt: isCleared ? clockTime(disarmed) : undefined,
       },
-      evidence: [
-        ...clues.flatMap((lines) => quote(lines)),
-        ...(isCleared && disarmed !== undefined ? quote([disarmed]) : []),
-      ],
+      evidence: clues.flatMap((lines) => quote(lines)),
     },
   ];
 }
@@ -75,15 +67,7 @@ export const QUOTA_RULES: readonly Rule[] = [
   {
     id: 'quota-exceeded',
     cause: 'quota-full',
-    messages: [
-      EXCEEDED,
-      ALARM_RAISED,
-      ALARM_DISARMED,
-      UNHEALTHY,
-      REJECTED,
-      REPORTED,
-      QUOTA_SETTING,
-    ],
+    messages: [EXCEEDED, ALARM_RAISED, UNHEALTHY, REJECTED, REPORTED, QUOTA_SETTING],
     detect,
   },
 ];

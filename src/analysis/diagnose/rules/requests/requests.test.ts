@@ -136,9 +136,9 @@ describe('the quota', () => {
   });
 
   it('says that the alarm was disarmed only if it stayed so', () => {
-    expect(findingsOf([raised, disarmed])[0]?.values['clearedAt']).toBe('10:00:09 UTC');
+    expect(findingsOf([raised, disarmed])[0]?.values['overAt']).toBe('10:00:09 UTC');
     const again = zap(20, 'alarm raised', { alarm: 'NOSPACE' });
-    expect(findingsOf([raised, disarmed, again])[0]?.values).not.toHaveProperty('clearedAt');
+    expect(findingsOf([raised, disarmed, again])[0]?.values).not.toHaveProperty('overAt');
   });
 });
 

@@ -5,13 +5,14 @@ import { TEMPORARY_DIRECTORY } from '#analysis/logs/messages/identity.ts';
 import type { Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import {
   emptyStartOf,
+  firstAfter,
   isAfter,
   latest,
+  loggedBy,
   SERVING,
   STARTED_ALONE,
 } from '#analysis/diagnose/facts/starts.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
-import { oldestFirst } from '#analysis/diagnose/rules/recurring.ts';
 import {
   firstValues,
   groupBy,
@@ -34,16 +35,14 @@ const OWN_DATA: readonly Cause[] = [
   'data-inconsistent',
 ];
 
-/** Returns when the member next served clients, if it did so after all of its errors. */
-function recovery(
+/** Describes the member's next start, if it served clients after all of its errors. */
+function laterStart(
   facts: Facts,
   errors: readonly Occurrence[],
   cause: Cause,
-): Pick<Detection, 'endedAt' | 'values' | 'isMinor'> {
+): Pick<Detection, 'values' | 'isMinor'> {
   const last = assertDefined(latest(errors), 'an error');
-  const [serving] = oldestFirst(
-    facts.occurrences(SERVING).filter((one) => one.member === last.member && isAfter(one, last)),
-  );
+  const serving = firstAfter(loggedBy(facts, last.member, SERVING), last);
   if (serving === undefined) return {};
   const empty = emptyStartOf(facts, last.member)?.line;
   // After a failed first start, a start without data is the recovery.
@@ -52,13 +51,7 @@ function recovery(
     facts.occurrences(SERVING).some((one) => one.member === last.member && isAfter(last, one));
   if (empty !== undefined && isAfter(empty, last) && hadData)
     return { values: { emptyLine: empty.line }, isMinor: true };
-  return {
-    endedAt: serving.time,
-    values:
-      serving.time === undefined
-        ? { recoveredLine: serving.line }
-        : { recoveredAt: clockTime(serving) },
-  };
+  return { values: { restartedAt: clockTime(serving) } };
 }
 
 /** Returns the data directory if an error names a file in it. Excerpts often omit the settings. */
@@ -69,7 +62,7 @@ const dataDirIn = (errors: readonly Occurrence[]): string | undefined =>
 
 /** Reports a member's errors, and quotes up to three that differ. */
 export function reportErrors(facts: Facts, errors: readonly Occurrence[], cause: Cause): Detection {
-  const { values, ...ending } = recovery(facts, errors, cause);
+  const { values, ...ending } = laterStart(facts, errors, cause);
   return {
     member: errors[0]?.member,
     errors,
@@ -86,7 +79,7 @@ export const byMember = (facts: Facts, ...messages: readonly MessageKind[]): Occ
 
 type Failure = Omit<Rule, 'detect'> & Pick<Detection, 'isCertain' | 'isSymptom'>;
 
-/** Completes a rule that blames the member that logs its messages, and notes a later recovery. */
+/** Completes a rule that blames the member that logs its messages, and notes a later start. */
 export const failure = ({ isCertain = true, isSymptom = false, ...rule }: Failure): Rule => ({
   ...rule,
   messages: [...rule.messages, SERVING, STARTED_ALONE],

@@ -176,10 +176,10 @@ it('blames the follower for a hash mismatch that the leader logs', () => {
 it('says when a member started after its last error', () => {
   const full = (seconds: number) => zap(seconds, 'failed to commit tx: no space left on device');
   const ready = zap(5, 'ready to serve client requests');
-  const recoveredAt = (...lines: string[]) => findingsOf(...lines)[0]?.values.recoveredAt;
-  expect(recoveredAt(full(1), ready)).toBe('10:00:05 UTC');
-  expect(recoveredAt(full(1), ready, full(9))).toBeUndefined();
-  expect(recoveredAt(full(9), ready)).toBeUndefined();
+  const overAt = (...lines: string[]) => findingsOf(...lines)[0]?.values.overAt;
+  expect(overAt(full(1), ready)).toBe('10:00:05 UTC');
+  expect(overAt(full(1), ready, full(9))).toBeUndefined();
+  expect(overAt(full(9), ready)).toBeUndefined();
 });
 
 it('reports damage after an I/O error as its consequence', () => {
@@ -210,5 +210,5 @@ it.each([
       line(1, 'fatal', 'failed to save Raft hard state and entries', 'no space left on device'),
       line(5, 'info', 'ready to serve client requests'),
     ),
-  ).toMatchObject([{ values: { recoveredAt: expected } }]);
+  ).toMatchObject([{ values: { overAt: expected } }]);
 });
