@@ -1,15 +1,6 @@
 /** Breaks real etcd clusters, diagnoses their logs, and runs the procedures as they are printed. */
 
-import {
-  closeSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-  writeSync,
-} from 'node:fs';
-import { join } from 'node:path';
+import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { describe, expect, it, type TestContext } from 'vitest';
 
 import { describeFinding, type DescribedProcedure } from '#analysis/findings/describe.ts';
@@ -20,9 +11,23 @@ import { SELF_MANAGED } from '#analysis/findings/setup.ts';
 import { assertDefined } from '#base/assert.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
-import { eventually, type Machine } from '#node/cli/diagnose/procedures/testing/machine.ts';
-import { Operator, type Choices } from '#node/cli/diagnose/procedures/testing/operator.ts';
-import { Site, type SiteOptions } from '#node/cli/diagnose/procedures/testing/site.ts';
+import {
+  addWithMistypedUrl,
+  damageDatabase,
+  fillDatabase,
+  lose,
+  removeMember,
+  SMALL_QUOTA,
+  wipe,
+} from '#node/cli/diagnose/procedures/testing/damage.ts';
+import {
+  eventually,
+  HANG_MILLIS,
+  LINUX,
+  type Machine,
+} from '#node/cli/diagnose/procedures/testing/machine.ts';
+import { Operator, procedureOf } from '#node/cli/diagnose/procedures/testing/operator.ts';
+import { logsOf, Site, type SiteOptions } from '#node/cli/diagnose/procedures/testing/site.ts';
 import { OPENSSL } from '#node/server/testing/certificates.ts';
 import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { toPlainText } from '#base/text/text-span.ts';
@@ -33,7 +38,6 @@ const release = (version: string) =>
     version,
   );
 const [OLD, NEW] = [release('3.4.23'), release('3.5.16')];
-const LINUX = { isMissing: process.platform !== 'linux', skipReason: 'the commands are for Linux' };
 
 /** The IDs of the procedures and steps that have run. */
 const executed = new Set<string>();
@@ -50,24 +54,45 @@ async function startSite(
   return site;
 }
 
-const procedureOf = (finding: Finding, id: ProcedureId) =>
-  assertDefined(
-    describeFinding(finding, englishAdvice).procedures.find((one) => one.id === id),
-    id,
+/** Diagnoses the logs until they lead to a procedure, from a rule whose ID starts with `rule`. */
+function diagnose(site: Site, rule: string, machines = site.machines): Promise<Finding> {
+  let found: readonly Finding[] = [];
+  return eventually(
+    () => `${rule}, but found ${found.map((one) => one.rule).join()}`,
+    async () => {
+      await site.supervise();
+      found = site.diagnose(logsOf(machines))?.findings ?? [];
+      return found.find(
+        (one) =>
+          one.rule.startsWith(rule) && describeFinding(one, englishAdvice).procedures.length > 0,
+      );
+    },
+    1000,
   );
+}
 
 /** Follows a procedure, and checks that one cluster of voters has every acknowledged key. */
-async function repair(site: Site, procedure: DescribedProcedure, choices: Choices) {
-  const operator = new Operator(site, choices);
-  await operator.follow(procedure);
-  for (const id of [procedure.id, ...operator.outputs.keys()]) executed.add(id);
-  await site.put('after-repair', 'written', choices.on[0]);
+async function repair(
+  site: Site,
+  finding: Finding,
+  id: ProcedureId,
+  subject?: Machine,
+  known: Record<string, string> = {},
+) {
+  const operator = new Operator(site, HANG_MILLIS, known);
+  const stop = await operator.follow(finding, id, subject);
+  expect(stop, operator.transcript).toBeUndefined();
+  for (const done of operator.completed) executed.add(done);
+  await site.put(
+    'after-repair',
+    site.machines.find((one) => one === subject),
+  );
   for (const machine of site.machines) {
     expect(await site.read(machine), machine.name).toEqual(site.acknowledged);
     const rows = await site.members(machine);
     expect(rows.map((cells) => cells.at(-1))).toEqual(site.machines.map(() => 'false'));
   }
-  return operator.outputs;
+  return operator.transcript;
 }
 
 /** Gives up a key, which the procedure must announce before it replaces any data. */
@@ -77,37 +102,16 @@ function acceptLoss(site: Site, key: string, { steps }: DescribedProcedure, anno
   site.acknowledged.delete(key);
 }
 
-const databaseOf = ({ dataDir }: Machine) => join(dataDir, 'member/snap/db');
-
-async function damageDatabase(machine: Machine) {
-  await machine.stop('SIGKILL');
-  writeFileSync(databaseOf(machine), Buffer.alloc(32_768, 'x'));
-  await machine.supervise();
-}
-
-async function wipe(machine: Machine) {
-  machine.setEnabled(false);
-  await machine.stop('SIGKILL');
-  for (const path of [join(machine.dataDir, 'member'), join(machine.root, 'wal')])
-    rmSync(path, { recursive: true, force: true });
-}
-
-/** Returns the database in the copy that the procedure has made. */
-function copiedDatabase({ root }: Machine) {
-  const copy = readdirSync(root).find((name) => name.startsWith('etcd-backup-'));
-  return join(root, assertDefined(copy, 'a backup'), 'member/snap/db');
-}
-
 describe.concurrent('a printed procedure', () => {
   it('replaces the first kubeadm node while the kubelet keeps restarting it', async (context) => {
     const site = await startSite(context, { platform: 'kubeadm' });
     const [first, healthy] = [site.machine(1), site.machine(2)];
     await damageDatabase(first);
-    await site.put('while-down', 'written', healthy);
-    const finding = await site.diagnose('db-header');
+    await site.put('while-down', healthy);
+    const finding = await diagnose(site, 'db-header');
     expect(finding.setup).toMatchObject({ platform: 'kubeadm', tls: 'mutual' });
     expect(finding.targets.memberName).toBe('cp1');
-    await repair(site, procedureOf(finding, 'replace-member'), { on: [first], healthy });
+    await repair(site, finding, 'replace-member', first);
   });
 
   it('brings back a kubeadm node that the kubelet restarted as an empty cluster', async (context) => {
@@ -115,17 +119,15 @@ describe.concurrent('a printed procedure', () => {
     const [first, healthy] = [site.machine(1), site.machine(2)];
     await damageDatabase(first);
     // The usual steps for a service, with the manifest left in place.
-    const [id, , , peerUrl] =
-      (await site.members(healthy)).find((cells) => cells[2] === first.name) ?? [];
-    await site.etcdctl(healthy, `member remove ${id}`, /member not found/);
+    await removeMember(site, first, healthy);
     await wipe(first);
     await first.supervise();
-    await site.etcdctl(healthy, `member add cp1 --peer-urls=${peerUrl}`, /already exists/);
-    expect(await site.read(first)).toEqual(new Map());
-    await site.put('stray', 'written', first);
-    const procedure = procedureOf(await site.diagnose('restarted-alone'), 'move-member');
-    acceptLoss(site, 'stray', procedure, /only in the other cluster/);
-    await repair(site, procedure, { on: [first], healthy });
+    await site.etcdctl(healthy, `member add cp1 --peer-urls=${first.peerUrl}`, /already exists/);
+    expect(await site.read(first)).toEqual(new Set());
+    await site.put('stray', first);
+    const finding = await diagnose(site, 'restarted-alone');
+    acceptLoss(site, 'stray', procedureOf(finding, 'move-member'), /only in the other cluster/);
+    await repair(site, finding, 'move-member', first);
   });
 
   it('replaces a corrupt leader, and keeps its healthy followers', async (context) => {
@@ -138,62 +140,48 @@ describe.concurrent('a printed procedure', () => {
           site.machines.map((one) => site.etcdctl(one, 'endpoint status')),
         );
         const found = site.machines.find((_, at) => rows[at]?.split(', ')[4] === 'true');
-        return found && readFileSync(databaseOf(found)).includes('value-of-cheese')
+        return found && readFileSync(found.database).includes('value-of-cheese')
           ? found
           : undefined;
       },
     );
-    const file = openSync(databaseOf(leader), 'r+');
+    const file = openSync(leader.database, 'r+');
     for (const { index } of readFileSync(file, 'latin1').matchAll(/value-of-bread/g))
       writeSync(file, 'wrong', index);
     closeSync(file);
-    const finding = await site.diagnose('hash-mismatch');
+    const finding = await diagnose(site, 'hash-mismatch');
     const procedure = procedureOf(finding, 'replace-inconsistent-member');
     expect(procedure.steps.find(({ id }) => id === 'removeMember')?.command).toContain(
       '<member-id>',
     );
-    const healthy = assertDefined(
-      site.machines.find((one) => one !== leader),
-      'a follower',
-    );
-    const outputs = await repair(site, procedure, { on: [leader], healthy });
-    const hashes = [...(outputs.get('findOddHash') ?? '').matchAll(/(http:\S+) \| +(\d+)/g)];
-    const odd = hashes.filter(([, , hash]) => hashes.filter((row) => row[2] === hash).length === 1);
-    expect(odd.map(([, url]) => url)).toEqual([leader.flag('advertise-client-urls')]);
+    const transcript = await repair(site, finding, 'replace-inconsistent-member');
+    expect(transcript.match(/(?<=member add )\w+/)?.[0]).toBe(leader.name);
   });
 
   it('replaces a member with a separate WAL directory by the commands for 3.3', async (context) => {
     const site = await startSite(context, { platform: 'unknown', hasWalDir: true }, OLD);
     await damageDatabase(site.machine(3));
-    const found = await site.diagnose('db-header');
+    const found = await diagnose(site, 'db-header');
     expect(found.targets).toMatchObject({ memberName: 'cp3', memberDataDir: undefined });
     // No 3.3 is installed, but 3.4 accepts the same commands.
     const finding = { ...found, setup: { ...found.setup, version: '3.3.27' } };
-    await repair(site, procedureOf(finding, 'replace-member'), {
-      on: [site.machine(3)],
-      healthy: site.machine(1),
-    });
+    await repair(site, finding, 'replace-member', site.machine(3));
   });
 
   it('adds a removed Compose service again', async (context) => {
     const site = await startSite(context, { platform: 'compose' }, OLD);
     const [healthy, removed] = [site.machine(1), site.machine(3)];
-    const id = (await site.members(healthy)).find((cells) => cells[2] === removed.name)?.[0];
     await removed.stop('SIGTERM');
-    await site.etcdctl(healthy, `member remove ${id}`, /member not found/);
-    await removed.supervise();
-    const finding = await site.diagnose('removed-member-started');
+    await removeMember(site, removed, healthy);
+    const finding = await diagnose(site, 'removed-member-started');
     expect(finding.setup.platform).toBe('compose');
-    await repair(site, procedureOf(finding, 'add-member'), { on: [removed], healthy });
+    await repair(site, finding, 'add-member', removed);
   });
 
   it('rebuilds a cluster from its only survivor', async (context) => {
     const site = await startSite(context, { platform: 'systemd', hasWalDir: true });
-    const [healthy, ...lost] = [site.machine(1), site.machine(2), site.machine(3)];
-    for (const machine of lost) await wipe(machine);
-    const procedure = procedureOf(await site.diagnose('quorum-lost'), 'rebuild-from-member');
-    const values = { 'database-copy': () => copiedDatabase(healthy) };
-    await repair(site, procedure, { on: site.machines, healthy, values });
+    for (const machine of site.machines.slice(1)) await lose(machine);
+    await repair(site, await diagnose(site, 'quorum-lost'), 'rebuild-from-member');
   });
 
   it('keeps the data of one member against a majority that was rebuilt empty', async (context) => {
@@ -201,48 +189,53 @@ describe.concurrent('a printed procedure', () => {
     const [healthy, ...rebuilt] = [site.machine(1), site.machine(2), site.machine(3)];
     await healthy.stop('SIGTERM');
     for (const machine of rebuilt) {
-      await wipe(machine);
+      await lose(machine);
       machine.configure({ 'initial-cluster-token': 'rebuilt' });
       machine.setEnabled(true);
     }
     await Promise.all(rebuilt.map((machine) => site.awaitHealth(machine)));
     await healthy.supervise();
-    const finding = await site.diagnose('cluster-id-rejected');
+    const finding = await diagnose(site, 'cluster-id-rejected');
     expect(finding.targets.memberDataDir).toBeUndefined();
-    const values = { 'database-copy': () => copiedDatabase(healthy) };
-    await repair(site, procedureOf(finding, 'rebuild-from-member'), {
-      on: site.machines,
-      healthy,
-      values,
-    });
+    await repair(site, finding, 'rebuild-from-member');
   });
 
   it('restores the only kubeadm node from a backup', async (context) => {
     const site = await startSite(context, { platform: 'kubeadm', size: 1 });
     const only = site.machine(1);
     await site.etcdctl(only, 'snapshot save nightly.db');
-    await site.put('after-backup', 'written');
+    await site.put('after-backup');
     await damageDatabase(only);
-    const procedure = procedureOf(await site.diagnose('db-header'), 'restore-backup');
-    acceptLoss(site, 'after-backup', procedure, /after the snapshot is lost/);
-    await repair(site, procedure, {
-      on: [only],
-      healthy: only,
-      values: { 'snapshot-file': () => 'nightly.db' },
-    });
+    const finding = await diagnose(site, 'db-header');
+    acceptLoss(
+      site,
+      'after-backup',
+      procedureOf(finding, 'restore-backup'),
+      /after the snapshot is lost/,
+    );
+    await repair(site, finding, 'restore-backup', only, { 'snapshot-file': 'nightly.db' });
+  });
+
+  it('recreates the only member’s database from its WAL', async (context) => {
+    const site = await startSite(context, { platform: 'systemd', size: 1 });
+    await damageDatabase(site.machine(1));
+    await repair(site, await diagnose(site, 'db-header'), 'replay-wal', site.machine(1));
+  });
+
+  it('adds a learner again that was added with a mistyped URL', async (context) => {
+    const site = await startSite(context, { platform: 'compose' });
+    const learner = site.machine(3);
+    await addWithMistypedUrl(site, learner, site.machine(1));
+    await repair(site, await diagnose(site, 'start-member-urls'), 'readd-learner', learner);
   });
 
   it('frees space and clears the NOSPACE alarm', async (context) => {
     const site = await startSite(context, {
       platform: 'unknown',
-      flags: { 'quota-backend-bytes': '1000000' },
+      flags: SMALL_QUOTA,
     });
-    const healthy = site.machine(1);
-    writeFileSync(join(healthy.root, 'large'), 'x'.repeat(150_000));
-    for (let output = ''; !output.includes('space exceeded');)
-      output = await site.etcdctl(healthy, 'put filler < large', /space exceeded/);
-    const procedure = procedureOf(await site.diagnose('quota-exceeded'), 'reclaim-space');
-    await repair(site, procedure, { on: [healthy], healthy });
+    await fillDatabase(site);
+    await repair(site, await diagnose(site, 'quota-exceeded'), 'reclaim-space');
   });
 
   it('changes the peer URL of a member that has moved', async (context) => {
@@ -250,14 +243,9 @@ describe.concurrent('a printed procedure', () => {
     const [healthy, moved] = [site.machine(1), site.machine(3)];
     moved.setEnabled(false);
     await moved.stop('SIGKILL');
-    await site.put('while-down', 'written');
-    const finding = await site.diagnose('peer-', [healthy, site.machine(2)]);
-    const url = site.newUrl();
-    await repair(site, procedureOf(finding, 'update-peer-url'), {
-      on: [moved],
-      healthy,
-      values: { 'new-peer-url': () => url },
-    });
+    await site.put('while-down');
+    const finding = await diagnose(site, 'peer-', [healthy, site.machine(2)]);
+    await repair(site, finding, 'update-peer-url', moved, { 'new-peer-url': site.newUrl() });
   });
 });
 

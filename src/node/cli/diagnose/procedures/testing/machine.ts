@@ -5,7 +5,15 @@
 
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
@@ -13,7 +21,7 @@ import type { SelfManagedPlatform } from '#analysis/findings/setup.ts';
 import { assertDefined } from '#base/assert.ts';
 
 /** Only these programs can run, so that no command reaches the real service manager. */
-const PROGRAMS = ['bash', 'cat', 'chown', 'cp', 'date', 'grep', 'mv', 'rm', 'touch'];
+const PROGRAMS = ['bash', 'cat', 'chown', 'cp', 'date', 'grep', 'ls', 'mv', 'rm', 'touch'];
 
 const STAND_INS: Readonly<Record<string, string>> = {
   systemctl: `case "$*" in
@@ -28,17 +36,34 @@ const STAND_INS: Readonly<Record<string, string>> = {
   pgrep: 'cat processes',
 };
 
-/** Repeats an attempt until it has a result. The limit only keeps a failure from hanging. */
+export const LINUX = {
+  isMissing: process.platform !== 'linux',
+  skipReason: 'the commands are for Linux',
+};
+
+/** A limit for something that must happen. It only keeps a failure from hanging. */
+export const HANG_MILLIS = 120_000;
+
+/** Repeats an attempt until it has a result, or until the time is up. */
+export async function within<T>(
+  millis: number,
+  attempt: () => Promise<T | undefined> | T | undefined,
+  pauseMillis = 500,
+): Promise<T | undefined> {
+  for (const end = Date.now() + millis; ; await setTimeout(pauseMillis)) {
+    const result = await attempt();
+    if (result !== undefined || Date.now() >= end) return result;
+  }
+}
+
+/** Repeats an attempt until it has a result. */
 export async function eventually<T>(
   what: () => string,
   attempt: () => Promise<T | undefined> | T | undefined,
   pauseMillis = 250,
 ): Promise<T> {
-  for (let waited = 0; waited < 120_000; waited += pauseMillis) {
-    const result = await attempt();
-    if (result !== undefined) return result;
-    await setTimeout(pauseMillis);
-  }
+  const result = await within(HANG_MILLIS, attempt, pauseMillis);
+  if (result !== undefined) return result;
   throw new Error(`gave up waiting for ${what()}`);
 }
 
@@ -57,6 +82,8 @@ export interface Outcome {
 export class Machine {
   /** What the platform's log command would print. */
   log = '';
+  /** The position in `log` at which its recent part starts. */
+  rotatedAt = 0;
   readonly dataDir: string;
   readonly manifest: string;
   #child: ChildProcess | undefined;
@@ -85,6 +112,30 @@ export class Machine {
     return this.#child !== undefined;
   }
 
+  get isEnabled(): boolean {
+    return existsSync(this.#switch);
+  }
+
+  get clientUrl(): string {
+    return this.flag('advertise-client-urls');
+  }
+
+  get peerUrl(): string {
+    return this.flag('listen-peer-urls');
+  }
+
+  get database(): string {
+    return join(this.dataDir, 'member/snap/db');
+  }
+
+  get walDir(): string {
+    return this.flags['wal-dir'] ?? join(this.dataDir, 'member/wal');
+  }
+
+  get #parkedManifest(): string {
+    return join(this.root, 'etc/kubernetes/etcd.yaml');
+  }
+
   /** etcd is restarted for as long as this file exists. */
   get #switch(): string {
     return this.platform === 'kubeadm' ? this.manifest : join(this.root, 'enabled');
@@ -92,8 +143,7 @@ export class Machine {
 
   get #settingsFile(): string {
     if (this.platform !== 'kubeadm') return join(this.root, 'settings');
-    const parked = join(this.root, 'etc/kubernetes/etcd.yaml');
-    return existsSync(parked) ? parked : this.manifest;
+    return existsSync(this.#parkedManifest) ? this.#parkedManifest : this.manifest;
   }
 
   get flags(): Record<string, string> {
@@ -113,15 +163,18 @@ export class Machine {
     writeFileSync(this.#settingsFile, lines.join(''));
   }
 
-  /** Turns a service or container on or off. A static pod depends on its manifest instead. */
+  /** Turns the service, container or static pod on or off. */
   setEnabled(isEnabled: boolean): void {
-    if (isEnabled) writeFileSync(join(this.root, 'enabled'), '');
-    else rmSync(join(this.root, 'enabled'), { force: true });
+    if (isEnabled === this.isEnabled) return;
+    if (this.platform === 'kubeadm')
+      renameSync(this.#settingsFile, isEnabled ? this.manifest : this.#parkedManifest);
+    else if (isEnabled) writeFileSync(this.#switch, '');
+    else rmSync(this.#switch);
   }
 
   /** Does one round of the supervisor, which restarts etcd at the worst moment: at every chance. */
   async supervise(): Promise<void> {
-    if (!existsSync(this.#switch)) return this.stop('SIGTERM');
+    if (!this.isEnabled) return this.stop('SIGTERM');
     if (this.isRunning) return undefined;
     const from = this.log.length;
     this.#start();

@@ -1,169 +1,186 @@
-/** Follows a printed procedure as a person would, and changes nothing in it but placeholders. */
+/**
+ * Follows a printed procedure as a person would, and changes nothing in it but placeholders. The
+ * operator knows its machines, its backup and an old key. Everything else comes from the steps.
+ */
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import type { DescribedProcedure } from '#analysis/findings/describe.ts';
-import type { StepId } from '#analysis/findings/procedures/steps.ts';
+import { describeFinding, type DescribedProcedure } from '#analysis/findings/describe.ts';
+import type { Finding } from '#analysis/findings/diagnosis.ts';
+import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import { STEPS, type StepId } from '#analysis/findings/procedures/steps.ts';
 import { assertDefined } from '#base/assert.ts';
-import { eventually, type Machine } from '#node/cli/diagnose/procedures/testing/machine.ts';
-import type { Site } from '#node/cli/diagnose/procedures/testing/site.ts';
+import { toPlainText } from '#base/text/text-span.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+import {
+  within,
+  type Machine,
+  type Outcome,
+} from '#node/cli/diagnose/procedures/testing/machine.ts';
+import {
+  readingOf,
+  type Desk,
+  type Objection,
+} from '#node/cli/diagnose/procedures/testing/readings.ts';
+import { OLD_KEY, type Site } from '#node/cli/diagnose/procedures/testing/site.ts';
 
-/** What the operator decides. */
-export interface Choices {
-  /** The machines on which each step is done. */
-  readonly on: readonly Machine[];
-  readonly healthy: Machine;
-  /** Values for placeholders, by their names without brackets. */
-  readonly values?: Readonly<Record<string, () => string>>;
+/** Why a procedure ended before its last check had passed. */
+export interface Stop extends Objection {
+  readonly step: StepId;
 }
 
-/** Placeholders that are chosen. The value of any other must appear in an earlier step's output. */
-const CHOSEN = /^(?:new-|all-endpoints|initial-cluster|database-copy|snapshot-file|log-file)/;
-
-/** On a busy machine, a request can time out and still take effect. */
-const ALREADY_DONE: Partial<Record<StepId, RegExp>> = {
-  removeMember: /member not found/,
-  removeIfListed: /member not found/,
-  addLearner: /Peer URLs already exists/,
-  addVoter: /Peer URLs already exists/,
-  promote: /can only promote a learner member$/m,
-  compact: /has been compacted/,
+/** The member's settings, which the operator uses only once a step has shown them. */
+const SETTINGS: Readonly<Record<string, (machine: Machine) => string>> = {
+  'member-name': ({ name }) => name,
+  'member-data-dir': ({ dataDir }) => dataDir,
+  'member-wal-dir': ({ walDir }) => walDir,
+  'peer-urls': ({ peerUrl }) => peerUrl,
+  service: ({ name }) => name,
+  unit: () => 'etcd',
 };
 
-const clientUrl = (machine: Machine): string => machine.flag('advertise-client-urls');
+export const procedureOf = (finding: Finding, id: ProcedureId): DescribedProcedure =>
+  assertDefined(
+    describeFinding(finding, englishAdvice).procedures.find((one) => one.id === id),
+    id,
+  );
+
+const databasesIn = (folder: string): string[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => /[/.]db$/.test(path))
+    .map((path) => join(folder, path));
+
+/** A command had a placeholder whose value the earlier steps did not show. */
+class MissingValue extends Error {}
 
 export class Operator {
-  /** The output of each step that has run. */
-  readonly outputs = new Map<StepId, string>();
+  /** The commands that have run, with their output. */
+  transcript = '';
+  /** The IDs of the procedures and steps that have been completed. */
+  readonly completed = new Set<ProcedureId | StepId>();
+  /** The database files that steps have saved, from oldest to newest. */
+  readonly copies: string[] = [];
 
+  /**
+   * @param patienceMillis how long to repeat a step that keeps failing
+   * @param known values for placeholders, by their names without brackets
+   */
   constructor(
-    readonly site: Site,
-    readonly choices: Choices,
+    private readonly site: Site,
+    private readonly patienceMillis: number,
+    private readonly known: Readonly<Record<string, string>> = {},
   ) {}
 
-  async follow({ steps }: DescribedProcedure): Promise<void> {
-    const { on } = this.choices;
-    for (const { id, command } of steps) {
-      if (command === undefined) for (const machine of on) await this.#doByHand(id, machine);
-      else if (id === 'defragmentFollowers')
-        for (const follower of this.#followers())
-          await this.#run(
-            id,
-            command.replace('<follower-endpoint>', clientUrl(follower)),
-            follower,
-          );
-      else for (const machine of on) await this.#run(id, command, machine);
+  /**
+   * @param subject the member to repair, unless the steps show which one it is
+   * @param until the first step to leave out
+   */
+  async follow(
+    finding: Finding,
+    id: ProcedureId,
+    subject: Machine | undefined,
+    until?: StepId,
+  ): Promise<Stop | undefined> {
+    const { site, patienceMillis } = this;
+    const { intro, steps } = procedureOf(finding, id);
+    const notes = intro.map(toPlainText).join(' ');
+    const user = notes.includes('--user') ? site.user : '';
+    const values = new Map(Object.entries(this.known));
+    const firstCopy = this.copies.length;
+    const shown = { text: '' };
+    const state = { subject };
+    this.transcript += `\n## ${id} ${subject?.name ?? ''}\n`;
+    for (const step of steps) {
+      if (step.id === until) return undefined;
+      this.transcript += `# ${step.id}\n`;
+      const isOnAll = notes.includes(englishAdvice.procedures.notes.everyMember);
+      const on = isOnAll ? site.machines : [state.subject ?? site.machine(1)];
+      const desk: Desk = {
+        site,
+        state,
+        values,
+        on,
+        copies: this.copies.slice(firstCopy),
+        run: async (machine = assertDefined(on[0], 'a machine'), own = {}) => {
+          const command = assertDefined(step.command, `the command of ${step.id}`)
+            .replaceAll(' /etc/kubernetes/', ` ${machine.root}/etc/kubernetes/`)
+            .replaceAll(/etcdctl --endpoints=\S+/g, (start) => `${start} ${user}`.trim())
+            .replaceAll(/<([a-z-]+)>/g, (_, name: string) => {
+              const isAboutOne = isOnAll || state.subject !== undefined;
+              const setting = isAboutOne ? SETTINGS[name]?.(machine) : undefined;
+              if (setting !== undefined && shown.text.includes(setting)) return setting;
+              const value = own[name] ?? values.get(name) ?? this.#valueOf(name, machine);
+              if (value === undefined) throw new MissingValue(`no step has shown <${name}>`);
+              return value;
+            });
+          const outcome = await this.#run(command, machine);
+          shown.text += outcome.output;
+          return outcome;
+        },
+        insist: async (attempt) => {
+          let objection: Objection | undefined;
+          await within(patienceMillis, async () => {
+            if (objection !== undefined) await site.supervise();
+            objection = await attempt();
+            return objection === undefined || objection.isFinal === true || undefined;
+          });
+          return objection;
+        },
+        repeatAbove: (other) => {
+          const { allEndpoints, unit } = finding.targets;
+          return this.follow({ ...finding, targets: { allEndpoints, unit } }, id, other, step.id);
+        },
+      };
+      const objection = await this.#take(step.id, desk);
+      if (objection !== undefined) {
+        this.transcript += `# Stopped: ${objection.reason}\n`;
+        return { ...objection, step: step.id };
+      }
+      this.completed.add(step.id);
       // The kubelet takes a while to notice that a manifest is gone.
-      if (id !== 'stopPod') await Promise.all(on.map((machine) => machine.supervise()));
+      if (step.id !== 'stopPod') await site.supervise();
+    }
+    this.completed.add(id);
+    return undefined;
+  }
+
+  async #take(id: StepId, desk: Desk): Promise<Objection | undefined> {
+    const earlier = STEPS[id].effect === 'saves' ? databasesIn(this.site.folder) : undefined;
+    try {
+      return await readingOf(id)(desk);
+    } catch (error) {
+      if (error instanceof MissingValue) return { reason: error.message };
+      throw error;
+    } finally {
+      if (earlier !== undefined)
+        this.copies.push(...databasesIn(this.site.folder).filter((one) => !earlier.includes(one)));
     }
   }
 
-  async #doByHand(id: StepId, machine: Machine): Promise<void> {
-    if (id === 'stopByHand' || id === 'startByHand') machine.setEnabled(id === 'startByHand');
-    else if (id === 'configure' || id === 'configurePod') {
-      const output = this.outputs.get('addLearner') ?? this.outputs.get('addVoter') ?? '';
-      const printed = /^ETCD_INITIAL_CLUSTER="(.*)"/m.exec(output)?.[1];
-      machine.configure({
-        'initial-cluster': printed ?? this.site.initialCluster,
-        'initial-cluster-state': 'existing',
-      });
-    } else if (id === 'useNewPeerUrl') {
-      const url = await this.#valueOf('new-peer-url', machine);
-      machine.configure({ 'listen-peer-urls': url, 'initial-advertise-peer-urls': url });
-      await machine.stop('SIGTERM');
-      machine.setEnabled(true);
-    } else throw new Error(`no way to do ${id} by hand`);
-    this.outputs.set(id, '');
-  }
-
-  async #run(id: StepId, printed: string, machine: Machine): Promise<void> {
-    // These steps apply only if there is something to move.
-    if (id === 'moveDataAside' && !existsSync(join(machine.dataDir, 'member'))) return;
-    if (id === 'moveWalAside' && !existsSync(machine.flag('wal-dir'))) return;
-    let command = printed.replaceAll(' /etc/kubernetes/', ` ${machine.root}/etc/kubernetes/`);
-    for (const [placeholder, name = ''] of printed.matchAll(/<([a-z-]+)>/g)) {
-      const value = await this.#valueOf(name, machine);
-      if (!CHOSEN.test(name) && ![...this.outputs.values()].join('\n').includes(value))
-        throw new Error(`no step before ${id} shows that ${placeholder} is ${value}`);
-      command = command.replace(placeholder, value);
-    }
+  async #run(command: string, machine: Machine): Promise<Outcome> {
     this.site.assertConfined(command);
-    const isRequest = command.includes('--endpoints=');
-    const isWait = id === 'confirmPodStopped' || id === 'confirmStopped';
-    let last: string | undefined;
-    const output = await eventually(
-      () => `${command}: ${last}`,
-      async () => {
-        if (last !== undefined) await machine.supervise();
-        const outcome = await machine.shell(command);
-        const isRepeated = last !== undefined && ALREADY_DONE[id]?.test(outcome.output) === true;
-        last = outcome.output;
-        if (isWait) return last === '' ? last : undefined;
-        if (outcome.isOk || isRepeated || this.#isEnough(id, last)) return last;
-        if (!isRequest) throw new Error(`${command}: ${last}`);
-        return undefined;
-      },
-    );
-    this.outputs.set(id, (this.outputs.get(id) ?? '') + output);
+    const outcome = await machine.shell(command);
+    const time = new Date().toISOString().slice(11, 19);
+    this.transcript += `${time} ${machine.name}$ ${command}\n${outcome.output.slice(-3000)}`;
+    return outcome;
   }
 
-  /** Returns whether a command that failed has still done what its step is for. */
-  #isEnough(id: StepId, output: string): boolean {
-    if (id === 'moveLeader') return output.includes('no leader endpoint given');
-    return id === 'findHealthy' && output.includes(`| ${clientUrl(this.choices.healthy)} |`);
-  }
-
-  #leader(): Machine {
-    const rows = (this.outputs.get('findLeader') ?? '').split('\n');
-    const row = rows.find((one) => one.includes(' true |')) ?? '';
-    // During an election, any member will do.
-    return this.site.machines.find((one) => row.includes(clientUrl(one))) ?? this.choices.healthy;
-  }
-
-  #followers(): Machine[] {
-    return this.site.machines.filter((one) => one !== this.#leader());
-  }
-
-  #idOf(machine: Machine | undefined): Promise<string> {
-    return eventually(
-      () => `the ID of ${machine?.name}`,
-      async () => {
-        const rows = await this.site.members(this.choices.healthy);
-        return rows.find((cells) => cells[3] === machine?.flag('listen-peer-urls'))?.[0];
-      },
-    );
-  }
-
-  #revision(): string {
-    const output = this.outputs.get('findRevision') ?? this.outputs.get('findSharedRevision') ?? '';
-    return `${Math.min(...[...output.matchAll(/"revision":(\d+)/g)].map(([, n]) => Number(n)))}`;
-  }
-
-  async #valueOf(name: string, machine: Machine): Promise<string> {
-    const values: Record<string, () => string | Promise<string>> = {
-      'member-name': () => machine.name,
-      unit: () => 'etcd',
-      service: () => machine.name,
-      'member-id': () => this.#idOf(machine),
-      'new-member-id': () => this.#idOf(machine),
-      'peer-urls': () => machine.flag('listen-peer-urls'),
-      'member-data-dir': () => machine.dataDir,
-      'member-wal-dir': () => machine.flag('wal-dir'),
-      'healthy-endpoint': () => clientUrl(this.choices.healthy),
-      'other-endpoint': () => clientUrl(machine),
-      'all-endpoints': () => this.site.endpoints,
-      'leader-endpoint': () => clientUrl(this.#leader()),
-      'follower-id': () => this.#idOf(this.#followers()[0]),
-      'initial-cluster': () => this.site.initialCluster,
-      'new-token': () => 'restored',
-      revision: () => this.#revision(),
-      'log-file': () => {
-        writeFileSync(join(machine.root, 'etcd.log'), machine.log);
-        return 'etcd.log';
-      },
-      ...this.choices.values,
+  /** Returns a value that the operator knows or makes up. */
+  #valueOf(name: string, machine: Machine): string | undefined {
+    if (name === 'log-file') writeFileSync(join(machine.root, 'etcd.log'), machine.log);
+    const { flags } = machine;
+    const values: Record<string, string | undefined> = {
+      'all-endpoints': this.site.endpoints,
+      'initial-cluster': this.site.initialCluster,
+      'client-ca-file': flags['trusted-ca-file'],
+      'client-cert-file': flags['cert-file'],
+      'client-key-file': flags['key-file'],
+      'log-file': 'etcd.log',
+      'new-peer-url': machine.peerUrl,
+      'new-token': `restored-${this.copies.length}`,
+      'old-key': `key/${OLD_KEY}`,
     };
-    return assertDefined(values[name], `a value for <${name}>`)();
+    return values[name];
   }
 }

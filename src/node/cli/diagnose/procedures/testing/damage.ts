@@ -1,0 +1,98 @@
+/** Ways to damage a site. */
+
+import {
+  closeSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
+import { join } from 'node:path';
+
+import { assertDefined } from '#base/assert.ts';
+import type { Machine } from '#node/cli/diagnose/procedures/testing/machine.ts';
+import {
+  valueOf,
+  type Site,
+  type SiteOptions,
+} from '#node/cli/diagnose/procedures/testing/site.ts';
+
+export const SMALL_QUOTA = { 'quota-backend-bytes': '1000000' };
+
+export async function damageDatabase(machine: Machine): Promise<void> {
+  await machine.stop('SIGKILL');
+  writeFileSync(machine.database, Buffer.alloc(32_768, 'x'));
+}
+
+/** Changes a record in the middle, because etcd repairs a torn last record itself. */
+export async function damageWal(machine: Machine): Promise<void> {
+  await machine.stop('SIGKILL');
+  const name = readdirSync(machine.walDir).find((one) => one.endsWith('.wal'));
+  const path = join(machine.walDir, assertDefined(name, 'a WAL file'));
+  const file = openSync(path, 'r+');
+  writeSync(file, 'wrong', readFileSync(file).indexOf(valueOf('bread')));
+  closeSync(file);
+}
+
+export async function wipe(machine: Machine): Promise<void> {
+  await machine.stop('SIGKILL');
+  for (const path of [join(machine.dataDir, 'member'), machine.walDir])
+    rmSync(path, { recursive: true, force: true });
+}
+
+/** Wipes a machine, and leaves it turned off. */
+export async function lose(machine: Machine): Promise<void> {
+  machine.setEnabled(false);
+  await wipe(machine);
+}
+
+/** Overwrites one key until the cluster, which must have `SMALL_QUOTA`, raises NOSPACE. */
+export async function fillDatabase(site: Site): Promise<void> {
+  const first = site.machine(1);
+  writeFileSync(join(first.root, 'large'), 'x'.repeat(150_000));
+  for (let output = ''; !output.includes('space exceeded');)
+    output = await site.etcdctl(first, 'put filler < large', /space exceeded/);
+}
+
+export async function removeMember(site: Site, machine: Machine, asked: Machine): Promise<void> {
+  await site.etcdctl(asked, `member remove ${await site.idOf(machine, asked)}`, /member not found/);
+}
+
+/** Adds a voting member, and does not start it. */
+export async function addNewcomer(site: Site, options: SiteOptions): Promise<Machine> {
+  const added = site.createMachine(`cp${site.machines.length + 1}`, options);
+  site.newcomer = added;
+  const add = `member add ${added.name} --peer-urls=${added.peerUrl}`;
+  await site.etcdctl(site.machine(1), add, /already exists/);
+  return added;
+}
+
+/** Takes the first steps of a replacement, and leaves the member's settings as they were. */
+export async function addAsLearner(
+  site: Site,
+  machine: Machine,
+  asked: Machine,
+  url = machine.peerUrl,
+): Promise<void> {
+  await removeMember(site, machine, asked);
+  await wipe(machine);
+  await site.etcdctl(
+    asked,
+    `member add ${machine.name} --peer-urls=${url} --learner`,
+    /already exists/,
+  );
+}
+
+export async function addWithMistypedUrl(
+  site: Site,
+  machine: Machine,
+  asked: Machine,
+): Promise<void> {
+  await addAsLearner(site, machine, asked, site.newUrl());
+  machine.configure({
+    'initial-cluster': site.initialCluster,
+    'initial-cluster-state': 'existing',
+  });
+}

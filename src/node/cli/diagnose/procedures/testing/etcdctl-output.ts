@@ -1,0 +1,29 @@
+/** Parses the output of etcdctl. */
+
+/** A row of a table, by the headings of its columns. */
+export type Row = Readonly<Record<string, string>>;
+
+/** Returns the rows of a `-w table` output. A long cell continues on the next lines. */
+export function rowsOf(output: string): Row[] {
+  const [headings = [], ...lines] = output
+    .split('\n')
+    .filter((line) => line.startsWith('|'))
+    .map((line) =>
+      line
+        .split('|')
+        .slice(1, -1)
+        .map((cell) => cell.trim()),
+    );
+  const rows: string[][] = [];
+  for (const cells of lines) {
+    const continued = cells[0] === '' ? rows.pop() : undefined;
+    rows.push(cells.map((cell, at) => `${continued?.[at] ?? ''} ${cell}`.trim()));
+  }
+  return rows.map((cells) =>
+    Object.fromEntries(headings.map((name, at) => [name, cells[at] ?? ''])),
+  );
+}
+
+/** Returns each value of a numeric JSON field as text, because IDs do not fit a number. */
+export const numbersOf = (output: string, field: string): string[] =>
+  [...output.matchAll(new RegExp(`"${field}":(\\d+)`, 'g'))].map(([, value = '']) => value);

@@ -1,0 +1,387 @@
+/** How the operator understands each step. A reading does what the step's English text says. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+
+import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import type { StepId } from '#analysis/findings/procedures/steps.ts';
+import { majorityOf } from '#base/majority.ts';
+import {
+  numbersOf,
+  rowsOf,
+  type Row,
+} from '#node/cli/diagnose/procedures/testing/etcdctl-output.ts';
+import type { Machine, Outcome } from '#node/cli/diagnose/procedures/testing/machine.ts';
+import { OLD_KEY, type Site } from '#node/cli/diagnose/procedures/testing/site.ts';
+
+/** A reason not to continue. */
+export interface Objection {
+  readonly reason: string;
+  /** Whether trying again is pointless. */
+  readonly isFinal?: boolean;
+  /** The procedure that the step names for this case. */
+  readonly alternative?: ProcedureId | 'next';
+}
+
+type Response = Objection | undefined;
+
+/** Everything that the operator has at hand during a step. */
+export interface Desk {
+  readonly site: Site;
+  /** The member that is being repaired. */
+  readonly state: { subject: Machine | undefined };
+  /** The values of placeholders that earlier steps have shown. */
+  readonly values: Map<string, string>;
+  /** The machines on which the step is taken. */
+  readonly on: readonly Machine[];
+  /** The database files that this procedure has saved. */
+  readonly copies: readonly string[];
+  /** Runs the step's command once. */
+  run(machine?: Machine, values?: Readonly<Record<string, string>>): Promise<Outcome>;
+  /** Repeats an attempt for a while, until there is no objection or a final one. */
+  insist(attempt: () => Promise<Response>): Promise<Response>;
+  /** Takes the earlier steps for another member. */
+  repeatAbove(other: Machine): Promise<Response>;
+}
+
+type Reading = (desk: Desk) => Promise<Response>;
+
+const notYet = (reason: string): Objection => ({ reason });
+
+const stop = (reason: string, alternative?: Objection['alternative']): Objection => ({
+  reason,
+  isFinal: true,
+  ...(alternative !== undefined && { alternative }),
+});
+
+const failure = ({ output }: Outcome): Objection =>
+  notYet(output.trim().split('\n').at(-1)?.slice(0, 200) ?? '');
+
+/** Repeats the command until its outcome is acceptable. */
+const inspect =
+  (read: (outcome: Outcome, desk: Desk) => Response | Promise<Response>): Reading =>
+  (desk) =>
+    desk.insist(async () => read(await desk.run(), desk));
+
+/** Repeats the command until it succeeds, and then reads its output. */
+const read = (use: (output: string, desk: Desk) => Response): Reading =>
+  inspect((outcome, desk) => (outcome.isOk ? use(outcome.stdout, desk) : failure(outcome)));
+
+function note({ values }: Desk, name: string, value: string | undefined): Response {
+  if (value === undefined) return notYet(`the output does not show <${name}>`);
+  values.set(name, value);
+  return undefined;
+}
+
+/** On a busy machine, a request can time out and still take effect. */
+function succeed(desk: Desk, alreadyDone?: RegExp, values?: Record<string, string>) {
+  let isRepeated = false;
+  return desk.insist(async () => {
+    const outcome = await desk.run(undefined, values);
+    const isDone = outcome.isOk || (isRepeated && alreadyDone?.test(outcome.output) === true);
+    isRepeated ||= /deadline exceeded|timed out/.test(outcome.output);
+    return isDone ? undefined : failure(outcome);
+  });
+}
+
+const request =
+  (alreadyDone?: RegExp): Reading =>
+  (desk) =>
+    succeed(desk, alreadyDone);
+
+/** Runs the command once on each machine to which it applies. */
+const local =
+  (applies: (machine: Machine) => boolean = () => true): Reading =>
+  async (desk) => {
+    for (const machine of desk.on.filter(applies)) {
+      const outcome = await desk.run(machine);
+      if (!outcome.isOk) return failure(outcome);
+    }
+    return undefined;
+  };
+
+const byHand =
+  (act: (machine: Machine, desk: Desk) => Promise<void> | void): Reading =>
+  async (desk) => {
+    for (const machine of desk.on) await act(machine, desk);
+    return undefined;
+  };
+
+const hasWalDir = ({ flags, walDir }: Machine): boolean => 'wal-dir' in flags && existsSync(walDir);
+
+const awaitStop: Reading = (desk) =>
+  desk.insist(async () => {
+    const outcomes = await Promise.all(desk.on.map((machine) => desk.run(machine)));
+    return outcomes.every(({ output }) => output === '') ? undefined : notYet('etcd still runs');
+  });
+
+const configure = byHand((machine, { site, values }) =>
+  machine.configure({
+    'initial-cluster': values.get('printed-cluster') ?? site.initialCluster,
+    'initial-cluster-state': 'existing',
+  }),
+);
+
+// Status tables
+
+const isOfSubject = (row: Row, { state }: Desk): boolean =>
+  row['ENDPOINT'] === state.subject?.clientUrl;
+
+const othersWithLeader = (rows: readonly Row[], desk: Desk): Row[] =>
+  rows.filter((row) => !isOfSubject(row, desk) && row['ERRORS']?.includes('no leader') !== true);
+
+const indexOf = (row: Row): number => Number(row['RAFT INDEX']);
+
+const confirmFailed = inspect(({ stdout }, desk) => {
+  const { site, state } = desk;
+  const rows = rowsOf(stdout);
+  state.subject ??= site.machines.find((one) => !stdout.includes(one.clientUrl));
+  const others = othersWithLeader(rows, desk);
+  if (others.length < majorityOf(site.machines.length)) return notYet('no majority has a leader');
+  const own = rows.find((row) => isOfSubject(row, desk));
+  const isFine = own?.['ERRORS'] === '' && others.every((row) => indexOf(row) < indexOf(own) + 100);
+  if (state.subject === undefined || isFine) return stop('the member is healthy');
+  return note(desk, 'healthy-endpoint', others[0]?.['ENDPOINT']);
+});
+
+const findOddHash = inspect(({ stdout }, desk) => {
+  const { site, state } = desk;
+  const rows = rowsOf(stdout);
+  const agreeing = rows.filter(
+    (row) =>
+      rows.filter((one) => one['HASH'] === row['HASH']).length >= majorityOf(site.machines.length),
+  );
+  if (agreeing.length === 0) return notYet('no majority agrees');
+  const odd = site.machines.filter(
+    (one) => !agreeing.some((row) => row['ENDPOINT'] === one.clientUrl),
+  );
+  state.subject = odd.find((one) => one === state.subject) ?? odd[0];
+  if (state.subject === undefined) return stop('no member differs');
+  return note(desk, 'healthy-endpoint', agreeing[0]?.['ENDPOINT']);
+});
+
+/** The operator keeps the cluster that has its old key. */
+const chooseCluster = inspect(async (_, desk) => {
+  const { site, state } = desk;
+  const outcomes = await Promise.all(
+    site.machines.map((one) => site.request(one, `--command-timeout=2s get key/${OLD_KEY}`)),
+  );
+  const kept = site.machines.filter((__, at) => outcomes[at]?.stdout.includes(OLD_KEY));
+  const moving = site.machines.filter((one) => !kept.includes(one));
+  state.subject = moving.find((one) => one === state.subject) ?? moving[0];
+  if (state.subject === undefined) return stop('no member must move');
+  return (
+    note(desk, 'healthy-endpoint', kept[0]?.clientUrl) ??
+    note(desk, 'other-endpoint', state.subject.clientUrl)
+  );
+});
+
+const findRevision = inspect(({ stdout }, desk) => {
+  const [lowest] = numbersOf(stdout, 'revision').toSorted((a, b) => Number(a) - Number(b));
+  return note(desk, 'revision', lowest);
+});
+
+const findLeader = inspect(({ stdout }, desk) => {
+  const rows = rowsOf(stdout);
+  const followers = rows.filter((row) => row['IS LEADER'] === 'false');
+  desk.values.set('followers', followers.map((row) => row['ENDPOINT']).join(' '));
+  note(desk, 'follower-id', followers[0]?.['ID']);
+  return note(desk, 'leader-endpoint', rows.find((row) => !followers.includes(row))?.['ENDPOINT']);
+});
+
+// Member lists
+
+/** Returns the member's row. An unstarted one has no name, and its URL may be mistyped. */
+function entryOf(output: string, { site, state: { subject } }: Desk): Row | undefined {
+  const rows = rowsOf(output);
+  const urls = [...site.machines, site.newcomer].map((one) => one?.peerUrl);
+  return (
+    rows.find((row) => row['PEER ADDRS'] === subject?.peerUrl) ??
+    rows.find((row) => row['NAME'] === subject?.name) ??
+    rows.find((row) => row['NAME'] === '' && !urls.includes(row['PEER ADDRS']))
+  );
+}
+
+const confirmEntry = (object: (row: Row) => Response): Reading =>
+  read((output, desk) => {
+    const row = entryOf(output, desk);
+    if (row === undefined) return stop('the member is not listed');
+    return object(row) ?? note(desk, 'member-id', row['ID']);
+  });
+
+const addOnce = read((output, desk) => {
+  note(desk, 'new-member-id', /Member +(\w+) added/.exec(output)?.[1]);
+  return note(desk, 'printed-cluster', /^ETCD_INITIAL_CLUSTER="(.*)"/m.exec(output)?.[1]);
+});
+
+const add: Reading = async (desk) => {
+  const objection = await addOnce(desk);
+  const down = desk.site.machines.find((one) => one !== desk.state.subject && !one.isRunning);
+  if (objection?.reason.includes('unhealthy cluster') !== true || down === undefined)
+    return objection;
+  return (await desk.repeatAbove(down)) ?? addOnce(desk);
+};
+
+const checkTolerance = read((output, { site }) => {
+  const rows = rowsOf(output);
+  const isWell = (row: Row): boolean =>
+    row['STATUS'] === 'started' && row['IS LEARNER'] === 'false';
+  const absent = site.machines.find(
+    ({ name, peerUrl }) =>
+      !rows.some((row) => row['NAME'] === name && row['PEER ADDRS'] === peerUrl),
+  );
+  if (absent !== undefined) return notYet(`${absent.name} is not listed with its URL`);
+  return rows.every(isWell) ? undefined : notYet('a member is unstarted or a learner');
+});
+
+// Restores
+
+const confirmOutage: Reading = async (desk) => {
+  const { machines } = desk.site;
+  const outcomes = await Promise.all(
+    machines.map((one) => desk.run(one, { 'member-endpoint': one.clientUrl })),
+  );
+  const count = outcomes.filter(({ stdout }) => stdout.includes(OLD_KEY)).length;
+  return count >= majorityOf(machines.length) ? stop('the cluster works') : undefined;
+};
+
+const chooseDatabase: Reading = async (desk) => {
+  const usable: { path: string; revision: number }[] = [];
+  for (const path of desk.copies.filter((one) => one.endsWith('/member/snap/db'))) {
+    const { isOk, stdout } = await desk.run(undefined, { 'database-copy': path });
+    if (isOk) usable.push({ path, revision: Number(rowsOf(stdout)[0]?.['REVISION']) });
+  }
+  const [best] = usable.toSorted((a, b) => b.revision - a.revision);
+  return best === undefined ? stop('no copy is usable') : note(desk, 'database-copy', best.path);
+};
+
+const checkRestored = read((output, desk) => {
+  const leaders = numbersOf(output, 'leader');
+  const isOne =
+    new Set(numbersOf(output, 'cluster_id')).size === 1 &&
+    new Set(leaders).size === 1 &&
+    leaders.length === numbersOf(output, 'cluster_id').length;
+  if (!isOne) return notYet('the members do not share a cluster and a leader');
+  return note(desk, 'healthy-endpoint', /"Endpoint":"([^"]+)"/.exec(output)?.[1]);
+});
+
+const transferLeadership = inspect((outcome) =>
+  outcome.isOk || outcome.output.includes('no leader endpoint given')
+    ? undefined
+    : failure(outcome),
+);
+
+const READINGS: Partial<Record<StepId, Reading>> = {
+  findHealthy: inspect(({ stdout }, desk) =>
+    note(desk, 'healthy-endpoint', othersWithLeader(rowsOf(stdout), desk)[0]?.['ENDPOINT']),
+  ),
+  findMember: read((output, desk) => void note(desk, 'member-id', entryOf(output, desk)?.['ID'])),
+  findRevision,
+  findSharedRevision: findRevision,
+  chooseCluster,
+  findLeader,
+
+  confirmFailed,
+  confirmDown: async (desk) =>
+    (await desk.run()).output.includes(`${desk.on[0]?.clientUrl} is healthy`)
+      ? stop('the member is healthy')
+      : undefined,
+  findOddHash,
+  confirmKeys: read((output) =>
+    output.includes(OLD_KEY) ? undefined : stop('the old key is missing', 'rebuild-from-member'),
+  ),
+  confirmOutage,
+  confirmNotListed: read((output, { state: { subject } }) =>
+    rowsOf(output).some(
+      (row) => row['NAME'] === subject?.name || row['PEER ADDRS'] === subject?.peerUrl,
+    )
+      ? stop('the member is listed')
+      : undefined,
+  ),
+  confirmUnstarted: confirmEntry((row) =>
+    row['STATUS'] === 'unstarted' ? undefined : stop('the member has started'),
+  ),
+  confirmLearner: confirmEntry((row) =>
+    row['IS LEARNER'] === 'true' ? undefined : stop('the member is not a learner'),
+  ),
+  confirmVoter: (desk) =>
+    confirmEntry((row) => {
+      if (row['IS LEARNER'] === 'true') return stop('the member is a learner', 'readd-learner');
+      const url = desk.values.get('new-peer-url') ?? desk.state.subject?.peerUrl;
+      return row['PEER ADDRS'] === url ? stop('the URL is right') : undefined;
+    })(desk),
+  confirmWholeWal: async (desk) => {
+    const { stdout } = await desk.run();
+    const isWhole = !/\.snap$/m.test(stdout) && /^0{16}-0{16}\.wal$/m.test(stdout);
+    return isWhole ? undefined : stop('the WAL is incomplete', 'next');
+  },
+  confirmFull: inspect(({ stdout }) => {
+    if (stdout.includes('CORRUPT')) return stop('there is a CORRUPT alarm');
+    if (rowsOf(stdout).length === 0) return notYet('no member responds');
+    return stdout.includes('NOSPACE') ? undefined : stop('the database is not full');
+  }),
+
+  saveSnapshot: request(),
+  saveOtherCluster: async (desk) => {
+    if (desk.state.subject?.isRunning === true) await desk.run();
+    return undefined;
+  },
+  copyWal: local(hasWalDir),
+
+  confirmPodStopped: awaitStop,
+  confirmStopped: awaitStop,
+  stopByHand: byHand((machine) => machine.setEnabled(false)),
+  startByHand: byHand((machine) => machine.setEnabled(true)),
+
+  removeMember: request(/member not found/),
+  removeIfListed: async (desk) =>
+    desk.values.has('member-id') ? succeed(desk, /member not found/) : undefined,
+  addLearner: add,
+  addVoter: add,
+  configure,
+  configurePod: configure,
+  moveDataAside: local(({ dataDir }) => existsSync(join(dataDir, 'member'))),
+  moveWalAside: local(hasWalDir),
+  promote: request(/can only promote a learner member$/m),
+  updatePeerUrl: request(),
+  useNewPeerUrl: byHand(async (machine, { values }) => {
+    const url = values.get('new-peer-url') ?? machine.peerUrl;
+    machine.configure({
+      'listen-peer-urls': url,
+      'initial-advertise-peer-urls': url,
+      'initial-cluster': machine.flag('initial-cluster').replace(machine.peerUrl, url),
+    });
+    await machine.stop('SIGTERM');
+    machine.setEnabled(true);
+  }),
+  proveVoter: request(),
+
+  chooseDatabase,
+  useRestoredWal: local(({ flags }) => 'wal-dir' in flags),
+
+  compact: request(/has been compacted/),
+  defragmentFollowers: async (desk) => {
+    for (const url of desk.values.get('followers')?.match(/\S+/g) ?? []) {
+      const objection = await succeed(desk, undefined, { 'follower-endpoint': url });
+      if (objection !== undefined) return objection;
+    }
+    return undefined;
+  },
+  moveLeader: transferLeadership,
+  defragmentFormerLeader: request(),
+  listAlarms: read((output) =>
+    output.includes('CORRUPT') ? stop('there is a CORRUPT alarm') : undefined,
+  ),
+  disarm: request(),
+
+  compareHashes: read((output) =>
+    new Set(rowsOf(output).map((row) => row['HASH'])).size === 1
+      ? undefined
+      : notYet('the hashes differ'),
+  ),
+  checkRestored,
+  checkTolerance,
+};
+
+/** A step without a reading of its own is a command that must succeed on each machine. */
+export const readingOf = (id: StepId): Reading => READINGS[id] ?? local();
