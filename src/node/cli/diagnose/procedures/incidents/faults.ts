@@ -1,0 +1,122 @@
+/** The faults of which incidents consist. */
+
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { elementAt } from '#base/assert.ts';
+import { majorityOf } from '#base/majority.ts';
+import {
+  addAsLearner,
+  addNewcomer,
+  addWithMistypedUrl,
+  damageDatabase,
+  damageWal,
+  fillDatabase,
+  lose,
+  removeMember,
+  SMALL_QUOTA,
+  wipe,
+} from '#node/cli/diagnose/procedures/testing/damage.ts';
+import type { Machine } from '#node/cli/diagnose/procedures/testing/machine.ts';
+import type { Site, SiteOptions } from '#node/cli/diagnose/procedures/testing/site.ts';
+
+interface Scene {
+  readonly site: Site;
+  readonly options: SiteOptions;
+  readonly victims: readonly Machine[];
+  /** A member that is not among the victims, if there is one. */
+  readonly other: Machine;
+  readonly laterWrites: number;
+}
+
+export interface Fault {
+  /** An incident has at most one fault of each group, because the second could not be injected. */
+  readonly group?: 'membership' | 'majority';
+  readonly minSize?: number;
+  /** Returns how many members it strikes. The default is one. */
+  readonly victims?: (size: number) => number;
+  readonly options?: Pick<SiteOptions, 'flags' | 'isExternal'>;
+  inject(scene: Scene): Promise<void>;
+}
+
+const onVictim =
+  (inject: (victim: Machine, scene: Scene) => Promise<void>) =>
+  (scene: Scene): Promise<void> =>
+    inject(elementAt(scene.victims, 0), scene);
+
+/** The victims form a new cluster with the old ID, before the members with the data return. */
+const EMPTY_MAJORITY = {
+  group: 'majority',
+  minSize: 3,
+  victims: majorityOf,
+  options: { isExternal: true },
+  async inject({ site, victims, laterWrites }: Scene) {
+    await Promise.all(site.machines.map((one) => one.stop('SIGKILL')));
+    await Promise.all(victims.map(wipe));
+    await Promise.all(victims.map((one) => site.awaitHealth(one)));
+    // Whether the new cluster overtakes the old one's revision decides how the old members fail.
+    const first = elementAt(victims, 0);
+    for (let n = 0; n < laterWrites; n++) {
+      await site.put(`new-${n}-key`, first);
+      site.strays.add(`new-${n}-key`);
+    }
+  },
+} as const satisfies Fault;
+
+/** They are injected in this order, so that those that need a working cluster come first. */
+export const FAULTS = {
+  auth: {
+    victims: () => 0,
+    options: { flags: { 'bcrypt-cost': '4' } },
+    inject: ({ site }) => site.enableAuth(),
+  },
+  nospace: {
+    victims: () => 0,
+    options: { flags: SMALL_QUOTA },
+    inject: ({ site }) => fillDatabase(site),
+  },
+  'never-started': {
+    group: 'membership',
+    victims: () => 0,
+    inject: async ({ site, options }) => void (await addNewcomer(site, options)),
+  },
+  removed: {
+    group: 'membership',
+    minSize: 2,
+    inject: onVictim((victim, { site, other }) => removeMember(site, victim, other)),
+  },
+  'mistyped-url': {
+    group: 'membership',
+    minSize: 2,
+    inject: onVictim((victim, { site, other }) => addWithMistypedUrl(site, victim, other)),
+  },
+  'started-empty': {
+    group: 'membership',
+    minSize: 2,
+    // The operator forgets to change the member's settings.
+    inject: onVictim((victim, { site, other }) => addAsLearner(site, victim, other)),
+  },
+  'copied-directory': {
+    minSize: 3,
+    inject: onVictim(async (victim, { other }) => {
+      await wipe(victim);
+      cpSync(join(other.dataDir, 'member'), join(victim.dataDir, 'member'), { recursive: true });
+    }),
+  },
+  'empty-majority': EMPTY_MAJORITY,
+  'empty-majority-checked': {
+    ...EMPTY_MAJORITY,
+    options: { isExternal: true, flags: { 'experimental-initial-corrupt-check': 'true' } },
+  },
+  'majority-lost': {
+    group: 'majority',
+    minSize: 2,
+    victims: (size) => size - majorityOf(size) + 1,
+    inject: async ({ victims }) => void (await Promise.all(victims.map(lose))),
+  },
+  wiped: { inject: onVictim(wipe) },
+  'db-damaged': { inject: onVictim(damageDatabase) },
+  'wal-damaged': { inject: onVictim(damageWal) },
+} as const satisfies Record<string, Fault>;
+
+export type FaultName = keyof typeof FAULTS;

@@ -1,0 +1,73 @@
+/**
+ * `npm run incidents -- [SEED…] [--seeds N] [--from SEED] [--jobs N]`: causes generated incidents
+ * on real etcd 3.5, and follows the advice of `diagnose`. The logs of each one that is not repaired
+ * go to `reports/incidents`. Exits with 1 if any is made worse or cannot be run.
+ */
+import { parseArgs } from 'node:util';
+import { errorMessage } from '#base/error-message.ts';
+import { generateIncident } from '#node/cli/diagnose/procedures/incidents/incident.ts';
+import { runIncident } from '#node/cli/diagnose/procedures/incidents/run-incident.ts';
+import { Site } from '#node/cli/diagnose/procedures/testing/site.ts';
+import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
+import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seeds: { type: 'string', default: '20' },
+    from: { type: 'string', default: '1' },
+    jobs: { type: 'string', default: '6' },
+  },
+});
+const seeds =
+  positionals.length > 0
+    ? positionals.map(Number)
+    : Array.from({ length: Number(values.seeds) }, (_, at) => Number(values.from) + at);
+const jobs = Number(values.jobs);
+if (seeds.length === 0 || jobs < 1 || ![...seeds, jobs].every(Number.isSafeInteger))
+  throw new Error('the seeds, --seeds, --from and --jobs must be positive integers');
+const program = ETCD_RELEASES.find((one) => one.version.startsWith('3.5.'))?.program ?? '';
+if (program === '') throw new Error('etcd 3.5 was not found; set ETCD to its path');
+
+const counts = { repaired: 0, stuck: 0, 'made worse': 0, 'not run': 0 };
+let notOver = 0;
+const sites = new Set<Site>();
+exitOnSignals();
+process.on('exit', () => {
+  for (const site of sites) site.destroy();
+});
+
+async function run(seed: number): Promise<string> {
+  const incident = generateIncident(seed);
+  const { platform, members, faults, input } = incident;
+  const title = `${platform}, ${members.length}, ${faults.join(' + ')}, ${input}`;
+  const site = await Site.reserve();
+  sites.add(site);
+  try {
+    const evidence = `reports/incidents/${seed}`;
+    const result = await runIncident(site, incident, { program, patienceMillis: 12_000, evidence });
+    const { type, reason, actions, remaining } = result;
+    counts[type]++;
+    if (remaining.length > 0) notOver++;
+    const ending = remaining.length === 0 ? 'over' : `not over: ${remaining.join(' ')}`;
+    return [type, title, actions.join('; ') || 'no advice', ending, reason]
+      .filter(Boolean)
+      .join(' | ');
+  } catch (error) {
+    counts['not run']++;
+    return `not run | ${title} | ${errorMessage(error)}`;
+  } finally {
+    await site.stop();
+    sites.delete(site);
+  }
+}
+
+await Promise.all(
+  Array.from({ length: jobs }, async () => {
+    for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift())
+      console.log(`${seed} ${await run(seed)}`);
+  }),
+);
+const totals = Object.entries(counts).map(([type, count]) => `${count} ${type}`);
+console.log(`${totals.join(', ')}; ${notOver} still had a current finding`);
+process.exitCode = counts['made worse'] + counts['not run'] > 0 ? 1 : 0;
