@@ -56,6 +56,8 @@ export interface ProcedureText {
   readonly headings: Readonly<Record<ProcedureId, { title: string; when: string }>>;
   /** Says which platform the steps are for, or that etcd's own steps do not apply. */
   readonly platforms: Readonly<Record<Platform, string>>;
+  /** Says how to get or reach etcdctl, where the platform does not put it on the path. */
+  readonly tools: Readonly<Partial<Record<Platform, string>>>;
   readonly notes: Readonly<
     Record<'member' | 'everyMember' | 'placeholders' | 'allEndpoints' | 'auth', string>
   >;

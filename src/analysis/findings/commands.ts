@@ -1,6 +1,7 @@
 /** Turns the templates of shell commands into lines that can be pasted. */
 
 import type { Finding, Values } from '#analysis/findings/diagnosis.ts';
+import { onPlatform } from '#analysis/findings/platform-commands.ts';
 import { isBefore } from '#analysis/findings/setup.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 import { fillTemplate } from '#base/text/template.ts';
@@ -34,9 +35,16 @@ function fillPart(template: string, values: Values, finding: Finding): string {
   );
 }
 
-/** Fills in the values, and adds what the cluster's release and TLS settings require. */
-export const fillCommand = (template: string, values: Values, finding: Finding): string =>
-  template
-    .split(' && ')
-    .map((part) => fillPart(part, values, finding))
-    .join(' && ');
+/**
+ * Fills in the values, and adds what the cluster's platform, release and TLS settings require.
+ * Returns undefined if the platform cannot run the command.
+ */
+export function fillCommand(
+  template: string,
+  values: Values,
+  finding: Finding,
+): string | undefined {
+  const parts = template.split(' && ').map((part) => onPlatform(part, finding.setup.platform));
+  if (!parts.every((part) => part !== undefined)) return undefined;
+  return parts.map((part) => fillPart(part, values, finding)).join(' && ');
+}

@@ -22,6 +22,8 @@ export interface DescribedStep {
   readonly text: RichText;
   readonly command: string | undefined;
   readonly warning: RichText | undefined;
+  /** The URL of a page that has the details. */
+  readonly link?: string | undefined;
 }
 
 export interface DescribedProcedure {
@@ -62,7 +64,23 @@ const describeStep = (
   warning: typeof words === 'string' ? undefined : fill(words.warning, values),
 });
 
-function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): DescribedProcedure {
+/** Returns what to install or know before the steps' commands can run on the platform. */
+function toolsFor(
+  steps: readonly Pick<DescribedStep, 'command'>[],
+  { setup }: Finding,
+  text: ProcedureText,
+): string[] {
+  const tools = text.tools[setup.platform];
+  const isNeeded = steps.some(({ command = '' }) => /\b(?:etcd|talos)ctl /.test(command));
+  return tools !== undefined && isNeeded ? [tools] : [];
+}
+
+function describeProcedure(
+  plan: Plan,
+  finding: Finding,
+  text: ProcedureText,
+  hasTools: boolean,
+): DescribedProcedure {
   const { id, targets } = plan;
   const { platform } = finding.setup;
   const { title, when } = text.headings[id];
@@ -74,7 +92,8 @@ function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): D
   const intro = [
     when,
     ...(plan.isManaged || controlsMember ? [text.platforms[platform]] : []),
-    ...(isOwn && plan.isOnEveryMember ? [text.notes.everyMember] : []),
+    ...(hasTools ? [] : toolsFor(plan.steps, finding, text)),
+    ...(plan.isOnEveryMember ? [text.notes.everyMember] : []),
     ...(isOwn && controlsMember ? [text.notes.member] : []),
     ...(isOwn && open.length > 0 ? [text.notes.placeholders] : []),
     ...(open.includes('allEndpoints') ? [text.notes.allEndpoints] : []),
@@ -86,6 +105,7 @@ function describeProcedure(plan: Plan, finding: Finding, text: ProcedureText): D
     intro: intro.filter((one) => canFill(one, targets)).map((one) => fill(one, targets)),
     steps: plan.steps.map((step) => ({
       id: step.id,
+      link: step.link,
       ...describeStep(text.steps[step.id], step.command, targets, finding),
     })),
   };
@@ -117,14 +137,18 @@ export function describeFinding(finding: Finding, catalog: AdviceCatalog): Descr
       if (hasOthersChecked && ABOUT_OTHERS.has(id)) return [];
       return usable(sentenceOf(words)) ? [describeStep(words, command, values, finding)] : [];
     });
+  const [checks, fixes] = [steps(check), steps(fix)];
+  const tools = toolsFor([...checks, ...fixes], finding, catalog.procedures);
   return {
     title: fill(assertDefined(advice.title.find(usable), `title of ${rule}`), values),
     what: [...advice.what, ...(isOver ? [...catalog.endings, catalog.over] : [])]
       .filter(usable)
       .map((sentence) => fill(sentence, values)),
     doubt: finding.isCertain || advice.doubt === undefined ? undefined : fill(advice.doubt, values),
-    check: steps(check),
-    fix: steps(fix),
-    procedures: plans.map((plan) => describeProcedure(plan, finding, catalog.procedures)),
+    check: [...tools.map((text) => describeStep(text, undefined, {}, finding)), ...checks],
+    fix: fixes,
+    procedures: plans.map((plan) =>
+      describeProcedure(plan, finding, catalog.procedures, tools.length > 0),
+    ),
   };
 }

@@ -11,8 +11,8 @@ export const messages: ReportLabels = {
   fix: '修复',
   procedure: (index, count) =>
     count === 1 ? '操作流程' : `方案 ${index + 1}（共 ${count} 个，只选其一）`,
-  otherProcedures: '如果下面的流程不适用，请加上以下选项之一',
-  laterProcedures: '只有问题仍未解决时，才加上以下选项之一查看操作流程',
+  alternative: (option) => `备选方案（${option}）`,
+  laterProcedures: '仅当问题仍未解决时',
   warning: '警告',
   colon: '：',
   space: '',

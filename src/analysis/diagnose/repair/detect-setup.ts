@@ -55,16 +55,16 @@ interface Membership {
 }
 
 /** Returns the membership in the last member list, or else in the last Raft configuration. */
-function lastMembership({ status, occurrences }: Facts): Membership | undefined {
-  const listed = status.memberLists.at(-1);
+function lastMembership(facts: Facts): Membership | undefined {
+  const listed = facts.status.memberLists.at(-1);
   if (listed !== undefined) {
     const voters = listed.filter(({ isLearner }) => isLearner !== true).map(({ id }) => id);
     return { voters, hasLearner: voters.length < listed.length };
   }
   // A member that replays its log starts from an empty configuration, and may crash right there.
-  const logged = occurrences(CONFIGURATION_SWITCHED).filter(
-    ({ values }) => hexIds(values['voters'] ?? '').length > 0,
-  );
+  const logged = facts
+    .occurrences(CONFIGURATION_SWITCHED)
+    .filter(({ values }) => hexIds(values['voters'] ?? '').length > 0);
   const { voters, learners } = latest(logged)?.values ?? {};
   if (voters === undefined) return undefined;
   return { voters: hexIds(voters), hasLearner: learners !== undefined };

@@ -76,7 +76,7 @@ describe('a damaged member', () => {
   });
 
   it('is not filled into a restore, which runs on every member', () => {
-    const restores = describeIt(firstOf(onSystemd())).procedures.slice(1);
+    const restores = describeIt(firstOf(onSystemd())).procedures.slice(2);
     expect(restores.map(({ id }) => id)).toEqual(['rebuild-from-member', 'restore-backup']);
     expect(JSON.stringify(restores)).not.toMatch(/m1|\/srv/);
   });
@@ -165,9 +165,17 @@ describe('replacing a member', () => {
     ['a member list', damaged(), lines(row(1), row(2))],
     ['the Raft configuration', damaged(switched(2, 1, 2)), ''],
     ['the flags of both', damaged(), lines(start(1, 2, TWO))],
-  ])('comes last for two members, according to %s', (_, own, other) => {
-    expect(offers(own, other)).toEqual(['rebuild-from-member', 'restore-backup', 'replace-member']);
-  });
+  ])(
+    'follows the repairs that need no quorum for two members, according to %s',
+    (_, own, other) => {
+      expect(offers(own, other)).toEqual([
+        'replay-wal',
+        'rebuild-from-member',
+        'replace-member',
+        'restore-backup',
+      ]);
+    },
+  );
 
   it.each([
     ['the member list no longer has it', damaged(), lines(row(2), row(3))],
@@ -178,6 +186,21 @@ describe('replacing a member', () => {
   ])('comes first if %s', (_, own, other) => {
     expect(offers(own, other)[0]).toBe('replace-member');
   });
+});
+
+describe('the only member', () => {
+  it('gets its WAL replayed before any restore, according to its Raft configuration', () => {
+    const { check, procedures } = describeIt(firstOf(read('only-member-db-damaged.log')));
+    expect(procedures.map(({ id }) => id)).toEqual(['replay-wal', 'restore-backup']);
+    expect(check.map(({ text }) => toPlainText(text)).join()).not.toContain('other members');
+  });
+});
+
+it('offers a replacement only after the repairs that need no quorum, if most members failed', () => {
+  const [first] = describeIt(
+    firstOf({ ...cluster(), 'b.log': lines(start(1, 2), damage(2)) }),
+  ).procedures;
+  expect(first?.id).toBe('replay-wal');
 });
 
 describe('members with different data', () => {
@@ -334,18 +357,18 @@ describe('the platform', () => {
     ['systemd', [journal(1, 'etcd[7]', zap(1, 'Running: '))], 'systemctl stop <unit>'],
     ['k3s', [certificate('/var/lib/rancher/k3s/server/tls/etcd')], 'k3s etcd-snapshot save'],
     ['k3s', start(1, 1, { 'data-dir': '/data/k3s/server/db/etcd' }), 'k3s etcd-snapshot save'],
-    ['controller', start(1, 1, { 'data-dir': '/data/server/db/etcd' }), 'status --cluster'],
+    ['controller', start(1, 1, { 'data-dir': '/data/server/db/etcd' }), 'member list'],
     ['talos', start(1, 1, { name: 'talos-x4k-9ab' }), 'talosctl'],
     ['rke2', [journal(1, 'rke2[9]', 'starting')], 'rke2 etcd-snapshot save'],
-    ['controller', [journal(1, 'microk8s.daemon-etcd[9]', 'x')], 'status --cluster'],
+    ['controller', [journal(1, 'microk8s.daemon-etcd[9]', 'x')], 'member list'],
     ['compose', [`m1-1  | ${damage(1)}`], 'docker compose stop <service>'],
     ['unknown', [`10:00:01 etcd1 | ${damage(1)}`], 'pgrep'],
-    ['talos', [certificate('/system/secrets/etcd')], 'talosctl -n <node-address> etcd snapshot'],
+    ['talos', [certificate('/system/secrets/etcd')], 'talosctl -n <healthy-node> etcd snapshot'],
     ['openshift', [certificate('/etc/kubernetes/static-pod-certs/secrets')], 'cluster-backup.sh'],
     [
       'controller',
       start(1, 1, { 'initial-advertise-peer-urls': ['http://m1.etcd.db.svc:2380'] }),
-      'status --cluster',
+      'member list',
     ],
     ['unknown', [certificate('/etc/kubernetes/pki/etcd'), journal(1, 'etcd[9]', 'x')], 'pgrep'],
   ])('is recognized as %s', (platform, clues, command) => {
@@ -430,7 +453,7 @@ it('keeps a password with a quote out of a report', () => {
 
 it('gives each procedure a heading in a report, and masks its commands', () => {
   const report = markdownReport(diagnoseText(cluster()), englishAdvice, { mask: true });
-  expect(report.match(/^#### Alternative \d of 3/gm)).toHaveLength(3);
+  expect(report.match(/^#### Alternative \d of 4/gm)).toHaveLength(4);
   expect(report).toContain('member add member-1 --peer-urls=http://ip-1:2380');
   expect(report).not.toContain('10.0.0.');
 });

@@ -3,7 +3,7 @@
  * command that can lose data belongs in a procedure instead.
  */
 
-import type { ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import type { OfferedId } from '#analysis/findings/procedures/procedure.ts';
 
 export interface Step {
   /** The key of its sentence. */
@@ -19,7 +19,7 @@ export interface RuleSteps {
   readonly check: readonly (Step | string)[];
   readonly fix: readonly (Step | string)[];
   /** Alternatives for problems that `fix` does not solve. The safest comes first. */
-  readonly procedures?: readonly ProcedureId[];
+  readonly procedures?: readonly OfferedId[];
 }
 
 export const SHARED_STEPS = {

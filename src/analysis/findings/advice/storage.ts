@@ -42,7 +42,7 @@ export const STORAGE_STEPS = {
 
   // The database file
   'db-header': {
-    check: ['listDataFiles', 'findDiskErrors', 'checkOthersHealth'],
+    check: ['findDiskErrors', 'checkOthersHealth'],
     fix: [],
     procedures: REPAIR_DATABASE,
   },
@@ -62,12 +62,12 @@ export const STORAGE_STEPS = {
     procedures: REPAIR_DATABASE,
   },
   'db-crash': {
-    check: ['checkDatabase', 'findDiskErrors', 'checkOthersHealth'],
+    check: ['checkDatabase', 'checkOthersHealth'],
     fix: ['restartMember'],
     procedures: REPAIR_DATABASE,
   },
   'db-contents': {
-    check: ['checkDatabase', 'findDiskErrors', 'checkOthersHealth'],
+    check: ['findDiskErrors', 'checkOthersHealth'],
     fix: ['installPatch'],
     procedures: REPAIR_DATABASE,
   },
@@ -77,17 +77,17 @@ export const STORAGE_STEPS = {
 
   // The WAL and Raft snapshots
   'wal-checksum': {
-    check: ['listDataFiles', 'findDiskErrors', 'checkOthersHealth'],
+    check: ['findDiskErrors', 'checkOthersHealth'],
     fix: [],
     procedures: REPLACE_OR_RESTORE,
   },
   'wal-record': {
-    check: ['listDataFiles', 'findDiskErrors', 'checkOthersHealth'],
+    check: ['findDiskErrors', 'checkOthersHealth'],
     fix: ['installPatch'],
     procedures: REPLACE_OR_RESTORE,
   },
   'snap-file': {
-    check: ['listDataFiles', 'findDiskErrors', 'checkOthersHealth'],
+    check: ['findDiskErrors', 'checkOthersHealth'],
     fix: ['tryStarting'],
     procedures: REPLACE_OR_RESTORE,
   },
@@ -97,7 +97,7 @@ export const STORAGE_STEPS = {
     procedures: REPLACE_OR_RESTORE,
   },
   'wal-unreadable': {
-    check: ['listDataFiles', 'findDiskErrors', 'checkOthersHealth'],
+    check: ['findDiskErrors', 'checkOthersHealth'],
     fix: [],
     procedures: REPLACE_OR_RESTORE,
   },

@@ -1,67 +1,112 @@
-/**
- * Refers to the procedures of platforms that manage etcd. These print no destructive command,
- * because no test runs the platforms.
- */
+/** The procedures of platforms that manage etcd. */
 
-import type { Procedure } from '#analysis/findings/procedures/procedure.ts';
-import type { StepId, StepWith } from '#analysis/findings/procedures/steps.ts';
+import type { Procedure, ProcedureId } from '#analysis/findings/procedures/procedure.ts';
 import type { ManagedPlatform } from '#analysis/findings/setup.ts';
 
-interface Guide {
-  readonly backup: StepWith<'saves'>;
-  readonly replace: StepId;
-  readonly restore: StepId;
-  /** Missing where etcdctl can be used as usual. */
-  readonly reclaim?: StepId;
-  readonly check: StepWith<'proves'>;
+/** `etcd` means that etcd's own procedure applies. A missing procedure is not offered. */
+type Guide = Readonly<Partial<Record<ProcedureId, Procedure | 'etcd'>>>;
+
+/** The platform adds a member itself when its node joins, so these repairs are all the same. */
+function replacements(replace: Procedure): Guide {
+  return {
+    'replace-member': replace,
+    'add-member': replace,
+    'move-member': replace,
+    'readd-learner': replace,
+    // The platform's own tools do not tell which member differs.
+    'replace-inconsistent-member': {
+      ...replace,
+      premise: ['findSharedRevision', 'findOddHash', 'confirmWorkloads'],
+    },
+  };
 }
 
-const GUIDES: Readonly<Record<ManagedPlatform, Guide>> = {
-  k3s: {
-    backup: 'saveK3s',
-    replace: 'replaceOnK3s',
-    restore: 'restoreOnK3s',
-    check: 'checkApiServer',
-  },
-  rke2: {
-    backup: 'saveRke2',
-    replace: 'replaceOnRke2',
-    restore: 'restoreOnRke2',
-    check: 'checkApiServer',
-  },
-  talos: {
-    backup: 'saveTalos',
-    replace: 'replaceOnTalos',
-    restore: 'restoreOnTalos',
-    reclaim: 'reclaimOnTalos',
+const restores = (
+  shared: Pick<Procedure, 'backup' | 'check'>,
+  rebuild: Procedure['repair'],
+  restore: Procedure['repair'],
+): Guide => ({
+  'rebuild-from-member': { ...shared, premise: ['confirmWorkloadsLost'], repair: rebuild },
+  'restore-backup': { ...shared, premise: ['confirmWorkloadsLost'], repair: restore },
+});
+
+const RANCHER: Guide = {
+  ...replacements({
+    premise: ['confirmFailed', 'confirmWorkloads'],
+    backup: ['saveOnRancher', 'stopOnRancher', 'copyOnRancher'],
+    repair: ['deleteNode', 'setServer', 'moveAsideOnRancher', 'startOnRancher'],
+    check: 'checkTolerance',
+  }),
+  ...restores(
+    { backup: ['stopOnRancher', 'copyOnRancher'], check: 'checkTolerance' },
+    ['rebuildOnRancher', 'checkRestored'],
+    ['restoreOnRancher', 'checkRestored'],
+  ),
+  'remove-unstarted-member': 'etcd',
+  'reclaim-space': 'etcd',
+};
+
+const TALOS: Guide = {
+  ...replacements({
+    premise: ['confirmOnTalos', 'confirmWorkloads'],
+    backup: ['findOnTalos', 'saveOnTalos', 'copyOnTalos'],
+    repair: ['removeOnTalos', 'resetOnTalos'],
+    check: 'checkTalos',
+  }),
+  ...restores(
+    { backup: ['copyOnTalos'], check: 'checkTalos' },
+    ['rebuildOnTalos'],
+    ['restoreOnTalos'],
+  ),
+  'remove-unstarted-member': {
+    premise: ['confirmOnTalos'],
+    backup: ['findOnTalos', 'saveOnTalos'],
+    repair: ['removeOnTalos'],
     check: 'checkTalos',
   },
-  openshift: {
-    backup: 'saveOpenShift',
-    replace: 'replaceOnOpenShift',
-    restore: 'restoreOnOpenShift',
-    reclaim: 'reclaimOnOpenShift',
-    check: 'checkOpenShift',
-  },
-  controller: {
-    backup: 'saveVolumes',
-    replace: 'followController',
-    restore: 'followController',
-    check: 'checkTolerance',
+  'reclaim-space': {
+    premise: ['confirmFullOnTalos'],
+    backup: ['saveOnTalos'],
+    repair: ['reclaimOnTalos'],
+    check: 'checkTalos',
   },
 };
 
-export type Task = 'replace' | 'restore' | 'reclaim';
+const OPENSHIFT: Guide = {
+  ...replacements({
+    premise: ['confirmOnOpenShift', 'confirmWorkloads'],
+    backup: ['saveOnOpenShift', 'copyOnOpenShift'],
+    repair: ['replaceOnOpenShift'],
+    check: 'checkOpenShift',
+  }),
+  ...restores(
+    { backup: ['copyOnOpenShift'], check: 'checkOpenShift' },
+    ['rebuildOnOpenShift'],
+    ['restoreOnOpenShift'],
+  ),
+  'reclaim-space': {
+    premise: ['findHealthy', 'confirmFull'],
+    backup: ['saveOnOpenShift'],
+    repair: ['reclaimOnOpenShift'],
+    check: 'checkOpenShift',
+  },
+};
 
-/** Returns undefined if etcd's own procedure applies. */
-export function managedProcedure(task: Task, platform: ManagedPlatform): Procedure | undefined {
-  const { backup, check, [task]: step } = GUIDES[platform];
-  return step === undefined
-    ? undefined
-    : {
-        premise: [task === 'restore' ? 'confirmOutage' : 'confirmFailed'],
-        backup: [backup],
-        repair: platform === 'controller' ? [step, 'checkRestored'] : [step],
-        check,
-      };
-}
+const CONTROLLER: Guide = {
+  'use-controller': {
+    premise: ['confirmWithController', 'confirmKeys'],
+    backup: ['saveVolumes'],
+    repair: ['followController'],
+    check: 'checkTolerance',
+  },
+  'remove-unstarted-member': 'etcd',
+  'reclaim-space': 'etcd',
+};
+
+export const GUIDES: Readonly<Record<ManagedPlatform, Guide>> = {
+  k3s: RANCHER,
+  rke2: RANCHER,
+  talos: TALOS,
+  openshift: OPENSHIFT,
+  controller: CONTROLLER,
+};

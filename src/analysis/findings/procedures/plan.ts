@@ -1,14 +1,16 @@
 /** Chooses a finding's procedures and their steps, independently of the language. */
 
 import type { Finding } from '#analysis/findings/diagnosis.ts';
-import { managedProcedure, type Task } from '#analysis/findings/procedures/managed.ts';
+import { GUIDES } from '#analysis/findings/procedures/managed.ts';
 import {
   isRestore,
+  type OfferedId,
   type Procedure,
   type ProcedureId,
 } from '#analysis/findings/procedures/procedure.ts';
 import { selfManagedProcedure } from '#analysis/findings/procedures/self-managed.ts';
-import { STEPS, type StepDefinition, type StepId } from '#analysis/findings/procedures/steps.ts';
+import type { StepDefinition } from '#analysis/findings/procedures/step-definition.ts';
+import { STEPS, type StepId } from '#analysis/findings/procedures/steps.ts';
 import type { ProvenTargets } from '#analysis/findings/procedures/targets.ts';
 import { isBefore, isManaged, type Setup } from '#analysis/findings/setup.ts';
 import { placeholdersIn } from '#base/text/template.ts';
@@ -17,32 +19,18 @@ interface PlannedStep {
   readonly id: StepId;
   /** Its targets are not filled in yet. */
   readonly command: string | undefined;
+  readonly link: string | undefined;
 }
 
 export interface Plan {
   readonly id: ProcedureId;
-  /** Whether it refers to the platform's own procedure. */
+  /** Whether the steps are the platform's own instead of etcd's. */
   readonly isManaged: boolean;
   /** Whether each step is done on every member. */
   readonly isOnEveryMember: boolean;
   readonly targets: ProvenTargets;
   readonly steps: readonly PlannedStep[];
 }
-
-/** A managed platform sets the peer URLs and owns the files, so it has no task for those. */
-const TASKS: Readonly<Record<ProcedureId, Task | undefined>> = {
-  'replace-member': 'replace',
-  'replace-inconsistent-member': 'replace',
-  'add-member': 'replace',
-  'move-member': 'replace',
-  'readd-learner': 'replace',
-  'remove-unstarted-member': 'replace',
-  'update-peer-url': undefined,
-  'replay-wal': undefined,
-  'rebuild-from-member': 'restore',
-  'restore-backup': 'restore',
-  'reclaim-space': 'reclaim',
-};
 
 /** Leaves out each lookup whose results are proven, or that no later step needs. */
 function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): PlannedStep[] {
@@ -51,45 +39,54 @@ function stepsOf(procedure: Procedure, setup: Setup, targets: ProvenTargets): Pl
   const needed = new Set<string>();
   const steps: PlannedStep[] = [];
   for (const id of [...premise, ...backup, ...repair, check].toReversed()) {
-    const { effect, command: written, reveals = [] }: StepDefinition = STEPS[id];
+    const definition: StepDefinition = STEPS[id];
+    const { effect, reveals = [] } = definition;
     if (effect === 'looks-up' && !reveals.some((name) => needed.has(name))) continue;
-    const command = typeof written === 'function' ? written(setup) : written;
+    const [command, link] = [definition.command, definition.link].map((one) =>
+      typeof one === 'function' ? one(setup) : one,
+    );
     for (const name of placeholdersIn(command ?? '')) if (!proven.includes(name)) needed.add(name);
-    steps.unshift({ id, command });
+    steps.unshift({ id, command, link });
   }
   return steps;
 }
 
-function planOf(id: ProcedureId, { cause, setup, targets: all }: Finding): Plan[] {
-  const { platform, isOnlyMember } = setup;
-  const task = TASKS[id];
-  // The only member has no peer to get data from, and its own database may be the damaged one.
-  if (isOnlyMember && id.startsWith('replace-')) return [];
-  if (isOnlyMember && id === 'rebuild-from-member' && cause === 'db-damaged') return [];
-  if (id === 'readd-learner' && isBefore(setup, '3.4')) return [];
-  const isOnEveryMember = isRestore(id) && !isOnlyMember;
-  // One member's name and paths would be wrong on the others.
-  const targets = isOnEveryMember ? { allEndpoints: all.allEndpoints, unit: all.unit } : all;
-  const plan = (procedure: Procedure, isReferral: boolean): Plan[] => [
-    {
-      id,
-      isManaged: isReferral,
-      isOnEveryMember,
-      targets,
-      steps: stepsOf(procedure, setup, targets),
-    },
-  ];
-  if (!isManaged(platform)) return plan(selfManagedProcedure(id, platform, setup), false);
-  if (task === undefined) return [];
-  const referral = managedProcedure(task, platform);
-  if (referral === undefined) return plan(selfManagedProcedure(id, 'unknown', setup), false);
-  // The platform's own tools do not tell which member differs.
-  const isOddOneOut = id === 'replace-inconsistent-member';
-  const premise = isOddOneOut ? (['findSharedRevision', 'findOddHash'] as const) : referral.premise;
-  return plan({ ...referral, premise }, true);
+/** Returns the steps for the finding's platform, unless it has none for this repair. */
+function adapt(
+  id: OfferedId,
+  setup: Setup,
+): { id: ProcedureId; procedure: Procedure; isManaged: boolean } | undefined {
+  const { platform } = setup;
+  if (!isManaged(platform))
+    return { id, procedure: selfManagedProcedure(id, platform, setup), isManaged: false };
+  const guide = GUIDES[platform];
+  if (guide[id] === 'etcd')
+    return { id, procedure: selfManagedProcedure(id, 'unknown', setup), isManaged: false };
+  // A managed platform sets the peer URLs itself.
+  const own = id in guide || id === 'update-peer-url' ? id : 'use-controller';
+  const procedure = guide[own];
+  return typeof procedure === 'object' ? { id: own, procedure, isManaged: true } : undefined;
 }
 
-export function planProcedures(offered: readonly ProcedureId[], finding: Finding): Plan[] {
+function applies(id: OfferedId, { cause, setup }: Finding): boolean {
+  if (id === 'readd-learner') return !isBefore(setup, '3.4');
+  if (!setup.isOnlyMember) return true;
+  // The only member has no peer to get data from, and its own database may be the damaged one.
+  return !id.startsWith('replace-') && !(id === 'rebuild-from-member' && cause === 'db-damaged');
+}
+
+function planOf(offered: OfferedId, { setup, targets: all }: Finding): Plan[] {
+  const adapted = adapt(offered, setup);
+  if (adapted === undefined) return [];
+  const { id, procedure } = adapted;
+  const isOnEveryMember = isRestore(id) && !setup.isOnlyMember;
+  // One member's name and paths would be wrong on the others.
+  const targets = isOnEveryMember ? { allEndpoints: all.allEndpoints, unit: all.unit } : all;
+  const steps = stepsOf(procedure, setup, targets);
+  return [{ id, isManaged: adapted.isManaged, isOnEveryMember, targets, steps }];
+}
+
+export function planProcedures(offered: readonly OfferedId[], finding: Finding): Plan[] {
   if (finding.isClientOnly === true) return [];
   // Without a quorum, no member can be removed. Replacing one stays an alternative, because the
   // cluster may have changed since the input was written.
@@ -97,5 +94,9 @@ export function planProcedures(offered: readonly ProcedureId[], finding: Finding
   const lacksQuorum = hasLostMajority || (isPair && finding.member !== undefined);
   const rank = (id: ProcedureId): number =>
     id === 'restore-backup' ? 2 : Number(lacksQuorum && id === 'replace-member');
-  return offered.toSorted((a, b) => rank(a) - rank(b)).flatMap((id) => planOf(id, finding));
+  const plans = offered
+    .filter((id) => applies(id, finding))
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap((id) => planOf(id, finding));
+  return plans.filter(({ id }, at) => plans.findIndex((one) => one.id === id) === at);
 }

@@ -14,9 +14,13 @@ export const PROCEDURE_IDS = [
   'rebuild-from-member',
   'restore-backup',
   'reclaim-space',
+  'use-controller',
 ] as const;
 
 export type ProcedureId = (typeof PROCEDURE_IDS)[number];
+
+/** The procedures that rules offer. On an unknown controller, `use-controller` replaces them. */
+export type OfferedId = Exclude<ProcedureId, 'use-controller'>;
 
 /** Returns whether the procedure replaces the data of every member. */
 export const isRestore = (id: ProcedureId): boolean =>

@@ -2,20 +2,22 @@
 
 import { expect, it } from 'vitest';
 
-import { STEPS, type StepDefinition, type StepId } from '#analysis/findings/procedures/steps.ts';
+import type { StepDefinition } from '#analysis/findings/procedures/step-definition.ts';
+import { STEPS, type StepId } from '#analysis/findings/procedures/steps.ts';
 import { PROVABLE_TARGETS } from '#analysis/findings/procedures/targets.ts';
 import { MANAGED, SELF_MANAGED } from '#analysis/findings/setup.ts';
 import { BARE_SETUP } from '#analysis/findings/testing/bare-diagnosis.ts';
 import { everyProcedure } from '#analysis/findings/testing/every-procedure.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { placeholdersIn } from '#base/text/template.ts';
+import { toPlainText } from '#base/text/text-span.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
 
 const PLATFORMS = [...SELF_MANAGED, ...MANAGED];
 const ALL = nonEmpty(everyProcedure(englishAdvice, PLATFORMS), 'procedures');
 
 const LOSES_DATA =
-  /\b(?:rm|truncate|dd|del|compact|revoke|disarm|reset|restore|member (?:remove|update))\b|force-new|\.old-/;
+  /\b(?:rm|truncate|dd|del|compact|revoke|disarm|delete|reset|restore|remove-member|member (?:remove|update))\b|force-new|\.old-/;
 
 const definitionOf = (id: StepId): StepDefinition => STEPS[id];
 
@@ -32,13 +34,40 @@ it('prints every step somewhere', () => {
   expect([...printed].toSorted()).toEqual(Object.keys(STEPS).toSorted());
 });
 
-it('warns of each loss, after a backup and before a final check', () => {
+it('warns of each loss, which follows a premise and a backup, and precedes a proof', () => {
   for (const { procedure } of ALL) {
     const effects = procedure.steps.map(({ id }) => definitionOf(id).effect);
-    expect(effects.join(' '), procedure.id).toMatch(/^(?:(?!destroys)\S+ )*saves .*checks$/);
+    expect(effects.join(' '), procedure.id).toMatch(
+      /^(?:looks-up )*confirms (?:(?!destroys)\S+ )*saves .*proves$/,
+    );
     const risky = procedure.steps.filter(({ command = '' }) => LOSES_DATA.test(command));
     expect(risky.filter(({ warning }) => warning === undefined)).toEqual([]);
   }
+});
+
+it('copies a member’s data before it removes the member or moves its files', () => {
+  const replacesData =
+    /^(?:move(?:Data|Database|Wal)Aside|moveAsideOn|(?:reset|replace|rebuild|restore)On|followController)/;
+  const replacing = ALL.filter(({ procedure }) =>
+    procedure.steps.some(({ id }) => replacesData.test(id)),
+  );
+  for (const { procedure } of nonEmpty(replacing, 'procedures')) {
+    const first = procedure.steps.findIndex(({ id }) => definitionOf(id).effect === 'destroys');
+    const before = procedure.steps.slice(0, first).map(({ text }) => toPlainText(text));
+    expect(before.join(' '), procedure.id).toMatch(/Keep the cop(?:y|ies) until .* confirmed/);
+  }
+});
+
+it('says when to stop in each step that confirms a premise', () => {
+  const confirming = ALL.flatMap(({ procedure }) => procedure.steps).filter(
+    ({ id }) => definitionOf(id).effect === 'confirms',
+  );
+  expect(confirming.filter(({ text }) => !toPlainText(text).includes('stop here'))).toEqual([]);
+});
+
+it('mentions authentication in each procedure that sends requests', () => {
+  for (const one of ALL.filter((some) => commandsOf([some]).join().includes('--endpoints')))
+    expect(one.procedure.intro.map(toPlainText).join(), one.procedure.id).toContain('--user=root');
 });
 
 it('never takes a value from a rule', () => {
@@ -70,17 +99,25 @@ it('leaves placeholders unquoted and in the first command, where the shell fails
   expect(nonEmpty(open, 'commands').filter((command) => !isGuarded(command))).toEqual([]);
 });
 
-it('prints no command that changes members or files where a platform manages them', () => {
-  const referrals = everyProcedure(englishAdvice, MANAGED).filter(
-    ({ procedure }) => procedure.id !== 'reclaim-space',
-  );
-  const commands = nonEmpty(commandsOf(referrals), 'commands');
-  expect(commands.filter((one) => LOSES_DATA.test(one) || /\bmv |member /.test(one))).toEqual([]);
+it('leaves adding members and restoring to a platform that manages them', () => {
+  const commands = nonEmpty(commandsOf(everyProcedure(englishAdvice, MANAGED)), 'commands');
+  expect(commands.filter((one) => /member (?:add|update)|snapshot restore/.test(one))).toEqual([]);
+});
+
+it('gives a link wherever it says to follow a page', () => {
+  const steps = ALL.flatMap(({ procedure }) => procedure.steps);
+  expect(
+    steps.filter(
+      ({ text, link }) => toPlainText(text).includes('this page') !== (link !== undefined),
+    ),
+  ).toEqual([]);
 });
 
 it('adds learners since 3.4, and selects the v3 API before', () => {
   for (const one of everyProcedure(englishAdvice, SELF_MANAGED))
-    for (const command of commandsOf([one]).filter((line) => line.includes('etcdctl'))) {
+    for (const command of commandsOf([one])
+      .flatMap((line) => line.split(' && '))
+      .filter((part) => part.includes('etcdctl'))) {
       const isOld = one.setup.version === '3.3.27';
       expect(command.startsWith('ETCDCTL_API=3 '), command).toBe(isOld);
       expect(command.includes('--learner'), command).toBe(!isOld && command.includes('member add'));

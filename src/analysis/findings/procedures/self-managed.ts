@@ -1,6 +1,6 @@
 /** etcd's own procedures. `src/node/cli/diagnose/procedures` runs each of them on real etcd. */
 
-import type { Procedure, ProcedureId } from '#analysis/findings/procedures/procedure.ts';
+import type { Procedure, OfferedId } from '#analysis/findings/procedures/procedure.ts';
 import type { StepId, StepWith } from '#analysis/findings/procedures/steps.ts';
 import { isBefore, type SelfManagedPlatform, type Setup } from '#analysis/findings/setup.ts';
 
@@ -42,7 +42,7 @@ const when = <Step extends StepId>(condition: boolean, step: Step): Step[] =>
   condition ? [step] : [];
 
 function stepsOf(
-  id: ProcedureId,
+  id: OfferedId,
   platform: SelfManagedPlatform,
   setup: Setup,
 ): Omit<Procedure, 'check'> {
@@ -146,7 +146,7 @@ function stepsOf(
 }
 
 export const selfManagedProcedure = (
-  id: ProcedureId,
+  id: OfferedId,
   platform: SelfManagedPlatform,
   setup: Setup,
 ): Procedure => ({ ...stepsOf(id, platform, setup), check: 'checkTolerance' });

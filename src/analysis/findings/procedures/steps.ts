@@ -1,24 +1,8 @@
 /** The steps of all procedures, without their sentences. Those are in each language's advice. */
 
-import type { Target } from '#analysis/findings/procedures/targets.ts';
+import { MANAGED_STEPS } from '#analysis/findings/procedures/managed-steps.ts';
+import { STAMP, type StepDefinition } from '#analysis/findings/procedures/step-definition.ts';
 import { isBefore, type Setup } from '#analysis/findings/setup.ts';
-
-export interface StepDefinition {
-  /**
-   * - `looks-up`: shown only if it reveals a target that is needed and not proven.
-   * - `confirms`: tests the procedure's premise, and says when to stop.
-   * - `destroys`: must have a warning in every language.
-   * - `proves`: shows that the cluster tolerates a failure again.
-   */
-  readonly effect: 'looks-up' | 'confirms' | 'checks' | 'saves' | 'changes' | 'destroys' | 'proves';
-  /** Missing if the step is done by hand. Join commands only with `&&`, so that a failure stops. */
-  readonly command?: string | ((setup: Setup) => string);
-  /** The targets that its output shows, or that its sentence explains how to choose. */
-  readonly reveals?: readonly Target[];
-}
-
-/** Keeps a second attempt from overwriting what the first one saved. */
-const STAMP = '$(date +%s)';
 
 const ETCDCTL = 'etcdctl --endpoints={healthyEndpoint}';
 const ON_ALL = 'etcdctl --endpoints={allEndpoints}';
@@ -238,36 +222,7 @@ export const STEPS = {
     command: `${LIST_MEMBERS} && ${ETCDCTL} endpoint health --cluster`,
   },
 
-  saveK3s: { effect: 'saves', command: 'k3s etcd-snapshot save' },
-  saveRke2: { effect: 'saves', command: 'rke2 etcd-snapshot save' },
-  saveTalos: {
-    effect: 'saves',
-    command: `talosctl -n {nodeAddress} etcd snapshot etcd-backup-${STAMP}.db`,
-    reveals: ['nodeAddress'],
-  },
-  saveOpenShift: {
-    effect: 'saves',
-    command: '/usr/local/bin/cluster-backup.sh {backupDir}',
-    reveals: ['backupDir'],
-  },
-  saveVolumes: { effect: 'saves' },
-  replaceOnK3s: { effect: 'destroys' },
-  restoreOnK3s: { effect: 'destroys' },
-  replaceOnRke2: { effect: 'destroys' },
-  restoreOnRke2: { effect: 'destroys' },
-  replaceOnTalos: { effect: 'destroys' },
-  restoreOnTalos: { effect: 'destroys' },
-  reclaimOnTalos: { effect: 'changes' },
-  replaceOnOpenShift: { effect: 'destroys' },
-  restoreOnOpenShift: { effect: 'destroys' },
-  reclaimOnOpenShift: { effect: 'changes' },
-  followController: { effect: 'destroys' },
-  checkApiServer: {
-    effect: 'proves',
-    command: 'kubectl get --raw=/readyz/etcd && kubectl get nodes',
-  },
-  checkTalos: { effect: 'proves', command: 'talosctl -n {nodeAddress} etcd status' },
-  checkOpenShift: { effect: 'proves', command: 'oc get clusteroperator etcd' },
+  ...MANAGED_STEPS,
 } as const satisfies Record<string, StepDefinition>;
 
 export type StepId = keyof typeof STEPS;

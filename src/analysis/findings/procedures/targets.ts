@@ -37,5 +37,8 @@ export type Target =
   | 'snapshotFile'
   | 'databaseCopy'
   | 'logFile'
-  | 'nodeAddress'
+  | 'nodeName'
+  | 'nodeToRepair'
+  | 'healthyNode'
+  | 'controlPlaneAddresses'
   | 'backupDir';

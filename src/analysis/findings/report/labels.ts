@@ -14,9 +14,9 @@ export interface ReportLabels {
   readonly fix: string;
   /** Labels a procedure by its position among `count` alternatives. */
   readonly procedure: (index: number, count: number) => string;
-  /** Heads the procedures that the terminal only lists, above the one that it prints. */
-  readonly otherProcedures: string;
-  /** The same, if it prints none. */
+  /** Labels a procedure that the terminal prints only with the option. */
+  readonly alternative: (option: string) => string;
+  /** Heads those procedures if the terminal prints none in full. */
   readonly laterProcedures: string;
   readonly warning: string;
   /** Follows a label, and includes the space before the text. */
@@ -44,8 +44,8 @@ export const ENGLISH_LABELS: ReportLabels = {
   check: 'Check',
   fix: 'Fix',
   procedure: (index, count) => (count === 1 ? 'Procedure' : `Alternative ${index + 1} of ${count}`),
-  otherProcedures: 'If the procedure below does not apply, add one of these options',
-  laterProcedures: 'Only if the problem remains, add one of these options for a procedure',
+  alternative: (option) => `Alternative (${option})`,
+  laterProcedures: 'Only if the problem remains',
   warning: 'Warning',
   colon: ': ',
   space: ' ',

@@ -1,6 +1,7 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
+import { managedSteps } from '#i18n/en/advice/managed-procedures.ts';
 
 export const procedures: ProcedureText = {
   headings: {
@@ -61,6 +62,10 @@ export const procedures: ProcedureText = {
         'Choose this if the members are running, and old revisions or deleted keys fill the ' +
         'database.',
     },
+    'use-controller': {
+      title: 'Repair the cluster through its controller',
+      when: 'Choose this if the member does not recover automatically.',
+    },
   },
   platforms: {
     kubeadm: 'These steps are for a kubeadm static pod. Run them as root.',
@@ -69,13 +74,33 @@ export const procedures: ProcedureText = {
     unknown:
       'The input does not show what runs etcd. These steps do not apply to k3s, RKE2, ' +
       'Talos, OpenShift, Helm charts or operators, which have their own.',
-    k3s: 'k3s manages this etcd, so the usual steps with etcdctl do not apply.',
-    rke2: 'RKE2 manages this etcd, so the usual steps with etcdctl do not apply.',
-    talos: 'Talos manages this etcd, so the usual steps with etcdctl do not apply.',
+    k3s: 'These steps are for k3s with its default data directory. Run them as root.',
+    rke2:
+      'These steps are for RKE2 with its default data directory. Run them as root. If ' +
+      'Rancher manages the cluster, use Rancher instead.',
+    talos: 'These steps are for Talos.',
     openshift: 'An OpenShift operator manages this etcd, so the usual steps do not apply.',
     controller:
-      'A StatefulSet, an operator or a Kubernetes distribution manages this etcd, so the ' +
-      'usual steps do not apply.',
+      'A StatefulSet, an operator or a Kubernetes distribution manages this etcd, so we ' +
+      'cannot give you the exact steps.',
+  },
+  tools: {
+    kubeadm:
+      'First install etcdctl and etcdutl on the node, from the etcd release that it runs. ' +
+      'kubeadm has them only in the etcd pod.',
+    compose: 'First install etcdctl and etcdutl on the host, from the etcd release that you run.',
+    k3s: 'First install etcdctl on a server, from an etcd release. k3s does not include it.',
+    rke2:
+      'First install etcdctl on a server, from an etcd release. RKE2 has it only in the ' +
+      'etcd pod.',
+    talos:
+      'Talos has no shell, so run all commands on a machine with talosctl. ' +
+      '`<node-address>` is a control plane node. Any etcdctl command also needs a client ' +
+      'certificate signed by the cluster’s etcd CA.',
+    openshift:
+      'etcdctl runs in a pod that sets its own endpoints. Choose a running `<etcd-pod>` ' +
+      'from `oc get pods -n openshift-etcd`.',
+    controller: 'Run etcdctl where it can reach the members, such as in a running etcd pod.',
   },
   notes: {
     member: 'The commands are for {memberName}. Run them on its machine.',
@@ -145,7 +170,7 @@ export const procedures: ProcedureText = {
       'is listed as a voter, but never votes.',
     confirmWholeWal:
       'Confirm that there is no `.snap` file, and that the WAL starts with ' +
-      '`0000000000000000-0000000000000000.wal`. Otherwise, stop here and choose the next ' +
+      '`0000000000000000-0000000000000000.wal`. Otherwise, stop here and choose another ' +
       'procedure.',
     confirmFull:
       'Confirm that a member reports NOSPACE, or that its database is close to the quota ' +
@@ -292,98 +317,6 @@ export const procedures: ProcedureText = {
     checkTolerance:
       'Check that each of your members is started and healthy, has the right peer URL and ' +
       'is not a learner. Only then does a cluster of three or more survive the loss of one.',
-    saveK3s:
-      'Save a snapshot on a healthy server. If there is none, stop k3s and copy ' +
-      '`/var/lib/rancher/k3s/server`, which includes the token that a restore needs.',
-    saveRke2:
-      'Save a snapshot on a healthy server. If there is none, stop RKE2 and its pods, and ' +
-      'copy `/var/lib/rancher/rke2/server`, which includes the token that a restore needs.',
-    saveTalos:
-      'Save a snapshot from a healthy control plane node. If there is none, copy ' +
-      '`/var/lib/etcd/member/snap/db` from each with `talosctl cp`.',
-    saveOpenShift:
-      'As root on a healthy control plane node, save a backup to a new directory. If there ' +
-      'is none, copy `/var/lib/etcd` on each.',
-    saveVolumes:
-      'Save a snapshot from a healthy member with `etcdctl snapshot save`, and copy it off ' +
-      'the pod. If there is none, back up the volume of every member.',
-    replaceOnK3s: {
-      text:
-        'Remove the server and join it again, as the k3s documentation describes under "High ' +
-        'Availability Embedded etcd". Before it starts without data, its `server` setting ' +
-        'must name a healthy server. With only `cluster-init`, it creates an empty cluster.',
-      warning:
-        'The member loses its copy of the data. Replace one member at a time, and only while ' +
-        'the others have a quorum.',
-    },
-    restoreOnK3s: {
-      text:
-        'Follow the page "k3s etcd-snapshot" of the k3s documentation. On one server, ' +
-        '`--cluster-reset` keeps that server’s data, and `--cluster-reset-restore-path` ' +
-        'replaces it with a snapshot. The other servers then join it again.',
-      warning: 'Every write that the chosen server or snapshot lacks is lost.',
-    },
-    replaceOnRke2: {
-      text:
-        'Remove the server and join it again, as the RKE2 documentation describes under ' +
-        '"High Availability". Stopping the service leaves the etcd pod running. Before the ' +
-        'server starts without data, its `server` setting must name a healthy server, or it ' +
-        'creates an empty cluster.',
-      warning:
-        'The member loses its copy of the data. Replace one member at a time, and only while ' +
-        'the others have a quorum.',
-    },
-    restoreOnRke2: {
-      text:
-        'Follow the page "Backup and Restore" of the RKE2 documentation. On one server, ' +
-        '`--cluster-reset` keeps that server’s data, and `--cluster-reset-restore-path` ' +
-        'replaces it with a snapshot. The other servers then join it again.',
-      warning: 'Every write that the chosen server or snapshot lacks is lost.',
-    },
-    replaceOnTalos: {
-      text:
-        'Remove the member and reset its node with talosctl, as the Talos documentation ' +
-        'describes under "etcd Maintenance". The node then joins automatically. Do not ' +
-        'bootstrap it, because that creates an empty cluster.',
-      warning:
-        'The member loses its copy of the data. Replace one member at a time, and only while ' +
-        'the others have a quorum.',
-    },
-    restoreOnTalos: {
-      text:
-        'Follow the page "Disaster Recovery" of the Talos documentation. It resets the ' +
-        'control plane nodes, and bootstraps one from a snapshot or a copied database.',
-      warning: 'Every write that the chosen file lacks is lost.',
-    },
-    reclaimOnTalos:
-      'Follow the page "etcd Maintenance" of the Talos documentation, which defragments ' +
-      'the members and clears the alarm with talosctl.',
-    replaceOnOpenShift: {
-      text:
-        'Follow "Replacing an unhealthy etcd member" in the documentation of your OpenShift ' +
-        'release.',
-      warning:
-        'The member loses its copy of the data. Replace one member at a time, and only while ' +
-        'the others have a quorum.',
-    },
-    restoreOnOpenShift: {
-      text:
-        'Follow "Disaster recovery" in the documentation of your OpenShift release. Prefer ' +
-        'restoring the quorum from a surviving node, if your release supports that.',
-      warning: 'Every write that the chosen node or backup lacks is lost.',
-    },
-    reclaimOnOpenShift:
-      'Follow "Defragmenting etcd data" in the documentation of your OpenShift release.',
-    followController: {
-      text:
-        'Follow the procedure of that chart, operator or distribution. It restarts members ' +
-        'and sets their cluster flags itself, so changes by hand can start an empty cluster.',
-      warning:
-        'A member loses its data with its volume, and a restore loses every write made after ' +
-        'the snapshot.',
-    },
-    checkApiServer: 'Check that the API server reaches etcd, and still lists all your nodes.',
-    checkTalos: 'Check that every control plane node reports the same leader and no errors.',
-    checkOpenShift: 'Check that the operator is available and not degraded.',
+    ...managedSteps,
   },
 };

@@ -1,6 +1,7 @@
 /** The sentences of the procedures in `findings/procedures`. */
 
 import type { ProcedureText } from '#analysis/findings/advice.ts';
+import { managedSteps } from '#i18n/zh-CN/advice/managed-procedures.ts';
 
 export const procedures: ProcedureText = {
   headings: {
@@ -54,6 +55,10 @@ export const procedures: ProcedureText = {
       title: '释放数据库空间',
       when: '如果各成员都在运行，而数据库被旧的修订版本或已删除的键占满，请选择此方案。',
     },
+    'use-controller': {
+      title: '通过控制器修复集群',
+      when: '如果该成员无法自动恢复，请选择此方案。',
+    },
   },
   platforms: {
     kubeadm: '以下步骤适用于 kubeadm 的静态 Pod，请以 root 身份执行。',
@@ -62,11 +67,30 @@ export const procedures: ProcedureText = {
     unknown:
       '从输入中看不出 etcd 由什么运行。以下步骤不适用于 k3s、RKE2、Talos、OpenShift、' +
       'Helm chart 和 Operator，它们有各自的流程。',
-    k3s: '这个 etcd 由 k3s 管理，常规的 etcdctl 步骤不适用。',
-    rke2: '这个 etcd 由 RKE2 管理，常规的 etcdctl 步骤不适用。',
-    talos: '这个 etcd 由 Talos 管理，常规的 etcdctl 步骤不适用。',
+    k3s: '以下步骤适用于使用默认数据目录的 k3s，请以 root 身份执行。',
+    rke2:
+      '以下步骤适用于使用默认数据目录的 RKE2，请以 root 身份执行。如果集群由 Rancher 管理，' +
+      '请改用 Rancher 操作。',
+    talos: '以下步骤适用于 Talos。',
     openshift: '这个 etcd 由 OpenShift 的 Operator 管理，常规步骤不适用。',
-    controller: '这个 etcd 由 StatefulSet、Operator 或 Kubernetes 发行版管理，常规步骤不适用。',
+    controller:
+      '这个 etcd 由 StatefulSet、Operator 或 Kubernetes 发行版管理，' + '因此无法给出确切的步骤。',
+  },
+  tools: {
+    kubeadm:
+      '请先在节点上安装与所用 etcd 版本一致的 etcdctl 和 etcdutl。' +
+      'kubeadm 只在 etcd Pod 中提供它们。',
+    compose: '请先在宿主机上安装与所用 etcd 版本一致的 etcdctl 和 etcdutl。',
+    k3s: '请先从 etcd 的发行包在 server 节点上安装 etcdctl，k3s 不自带它。',
+    rke2: '请先从 etcd 的发行包在 server 节点上安装 etcdctl，RKE2 只在 etcd Pod 中提供它。',
+    talos:
+      'Talos 没有 shell，请在装有 talosctl 的机器上执行所有命令。' +
+      '`<node-address>` 是控制平面节点的地址。' +
+      'etcdctl 命令还需要由集群的 etcd CA 签发的客户端证书。',
+    openshift:
+      'etcdctl 在 Pod 中运行，端点由该 Pod 设定。' +
+      '请从 `oc get pods -n openshift-etcd` 中选择一个正在运行的 `<etcd-pod>`。',
+    controller: '请在能访问各成员的位置运行 etcdctl，例如正在运行的 etcd Pod 中。',
   },
   notes: {
     member: '这些命令针对 {memberName}，请在它所在的机器上执行。',
@@ -245,82 +269,6 @@ export const procedures: ProcedureText = {
     checkTolerance:
       '确认你的每个成员都已启动且健康，peer URL 正确，并且不是学习者。只有这样，' +
       '三个及以上成员的集群才能容忍一个成员故障。',
-    saveK3s:
-      '在健康的 server 节点上保存快照。如果没有健康的节点，' +
-      '请停止 k3s 并复制 `/var/lib/rancher/k3s/server`，其中有恢复所需的令牌。',
-    saveRke2:
-      '在健康的 server 节点上保存快照。如果没有健康的节点，请停止 RKE2 及其 Pod，' +
-      '并复制 `/var/lib/rancher/rke2/server`，其中有恢复所需的令牌。',
-    saveTalos:
-      '从健康的控制平面节点保存快照。如果没有健康的节点，' +
-      '请用 `talosctl cp` 复制各节点的 `/var/lib/etcd/member/snap/db`。',
-    saveOpenShift:
-      '在健康的控制平面节点上，以 root 身份把备份保存到一个新目录。如果没有健康的节点，' +
-      '请复制各节点的 `/var/lib/etcd`。',
-    saveVolumes:
-      '用 `etcdctl snapshot save` 从健康的成员保存快照，并把它复制到 Pod 之外。' +
-      '如果没有健康的成员，请备份每个成员的卷。',
-    replaceOnK3s: {
-      text:
-        '按照 k3s 文档 "High Availability Embedded etcd" 的说明，' +
-        '移除该 server 节点并重新加入。在它以空数据启动之前，' +
-        '`server` 设置必须指向一个健康的节点。如果只有 `cluster-init`，它会创建一个空集群。',
-      warning: '该成员将失去自己的数据副本。每次只替换一个成员，并且其他成员必须构成多数派。',
-    },
-    restoreOnK3s: {
-      text:
-        '按照 k3s 文档中的 "k3s etcd-snapshot" 页面操作。在一个 server 节点上，' +
-        '`--cluster-reset` 会保留该节点的数据，' +
-        '`--cluster-reset-restore-path` 则用快照替换它。之后其他节点重新加入。',
-      warning: '所选节点或快照中没有的写入都会丢失。',
-    },
-    replaceOnRke2: {
-      text:
-        '按照 RKE2 文档 "High Availability" 的说明，移除该 server 节点并重新加入。' +
-        '停止服务后 etcd Pod 仍会运行。在它以空数据启动之前，' +
-        '`server` 设置必须指向一个健康的节点，否则它会创建一个空集群。',
-      warning: '该成员将失去自己的数据副本。每次只替换一个成员，并且其他成员必须构成多数派。',
-    },
-    restoreOnRke2: {
-      text:
-        '按照 RKE2 文档中的 "Backup and Restore" 页面操作。在一个 server 节点上，' +
-        '`--cluster-reset` 会保留该节点的数据，' +
-        '`--cluster-reset-restore-path` 则用快照替换它。之后其他节点重新加入。',
-      warning: '所选节点或快照中没有的写入都会丢失。',
-    },
-    replaceOnTalos: {
-      text:
-        '按照 Talos 文档 "etcd Maintenance" 的说明，用 talosctl 移除该成员并重置其节点，' +
-        '节点随后会自动加入。不要对它执行 bootstrap，那样会创建一个空集群。',
-      warning: '该成员将失去自己的数据副本。每次只替换一个成员，并且其他成员必须构成多数派。',
-    },
-    restoreOnTalos: {
-      text:
-        '按照 Talos 文档中的 "Disaster Recovery" 页面操作。该流程会重置控制平面节点，' +
-        '再用快照或复制出的数据库引导其中一个。',
-      warning: '所选文件中没有的写入都会丢失。',
-    },
-    reclaimOnTalos:
-      '按照 Talos 文档中的 "etcd Maintenance" 页面，用 talosctl 做碎片整理并解除告警。',
-    replaceOnOpenShift: {
-      text: '按照所用 OpenShift 版本文档中的 "Replacing an unhealthy etcd member" 操作。',
-      warning: '该成员将失去自己的数据副本。每次只替换一个成员，并且其他成员必须构成多数派。',
-    },
-    restoreOnOpenShift: {
-      text:
-        '按照所用 OpenShift 版本文档中的 "Disaster recovery" 操作。如果该版本支持，' +
-        '请优先从幸存节点恢复多数派。',
-      warning: '所选节点或备份中没有的写入都会丢失。',
-    },
-    reclaimOnOpenShift: '按照所用 OpenShift 版本文档中的 "Defragmenting etcd data" 操作。',
-    followController: {
-      text:
-        '按照该 chart、Operator 或发行版自己的流程操作。它会自行重启成员并设置集群参数，' +
-        '手动修改可能会启动一个空集群。',
-      warning: '删除卷会使成员失去数据，恢复快照会丢失快照之后的所有写入。',
-    },
-    checkApiServer: '确认 API 服务器能访问 etcd，并且仍能列出所有节点。',
-    checkTalos: '确认每个控制平面节点报告的领导者相同，且没有错误。',
-    checkOpenShift: '确认 Operator 可用，且没有降级。',
+    ...managedSteps,
   },
 };

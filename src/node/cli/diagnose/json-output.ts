@@ -11,10 +11,11 @@ import { printable } from '#analysis/findings/report/lines.ts';
 import { elementAt } from '#base/assert.ts';
 import { toPlainText } from '#base/text/text-span.ts';
 
-const stepJson = ({ text, command, warning }: DescribedStep): object => ({
+const stepJson = ({ text, command, warning, link }: DescribedStep): object => ({
   text: toPlainText(text),
   command: command ?? null,
   warning: warning === undefined ? null : toPlainText(warning),
+  ...(link !== undefined && { link }),
 });
 
 /** Scripts expect every step in `fix`, so it repeats each procedure after its heading. */

@@ -117,6 +117,9 @@ it.each([
   [[FULL, '--mask'], '--mask requires --report'],
   [[FULL, '--json', '--report'], 'cannot be combined'],
   [[FULL, '--lang', 'qaa'], '"qaa"'],
+  [[FULL, '--procedure', 'nope'], 'unknown procedure "nope"; use one of replace-member'],
+  [[FULL, '--procedure', 'replay-wal'], 'no finding offers the procedure replay-wal'],
+  [[FULL, '--procedure', 'reclaim-space', '--json'], 'cannot be combined'],
   [[FULL, '--nope'], '--nope'],
 ])('case %#: exits with 2 and says $1', async (args, message) => {
   const { status, stdout, stderr } = await run(...args);

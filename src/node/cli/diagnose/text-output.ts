@@ -30,7 +30,7 @@ const paragraph = (sentences: readonly RichText[], { space }: ReportLabels): str
   sentences.map(toPlainText).join(space);
 
 function stepLines(
-  { text, command, warning }: DescribedStep,
+  { text, command, warning, link }: DescribedStep,
   marker: string,
   labels: ReportLabels,
 ): string[] {
@@ -39,7 +39,7 @@ function stepLines(
     warning === undefined ? [] : [labels.warning + labels.colon + toPlainText(warning)];
   return [
     marker + [toPlainText(text), ...caution].join(labels.space),
-    ...(command?.split('\n').map((line) => `${indent}  ${line}`) ?? []),
+    ...((command ?? link)?.split('\n').map((line) => `${indent}  ${line}`) ?? []),
   ];
 }
 
@@ -67,11 +67,12 @@ function procedureLines(
   labels: ReportLabels,
 ): string[] {
   const options = listed.map(
-    ({ id, intro }) => `--procedure ${id}${labels.colon}${paragraph(intro.slice(0, 1), labels)}`,
+    ({ id, intro }) =>
+      `${labels.alternative(`--procedure ${id}`)}${labels.colon}${paragraph(intro.slice(0, 1), labels)}`,
   );
   if (printed === undefined) return section(labels.laterProcedures, options);
   return [
-    ...section(labels.otherProcedures, options),
+    ...options,
     ...section(labels.procedure(0, 1) + labels.colon + toPlainText(printed.title), [
       paragraph(printed.intro, labels),
       ...printed.steps.flatMap((step, at) => stepLines(step, `${at + 1}. `, labels)),

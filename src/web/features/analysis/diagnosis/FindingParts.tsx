@@ -75,7 +75,7 @@ export function Account({ finding, description, diagnosis }: AccountProps): JSX.
 
 function StepItems({ steps }: { readonly steps: readonly DescribedStep[] }): JSX.Element[] {
   const messages = useMessages(englishDiagnosis).finding;
-  return steps.map(({ text, command, warning }, at) => (
+  return steps.map(({ text, command, warning, link }, at) => (
     <li key={at}>
       {warning !== undefined && (
         <p className="finding-warning">
@@ -84,6 +84,14 @@ function StepItems({ steps }: { readonly steps: readonly DescribedStep[] }): JSX
       )}
       <p>
         <RichTextView spans={text} wraps />
+        {link !== undefined && (
+          <>
+            {messages.sentenceGap}
+            <a href={link} target="_blank" rel="noreferrer">
+              {new URL(link).hostname}
+            </a>
+          </>
+        )}
       </p>
       {command !== undefined && <Command line={command} />}
     </li>
