@@ -1,8 +1,9 @@
 /** Checks every case in `testdata/diagnose`. Its README explains the columns. */
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
+import { filesAt } from '#analysis/diagnose/testing/recordings.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 
 const FOLDER = 'testdata/diagnose';
@@ -21,16 +22,8 @@ const CASES = ['expected.tsv', ...nonEmpty(REPORT_TABLES, 'report tables')].flat
     .map((row) => row.split('\t')),
 );
 
-function filesOf(input: string) {
-  const path = `${FOLDER}/${input}`;
-  const paths = statSync(path).isDirectory()
-    ? readdirSync(path).map((name) => `${path}/${name}`)
-    : [path];
-  return Object.fromEntries(paths.map((one) => [one, readFileSync(one, 'utf8')]));
-}
-
 it.each(nonEmpty(CASES, 'cases'))('%s: %s', (input = '', cause, acceptable, forbidden) => {
-  const found = [...new Set(diagnoseText(filesOf(input)).findings.map((one) => one.cause))];
+  const found = [...new Set(diagnoseText(filesAt(input)).findings.map((one) => one.cause))];
   const main = causes(acceptable).includes(found[0] ?? '') ? found[1] : found[0];
   expect(main ?? 'none', found.join()).toBe(cause);
   expect(found.filter((one) => causes(forbidden).includes(one))).toEqual([]);
@@ -44,5 +37,5 @@ it.each([
   ['rancher-removed-no-timestamps', { isCertain: true, evidence: [{ line: 2 }, { line: 3 }] }],
   ['bitnami-empty-member-id', { isCertain: false }],
 ])('reports the details of %s', (name, details) => {
-  expect(diagnoseText(filesOf(`reports/${name}.log`)).findings).toMatchObject([details]);
+  expect(diagnoseText(filesAt(`reports/${name}.log`)).findings).toMatchObject([details]);
 });
