@@ -16,6 +16,7 @@ import {
 } from '#analysis/logs/log-file.ts';
 import type { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurrences.ts';
 import { RecordReader } from '#analysis/logs/reader/read-records.ts';
+import { withoutUserInfo } from '#analysis/logs/user-info.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { detectFileType, type UnsupportedFileType } from '#base/files/file-type.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
@@ -94,7 +95,12 @@ function* readFile(
   if (error !== undefined && error.type !== 'empty') return error;
   reader.end();
   const kind = typeOf(isGzip(given.bytes) ? utf8(text.slice(0, HEAD)) : given.bytes.slice(0, HEAD));
-  const whole = { file, fileName: given.name, firstLine: 1, text: text.replace(/\n$/, '') };
+  const whole = {
+    file,
+    fileName: given.name,
+    firstLine: 1,
+    text: withoutUserInfo(text).replace(/\n$/, ''),
+  };
   const isText = isShort && !BINARY_TYPES.has(kind);
   const sections = isText ? splitSections(whole, linesOfEntries(waiting)) : [];
   const ofStatus = new Set(

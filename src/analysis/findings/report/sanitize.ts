@@ -52,26 +52,32 @@ function rewriteText(diagnosis: Diagnosis, rewrite: Rewrite): Diagnosis {
 
 const REDACTED = 'REDACTED';
 
+const PASSWORD = 'passw(?:or)?d|passphrase';
+const KEY = '(?:secret|access|api|private|encryption|account)[-_]?key(?:[-_]?id)?';
+/** The endings of the names of secrets. A plain `key` is etcd's, or a file. */
+const NAME = `${PASSWORD}|${KEY}|secret|token`;
+
 /** Whether a flag or a value of this name is a secret. `--auth-token` only selects a token type. */
 const isSecretName = (name: string): boolean =>
-  /(?:passw(?:or)?d|secret|token)s?$|^discovery$/i.test(name) && name !== 'auth-token';
+  new RegExp(`(?:${NAME})s?$|^discovery$`, 'i').test(name) && name !== 'auth-token';
 
 /** In each pattern, the first group stays and the rest of the match is the secret. */
 const SECRETS: readonly RegExp[] = [
-  // Flags, variables, YAML, JSON and protobuf text. `auth token: ` is prose, followed by an error.
-  // A quote inside the secret has more backslashes than the opening one.
-  /((?:passw(?:or)?d|secret|(?<! )token| token(?==))(?:\\{0,3}["'])?(?:=|: {0,8})(\\{0,3})")(?!\2")[^]+?(?=(?<!\\)\2"|$)/gi,
-  /((?:passw(?:or)?d|secret|token)(?:=|: {0,8})')[^']+/gi,
-  /((?:passw(?:or)?d|secret|token)=|(?:(?<! )password|(?:^| {2})password|[-_]secret|[-_]token): {1,8})[^\s"'\\]\S*/gi,
-  /(--[\w-]{0,40}(?:password|token) {1,8})(?:"[^"]*"|'[^']*'|[^\s-]\S*)/gi,
+  // Flags, variables, YAML, JSON, protobuf text and Python. `auth token: ` is prose, followed by an
+  // error. A quote inside the secret has more backslashes than the opening one.
+  ...[
+    String.raw`((?:${PASSWORD}|${KEY}|secret|(?<! )token| token(?==))(?:\\{0,3}["'])?(?:=|: {0,8})(\\{0,3})")(?!\2")[^]+?(?=(?<!\\)\2"|$)`,
+    `((?:${NAME})(?:=|: {0,8}|': u?)')[^']+`,
+    String.raw`((?:${NAME})=|(?:(?<! )password|(?:^| {2})password|passphrase|${KEY}|[-_](?:passwd|secret|token)): {1,8})[^\s"'\\]\S*`,
+    String.raw`(--[\w-]{0,40}(?:${NAME}) {1,8})(?:"[^"]*"|'[^']*'|[^\s-]\S*)`,
+  ].map((source) => new RegExp(source, 'gi')),
   /(\b(?:Bearer|Basic) )[\w+/=.-]{8,}/g,
   /(:\/\/[^\s/:@]{0,200}:)[^\s/]{1,200}(?=@)/g,
   /((?:--user[= ]| -u |ETCDCTL_USER(?:NAME)?(?:=|: ))["']?[^\s:]{1,200}:)[^\s"']+/g,
   // A MySQL data source name, as in the datastore endpoint of k3s
   /(\w:)(?!\/\/)\S{1,200}(?=@(?:tcp|unix)\()/g,
-  // Go's and Python's dumps of a client's settings, and the join token of k3s and RKE2
-  /((?:Password|Token|Secret):)[^\s"'\\]\S*/g,
-  /((?:passw(?:or)?d|secret|token)': u?')[^']+/gi,
+  // Go's dumps of a client's settings, and the join token of k3s and RKE2
+  /((?:Password|Token|Secret|(?:Secret|Access)Key(?:ID)?):)[^\s"'\\]\S*/g,
   /(\bK10)[\da-f]{20,}::\S+/g,
   /(discovery\.etcd\.io\/)\w+/g,
   // A JSON web token, and etcd's simple token (auth/simple_token.go), which 3.3 logs in prose.

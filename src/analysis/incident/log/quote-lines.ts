@@ -7,6 +7,7 @@ import { readTextChunks } from '#base/files/text-chunks.ts';
 import { LOG_BYTES_MAX } from '#base/files/read-error.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { LogFile, ReadingProgress, LineRef } from '#analysis/logs/log-file.ts';
+import { withoutUserInfo } from '#analysis/logs/user-info.ts';
 
 /** Maximum characters kept per line. */
 const LINE_MAX = 2000;
@@ -34,7 +35,7 @@ export function* quoteLines(
         const end = found < 0 ? text.length : found;
         line++;
         if (line === wanted[next]) {
-          quotes[lineKey({ file, line })] = text.slice(at, Math.min(end, at + LINE_MAX));
+          quotes[lineKey({ file, line })] = withoutUserInfo(text.slice(at, end)).slice(0, LINE_MAX);
           next++;
         }
         at = end + 1;

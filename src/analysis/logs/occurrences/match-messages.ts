@@ -14,6 +14,7 @@ import type { LineOrigin, LogMessage, Occurrence } from '#analysis/logs/messages
 import { RAFT_MESSAGES } from '#analysis/logs/messages/raft.ts';
 import { SERVER_MESSAGES } from '#analysis/logs/messages/server.ts';
 import { MessageIndex } from '#analysis/logs/occurrences/message-index.ts';
+import { withoutUserInfo } from '#analysis/logs/user-info.ts';
 
 /** The table: every message that the incident analysis or the attribution needs. */
 export const LOG_MESSAGES: readonly LogMessage[] = [
@@ -68,7 +69,7 @@ function search(message: LogMessage, record: LogRecord, text: string): RegExpExe
 /** Returns a match's values, and its text with the fields that supplied them. */
 function describe(
   message: LogMessage,
-  { fields }: LogRecord,
+  record: LogRecord,
   match: RegExpExecArray,
   text: string,
 ): Match {
@@ -79,7 +80,8 @@ function describe(
     values[name] = value === undefined ? undefined : detach(value);
   }
   const quoted = [shortened(text, MESSAGE_MAX)];
-  if (fields !== '') {
+  if (record.fields !== '') {
+    const fields = withoutUserInfo(record.fields);
     readFields(message.fields, fields, values, quoted);
     readFields(message.unquotedFields, fields, values);
   }
@@ -169,7 +171,7 @@ export class MessageMatcher {
     const error = partialField(record.fields, 'error');
     const raw = error === undefined ? record.message : `${record.message}: ${error}`;
     // Go quotes the errors in capnslog's messages, which escapes the quotes inside them.
-    const text = raw.includes('\\"') ? raw.replaceAll('\\"', '"') : raw;
+    const text = withoutUserInfo(raw.includes('\\"') ? raw.replaceAll('\\"', '"') : raw);
     for (const message of this.index.candidates(text)) {
       const found = search(message, record, text);
       if (found !== null && !matches.some((one) => one.message === message))
