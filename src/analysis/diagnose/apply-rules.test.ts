@@ -13,6 +13,7 @@ const FACTS: Facts = {
   platformSigns: { platforms: [], units: [] },
   logEntries: 0,
   members: [],
+  borrowedIds: [],
   incident: undefined,
   configured: [],
   status: readStatus([]),

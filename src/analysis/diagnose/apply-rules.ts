@@ -62,6 +62,21 @@ function replaces(other: Candidate, one: Candidate): boolean {
   return one.unlessAnywhere?.includes(cause) === true && isSamePeriod(one, other);
 }
 
+const overrides = (other: Candidate, one: Candidate): boolean =>
+  other.overrides?.includes(one.rule.cause) === true &&
+  other.rule !== one.rule &&
+  !outlasts(one, other) &&
+  isSamePeriod(one, other);
+
+/** Moves the errors of overridden findings to the one that overrides them. */
+const withOverrides = (all: readonly Candidate[]): Candidate[] =>
+  all
+    .filter((one) => !all.some((other) => overrides(other, one)))
+    .map((one) => {
+      const errors = all.flatMap((other) => (overrides(one, other) ? (other.errors ?? []) : []));
+      return errors.length === 0 ? one : { ...one, errors: [...(one.errors ?? []), ...errors] };
+    });
+
 function isSameProblem(a: Candidate, b: Candidate): boolean {
   const { cause } = a.rule;
   if (cause !== b.rule.cause || VARIED.has(cause)) return false;
@@ -111,7 +126,7 @@ function findProblems(rules: readonly Rule[], facts: Facts): Candidate[] {
     .flatMap((rule) =>
       rule.detect(facts).map((found) => ({ rule, ...found, end: endOf(rule, found, facts) })),
     );
-  const all = detected.filter(({ rule }) => rule.isLastResort !== true);
+  const all = withOverrides(detected.filter(({ rule }) => rule.isLastResort !== true));
   const kept = mergeDuplicates(all.filter((one) => !all.some((other) => replaces(other, one))));
   const found = withFatalLines(kept, facts);
   const added = lastResort(

@@ -70,6 +70,7 @@ function* diagnoseFiles(
     files,
     platformSigns: input.platformSigns,
     members,
+    borrowedIds: attribution.borrowedIds,
     isWriterCertain: ({ origin }) => writerOf(origin).confidence === 'certain',
     isInEtcdLog: ({ origin }) => {
       const { isEtcd, hasEtcdLine } = collector.streams.of(origin);

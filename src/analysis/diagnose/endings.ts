@@ -134,6 +134,9 @@ const PROOFS: Partial<Record<Cause, Proof>> = {
   'cluster-id-mismatch': oneCluster,
   'data-inconsistent': dataReplaced,
   tls: (facts, found) => (found.isClientOnly === true ? [] : connected(facts, found)),
+  // An operator stops members to rebuild their cluster.
+  'stopped-from-outside': (facts, { member }) =>
+    renewalsOf(facts).flatMap((one) => (one.member === member && one.isNewCluster ? one.line : [])),
   'quota-full': (facts) => disarmed(facts, 'NOSPACE'),
   'no-quorum': leaderElected,
 };

@@ -105,6 +105,8 @@ const wasOverBefore = (one: Candidate, other: Candidate, slack: number): boolean
 /** Returns whether a problem continued after another, which therefore is not its cause. */
 export function outlasts(one: Candidate, { end }: Candidate): boolean {
   if (end === undefined || one.end !== undefined) return false;
+  // Status output and configuration files have no time, so they may be newer than any log.
+  if (one.rule.messages.length === 0) return true;
   // A slow request is logged when it ends. Only a later leader ends an outage.
   if (one.rule.cause === 'requests-slow')
     return lastTimeOf(one) > (end.time ?? -Infinity) + LOGGING_DELAY;
@@ -142,6 +144,7 @@ function tierOf(one: Candidate, all: readonly Candidate[]): number {
     other.isMinor !== true &&
     other.isSymptom !== true &&
     ![...NUISANCES, 'requests-slow', 'crashed'].includes(other.rule.cause);
+  if (one.overrides !== undefined) return -1;
   if (one.isSymptom === true) return 7;
   if (one.rule.cause === 'requests-slow') return 6;
   if (isSuspectedDelay(one)) return 5;

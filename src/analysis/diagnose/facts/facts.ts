@@ -6,6 +6,7 @@ import type { PlatformSigns } from '#analysis/diagnose/input/platform-signs.ts';
 import type { StatusReport } from '#analysis/diagnose/status/status-report.ts';
 import type { FileSummary, KnownMember } from '#analysis/findings/diagnosis.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
+import type { BorrowedId } from '#analysis/logs/members/borrowed-ids.ts';
 
 export interface Facts {
   /** Returns the occurrences of any of the messages, in the order of the input. */
@@ -19,6 +20,7 @@ export interface Facts {
   /** The number of entries in all logs. A wrapped line or a stack trace counts once. */
   readonly logEntries: number;
   readonly members: readonly KnownMember[];
+  readonly borrowedIds: readonly BorrowedId[];
   /** Elections, restarts and partitions, as far as the logs show them. */
   readonly incident: Incident | undefined;
   readonly configured: readonly ConfiguredMember[];

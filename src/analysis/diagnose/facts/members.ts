@@ -3,7 +3,8 @@
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
 import type { KnownMember } from '#analysis/findings/diagnosis.ts';
 import { compareNames, type Attribution } from '#analysis/logs/members/attribution.ts';
-import { listedPeers } from '#analysis/logs/members/name-ids.ts';
+import { borrowedAt } from '#analysis/logs/members/borrowed-ids.ts';
+import { listedPeers } from '#analysis/logs/members/statements.ts';
 import { urlsIn } from '#analysis/logs/messages/identity.ts';
 
 type Draft = { -readonly [K in keyof KnownMember]: KnownMember[K] };
@@ -48,7 +49,7 @@ class Roster {
 }
 
 export function identifyMembers(
-  { statements, streams, nameOf, writerOf }: Attribution,
+  { statements, streams, borrowedIds, nameOf, writerOf }: Attribution,
   { configured, status, incident }: Pick<Facts, 'configured' | 'status' | 'incident'>,
 ): KnownMember[] {
   const roster = new Roster();
@@ -65,7 +66,8 @@ export function identifyMembers(
     const aliases = label !== undefined && members.size === 1 ? [label] : [];
     for (const { origin } of stream.clues) {
       const writer = writers.statedWriter(origin);
-      if (writer !== undefined) roster.add(writer, { id: origin.writerId, aliases, hasLog: true });
+      const id = borrowedAt(borrowedIds, origin)?.ownId ?? origin.writerId;
+      if (writer !== undefined) roster.add(writer, { id, aliases, hasLog: true });
     }
   }
   for (const { label, members, stream } of streams)

@@ -22,6 +22,8 @@ export interface Renewal {
   readonly type: 'joined' | 'rebuilt';
   readonly member: string | undefined;
   readonly start: Occurrence;
+  /** Whether it was rebuilt, or has joined a different cluster than before. */
+  readonly isNewCluster: boolean;
   /** The line that shows it serving clients or, without its own log, connected to a peer. */
   readonly line: Occurrence;
 }
@@ -31,14 +33,15 @@ export const connectionsTo = (facts: Facts, id: string | undefined): Occurrence[
 
 function ownRenewals(facts: Facts, member: string | undefined): Renewal[] {
   const serving = loggedBy(facts, member, SERVING);
-  const renewing = startsOf(facts, member).filter(
-    ({ kind, isRebuilt }) => kind !== 'restart' || isRebuilt === true,
-  );
+  const starts = startsOf(facts, member);
+  const renewing = starts.filter(({ kind, isRebuilt }) => kind !== 'restart' || isRebuilt === true);
   return renewing.flatMap(({ kind, line: start }, at) => {
     if (kind === 'bootstrap' || kind === 'empty') return [];
     const [line, next] = [firstAfter(serving, start), renewing[at + 1]?.line];
     if (line === undefined || (next !== undefined && isAfter(line, next))) return [];
-    return { type: kind === 'join' ? 'joined' : 'rebuilt', member, start, line };
+    const before = starts.findLast((one) => isAfter(start, one.line))?.line ?? start;
+    const isNewCluster = kind !== 'join' || before.values.clusterId !== start.values.clusterId;
+    return { type: kind === 'join' ? 'joined' : 'rebuilt', member, start, isNewCluster, line };
   });
 }
 
@@ -48,7 +51,15 @@ export const renewalsOf = perFacts((facts): Renewal[] => {
     const { peerId = '' } = start.values;
     const line = firstAfter(connectionsTo(facts, peerId), start);
     if (line === undefined || findMember(facts.members, peerId)?.hasLog === true) return [];
-    return [{ type: 'joined', member: nameOfMember(facts.members, peerId), start, line }];
+    return [
+      {
+        type: 'joined',
+        member: nameOfMember(facts.members, peerId),
+        start,
+        isNewCluster: false,
+        line,
+      },
+    ];
   });
   return [...[...writers].flatMap((member) => ownRenewals(facts, member)), ...seenByPeers];
 });

@@ -9,7 +9,7 @@ import {
   PUBLISHED,
 } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
-import { RAFT_LOADED } from '#analysis/logs/messages/raft.ts';
+import { HIGHER_TERM, RAFT_LOADED } from '#analysis/logs/messages/raft.ts';
 
 /** embed/serve.go and etcdserver/server.go. A member logs these once it has joined a quorum. */
 export const SERVING: MessageKind = [{ pattern: /^ready to serve client requests/ }, PUBLISHED];
@@ -105,6 +105,7 @@ function findStarts(facts: Facts, member: string | undefined): Start[] {
   const restores = own(RAFT_LOADED).filter(
     ({ values }) => values.lastTerm === '1' && values.applied !== '0',
   );
+  const joins = own(HIGHER_TERM).filter(({ values }) => values.ownTerm === '0');
   return lines.map((line, at): Start => {
     const [previous, next] = [lines[at - 1], lines[at + 1]];
     if (!isEmpty(line)) {
@@ -133,7 +134,9 @@ function findStarts(facts: Facts, member: string | undefined): Start[] {
     const isAdded = additionsOf(facts).some(
       (one) => one.values.peerId === line.origin.writerId && isAfter(line, one),
     );
-    if (isAdded) return { line, kind: 'join', isAlone };
+    // Since 3.4, only a member that joins is still in term 0 when it hears from its peers.
+    const hasJoined = joins.some((one) => isAfter(one, line) && (!next || isAfter(next, one)));
+    if (isAdded || hasJoined) return { line, kind: 'join', isAlone };
     if (previous === undefined) return { line, kind: 'empty', isAlone };
     // A member that joins gets a new ID in the same cluster.
     const isJoin =

@@ -7,11 +7,11 @@ import type { Match, MatchedRecord } from '#analysis/logs/occurrences/match-mess
 
 /** Lines of clients, systemd and the kernel that show that a log is about etcd. */
 const ABOUT_ETCD =
-  /^etcd[\w@-]{0,60}\.service:? |\btask etcd:\d|\btask=etcd,|\betcd invoked oom-killer|\((?:etcd|k3s-server|rke2|kube-apiserver|milvus)\)|^(?:k3s|rke2-server)\.service: |etcdserver: |^rejected connection from "|^retrying of unary invoker failed/;
+  /^etcd[\w@-]{0,60}\.service:? |\btask etcd:\d|\btask=etcd,|\betcd invoked oom-killer|\((?:etcd|k3s-server|rke2|kube-apiserver|milvus)\)|^(?:k3s|rke2-server)\.service: |etcdserver: |^rejected connection from "|^retrying of unary invoker failed|service\[etcd\]/;
 
 /** Bitnami's other images log in the same format. */
 const isEtcdScript = ({ format, message }: LogRecord): boolean =>
-  format === 'Bitnami script' && /\betcd\b/.test(message);
+  format === 'Bitnami script' && /(?<![a-z])etcd|data from previous deployments/i.test(message);
 
 export class LogTally {
   /** Whether the file has a line from etcd or about it. */

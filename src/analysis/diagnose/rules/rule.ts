@@ -32,6 +32,8 @@ export interface Detection {
   readonly until?: number | undefined;
   /** Causes that, found for any member in the same period, account for this evidence. */
   readonly unlessAnywhere?: readonly Cause[];
+  /** Causes whose findings in the same period would mislead. It replaces them, and comes first. */
+  readonly overrides?: readonly Cause[];
 }
 
 /** Returns the lines that would show that a problem is over, if they came after its last sign. */

@@ -1,6 +1,7 @@
 import { quotingFreeForm, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { DATA_LOSS_RULES } from '#analysis/diagnose/rules/storage/data-loss.ts';
 import { DATABASE_RULES } from '#analysis/diagnose/rules/storage/database.ts';
+import { EMPTY_MAJORITY } from '#analysis/diagnose/rules/storage/empty-majority.ts';
 import { FILE_SYSTEM_RULES } from '#analysis/diagnose/rules/storage/file-system.ts';
 import { INCONSISTENCY_RULES } from '#analysis/diagnose/rules/storage/inconsistency.ts';
 import { restartedEmptyRules } from '#analysis/diagnose/rules/storage/restarted-empty.ts';
@@ -16,6 +17,7 @@ const DAMAGE_RULES = [
 
 export const STORAGE_RULES: readonly Rule[] = [
   ...FILE_SYSTEM_RULES,
+  EMPTY_MAJORITY,
   ...DAMAGE_RULES,
   ...restartedEmptyRules([
     ...FILE_SYSTEM_RULES.filter(({ cause }) => cause === 'disk-failing'),

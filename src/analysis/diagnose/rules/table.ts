@@ -2,11 +2,13 @@ import { CHECKS, findProblems } from '#analysis/diagnose/config/checks/table.ts'
 import { noProof } from '#analysis/diagnose/endings.ts';
 import { CONNECTION_RULES } from '#analysis/diagnose/rules/clients/connection.ts';
 import { REJECTION_RULES } from '#analysis/diagnose/rules/clients/rejections.ts';
+import { STORAGE_TRACE_RULES } from '#analysis/diagnose/rules/clients/storage-traces.ts';
 import { RESOURCE_RULES } from '#analysis/diagnose/rules/crashes/resources.ts';
 import { STOP_RULES } from '#analysis/diagnose/rules/crashes/stops.ts';
 import { UNEXPLAINED_RULES } from '#analysis/diagnose/rules/crashes/unexplained.ts';
 import { LEARNER_RULES } from '#analysis/diagnose/rules/membership/learners.ts';
 import { MEMBER_LIST_RULES } from '#analysis/diagnose/rules/membership/member-list.ts';
+import { UNSTARTED_RULES } from '#analysis/diagnose/rules/membership/unstarted.ts';
 import { CLUSTER_ID_RULES } from '#analysis/diagnose/rules/peers/cluster-id.ts';
 import { NETWORK_RULES } from '#analysis/diagnose/rules/peers/network.ts';
 import { QUORUM_RULES } from '#analysis/diagnose/rules/peers/quorum.ts';
@@ -15,6 +17,7 @@ import { PERFORMANCE_RULES } from '#analysis/diagnose/rules/performance.ts';
 import { REQUESTS_RULES } from '#analysis/diagnose/rules/requests.ts';
 import { quotingFreeForm, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import { STARTUP_RULES } from '#analysis/diagnose/rules/startup.ts';
+import { BITNAMI_RULES } from '#analysis/diagnose/rules/startup/bitnami.ts';
 import { AVAILABILITY_RULES } from '#analysis/diagnose/rules/status/availability.ts';
 import { DATABASE_RULES } from '#analysis/diagnose/rules/status/database.ts';
 import { PROGRESS_RULES } from '#analysis/diagnose/rules/status/progress.ts';
@@ -25,6 +28,7 @@ const PEERS_RULES: readonly Rule[] = [
   ...TLS_RULES,
   ...CLUSTER_ID_RULES,
   ...NETWORK_RULES,
+  ...UNSTARTED_RULES,
   ...QUORUM_RULES,
 ];
 
@@ -69,6 +73,8 @@ export const RULES: readonly Rule[] = [
     MEMBER_LIST_RULES,
     CONNECTION_RULES,
     REJECTION_RULES,
+    STORAGE_TRACE_RULES,
+    BITNAMI_RULES,
   ]
     .flat()
     .map(quotingFreeForm),

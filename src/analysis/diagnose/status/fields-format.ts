@@ -22,6 +22,9 @@ function itemOf(fields: Fields): StatusItem | undefined {
     const error = health === 'true' ? undefined : (get('Error') ?? '');
     return { type: 'probe', request: 'health', endpoint, error };
   }
+  const hash = toCount(get('Hash'));
+  if (endpoint !== undefined && hash !== undefined)
+    return { type: 'hash', endpoint, hash, hashRevision: toCount(get('HashRevision')) };
   if (listedId !== undefined && get('PeerURL') !== undefined) {
     const name = get('Name') === '' ? undefined : get('Name');
     const [peerUrls, clientUrls] = [all('PeerURL'), all('ClientURL')];

@@ -37,6 +37,10 @@ const HEALTH = v.object({
   health: v.boolean(),
   error: v.optional(v.string(), ''),
 });
+const HASH = v.object({
+  Endpoint: v.string(),
+  HashKV: v.object({ hash: v.number(), hash_revision: count, compact_revision: count }),
+});
 const MEMBERS = v.object({
   header,
   members: v.array(
@@ -86,6 +90,13 @@ function itemsOf(value: unknown): Items {
     const { endpoint } = health.output;
     const error = health.output.health ? undefined : health.output.error;
     return [[{ type: 'probe', request: 'health', endpoint, error }, JSON.stringify(value)]];
+  }
+  const hashed = v.safeParse(HASH, value);
+  if (hashed.success) {
+    const { Endpoint: endpoint, HashKV: result } = hashed.output;
+    const { hash, hash_revision: hashRevision, compact_revision: compactRevision } = result;
+    const item = { type: 'hash', endpoint, hash, hashRevision, compactRevision } as const;
+    return [[item, `${endpoint} ${JSON.stringify(result)}`]];
   }
   const list = v.safeParse(MEMBERS, value);
   if (list.success)

@@ -1,5 +1,6 @@
 /** Finds the output of etcdctl and `/metrics` in text, such as a pasted terminal session. */
 
+import { PROXY_RESPONSE } from '#analysis/diagnose/input/client-signs.ts';
 import type { Section } from '#analysis/diagnose/section.ts';
 import { readFields } from '#analysis/diagnose/status/fields-format.ts';
 import { readJson } from '#analysis/diagnose/status/json-format.ts';
@@ -13,11 +14,14 @@ import type {
 import { readSimpleLine, readTableRow } from '#analysis/diagnose/status/text-formats.ts';
 import { alarmsIn } from '#analysis/diagnose/status/values.ts';
 import type { Evidence } from '#analysis/findings/diagnosis.ts';
+import { PROMPT } from '#analysis/logs/reader/line-kinds.ts';
 
 const QUOTE_LENGTH_MAX = 400;
 const COMMAND = /\b(?:etcdctl|curl) /;
 /** etcdctl logs the real reason for a timeout just before it reports the timeout. */
 const HANDSHAKE_ERROR = /authentication handshake failed: ([^"\\]+)/;
+/** Its v2 commands print the reason before they call a member unreachable. */
+const V2_REASON = /^failed to check the health of member \w+ on \S+ (.+)/;
 /** The log rules know these errors in more detail. */
 const CLIENT_ERROR = /x509:|tls:|authentication|auth token|user name/;
 
@@ -28,12 +32,21 @@ interface SectionStatus {
   readonly ownLines: readonly number[];
 }
 
+/** Replaces a vague error with a reason that lies on the client's side. */
+function realError(error: string | undefined, handshakeError: string | undefined, previous = '') {
+  if (error?.includes('deadline') === true) return handshakeError ?? error;
+  const reason = V2_REASON.exec(previous)?.[1] ?? '';
+  const isOfClient = CLIENT_ERROR.test(reason) || PROXY_RESPONSE.test(reason);
+  return error === 'unreachable' && isOfClient ? reason : error;
+}
+
 function readSection({ file, firstLine, text }: Section): SectionStatus {
   const lines = text.split('\n').map((line) => line.trim().replace(/^> ?/, ''));
   const metrics = new ScrapeReader();
   let run: Quoted<StatusItem>[] = [];
   const runs = [run];
   let handshakeError: string | undefined;
+  let prompt: string | undefined;
   let next = 0;
   const ownLines: number[] = [];
   for (const [at, line] of lines.entries()) {
@@ -50,6 +63,7 @@ function readSection({ file, firstLine, text }: Section): SectionStatus {
     if (match === undefined) {
       const isCommand = COMMAND.test(line);
       if (isCommand) runs.push((run = []));
+      prompt = PROMPT.exec(line)?.[0] ?? prompt;
       handshakeError = isCommand ? undefined : (HANDSHAKE_ERROR.exec(line)?.[1] ?? handshakeError);
       metrics.add(quote(line));
       continue;
@@ -58,9 +72,12 @@ function readSection({ file, firstLine, text }: Section): SectionStatus {
     if (!match.items.some(([, quoted]) => CLIENT_ERROR.test(quoted)))
       for (let one = at; one < next; one++) ownLines.push(firstLine + one);
     for (const [item, quoted] of match.items) {
-      const isTimeout = item.type === 'probe' && item.error?.includes('deadline') === true;
-      const reason = isTimeout && handshakeError !== undefined ? { error: handshakeError } : {};
-      run.push({ ...item, ...reason, evidence: quote(quoted) });
+      const evidence = quote(quoted);
+      if (item.type !== 'probe') run.push({ ...item, evidence });
+      else {
+        const error = realError(item.error, handshakeError, lines[at - 1]);
+        run.push({ ...item, error, prompt, evidence });
+      }
     }
   }
   return { runs, scrapes: metrics.scrapes, ownLines };
@@ -72,6 +89,8 @@ function formatOf(item: StatusItem): string {
       return 'endpoint status';
     case 'probe':
       return `endpoint ${item.request}`;
+    case 'hash':
+      return 'endpoint hashkv';
     case 'member':
       return 'member list';
     case 'alarm':
@@ -125,7 +144,7 @@ function membersOf(report: Omit<StatusReport, 'members'>): StatusReport['members
 }
 
 function alarmsOf(item: Quoted<StatusItem>): StatusReport['alarms'] {
-  if (item.type === 'member') return [];
+  if (item.type === 'member' || item.type === 'hash') return [];
   if (item.type === 'alarm') return [item];
   const errors = item.type === 'status' ? item.errors : item.error;
   return alarmsIn(errors ?? '').map((alarm) => ({ ...alarm, evidence: item.evidence }));
@@ -145,6 +164,12 @@ export function readStatus(sections: readonly Section[]): StatusReport {
       splitAtRepeats(
         run.filter((item) => item.type === 'member'),
         ({ id }) => id,
+      ),
+    ),
+    hashRuns: runs.flatMap((run) =>
+      splitAtRepeats(
+        run.filter((item) => item.type === 'hash'),
+        ({ endpoint }) => endpoint,
       ),
     ),
     probes: runs.flat().filter((item) => item.type === 'probe'),

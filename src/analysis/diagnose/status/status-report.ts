@@ -29,6 +29,8 @@ export interface Probe {
   readonly id?: string | undefined;
   /** A health check needs a quorum, while a status request only needs the member. */
   readonly request: 'health' | 'status';
+  /** The shell prompt before the command, which tells machines apart. */
+  readonly prompt?: string | undefined;
   /** Undefined if the request succeeded. */
   readonly error: string | undefined;
 }
@@ -50,7 +52,16 @@ export interface Alarm {
   readonly alarm: string;
 }
 
-export type StatusItem = EndpointStatus | Probe | ListedMember | Alarm;
+/** A row of `endpoint hashkv`. Only some formats and versions show the revisions. */
+export interface EndpointHash {
+  readonly type: 'hash';
+  readonly endpoint: string;
+  readonly hash: number;
+  readonly hashRevision?: number | undefined;
+  readonly compactRevision?: number | undefined;
+}
+
+export type StatusItem = EndpointStatus | Probe | ListedMember | Alarm | EndpointHash;
 
 export type Quoted<T> = T & { readonly evidence: Evidence };
 
@@ -74,6 +85,7 @@ export interface StatusReport {
   /** The rows of each run of `endpoint status`. Only rows of one run show the same moment. */
   readonly statusRuns: readonly (readonly Quoted<EndpointStatus>[])[];
   readonly memberLists: readonly (readonly Quoted<ListedMember>[])[];
+  readonly hashRuns: readonly (readonly Quoted<EndpointHash>[])[];
   readonly probes: readonly Quoted<Probe>[];
   readonly alarms: readonly Quoted<Alarm>[];
   readonly scrapes: readonly Scrape[];

@@ -102,8 +102,6 @@ it.each([
   ['a large database with an unknown quota', row(1, true).replace('25 MB', '2.1 GB')],
   ['a quota that is shown as zero', newRow('2.1 GB', '0 B')],
   ['a database at half its quota', newRow('4.1 GB', '8.6 GB')],
-  ['one unstarted member of four', LIST + UNSTARTED],
-  ['an unstarted learner', `${listed(1)}${UNSTARTED}true`],
   ['a list before and after a member starts', listed(1) + UNSTARTED + '\n' + listed(1) + listed(2)],
   ['one cluster ID', json(5, 5)],
   ['rare slow fsyncs', histogram('wal_fsync', 9950, 10_000)],
@@ -115,6 +113,8 @@ it.each([
 
 it.each([
   [`${LIST}memberID:${BigInt(`0x${ID[2]}`)} alarm:CORRUPT`, 'status-corrupt-alarm m2?'],
+  [LIST + UNSTARTED, 'member-unstarted d4d4d4d4d4d4d4d4'],
+  [`${listed(1)}${UNSTARTED}true`, 'member-unstarted d4d4d4d4d4d4d4d4'],
   ['{"health":"false","reason":"ALARM NOSPACE"}', 'status-nospace-alarm -'],
   [newRow('2.1 GB', '2.1 GB'), `status-at-quota ${ID[1]}`],
   [

@@ -70,8 +70,14 @@ function healthRow(cells: readonly string[]): StatusItem | undefined {
   return { type: 'probe', request: 'health', endpoint, error: failure };
 }
 
+function hashRow([endpoint = '', ...rest]: readonly string[]): StatusItem | undefined {
+  const [hash, hashRevision] = rest.map(toCount);
+  const isRow = ENDPOINT.test(endpoint) && rest.length === (hashRevision === undefined ? 1 : 2);
+  return isRow && hash !== undefined ? { type: 'hash', endpoint, hash, hashRevision } : undefined;
+}
+
 const readCells = (cells: readonly string[]): StatusItem | undefined =>
-  statusRow(cells) ?? memberRow(cells) ?? healthRow(cells);
+  statusRow(cells) ?? memberRow(cells) ?? healthRow(cells) ?? hashRow(cells);
 
 function tableCells(line = ''): string[] {
   if (!/^[|│]/.test(line)) return [];

@@ -11,6 +11,16 @@ export const MEMBERSHIP_STEPS = {
     check: ['listMembers', 'readLearnerLog', 'checkStatus'],
     fix: ['openPeerPort', 'promoteLater'],
   },
+  'member-unstarted': {
+    check: ['checkListedUrl'],
+    fix: ['startNewMember'],
+    procedures: ['remove-unstarted-member'],
+  },
+  'member-unstarted-no-quorum': {
+    check: ['checkListedUrl'],
+    fix: ['startNewMember'],
+    procedures: ['rebuild-from-member', 'restore-backup'],
+  },
   'peer-url-changed': {
     check: ['listAddresses', 'listMembers'],
     fix: ['restoreAddress', { id: 'moveServer', hasWarning: true }],

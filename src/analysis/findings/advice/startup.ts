@@ -76,6 +76,9 @@ export const STARTUP_STEPS = {
   },
 
   // Flags and variables
+  'script-headless-service': { check: ['checkPods', 'resolveService'], fix: ['correctService'] },
+  'script-cannot-join': { check: ['checkOthersHealth', 'readOtherLogs'], fix: [] },
+  'script-invalid-setting': { check: [], fix: ['followMessage'] },
   'start-unknown-flag': { check: ['listFlags', 'showSettings'], fix: ['correctFlag'] },
   'start-invalid-value': { check: ['listFlags', 'showSettings'], fix: ['correctValue'] },
   'start-invalid-variable': { check: ['showSettings', 'lookForQuotes'], fix: ['correctValue'] },
@@ -103,8 +106,13 @@ export const STARTUP_STEPS = {
   },
   'start-member-urls': {
     check: ['listMembers'],
-    fix: ['matchMemberList'],
+    fix: ['chooseUrl'],
     procedures: ['update-peer-url', 'readd-learner'],
+  },
+  'start-learner-urls': {
+    check: ['listMembers'],
+    fix: ['chooseUrl'],
+    procedures: ['readd-learner'],
   },
   'start-no-cluster-to-join': {
     check: [

@@ -14,6 +14,11 @@ export const STATUS_STEPS = {
     fix: [],
     procedures: ['replace-inconsistent-member', 'restore-backup'],
   },
+  'status-hashes-differ': {
+    check: ['compareHashes', 'readOldKeys'],
+    fix: [],
+    procedures: ['replace-inconsistent-member', 'restore-backup'],
+  },
   'status-nospace-alarm': {
     check: ['checkSizeInUse'],
     fix: ['raiseQuota', 'autoCompact'],
@@ -40,6 +45,7 @@ export const STATUS_STEPS = {
 
   // Unavailable members
   'status-member-isolated': { check: ['testPeerUrl', 'listMembers'], fix: ['openBothDirections'] },
+  'status-checks-disagree': { check: ['checkOnMember', 'compareClients'], fix: [] },
   'status-no-response': {
     check: [
       { id: 'checkProcess', command: 'ss -ltnp | grep etcd' },
@@ -48,9 +54,9 @@ export const STATUS_STEPS = {
     fix: ['startMember', 'makeReachable'],
   },
   'status-unstarted-members': {
-    check: ['checkPeerUrl'],
+    check: ['checkListedUrl'],
     fix: ['startNewMember'],
-    procedures: ['rebuild-from-member'],
+    procedures: ['rebuild-from-member', 'restore-backup'],
   },
   'status-no-leader': {
     check: ['checkStatus'],

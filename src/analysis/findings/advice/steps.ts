@@ -60,6 +60,10 @@ export const SHARED_STEPS = {
   checkOtherVersions: { command: 'etcdctl --endpoints={otherEndpoints} endpoint status -w table' },
   upgradeInSteps: {},
 
+  // Membership
+  checkListedUrl: {},
+  startNewMember: {},
+
   // Peers
   compareClusterIds: { command: 'etcdctl --endpoints={endpoints} endpoint status -w json' },
   compareRevisions: { command: 'etcdctl --endpoints={endpoints} endpoint status -w json' },

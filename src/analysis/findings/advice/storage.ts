@@ -19,6 +19,16 @@ const TEMPORARY_COPY = {
 
 export const STORAGE_STEPS = {
   // Lost data
+  'majority-started-empty': {
+    check: ['readOldKey'],
+    fix: ['stopClients', 'keepOldData', { id: 'rebuildFromOldData', hasWarning: true }],
+    procedures: ['rebuild-from-member', 'restore-backup'],
+  },
+  'data-dir-copied': {
+    check: ['listMembers', 'checkOthersHealth'],
+    fix: ['stopCopy'],
+    procedures: ['replace-member'],
+  },
   'data-dir-empty': {
     check: ['checkMount', 'checkOthersHealth'],
     fix: ['useLatestData'],

@@ -1,12 +1,9 @@
 /** Attributes log lines to members, for both the diagnosis and the incident analysis. */
 
-import {
-  nameIds,
-  statementsOf,
-  type OtherSources,
-  type Statement,
-} from '#analysis/logs/members/name-ids.ts';
+import { findBorrowedIds, type BorrowedId } from '#analysis/logs/members/borrowed-ids.ts';
+import { nameIds, type OtherSources } from '#analysis/logs/members/name-ids.ts';
 import { findRotatedLogs } from '#analysis/logs/members/rotated-logs.ts';
+import { statementsOf, type Statement } from '#analysis/logs/members/statements.ts';
 import { StreamWriters, type Writer } from '#analysis/logs/members/stream-writers.ts';
 import type { LineOrigin } from '#analysis/logs/messages/log-message.ts';
 import type { OccurrenceCollector } from '#analysis/logs/occurrences/collect-occurrences.ts';
@@ -18,6 +15,7 @@ export interface Attribution {
   readonly streams: readonly StreamWriters[];
   /** In the order of the input. */
   readonly statements: readonly Statement[];
+  readonly borrowedIds: readonly BorrowedId[];
   /** Returns the name of a member, as the given line means it, or its ID if nothing names it. */
   readonly nameOf: (id: string, origin?: LineOrigin) => string;
   readonly writerOf: (origin: LineOrigin) => Writer;
@@ -47,9 +45,13 @@ export function attributeLines(
   );
   const memberLabels = new Set(labels.values());
   const statements = statementsOf(found);
-  const names = nameIds(labels, statements, others);
+  const borrowedIds = findBorrowedIds(found, statements);
+  const names = nameIds(labels, statements, others, borrowedIds);
   const writers = new Map(
-    [...labels].map(([stream, label]) => [stream, new StreamWriters(stream, label, names)]),
+    [...labels].map(([stream, label]) => [
+      stream,
+      new StreamWriters(stream, label, names, borrowedIds),
+    ]),
   );
 
   // A stream that states no writer belongs to the member whose other log has the same label.
@@ -69,6 +71,7 @@ export function attributeLines(
   return {
     streams: [...writers.values()],
     statements,
+    borrowedIds,
     nameOf: (id, origin) =>
       (origin && writers.get(streams.of(origin))?.nameOf(id)) ?? names.get(id) ?? id,
     writerOf: (origin) => {

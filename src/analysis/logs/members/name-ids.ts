@@ -1,27 +1,11 @@
 /** Finds the names that belong to member IDs. */
 
 import type { LogStream, Clue } from '#analysis/logs/occurrences/log-streams.ts';
-import {
-  flagsOf,
-  IDENTIFYING_MESSAGES,
-  MEMBER_START,
-  NAME,
-  parseInitialCluster,
-  SERVER_SETTINGS,
-  TEMPORARY_DIRECTORY,
-  urlsIn,
-  withoutTemporaryServer,
-} from '#analysis/logs/messages/identity.ts';
-import type { LogMessage, Occurrence } from '#analysis/logs/messages/log-message.ts';
+import type { BorrowedId } from '#analysis/logs/members/borrowed-ids.ts';
+import { listedPeers, type Flags, type Statement } from '#analysis/logs/members/statements.ts';
+import { MEMBER_START, NAME, SERVER_SETTINGS, urlsIn } from '#analysis/logs/messages/identity.ts';
 
-type Flags = Readonly<Record<string, string>>;
 type NamedId = readonly [id: string | undefined, name: string | undefined];
-
-/** An occurrence of an identifying message, with the settings that it reveals. */
-export interface Statement {
-  readonly occurrence: Occurrence;
-  readonly flags: Flags;
-}
 
 /** Members that the input describes outside its logs. */
 export interface OtherSources {
@@ -33,26 +17,6 @@ export interface OtherSources {
     readonly name?: string | undefined;
   }[];
 }
-
-export function statementsOf(found: ReadonlyMap<LogMessage, readonly Occurrence[]>): Statement[] {
-  const hasTemporaryServer = (found.get(SERVER_SETTINGS) ?? []).some(({ values }) =>
-    TEMPORARY_DIRECTORY.test(values['data-dir'] ?? ''),
-  );
-  return IDENTIFYING_MESSAGES.flatMap((message) =>
-    (found.get(message) ?? []).map((occurrence) => ({
-      occurrence,
-      flags: hasTemporaryServer ? withoutTemporaryServer(flagsOf(occurrence)) : flagsOf(occurrence),
-    })),
-  ).toSorted(
-    (a, b) => a.occurrence.file - b.occurrence.file || a.occurrence.line - b.occurrence.line,
-  );
-}
-
-/** Returns the names and peer URLs that members list in `--initial-cluster`. */
-export const listedPeers = (
-  members: readonly { readonly flags: Flags }[],
-): { name: string; url: string }[] =>
-  members.flatMap(({ flags }) => parseInitialCluster(flags['initial-cluster']));
 
 /** Returns the value if all the lines that state one agree. */
 function soleValue(clues: readonly Clue[], key: 'writerId' | 'writerName'): string | undefined {
@@ -95,12 +59,14 @@ export function nameIds(
   labels: ReadonlyMap<LogStream, string | undefined>,
   statements: readonly Statement[],
   { configured, listed }: OtherSources,
+  borrowed: readonly BorrowedId[],
 ): Map<string, string> {
   const names = new Map<string, string>();
   const learn = (pairs: Iterable<NamedId>): void => {
-    for (const [id, name] of pairs)
-      if (id !== undefined && name !== undefined && name !== '' && !names.has(id))
-        names.set(id, name);
+    for (const [id, name] of pairs) {
+      if (id === undefined || name === undefined || name === '' || names.has(id)) continue;
+      if (!borrowed.some((one) => one.id === id && one.name === name)) names.set(id, name);
+    }
   };
   for (const { clues } of labels.keys()) learn(namedIds(clues));
   learn(listed.map(({ id, name }) => [id, name]));
@@ -111,6 +77,7 @@ export function nameIds(
     const { peerId, peerUrls } = occurrence.values;
     learn(urlsIn(peerUrls).map((url) => [peerId, nameByUrl.get(url)]));
   }
+  learn(borrowed.map(({ ownId, name }) => [ownId, name]));
   const segments = [...labels.keys()].flatMap((stream) => stream.segments());
   for (const { clues } of segments) learn(startedIds(clues));
   for (const { clues } of segments) learn(namedIds(clues));

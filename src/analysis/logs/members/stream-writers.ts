@@ -1,6 +1,7 @@
 /** Finds the writer of each line in a stream. Many lines do not state it. */
 
 import type { LogStream, Clue } from '#analysis/logs/occurrences/log-streams.ts';
+import { borrowedAt, type BorrowedId } from '#analysis/logs/members/borrowed-ids.ts';
 import { namedIds } from '#analysis/logs/members/name-ids.ts';
 import { DEFAULT_MEMBER_ID } from '#analysis/logs/messages/identity.ts';
 import type { LineOrigin } from '#analysis/logs/messages/log-message.ts';
@@ -81,6 +82,7 @@ export class StreamWriters {
     readonly stream: LogStream,
     readonly label: string | undefined,
     private readonly names: ReadonlyMap<string, string>,
+    private readonly borrowedIds: readonly BorrowedId[],
   ) {
     this.defaultIdName = [...namedIds(stream.clues)].find(([id]) => id === DEFAULT_MEMBER_ID)?.[1];
     this.segments = stream.segments().map(({ position, clues }) => {
@@ -105,7 +107,8 @@ export class StreamWriters {
     return (id === DEFAULT_MEMBER_ID ? this.defaultIdName : undefined) ?? this.names.get(id) ?? id;
   }
 
-  statedWriter({ writerName, writerId }: LineOrigin): string | undefined {
+  statedWriter(origin: LineOrigin): string | undefined {
+    const { writerId, writerName = borrowedAt(this.borrowedIds, origin)?.name } = origin;
     return writerName ?? (writerId === undefined ? undefined : this.nameOf(writerId));
   }
 

@@ -57,7 +57,7 @@ export const VOTE_REQUESTED: LogMessage = {
 
 export const VOTE_CAST: LogMessage = {
   pattern:
-    /^(?<selfId>[0-9a-f]{1,16}) \[[^\]]*\] cast Msg(?<pre>Pre)?Vote for (?<peerId>[0-9a-f]+) \[[^\]]*\] at term (?<term>\d+)/,
+    /^(?<selfId>[0-9a-f]{1,16}) \[[^\]]*\] cast Msg(?<pre>Pre)?Vote for (?<peerId>[0-9a-f]+) \[(?:logterm: (?<logTerm>\d+),)?[^\]]*\] at term (?<term>\d+)/,
 };
 
 export const VOTE_REFUSED: LogMessage = {

@@ -102,16 +102,11 @@ export class RecordReader {
   private readPlainText(row: ParsedRow): void {
     const { message } = row.parsed.entry;
     this.commands.add(row.line, message);
-    const failure = this.commands.unitFailure(row.line, message);
+    const state = this.commands.unitState(row.line, message);
     const below = sourceBelow(message);
     if (below !== undefined) this.heading = detach(below);
-    else if (failure !== undefined)
-      this.stacks.addRecord({
-        ...this.recordOf(row),
-        message: failure,
-        speaker: 'system',
-        isGuess: false,
-      });
+    else if (state !== undefined)
+      this.stacks.addRecord({ ...this.recordOf(row), ...state, isGuess: false });
     else if (isStackLine(message)) this.stacks.addStackLine(this.recordOf(row));
     else if (!isFraming(message)) this.stacks.addRecord(this.recordOf(row));
   }

@@ -22,6 +22,20 @@ export const clients: AreaText<'clients'> = {
         'while it is running and ready.',
     },
   },
+  'client-proxy': {
+    title: ['A client’s requests end at a proxy or web server instead of etcd.'],
+    what: [
+      'The response did not come from etcd, so it does not show the cluster’s health.',
+      ADDRESSES,
+    ],
+    doubt:
+      'A load balancer may also respond like this if its members are down. The same request from ' +
+      'a member’s machine would settle it.',
+    steps: {
+      findProxy: 'On the client, look for `HTTP_PROXY` and `HTTPS_PROXY`, also in lowercase.',
+      bypassProxy: 'Add the members’ addresses to `NO_PROXY`, or correct the endpoint.',
+    },
+  },
   'client-refused': {
     title: [
       'A client’s connections to etcd at {address} are refused.',
@@ -74,6 +88,13 @@ export const clients: AreaText<'clients'> = {
       ADDRESSES,
     ],
     doubt: CLIENT_DOUBT,
+  },
+  'client-storage-slow': {
+    title: ['The requests of kube-apiserver to etcd are slow.'],
+    what: ['It traced {count|slow request|slow requests}.', 'The longest took {worst}.'],
+    doubt:
+      'The time includes the network and kube-apiserver’s own work, and k3s logs the same for a ' +
+      'SQL database. The log of etcd from the same minutes would narrow it down.',
   },
   'client-v2-missing': {
     title: ['A client uses the v2 API, which its endpoint does not serve.'],

@@ -7,6 +7,16 @@ const STREAM_DOUBT =
   'This is normal for a moment while a member joins or shuts down. The member list from ' +
   'each endpoint would settle it.';
 
+const UNSTARTED = {
+  title: [
+    '{member} was added at {addedAt} and has never started.',
+    '{member} was added and has never started.',
+    'A member was added and has never started.',
+  ],
+  doubt: 'It may be running behind a firewall. Its own log would settle it.',
+};
+const LISTED_AT = 'The cluster expects it at {peerUrl}.';
+
 export const membership: AreaText<'membership'> = {
   'learners-exceed-limit': {
     title: titles('{member} cannot start because its member list has too many learners.'),
@@ -43,6 +53,22 @@ export const membership: AreaText<'membership'> = {
         'Promote the learner when it has caught up. k3s, RKE2 and Talos do this automatically. ' +
         'If it is left over from a failed join, remove only the learner and join again.',
     },
+  },
+  'member-unstarted': {
+    ...UNSTARTED,
+    what: [
+      LISTED_AT,
+      'Unless it is a learner, it counts toward the quorum, so the cluster tolerates fewer ' +
+        'failures until you start or remove it.',
+    ],
+  },
+  'member-unstarted-no-quorum': {
+    ...UNSTARTED,
+    what: [
+      LISTED_AT,
+      'It counts toward the quorum, which the cluster has lost. Without a quorum, it cannot be ' +
+        'removed.',
+    ],
   },
   'peer-url-changed': {
     title: titles('The address of {member} differs from the one in the member list.'),

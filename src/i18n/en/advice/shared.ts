@@ -75,6 +75,12 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   checkOtherVersions: 'Check the versions of the other members.',
   upgradeInSteps: 'Upgrade one minor release at a time, and finish each step on all members.',
 
+  // Membership
+  checkListedUrl: 'Check that the listed peer URL is the one that the new member advertises.',
+  startNewMember:
+    'Start the new member with `--initial-cluster-state=existing` and the other settings that ' +
+    '`member add` printed.',
+
   // Peers
   compareClusterIds: 'Compare the `cluster_id` that each member reports.',
   compareRevisions: 'Compare the `revision` of all members. A new cluster starts at 1.',

@@ -3,6 +3,22 @@
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
 import { LATER_START } from '#i18n/en/advice/shared.ts';
 
+const MEMBER_URLS = {
+  title: titles('{member} cannot join, because `--initial-cluster` does not match the cluster.'),
+  what: [
+    'A joining member must list exactly the peer URLs that the cluster has on record, and must be ' +
+      'able to resolve them.',
+    'The cluster lists {listedUrl}.',
+    'This member’s settings have {ownUrl} instead.',
+    ...LATER_START,
+  ],
+  steps: {
+    chooseUrl:
+      'Decide which URL is right: the member must listen on it. If the list is right, correct ' +
+      'the settings. If the list has the typo, do not copy it, and follow the procedure.',
+  },
+};
+
 export const startup: AreaText<'startup'> = {
   // Removed members
   'removed-member-started': {
@@ -230,6 +246,29 @@ export const startup: AreaText<'startup'> = {
   },
 
   // Flags and variables
+  'script-headless-service': {
+    title: ['The headless Service does not resolve to an address for every member.'],
+    what: ['Bitnami’s start script waits for those addresses, and gave up before it ran etcd.'],
+    doubt: 'Either some pods do not exist yet or DNS is failing. The list of pods would settle it.',
+    steps: {
+      checkPods: 'Check that every pod of the StatefulSet is scheduled and has an IP address.',
+      resolveService: 'From a pod, look up the full name of the headless Service.',
+      correctService:
+        'Let the pending pods start, or else repair the cluster’s DNS. The chart’s ' +
+        '`clusterDomain` must be the cluster’s domain.',
+    },
+  },
+  'script-cannot-join': {
+    title: ['The start script finds too few healthy members to add this one to the cluster.'],
+    what: ['Bitnami’s script checks the other members with etcdctl before it runs etcd.'],
+    doubt: 'They may be down, unreachable or without a quorum. Their logs would settle it.',
+    steps: { readOtherLogs: 'Add the logs of the other pods to this diagnosis.' },
+  },
+  'script-invalid-setting': {
+    title: ['Bitnami’s start script rejects the container’s settings.'],
+    what: ['Its message names `{variable}`.', ...LATER_START],
+    steps: { followMessage: 'Correct the variable or chart value that the message is about.' },
+  },
   'start-unknown-flag': {
     title: titles('{member} was started with a flag that it does not know.'),
     what: [
@@ -406,14 +445,8 @@ export const startup: AreaText<'startup'> = {
       ...LATER_START,
     ],
   },
-  'start-member-urls': {
-    title: titles('{member} cannot join, because `--initial-cluster` does not match the cluster.'),
-    what: [
-      'A joining member must list exactly the peer URLs that the cluster has on record, and ' +
-        'must be able to resolve them.',
-      ...LATER_START,
-    ],
-  },
+  'start-member-urls': MEMBER_URLS,
+  'start-learner-urls': MEMBER_URLS,
   'start-no-cluster-to-join': {
     title: titles('{member} found no running cluster to join.'),
     what: [

@@ -19,8 +19,23 @@ export const status: AreaText<'status'> = {
       'members would settle it.',
     steps: {
       findOddHash:
-        'Compare the hashes at one revision. The member that disagrees with the majority is the ' +
-        'damaged one.',
+        'Compare the hashes at one revision. A majority is no proof of the right data, ' +
+        'because it may have started empty.',
+    },
+  },
+  'status-hashes-differ': {
+    title: [
+      'The hash of {member} differs from that of the other members.',
+      'The members’ hashes differ.',
+    ],
+    what: ['Members that have the same data have the same hash at the same revision.'],
+    doubt:
+      'Hashes also differ if they were taken without `--rev` during writes, or during a ' +
+      'compaction. A majority is no proof of the right data, because it may have started empty. ' +
+      'Add the logs of all members, from before their last start.',
+    steps: {
+      readOldKeys:
+        'Read some old keys from each member with `get --consistency=s`, to see which has them.',
     },
   },
   'status-nospace-alarm': {
@@ -94,6 +109,17 @@ export const status: AreaText<'status'> = {
         'automatically.',
     },
   },
+  'status-checks-disagree': {
+    title: ['The same members fail one health check and pass another.'],
+    what: ['A check passes only with a quorum, so the cluster had one at that moment.'],
+    doubt:
+      'One client may be unable to connect, or the cluster may have been down for a while. The ' +
+      'members’ logs from the time of the failed check would settle it.',
+    steps: {
+      checkOnMember: 'Run `etcdctl endpoint health --cluster` again, on a member’s machine.',
+      compareClients: 'Compare the proxy variables, TLS flags and firewall rules of both clients.',
+    },
+  },
   'status-no-response': {
     title: ['{member} does not respond to etcdctl.', 'A member does not respond to etcdctl.'],
     what: [
@@ -116,12 +142,6 @@ export const status: AreaText<'status'> = {
       'Of {voters} voting members, {down} never started.',
       'A member counts toward the quorum as soon as `member add` succeeds.',
     ],
-    steps: {
-      checkPeerUrl: 'Check that the listed peer URL is the one that the new member advertises.',
-      startNewMember:
-        'Start the new member with that peer URL and `--initial-cluster-state=existing`. Next ' +
-        'time, add it with `--learner`.',
-    },
   },
   'status-no-leader': {
     title: ['The cluster has no leader.'],

@@ -8,8 +8,8 @@ const USUAL_REASONS =
   'copy made while etcd ran.';
 
 const WHICH_MEMBER =
-  'The log shows that members differ, but does not prove which one is damaged. The hashes of all ' +
-  'members would settle it.';
+  'The log shows that members differ, but not which data is right. A majority is no proof, ' +
+  'because it may have started empty. Add the logs of all members, from before their last start.';
 
 const KEEP_THE_WAL =
   'Do not delete or edit WAL files to get the member started: it would forget its votes and the ' +
@@ -34,6 +34,55 @@ const TEMPORARY_COPY = {
 
 export const storage: AreaText<'storage'> = {
   // Lost data
+  'majority-started-empty': {
+    title: [
+      'A majority ({emptied}) started without its data. The old data is on {keepers}.',
+      'A majority of the members started without its data.',
+    ],
+    what: [
+      'These members created an empty cluster with the old ID. It looks healthy and accepts ' +
+        'writes, but it has none of the old keys.',
+      'The first of them started at {emptyAt}.',
+    ],
+    doubt:
+      'The input does not show whether the remaining members still have their data. Their logs ' +
+      'would settle it.',
+    steps: {
+      readOldKey: 'Ask one of {emptied} for a key that existed before. It should be missing.',
+      stopClients: 'Stop the clients now, because they are working with the empty cluster.',
+      keepOldData:
+        'Stop etcd on {keepers} and copy its data directory, before the new leader overwrites ' +
+        'it. Do not replace that member.',
+      rebuildFromOldData: {
+        text:
+          'Rebuild the cluster from the database of {keepers}, even if another member has a ' +
+          'higher revision.',
+        warning:
+          'The writes that the empty cluster accepted are then lost. If you need them, save a ' +
+          'snapshot of that cluster first.',
+      },
+    },
+  },
+  'data-dir-copied': {
+    title: [
+      '{member} was started with the data of {owner}.',
+      '{member} was started with the data of another member.',
+      'A member was started with the data of another member.',
+    ],
+    what: [
+      'The data directory contains the member’s ID, so this process runs as {borrowedId}, while ' +
+        'the cluster expects {memberId} at its address.',
+      'Copying a data directory does not repair or add a member.',
+    ],
+    doubt:
+      'Two members that have swapped their addresses log the same. The other members’ logs would ' +
+      'settle it.',
+    steps: {
+      stopCopy:
+        'Stop etcd on {member}, and leave the other members running. If its own data directory ' +
+        'still exists, start it on that directory.',
+    },
+  },
   'data-dir-empty': {
     title: titles('{member} came back with an empty data directory.'),
     what: [

@@ -17,6 +17,15 @@ export const clients: AreaText<'clients'> = {
       correctName: '更正该名称或它的 DNS 记录。容器或 Pod 的名称可能只在其运行且就绪时才能解析。',
     },
   },
+  'client-proxy': {
+    title: ['客户端的请求到达了代理或 Web 服务器，而不是 etcd。'],
+    what: ['响应并非来自 etcd，因此不能说明集群是否健康。', ADDRESSES],
+    doubt: '负载均衡器在其后的成员停止时也可能这样响应。在成员的机器上发出同样的请求即可确定。',
+    steps: {
+      findProxy: '在客户端上查找 `HTTP_PROXY` 和 `HTTPS_PROXY`，包括小写形式。',
+      bypassProxy: '把各成员的地址加入 `NO_PROXY`，或者修正端点。',
+    },
+  },
   'client-refused': {
     title: ['客户端到 etcd（{address}）的连接被拒绝。', '客户端到 etcd 的连接被拒绝。'],
     what: [
@@ -57,6 +66,12 @@ export const clients: AreaText<'clients'> = {
     title: ['客户端发给 etcd 的请求没有及时得到响应。'],
     what: ['客户端自己的超时时间已到。etcd 可能不可达、很慢或缺少多数派。', ADDRESSES],
     doubt: CLIENT_DOUBT,
+  },
+  'client-storage-slow': {
+    title: ['kube-apiserver 发往 etcd 的请求很慢。'],
+    what: ['它记录了 {count} 个慢请求。', '最长的一个耗时 {worst}。'],
+    doubt:
+      '这段时间包括网络和 kube-apiserver 自身的处理，k3s 使用 SQL 数据库时也会这样记录。同一时段的 etcd 日志可以缩小范围。',
   },
   'client-v2-missing': {
     title: ['客户端使用 v2 API，但它的端点不提供该 API。'],

@@ -5,6 +5,16 @@ import { LATER_START } from '#i18n/zh-CN/advice/shared.ts';
 
 const STREAM_DOUBT = '成员加入或关闭时，短暂出现这种情况是正常的。提供每个端点的成员列表即可确定。';
 
+const UNSTARTED = {
+  title: [
+    '{member} 于 {addedAt} 被添加，但从未启动。',
+    '{member} 已被添加，但从未启动。',
+    '有成员已被添加，但从未启动。',
+  ],
+  doubt: '它也可能正在防火墙后面运行。查看它自己的日志即可确定。',
+};
+const LISTED_AT = '集群认为它位于 {peerUrl}。';
+
 export const membership: AreaText<'membership'> = {
   'learners-exceed-limit': {
     title: titles('{member} 的成员列表中学习者过多，因此无法启动。'),
@@ -35,6 +45,17 @@ export const membership: AreaText<'membership'> = {
         '学习者追上进度后再提升它。k3s、RKE2 和 Talos 会自动完成。' +
         '如果它是某次加入失败的残留，只移除该学习者，然后重新加入。',
     },
+  },
+  'member-unstarted': {
+    ...UNSTARTED,
+    what: [
+      LISTED_AT,
+      '除非它是学习者，否则它会计入多数派所需的人数。在启动或移除它之前，集群能容忍的故障更少。',
+    ],
+  },
+  'member-unstarted-no-quorum': {
+    ...UNSTARTED,
+    what: [LISTED_AT, '它计入多数派所需的人数，而集群已经凑不齐多数派。没有多数派就无法移除它。'],
   },
   'peer-url-changed': {
     title: titles('{member} 的地址与成员列表中的不一致。'),

@@ -55,6 +55,11 @@ export const sharedSteps: AdviceCatalog['sharedSteps'] = {
   checkOtherVersions: '查看其他成员的版本。',
   upgradeInSteps: '每次只升级一个次版本，并在所有成员上完成后再继续。',
 
+  // Membership
+  checkListedUrl: '确认列表中的 peer URL 正是新成员公布的那个。',
+  startNewMember:
+    '用 `--initial-cluster-state=existing` 和 `member add` 输出的其他设置启动新成员。',
+
   // Peers
   compareClusterIds: '比较各成员报告的 `cluster_id`。',
   compareRevisions: '比较各成员的 `revision`。新集群从 1 开始。',

@@ -3,6 +3,21 @@
 import { titles, type AreaText } from '#analysis/findings/advice.ts';
 import { LATER_START } from '#i18n/zh-CN/advice/shared.ts';
 
+const MEMBER_URLS = {
+  title: titles('{member} 无法加入，因为 `--initial-cluster` 与集群不一致。'),
+  what: [
+    '加入集群的成员必须准确列出集群中登记的 peer URL，并且能够解析它们。',
+    '集群登记的是 {listedUrl}。',
+    '而该成员的设置中是 {ownUrl}。',
+    ...LATER_START,
+  ],
+  steps: {
+    chooseUrl:
+      '判断哪个 URL 是对的：成员必须在该地址上监听。如果列表是对的，请修正设置。' +
+      '如果是列表写错了，不要照抄，请按修复流程操作。',
+  },
+};
+
 export const startup: AreaText<'startup'> = {
   // Removed members
   'removed-member-started': {
@@ -188,6 +203,28 @@ export const startup: AreaText<'startup'> = {
   },
 
   // Flags and variables
+  'script-headless-service': {
+    title: ['无头 Service 没有为每个成员都解析出地址。'],
+    what: ['Bitnami 的启动脚本会等待这些地址，它在运行 etcd 之前就放弃了。'],
+    doubt: '可能是部分 Pod 还不存在，也可能是 DNS 出了故障。查看 Pod 列表即可确定。',
+    steps: {
+      checkPods: '确认 StatefulSet 的每个 Pod 都已被调度并且有 IP 地址。',
+      resolveService: '在 Pod 中解析无头 Service 的完整域名。',
+      correctService:
+        '让处于等待状态的 Pod 启动，或者修复集群的 DNS。chart 的 `clusterDomain` 必须是集群的域名。',
+    },
+  },
+  'script-cannot-join': {
+    title: ['启动脚本找到的健康成员太少，无法把该成员加入集群。'],
+    what: ['Bitnami 的脚本在运行 etcd 之前，会用 etcdctl 检查其他成员。'],
+    doubt: '它们可能已停止、不可达或凑不齐多数派。查看它们的日志即可确定。',
+    steps: { readOtherLogs: '把其他 Pod 的日志加入诊断。' },
+  },
+  'script-invalid-setting': {
+    title: ['Bitnami 的启动脚本拒绝了容器的设置。'],
+    what: ['它的消息提到了 `{variable}`。', ...LATER_START],
+    steps: { followMessage: '修正该消息所指的变量或 chart 值。' },
+  },
   'start-unknown-flag': {
     title: titles('{member} 启动时带有它不认识的参数。'),
     what: [
@@ -333,10 +370,8 @@ export const startup: AreaText<'startup'> = {
       ...LATER_START,
     ],
   },
-  'start-member-urls': {
-    title: titles('{member} 无法加入，因为 `--initial-cluster` 与集群不一致。'),
-    what: ['加入集群的成员必须准确列出集群中登记的 peer URL，并且能够解析它们。', ...LATER_START],
-  },
+  'start-member-urls': MEMBER_URLS,
+  'start-learner-urls': MEMBER_URLS,
   'start-no-cluster-to-join': {
     title: titles('{member} 没有找到可以加入的集群。'),
     what: [

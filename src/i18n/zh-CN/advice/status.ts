@@ -14,7 +14,20 @@ export const status: AreaText<'status'> = {
       'CORRUPT 告警生效期间，集群会拒绝写入，但读取仍可能返回错误的数据。',
     ],
     doubt: '如果受损的是领导者，告警可能指向健康的成员。比较所有成员的哈希值即可确定。',
-    steps: { findOddHash: '比较同一修订版本的哈希值。与多数派不同的成员就是受损的成员。' },
+    steps: {
+      findOddHash:
+        '在同一修订版本上比较哈希值。多数派不能证明数据是对的，因为它可能是从空数据启动的。',
+    },
+  },
+  'status-hashes-differ': {
+    title: ['{member} 的哈希值与其他成员不同。', '各成员的哈希值不同。'],
+    what: ['数据相同的成员在同一修订版本上的哈希值也相同。'],
+    doubt:
+      '如果在有写入时没有使用 `--rev`，或者正在压缩，哈希值也会不同。多数派不能证明数据是对的，' +
+      '因为它可能是从空数据启动的。请加入所有成员从上次启动之前开始的日志。',
+    steps: {
+      readOldKeys: '用 `get --consistency=s` 从每个成员读取一些旧的键，看看哪个成员有这些键。',
+    },
   },
   'status-nospace-alarm': {
     title: [
@@ -72,6 +85,16 @@ export const status: AreaText<'status'> = {
     doubt: '正在进行的选举或被拒绝的对等证书也会有同样的表现。查看该成员的日志即可确定。',
     steps: { openBothDirections: '双向放通对等端口（通常是 2380），之后该成员会自动追上。' },
   },
+  'status-checks-disagree': {
+    title: ['同样的成员在一次健康检查中失败，在另一次中却通过了。'],
+    what: ['只有存在多数派时检查才会通过，因此集群在那一刻是有多数派的。'],
+    doubt:
+      '可能是某个客户端连不上，也可能是集群曾中断过一段时间。查看检查失败时各成员的日志即可确定。',
+    steps: {
+      checkOnMember: '在某个成员的机器上再次运行 `etcdctl endpoint health --cluster`。',
+      compareClients: '比较两个客户端的代理变量、TLS 参数和防火墙规则。',
+    },
+  },
   'status-no-response': {
     title: ['{member} 没有响应 etcdctl。', '有一个成员没有响应 etcdctl。'],
     what: [
@@ -94,12 +117,6 @@ export const status: AreaText<'status'> = {
       '{voters} 个投票成员中有 {down} 个从未启动。',
       '`member add` 一旦成功，新成员就计入多数派所需的人数。',
     ],
-    steps: {
-      checkPeerUrl: '确认列表中的 peer URL 正是新成员公布的那个。',
-      startNewMember:
-        '用该 peer URL 和 `--initial-cluster-state=existing` 启动新成员。' +
-        '下次请用 `--learner` 添加。',
-    },
   },
   'status-no-leader': {
     title: ['集群没有领导者。'],

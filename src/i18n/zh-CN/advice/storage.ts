@@ -7,7 +7,8 @@ const USUAL_REASONS =
   '常见原因是存储不遵守 fsync 时发生断电、磁盘故障，或者在 etcd 运行时复制了文件。';
 
 const WHICH_MEMBER =
-  '日志表明成员之间存在差异，但无法证实受损的是哪一个。比较所有成员的哈希值即可确定。';
+  '日志表明成员之间存在差异，但无法证实哪份数据是对的。多数派也不能作为证明，因为它可能是从空数据启动的。' +
+  '请加入所有成员从上次启动之前开始的日志。';
 
 const KEEP_THE_WAL =
   '不要为了启动而删除或修改 WAL 文件，否则该成员会忘记自己投过的票和确认过的条目。';
@@ -29,6 +30,43 @@ const TEMPORARY_COPY = {
 
 export const storage: AreaText<'storage'> = {
   // Lost data
+  'majority-started-empty': {
+    title: [
+      '多数派（{emptied}）在没有数据的情况下启动了。旧数据在 {keepers} 上。',
+      '多数成员在没有数据的情况下启动了。',
+    ],
+    what: [
+      '这些成员用原来的 ID 创建了一个空集群。它看起来很健康，也接受写入，但没有任何旧的键。',
+      '其中第一个成员启动于 {emptyAt}。',
+    ],
+    doubt: '输入没有显示其余成员是否还保留着数据。查看它们的日志即可确定。',
+    steps: {
+      readOldKey: '向 {emptied} 之一读取一个以前存在的键。它应该已经不存在。',
+      stopClients: '立即停止客户端，因为它们正在使用这个空集群。',
+      keepOldData:
+        '在新的领导者覆盖数据之前，停止 {keepers} 上的 etcd 并复制其数据目录。不要替换该成员。',
+      rebuildFromOldData: {
+        text: '用 {keepers} 的数据库重建集群，即使其他成员的修订版本更高。',
+        warning: '空集群接受的写入会因此丢失。如果需要这些写入，请先保存该集群的快照。',
+      },
+    },
+  },
+  'data-dir-copied': {
+    title: [
+      '{member} 是用 {owner} 的数据启动的。',
+      '{member} 是用另一个成员的数据启动的。',
+      '有成员是用另一个成员的数据启动的。',
+    ],
+    what: [
+      '数据目录中含有成员 ID，因此该进程以 {borrowedId} 的身份运行，而集群认为它的地址上是 {memberId}。',
+      '复制数据目录既不能修复成员，也不能添加成员。',
+    ],
+    doubt: '两个成员互换地址时，日志也是这样。查看其他成员的日志即可确定。',
+    steps: {
+      stopCopy:
+        '停止 {member} 上的 etcd，让其他成员继续运行。如果它自己的数据目录还在，请用该目录启动。',
+    },
+  },
   'data-dir-empty': {
     title: titles('{member} 重新启动时，数据目录是空的。'),
     what: [

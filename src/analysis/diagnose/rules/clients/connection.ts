@@ -8,6 +8,7 @@ import {
   callsEtcd,
   callsKine,
   mayBeClient,
+  PROXY_RESPONSE,
 } from '#analysis/diagnose/input/client-signs.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import { isExcerpt, MINUTE, SECOND } from '#analysis/diagnose/rules/performance/timing.ts';
@@ -82,6 +83,8 @@ const CLOSED = dialError(
   /(?:authentication handshake failed|error reading server preface): (?:EOF|read tcp .{0,200}reset by peer)|Connection aborted\.', (?:RemoteDisconnected|ConnectionResetError)|data from etcd: (?:closed|connection reset by peer)/,
 );
 
+const PROXIED: LogMessage = { pattern: PROXY_RESPONSE, when: callsEtcd, speakers };
+
 const TIMED_OUT: LogMessage = {
   pattern:
     /context deadline exceeded|DEADLINE_EXCEEDED|ReadTimeoutError|timeout while .{0,60} kvstore/,
@@ -90,10 +93,10 @@ const TIMED_OUT: LogMessage = {
   speakers,
 };
 
-/** k3s, RKE2, kube-apiserver, kubeadm and Patroni log these only after etcd has responded. */
+/** k3s, RKE2, kube-apiserver, kubeadm, Patroni and Talos log these only after etcd responds. */
 export const CONNECTED: LogMessage = {
   pattern:
-    /etcd data store connection OK|ETCD server is now running|Connection to etcd is ready|(?:k3s|rke2) is up and running|Serving securely on \S{1,50}:6443|node has joined the cluster|no action\. +[Ii] am /,
+    /etcd data store connection OK|ETCD server is now running|Connection to etcd is ready|(?:k3s|rke2) is up and running|Serving securely on \S{1,50}:6443|node has joined the cluster|no action\. +[Ii] am |service\[etcd\]\(Running\): Health check successful/,
   speakers,
   isGeneric: true,
 };
@@ -105,8 +108,12 @@ const REACHED: LogMessage = { pattern: /Connected to etcd/, speakers, isGeneric:
 const RESTART = 2 * MINUTE;
 const CONTEXT = [CONNECTED, REACHED, SERVING, SIGNAL_RECEIVED];
 
+/** `talosctl service` lists the current state first, and these below it. */
+const EARLIER_EVENT = /^\s*\[[A-Z][a-z]+\]: .* ago\)$/;
+
 /** Leaves out the failures around a routine start or stop. */
-function lasting(facts: Facts, failures: readonly Occurrence[]): Occurrence[] {
+function lasting(facts: Facts, all: readonly Occurrence[]): Occurrence[] {
+  const failures = all.filter(({ text }) => !EARLIER_EVENT.test(text));
   if (failures.length === 0) return [];
   const [stops, serving] = [facts.occurrences(SIGNAL_RECEIVED), facts.occurrences(SERVING)];
   return [...groupBy(failures, ({ file, source }) => `${file} ${source}`).values()].flatMap(
@@ -178,7 +185,7 @@ function report(facts: Facts, failures: readonly Occurrence[]): Detection[] {
   const named = byAddress.filter(([address]) => address !== undefined).map(([, lines]) => lines);
   const [first, last] = [named[0]?.[0] ?? failures[0], latest(failures)];
   if (first === undefined || last === undefined) return [];
-  if (isPartOfStatus(facts, failures, named.length)) return [];
+  if (isPartOfStatus(facts, failures, named.length) && !PROXY_RESPONSE.test(first.text)) return [];
   const connected = connectionsBeside(facts, [last]).find((one) => isAfter(one, last));
   return [
     {
@@ -227,6 +234,7 @@ const repeated = (facts: Facts, message: LogMessage, least: number): Occurrence[
   repeatedEpisodes(lasting(facts, facts.occurrences(message)), RESTART, least).flat();
 
 export const CONNECTION_RULES: readonly Rule[] = [
+  connectionRule('client-proxy', PROXIED),
   dialRule('client-name-unresolved', UNRESOLVED),
   dialRule('client-refused', REFUSED),
   dialRule('client-unreachable', UNREACHABLE),

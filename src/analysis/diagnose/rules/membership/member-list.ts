@@ -91,6 +91,8 @@ const streamRule = (id: string, message: LogMessage): Rule => ({
 const CHANGE_REJECTED: LogMessage = {
   pattern:
     /rejecting member add|etcdserver: unhealthy cluster|re-configuration failed due to not enough started/,
+  // A leader that shuts down gets the same error if no member can take over.
+  when: ({ message }) => !/leadership|move.?leader/i.test(message),
   speakers,
 };
 /** etcdctl and kubeadm */

@@ -13,6 +13,7 @@ import { firstAfter, latest, loggedBy, SERVING } from '#analysis/diagnose/facts/
 import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import { MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
+import { unstartedMembers } from '#analysis/diagnose/rules/membership/unstarted.ts';
 import {
   activityOf,
   elapsed,
@@ -166,13 +167,20 @@ function describeLinks(facts: Facts, member: string | undefined, links: readonly
   return [{ symptom: isDisconnected ? ('disconnected' as const) : symptom, detection }];
 }
 
+function linksToStartedMembers(facts: Facts): BrokenLink[] {
+  const unstarted = new Set(unstartedMembers(facts).map(({ id }) => id));
+  return brokenLinks(activityOf(facts)).filter(
+    ({ failures }) => !failures.every(({ values }) => unstarted.has(values.peerId ?? '')),
+  );
+}
+
 const linkRule = (id: string, ...symptoms: readonly (Symptom | 'disconnected')[]): Rule => ({
   id,
   cause: 'network',
   messages: PEER_MESSAGES,
   unless: NOT_NETWORK,
   detect: (facts) =>
-    [...blame(brokenLinks(activityOf(facts)))]
+    [...blame(linksToStartedMembers(facts))]
       .flatMap(([member, links]) => describeLinks(facts, member, links))
       .flatMap(({ symptom, detection }) => (symptoms.includes(symptom) ? [detection] : [])),
 });

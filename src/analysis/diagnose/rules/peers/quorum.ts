@@ -261,7 +261,7 @@ function describeSpell(spell: Spell, all: readonly Spell[], activity: Activity):
 /** Only the longest outages are examined, which keeps long logs fast. */
 const SPELLS_MAX = 20;
 
-function detectLostQuorum(facts: Facts): Detection[] {
+export function detectLostQuorum(facts: Facts): Detection[] {
   const activity = activityOf(facts);
   const all = [...activity.entries.values()].flatMap(spellsOf);
   const outages = all

@@ -2,6 +2,7 @@
 
 import type { Rule } from '#analysis/diagnose/rules/rule.ts';
 import { ANY_PROGRAM as speakers, failure } from '#analysis/diagnose/rules/startup/failed-start.ts';
+import { MEMBER_URL_RULES } from '#analysis/diagnose/rules/startup/member-urls.ts';
 
 export const BOOTSTRAP_RULES: readonly Rule[] = [
   failure({
@@ -45,15 +46,7 @@ export const BOOTSTRAP_RULES: readonly Rule[] = [
     // membership/cluster.go
     messages: [{ pattern: /member count is unequal/, speakers }],
   }),
-  failure({
-    id: 'start-member-urls',
-    cause: 'bad-config',
-    // membership/cluster.go. The line is long, and is often cut off before the reason.
-    messages: [
-      { pattern: /error validating peerURLs (?!.*member count is unequal)/, speakers },
-      { pattern: /unmatched member while checking PeerURLs|PeerURLs: no match found/, speakers },
-    ],
-  }),
+  ...MEMBER_URL_RULES,
   failure({
     id: 'start-no-cluster-to-join',
     cause: 'bad-config',

@@ -3,7 +3,8 @@
 import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
 import { isAfter, SERVING } from '#analysis/diagnose/facts/starts.ts';
-import type { Rule } from '#analysis/diagnose/rules/rule.ts';
+import { aboutUnit, withHost } from '#analysis/diagnose/rules/crashes/supervisors.ts';
+import { groupBy, type Rule } from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   byMember,
@@ -41,6 +42,18 @@ const LOCK_RULES = firstThatApplies([
       }),
   },
 ]);
+
+/** systemd, before etcd runs. It keeps the exit codes from 200 for this. A pager may cut a line. */
+const UNIT_FAILURES: readonly LogMessage[] = [
+  /^Failed at step (?<step>[A-Z_]+) spawning \S*\/etcd: /,
+  aboutUnit(/Failed at step(?: (?<step>[A-Z_]+) )?/),
+  aboutUnit(
+    /(?:[Mm]ain process|Main PID|Process).{0,2000}status=2[0-4]\d\/(?:(?<step>[A-Z_]+)(?:\)|$))?/,
+  ),
+  aboutUnit(
+    /Failed to (?:load environment f|locate executable|execute |determine (?:user|group) cred)|Changing to the requested working dir/,
+  ),
+].map((pattern) => ({ pattern, speakers: ['etcd', 'system', 'other'] }));
 
 export const HOST_RULES: readonly Rule[] = [
   failure({
@@ -115,16 +128,13 @@ export const HOST_RULES: readonly Rule[] = [
     // embed/etcd.go
     messages: [{ pattern: /^file descriptor limit(?:\[\d+\])? of etcd process is too low/ }],
   }),
-  failure({
+  {
     id: 'start-service-unit',
     cause: 'bad-config',
-    // systemd, before etcd runs
-    messages: [
-      {
-        pattern: /Failed at step (?<step>[A-Z_]+) spawning \S*\/etcd: /,
-        speakers: ['etcd', 'system', 'other'],
-      },
-      { pattern: /^etcd[\w.@-]*: Failed to load environment files/, speakers: ['system'] },
-    ],
-  }),
+    messages: [UNIT_FAILURES, SERVING],
+    detect: (facts) =>
+      [...groupBy(withHost(facts.occurrences(UNIT_FAILURES)), ({ member }) => member).values()].map(
+        (errors) => reportErrors(facts, errors, 'bad-config'),
+      ),
+  },
 ];

@@ -1,9 +1,10 @@
 /** Members that have no leader or do not respond. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { PROXY_RESPONSE } from '#analysis/diagnose/input/client-signs.ts';
+import { DELAYS, MEMBER_FAILURES } from '#analysis/diagnose/rank-findings.ts';
 import type { Detection } from '#analysis/diagnose/rules/rule.ts';
 import {
-  findMember,
   latestPerMember,
   nameOf,
   quoteRows,
@@ -12,12 +13,18 @@ import {
 } from '#analysis/diagnose/rules/status/status-rule.ts';
 import { gauge, scrapedId } from '#analysis/diagnose/status/metrics.ts';
 import type { Probe, Quoted } from '#analysis/diagnose/status/status-report.ts';
+import type { Cause } from '#analysis/findings/cause.ts';
 
 const TLS_ERROR = /x509:|tls:/;
 const NO_RESPONSE = /deadline exceeded|dial tcp|timed out|unreachable|^unhealthy$/;
 
+const EXPLANATIONS: readonly Cause[] = [...MEMBER_FAILURES, ...DELAYS, 'stopped-from-outside'];
+
 const unanswered = ({ status }: Facts): Quoted<Probe>[] =>
-  status.probes.filter(({ error = '' }) => NO_RESPONSE.test(error) && !TLS_ERROR.test(error));
+  status.probes.filter(
+    ({ error = '' }) =>
+      NO_RESPONSE.test(error) && !TLS_ERROR.test(error) && !PROXY_RESPONSE.test(error),
+  );
 
 /** Returns everything that says whether a member has a leader. */
 function leaderViews({ status }: Facts): Quoted<Subject & { hasLeader: boolean | undefined }>[] {
@@ -50,10 +57,25 @@ const voters = ({ status }: Facts): Facts['status']['memberLists'][number] =>
 const countMembers = (facts: Facts, subjects: readonly Subject[]): number =>
   new Set(subjects.map((one) => nameOf(facts, one))).size;
 
-const hasLogs = ({ members }: Facts): boolean => members.some(({ hasLog }) => hasLog);
+/** Returns the checks that contradict every failed one: on another machine, or later. */
+function contradictions(facts: Facts): Quoted<Probe>[] {
+  const failed = unanswered(facts);
+  const passed = facts.status.probes.filter(({ error }) => error === undefined);
+  const found = failed.flatMap(
+    (one) =>
+      passed.find(
+        (other) =>
+          nameOf(facts, other) === nameOf(facts, one) &&
+          (other.prompt !== one.prompt ||
+            (other.evidence.file === one.evidence.file && other.evidence.line > one.evidence.line)),
+      ) ?? [],
+  );
+  const isAboutAll = countMembers(facts, failed) > 1 && leaderless(facts).length === 0;
+  return isAboutAll && found.length === failed.length ? found : [];
+}
 
 function detectNoLeader(facts: Facts): Detection[] {
-  if (othersHaveLeader(facts)) return [];
+  if (othersHaveLeader(facts) || contradictions(facts).length > 0) return [];
   const listed = voters(facts);
   // The tables of 3.3 show a missing leader only if they include every voting member.
   const allFollowers = facts.status.statusRuns.filter(
@@ -64,7 +86,7 @@ function detectNoLeader(facts: Facts): Detection[] {
   const without = [...leaderless(facts), ...allFollowers.flat()];
   const silent = unanswered(facts);
   const failedChecks = silent.filter(({ request }) => request === 'health');
-  if (without.length === 0 && (countMembers(facts, failedChecks) < 2 || hasLogs(facts))) return [];
+  if (without.length === 0 && countMembers(facts, failedChecks) < 2) return [];
   const names = new Set(without.map((one) => nameOf(facts, one)));
   const down = countMembers(
     facts,
@@ -85,7 +107,7 @@ function detectNoLeader(facts: Facts): Detection[] {
         endpoints: affected > 1 && endpoints.size > 0 ? [...endpoints].join(',') : undefined,
       },
       evidence: quoteRows([...without, ...silent]),
-      unlessAnywhere: without.length === 0 ? ['client-cannot-connect'] : [],
+      unlessAnywhere: without.length === 0 ? ['client-cannot-connect', 'tls'] : [],
     },
   ];
 }
@@ -110,23 +132,32 @@ export const AVAILABILITY_RULES: readonly StatusRule[] = [
         : [],
   },
   {
-    // A timeout says little, so it only counts where no log can say more.
+    id: 'status-checks-disagree',
+    cause: 'client-cannot-connect',
+    detect: (facts) => {
+      const passed = contradictions(facts);
+      const evidence = quoteRows([...unanswered(facts).slice(0, 3), ...passed]);
+      return passed.length === 0 ? [] : [{ member: undefined, isCertain: false, evidence }];
+    },
+  },
+  {
     id: 'status-no-response',
     cause: 'network',
+    // A timeout says little, so anything that explains it takes its place.
+    unless: EXPLANATIONS,
     detect: (facts) => {
-      if (detectNoLeader(facts).length > 0) return [];
+      if (detectNoLeader(facts).length > 0 || contradictions(facts).length > 0) return [];
       const isolated = new Set(leaderless(facts).map((one) => nameOf(facts, one)));
-      const unexplained = unanswered(facts).filter(
-        (probe) =>
-          !isolated.has(nameOf(facts, probe)) &&
-          !(findMember(facts, probe)?.hasLog ?? hasLogs(facts)),
-      );
-      // Unless another member responds, the problem may just as well be on the client's side.
-      const unlessAnywhere = othersHaveLeader(facts) ? [] : (['client-cannot-connect'] as const);
-      return perEndpoint(facts, unexplained).map((one) => ({
+      const silent = unanswered(facts).filter((probe) => !isolated.has(nameOf(facts, probe)));
+      return perEndpoint(facts, silent).map((one) => ({
         ...one,
         isCertain: false,
-        unlessAnywhere,
+        unlessAnywhere: [
+          // Unless another member responds, the problem may just as well be on the client's side.
+          ...(othersHaveLeader(facts) ? [] : (['client-cannot-connect', 'no-quorum'] as const)),
+          // An unknown address may belong to any member.
+          ...(facts.members.some(({ name }) => name === one.member) ? [] : EXPLANATIONS),
+        ],
       }));
     },
   },

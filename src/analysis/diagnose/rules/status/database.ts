@@ -1,7 +1,7 @@
-/** Alarms, and the size of the database. */
+/** Alarms, hashes, and the size of the database. */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
-import type { Detection } from '#analysis/diagnose/rules/rule.ts';
+import { groupBy, type Detection } from '#analysis/diagnose/rules/rule.ts';
 import {
   findMember,
   latestPerMember,
@@ -72,6 +72,25 @@ function detectAlarm(facts: Facts, type: string): Detection[] {
   return [{ member, values: sizes(largest), evidence: quoteRows(alarms) }];
 }
 
+/** Only the last comparison counts, because an earlier one may precede a repair. */
+function detectDifferentHashes(facts: Facts): Detection[] {
+  const run = facts.status.hashRuns.findLast((rows) => rows.length > 1) ?? [];
+  const comparable = groupBy(run, (row) => `${row.hashRevision} ${row.compactRevision}`);
+  return [...comparable.values()].flatMap((rows) => {
+    const [most = [], odd, third] = [...groupBy(rows, ({ hash }) => hash).values()].toSorted(
+      (a, b) => b.length - a.length,
+    );
+    if (odd === undefined) return [];
+    const row = most.length > 1 && odd.length === 1 && third === undefined ? odd[0] : undefined;
+    return {
+      member: row && nameOf(facts, row),
+      isCertain: false,
+      values: { endpoints: run.map(({ endpoint }) => endpoint).join(',') },
+      evidence: quoteRows([...odd, ...rows]),
+    };
+  });
+}
+
 export const DATABASE_RULES: readonly StatusRule[] = [
   {
     id: 'status-corrupt-alarm',
@@ -82,6 +101,7 @@ export const DATABASE_RULES: readonly StatusRule[] = [
         isMemberUncertain: found.member !== undefined,
       })),
   },
+  { id: 'status-hashes-differ', cause: 'data-inconsistent', detect: detectDifferentHashes },
   {
     id: 'status-nospace-alarm',
     cause: 'quota-full',

@@ -1,7 +1,26 @@
-/** Members that came back with less data than they had. */
+/** Members that came back with less data than they had, or with another member's. */
 
+import { noProof } from '#analysis/diagnose/endings.ts';
+import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { findMember } from '#analysis/diagnose/facts/find-member.ts';
+import {
+  earliest,
+  firstAfter,
+  isAfter,
+  latest,
+  loggedBy,
+  SERVING,
+} from '#analysis/diagnose/facts/starts.ts';
+import { borrowedAt } from '#analysis/logs/members/borrowed-ids.ts';
+import { MEMBER_START } from '#analysis/logs/messages/identity.ts';
 import type { LogMessage } from '#analysis/logs/messages/log-message.ts';
-import type { Rule } from '#analysis/diagnose/rules/rule.ts';
+import {
+  groupBy,
+  quote,
+  quoteKinds,
+  type Detection,
+  type Rule,
+} from '#analysis/diagnose/rules/rule.ts';
 import {
   ANY_PROGRAM as speakers,
   failure,
@@ -14,7 +33,40 @@ export const COMMIT_BEYOND_LOG: LogMessage = {
   speakers,
 };
 
+function detectCopies(facts: Facts): Detection[] {
+  return [...groupBy(facts.borrowedIds, ({ name }) => name)].flatMap(([member, runs]) => {
+    const starts = runs.map(({ start }) => ({ ...start, member }));
+    const [first, borrowedId] = [earliest(starts), runs.at(-1)?.id];
+    if (first === undefined) return [];
+    const panics = loggedBy(facts, member, COMMIT_BEYOND_LOG).filter((one) => isAfter(one, first));
+    const owner = findMember(facts.members, borrowedId);
+    // The copy may well serve clients, under the wrong ID.
+    const ownRuns = loggedBy(facts, member, MEMBER_START).filter(
+      ({ origin }) => borrowedAt(runs, origin) === undefined,
+    );
+    const ownRun = firstAfter(ownRuns, latest([...starts, ...panics]) ?? first);
+    const hasOwnId = ownRuns.some(
+      (one) => isAfter(first, one) && one.origin.writerId !== borrowedId,
+    );
+    return {
+      member,
+      errors: [...starts, ...panics],
+      evidence: [...quote(starts), ...quoteKinds(panics, 1)],
+      values: { borrowedId, owner: owner?.name === borrowedId ? undefined : owner?.name },
+      isCertain: hasOwnId || owner?.hasLog === true,
+      end: ownRun && firstAfter(loggedBy(facts, member, SERVING), ownRun),
+    };
+  });
+}
+
 export const DATA_LOSS_RULES: readonly Rule[] = firstThatApplies([
+  {
+    id: 'data-dir-copied',
+    cause: 'data-lost',
+    messages: [COMMIT_BEYOND_LOG, SERVING],
+    detect: detectCopies,
+    proof: noProof,
+  },
   failure({
     id: 'data-dir-empty',
     cause: 'data-lost',

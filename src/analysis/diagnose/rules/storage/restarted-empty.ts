@@ -100,6 +100,6 @@ export function restartedEmptyRules(damageRules: readonly Rule[]): Rule[] {
           return clues.length === 0 ? [] : [report(start, clues)];
         }),
     },
-    { id: 'restarted-empty', cause: 'data-lost', messages: [], detect: detectEmpty },
+    { id: 'restarted-empty', cause: 'data-lost', messages: [SERVING], detect: detectEmpty },
   ];
 }

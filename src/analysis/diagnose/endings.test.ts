@@ -1,0 +1,103 @@
+/** Checks when a problem counts as over, on recordings of real repairs and on written logs. */
+
+import { describe, expect, it } from 'vitest';
+
+import { diagnoseText } from '#analysis/diagnose/testing/diagnose-text.ts';
+import { adviceInput, recordedRepair, subsetsOf } from '#analysis/diagnose/testing/recordings.ts';
+import { journal, zap } from '#analysis/diagnose/testing/timed-lines.ts';
+import { describeFinding } from '#analysis/findings/describe.ts';
+import { englishAdvice } from '#i18n/en/advice.ts';
+
+const statesOf = (input: Parameters<typeof diagnoseText>[0]): string[] =>
+  diagnoseText(input).findings.map(({ cause, isOver }) =>
+    isOver === true ? `${cause} over` : cause,
+  );
+const isEnded = (state: string): boolean => state.endsWith(' over');
+
+describe.each([
+  ['replace-member-3.5', 'db-damaged'],
+  ['replace-member-3.4', 'db-damaged'],
+  ['replace-wiped-3.5', 'data-lost'],
+  ['rebuild-3.5', 'no-quorum'],
+  ['rebuild-3.4', 'no-quorum'],
+  ['restore-3.5', 'db-damaged'],
+  ['replay-wal-3.5', 'db-damaged'],
+  ['free-space-3.5', 'quota-full'],
+  ['remove-unstarted-3.5', 'membership-conflict'],
+  ['start-late-3.5', 'no-quorum'],
+  ['move-member-3.5', 'cluster-id-mismatch'],
+  ['move-member-3.4', 'cluster-id-mismatch'],
+  ['empty-majority-3.5', 'data-lost'],
+  ['empty-majority-3.4', 'data-lost'],
+  ['copied-directory-3.5', 'data-lost'],
+  ['copied-directory-3.4', 'data-lost'],
+  ['readd-learner-3.5', 'bad-config'],
+])('the recording %s', (name, cause) => {
+  const { before, after } = recordedRepair(name);
+
+  it('shows the problem before the repair, and shows it as over afterward', () => {
+    expect(statesOf(before)[0]).toBe(cause);
+    expect(statesOf(after)[0]).toBe(`${cause} over`);
+  });
+
+  it('has nothing that is over before the repair, whichever logs are given', () => {
+    for (const logs of subsetsOf(before))
+      expect(statesOf(logs).filter(isEnded), Object.keys(logs).join()).toEqual([]);
+  });
+
+  it('has no current problem after the repair, whichever logs are given', () => {
+    for (const logs of subsetsOf(after))
+      expect(
+        statesOf(logs).filter((one) => !isEnded(one)),
+        Object.keys(logs).join(),
+      ).toEqual([]);
+  });
+});
+
+it('ends an outage with a leader under a new ID, and says when', () => {
+  const { findings } = diagnoseText(adviceInput('rebuilt-and-healthy.log'));
+  expect(findings.map((one) => one.isOver)).toEqual([true, true]);
+  for (const one of findings)
+    expect(JSON.stringify(describeFinding(one, englishAdvice).what)).toContain(
+      'ended at 17:55:39 UTC',
+    );
+});
+
+it('does not blame slow requests on damage that came a day after the last of them', () => {
+  expect(diagnoseText(adviceInput('consequence-a-day-earlier.log')).findings).toMatchObject([
+    { cause: 'wal-damaged', role: 'cause' },
+    { cause: 'requests-slow', role: 'cause' },
+  ]);
+});
+
+const ready = (second: number) => zap(second, 'ready to serve client requests');
+const damage = (second: number) =>
+  zap(second, 'discovery failed', { error: 'walpb: crc mismatch' });
+const crash = (second: number) => zap(second, 'something broke', { level: 'fatal' });
+const TAKEN = zap(20, 'listen tcp 10.0.0.1:2380: bind: address already in use');
+const KILLED = journal(1, 'kernel', 'Out of memory: Killed process 7 (etcd) total-vm:9kB');
+
+it.each([
+  ['ends an error before it', [damage(1), ready(5)], ['wal-damaged over']],
+  ['does not end an error that returns', [damage(1), ready(5), damage(9)], ['wal-damaged']],
+  ['ends one crash', [crash(1), ready(5)], ['crashed over']],
+  ['does not end a series of crashes', [crash(1), ready(5), crash(9), ready(12)], ['crashed']],
+  ['does not end a lack of memory', [KILLED, journal(5, 'etcd[8]', ready(5))], ['out-of-memory']],
+  [
+    'puts a current problem first',
+    [damage(1), ready(5), TAKEN],
+    ['port-in-use', 'wal-damaged over'],
+  ],
+])('a later start %s', (_, lines, expected) => {
+  expect(statesOf(`${lines.join('\n')}\n`)).toEqual(expected);
+});
+
+it.each(['replace-member-3.5', 'rebuild-3.5', 'restore-3.5'])(
+  'keeps a failed health check beside the repair in %s',
+  (name) => {
+    const health = [1, 2]
+      .map((n) => `http://127.0.0.1:2710${n} is unhealthy: context deadline exceeded`)
+      .join('\n');
+    expect(statesOf({ ...recordedRepair(name).after, 'health.txt': health })[0]).toBe('no-quorum');
+  },
+);
