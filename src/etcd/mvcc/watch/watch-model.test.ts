@@ -247,6 +247,16 @@ describe('responses', () => {
     expect(stream.cancel(7)).toBeUndefined();
   });
 
+  test('a watcher does not receive the events of a canceled one with the same ID', () => {
+    const store = new WatchableStore({ profile: '3.5' });
+    const stream = store.openStream();
+    stream.watch({ key: utf8('a'), watchId: 7 });
+    store.put(utf8('a'), utf8('1'));
+    stream.cancel(7);
+    stream.watch({ key: utf8('b'), watchId: 7 });
+    expect(stream.drain()).toEqual([]);
+  });
+
   test('a filtered event produces no response', () => {
     const store = new WatchableStore({ profile: '3.5' });
     const stream = store.openStream();

@@ -101,6 +101,9 @@ export class WatchStream {
       state: 'unsynced',
       restored: false,
     };
+    // Responses for a canceled watcher with the same ID must not reach this one.
+    if (id !== WHOLE_STREAM)
+      this.#stream.buffer = this.#stream.buffer.filter(({ watchId }) => watchId !== id);
     this.#stream.watchers.set(id, watcher);
     addToGroup(this.#state, watcher, isSynced ? 'synced' : 'unsynced');
     return { type: 'created', watchId: id, revision: current };
